@@ -16,7 +16,8 @@ fn scenarios() -> io::Result<String> {
     files.sort();
     let mut list = String::new();
     for file in files.iter().filter(|file| file.extension().is_some_and(|extension| extension == "txt")) {
-        let (name, text) = (file.file_stem().unwrap_or_default().to_string_lossy(), fs::read_to_string(file)?);
+        let name = file.file_stem().unwrap_or_default().to_string_lossy();
+        let text = fs::read_to_string(file)?;
         let about = text.lines().map_while(|line| line.strip_prefix('#')).map(str::trim).collect::<Vec<_>>().join(" ");
         list += &format!("Scenario {{ name: {name:?}, about: {about:?}, text: {text:?} }},\n");
     }

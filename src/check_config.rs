@@ -72,7 +72,8 @@ fn check(invocation: &Invocation, file: Option<&ConfigFile>) -> anyhow::Result<(
 
 fn check_gateway(args: &GatewayArgs) -> anyhow::Result<()> {
     metrics::check_address(args.metrics, args.insecure_metrics)?;
-    let (cluster, accounts) = (security::cluster(&args.nodes)?, payments::load_accounts(&args.accounts)?);
+    let cluster = security::cluster(&args.nodes)?;
+    let accounts = payments::load_accounts(&args.accounts)?;
     let gateway = gateway::connect_with(cluster, GatewayConfig::default(), &args.nodes, &args.admin)?;
     let gateway = limits::apply_limits(payments::configure(gateway, accounts, args)?, &args.limits)?;
     gateway::set_public_url(gateway, &args.public_url, args.http)?.with_drand(&args.drand_urls)?;

@@ -53,7 +53,9 @@ impl RunningRelay {
         hosts: PrivateHostAllowlist,
         mailbox: Option<Arc<Mailbox>>,
     ) -> anyhow::Result<Arc<Self>> {
-        let (cluster, clock, ids) = (vestibule_relay::calls(cluster), Arc::new(SystemClock), Arc::new(SystemIds));
+        let cluster = vestibule_relay::calls(cluster);
+        let clock = Arc::new(SystemClock);
+        let ids = Arc::new(SystemIds);
         let writer =
             Arc::new(Composer::new(Arc::new(CachedReader::new(cluster.clone(), clock.clone(), ids.clone())), origin));
         let Outlets { couriers: deliverers, park_after, bounces } =

@@ -98,8 +98,8 @@ fn api_has_no_import_cycles() {
 fn security_policy_cites_existing_tests() {
     let code_in = |path: &Path| rust_files(path).iter().map(|file| read(file)).collect::<String>();
     let code = ["gateway", "libs", "relay", "tests"];
-    let (code, page) =
-        (code.map(|folder| code_in(&repository().join(folder))).concat(), read(&repository().join("SECURITY.md")));
+    let code = code.map(|folder| code_in(&repository().join(folder))).concat();
+    let page = read(&repository().join("SECURITY.md"));
     let cells = page.lines().filter_map(|line| line.rsplit('|').nth(1));
     let tests: Vec<_> = cells.flat_map(|cell| cell.split('`').skip(1).step_by(2)).collect();
     assert!(tests.len() > 50, "{tests:?}");
@@ -111,10 +111,8 @@ fn security_policy_cites_existing_tests() {
 fn no_test_is_skipped_silently() {
     let mut wrong = Vec::new();
     for file in rust_files(repository()).into_iter().filter(|file| !file.ends_with(file!())) {
-        let (text, name) = (
-            read(&file),
-            file.strip_prefix(repository()).expect("the file is inside the repository").display().to_string(),
-        );
+        let text = read(&file);
+        let name = file.strip_prefix(repository()).expect("the file is inside the repository").display().to_string();
         for ignored in text.split("#[ignore").skip(1) {
             let (reason, rest) = ignored.split_once('\n').expect("a test follows");
             let test = rest.split_once("fn ").and_then(|(_, rest)| rest.split('(').next()).expect("a test follows");
@@ -241,7 +239,8 @@ impl Source {
     fn read(root: &str) -> Self {
         let root = repository().join(root);
         let folder = root.parent().expect("a file is in a folder").to_owned();
-        let (mut modules, mut unread) = (BTreeMap::new(), vec![(Name::new(), root)]);
+        let mut modules = BTreeMap::new();
+        let mut unread = vec![(Name::new(), root)];
         while let Some((own, file)) = unread.pop() {
             let module = Module::parse(&own, &read(&file));
             for child in &module.children {
@@ -262,7 +261,8 @@ impl Source {
     }
 
     fn layer_violations(&self, folder: &str, list: &str) -> Vec<String> {
-        let (folder, layers) = (name(folder), parse_layers(list));
+        let folder = name(folder);
+        let layers = parse_layers(list);
         let layer = |module: &String| layers.iter().position(|(listed, _)| listed == module);
         let inside = |path: &Name| path.strip_prefix(&folder[..]).and_then(<[String]>::first).cloned();
         let present: BTreeSet<String> = self.modules.keys().filter_map(inside).collect();
@@ -275,7 +275,8 @@ impl Source {
         }
         for (user, used) in self.uses() {
             let (Some(own), Some(other)) = (inside(user), inside(&used)) else { continue };
-            let (user, used) = (user.join("/"), used[..used.len().min(folder.len() + 2)].join("/"));
+            let user = user.join("/");
+            let used = used[..used.len().min(folder.len() + 2)].join("/");
             // A folder's modules may use the items of its `mod.rs`, but the crate root is above every layer.
             // A name that the root only re-exports is judged by its origin.
             if folder.is_empty() && !present.contains(&other) && self.origin(&vec![other.clone()]).is_none() {
@@ -297,7 +298,8 @@ impl Source {
             }
         }
         let cycle = |start: &Name| {
-            let (mut chains, mut seen) = (vec![(start, start.join("/"))], BTreeSet::new());
+            let mut chains = vec![(start, start.join("/"))];
+            let mut seen = BTreeSet::new();
             while !chains.is_empty() {
                 let (end, chain) = chains.remove(0);
                 for next in edges.get(end).into_iter().flatten().filter(|&next| seen.insert(next)) {
@@ -399,7 +401,9 @@ impl Module {
         let declared: Vec<&String> = code.windows(2).filter(|pair| pair[0] == "mod").map(|pair| &pair[1]).collect();
         let mut module = Self::default();
         // `here` differs from `own` inside `mod name { … }`. `ends` is the stack of those blocks' end positions.
-        let (mut here, mut ends, mut at) = (own.clone(), Vec::new(), 0);
+        let mut here = own.clone();
+        let mut ends = Vec::new();
+        let mut at = 0;
         while at < code.len() {
             match &code[at..] {
                 [word, child, next, ..] if word == "mod" && next == ";" => {
@@ -488,7 +492,8 @@ fn absolute_path(here: &Name, path: &Name) -> Name {
 fn without_exempt_items(code: &[String]) -> Vec<String> {
     let compat = ["mod compat;", "pub use crate::compat::", "pub use compat::"].map(tokens);
     let marks = ["#[cfg(test)]", "#[cfg(any(test, feature = \"model\"))]"].map(tokens);
-    let (mut kept, mut at) = (Vec::new(), 0);
+    let mut kept = Vec::new();
+    let mut at = 0;
     while at < code.len() {
         let is_visibility = |token: &&String| ["pub", "(", "crate", "super", ")"].contains(&token.as_str());
         let marked = marks.iter().find_map(|mark| code[at..].strip_prefix(&mark[..]));

@@ -224,7 +224,8 @@ impl<'a> EventEnvelope<'a> {
         index: &'a SeatIndex,
         audience: Audience,
     ) -> Option<Self> {
-        let (showtime_id, kind) = (record.showtime?.to_string(), record.event.kind());
+        let showtime_id = record.showtime?.to_string();
+        let kind = record.event.kind();
         let is_public = audience == Audience::Public;
         let mut data = event_payload(&record.event, map, index)?;
         if is_public {
@@ -310,7 +311,8 @@ fn event_payload<'a>(event: &Event, map: &'a SeatMap, index: &'a SeatIndex) -> O
         | Event::OrderCompleted { order, user, places, total }
         | Event::OrderCanceled { order, user, places, total }
         | Event::OrderExpired { order, user, places, total } => {
-            let (total, currency) = (Some(total.amount), Some(total.currency.to_string()));
+            let currency = Some(total.currency.to_string());
+            let total = Some(total.amount);
             about(PrivateData { total, currency, ..PrivateData::order(*order).with_user(*user) }, Some(named(places)))
         }
         Event::PaymentSucceeded { order, payment, amount }
@@ -331,7 +333,8 @@ fn event_payload<'a>(event: &Event, map: &'a SeatMap, index: &'a SeatIndex) -> O
             Data { line: Some(QueueData::Called { from: *from, to: *to }), ..Data::default() }
         }
         Event::DrawPublished(bundle) => {
-            let (commitment, merkle_root) = (hex(&bundle.commitment), hex(&bundle.merkle_root));
+            let commitment = hex(&bundle.commitment);
+            let merkle_root = hex(&bundle.merkle_root);
             let line = QueueData::Drawn {
                 commitment,
                 entrants: bundle.entrants,
@@ -348,7 +351,8 @@ fn event_payload<'a>(event: &Event, map: &'a SeatMap, index: &'a SeatIndex) -> O
             Data { expires_at: Some(Time(*expires_at)), ..about(waiting(entry.to_string(), user), Some(named(places))) }
         }
         Event::PassScanned { order, spot: line_id, verdict, scan, .. } => {
-            let (door, scanned_at) = (Some(scan.door.clone()), Some(Time(scan.at)));
+            let door = Some(scan.door.clone());
+            let scanned_at = Some(Time(scan.at));
             let result = (*verdict != ScanVerdict::Valid).then(|| (*verdict).into());
             about(PrivateData { door, scanned_at, result, ..PrivateData::passes(*order, &[*line_id]) }, None)
         }
@@ -356,14 +360,16 @@ fn event_payload<'a>(event: &Event, map: &'a SeatMap, index: &'a SeatIndex) -> O
             about(PrivateData::passes(*order, &[*line_id]), None)
         }
         Event::PassesReturned { order, spots: line_ids, amount } => {
-            let (amount, currency) = (Some(amount.amount), Some(amount.currency.to_string()));
+            let currency = Some(amount.currency.to_string());
+            let amount = Some(amount.amount);
             about(PrivateData { amount, currency, ..PrivateData::passes(*order, line_ids) }, None)
         }
         Event::PassesVoided { order, spots: line_ids, places } => {
             about(PrivateData::passes(*order, line_ids), Some(named(places)))
         }
         Event::OrderRefunded { order, user, amount } => {
-            let (amount, currency) = (Some(amount.amount), Some(amount.currency.to_string()));
+            let currency = Some(amount.currency.to_string());
+            let amount = Some(amount.amount);
             about(PrivateData { amount, currency, ..PrivateData::order(*order).with_user(*user) }, None)
         }
         Event::OrderReopened { order, places, pay_by, .. } => {
@@ -371,7 +377,8 @@ fn event_payload<'a>(event: &Event, map: &'a SeatMap, index: &'a SeatIndex) -> O
         }
         Event::BuyerChanged { order } | Event::SaleVoided { order } => about(PrivateData::order(*order), None),
         Event::SeatsExchanged { order, voided, added, difference } => {
-            let (amount, currency) = (Some(difference.amount), Some(difference.currency.to_string()));
+            let amount = Some(difference.amount);
+            let currency = Some(difference.currency.to_string());
             let voided_pass_ids = PrivateData::passes(*order, voided).pass_ids;
             about(PrivateData { voided_pass_ids, amount, currency, ..PrivateData::passes(*order, added) }, None)
         }
@@ -400,7 +407,8 @@ impl PrivateData {
     }
 
     fn payment(order: OrderId, payment: PaymentId, money: Money) -> Self {
-        let (amount, currency) = (Some(money.amount), Some(money.currency.to_string()));
+        let amount = Some(money.amount);
+        let currency = Some(money.currency.to_string());
         Self { payment_id: Some(payment.to_string()), amount, currency, ..Self::order(order) }
     }
 

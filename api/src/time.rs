@@ -28,7 +28,9 @@ pub fn time_text(at: Timestamp) -> String {
 /// and jiff validates the date.
 pub fn parse_time(text: &str) -> Option<Timestamp> {
     // The RFC allows any separator between the day and the time.
-    let (day, clock, rest) = (text.get(..10)?, text.get(11..19)?, text.get(19..)?);
+    let day = text.get(..10)?;
+    let clock = text.get(11..19)?;
+    let rest = text.get(19..)?;
     let (fraction, offset) = match rest.strip_prefix('.') {
         Some(rest) => rest.split_at(rest.find(|letter: char| !letter.is_ascii_digit()).filter(|&len| len > 0)?),
         None => ("", rest),

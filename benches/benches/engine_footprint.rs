@@ -63,7 +63,8 @@ fn create(seat_map: Arc<SeatMap>, sale: Sale) -> Shard {
 
 fn measure_queue() {
     let admission = Admission { rate_per_minute: 60_000_000, active_max: 100_000, ..Admission::default() };
-    let (prequeue_at, opens_at) = (Some(Timestamp(0)), Some(Timestamp(1_000_000_000)));
+    let prequeue_at = Some(Timestamp(0));
+    let opens_at = Some(Timestamp(1_000_000_000));
     let sale = Sale { method: Method::Draw, prequeue_at, opens_at, admission, ..Sale::default() };
     let mut shard = create(layout(10, 10), sale);
     let before = resident();
@@ -186,11 +187,14 @@ fn commands() {
     let kinds: [(&str, &dyn Fn(u64) -> ShardCommand); 2] = [
         ("hold", &|n| {
             let choice = SeatChoice::Named(vec![SeatId(n as u32)]);
-            let (user, ticket, channel) = (UserId(u128::from(n) + 1), None, None);
+            let user = UserId(u128::from(n) + 1);
+            let ticket = None;
+            let channel = None;
             ShardCommand::HoldSeats(HoldSeats { showtime: SHOWTIME, user, ticket, channel, choice })
         }),
         ("hold, order, pay", &|n| {
-            let (user, number) = (UserId(u128::from(n / 3) + 1), n / 3 + 1);
+            let user = UserId(u128::from(n / 3) + 1);
+            let number = n / 3 + 1;
             match n % 3 {
                 0 => {
                     let choice = SeatChoice::Named(vec![SeatId(n as u32 / 3)]);
@@ -252,7 +256,9 @@ fn venue_memory() {
     let by = UserId(1);
     let found = DirectoryCommand::CreateOrganisation(CreateOrganisation { by, name: "Odeon".into() });
     let venue = || {
-        let (organisation, name, map) = (OrganisationId(1), "Arena".into(), map());
+        let organisation = OrganisationId(1);
+        let name = "Arena".into();
+        let map = map();
         DirectoryCommand::CreateVenue(CreateVenue {
             by,
             organisation,
@@ -298,8 +304,10 @@ fn venue_memory() {
         let before = resident();
         let mut requests = 0_u128;
         for order in 0..SHOWS * SEATS / 2 {
-            let (show, pair) = (order / (SEATS / 2), (order % (SEATS / 2)) as u32);
-            let (showtime, user) = (ShowtimeId::new(GROUP, show + 1), UserId(u128::from(order) + 1));
+            let show = order / (SEATS / 2);
+            let pair = (order % (SEATS / 2)) as u32;
+            let showtime = ShowtimeId::new(GROUP, show + 1);
+            let user = UserId(u128::from(order) + 1);
             let choice = SeatChoice::Named(vec![SeatId(2 * pair), SeatId(2 * pair + 1)]);
             let email = "someone@example.org".to_owned();
             let commands = [
@@ -333,7 +341,8 @@ const DAY: u64 = 86_400_000;
 /// Sells out a theatre of 1,204 seats on this day: 1,500 people join, and the first 602 buy two seats each.
 fn sell_out(shard: &mut Shard, map: &Arc<SeatMap>, show: u64, day: u64) {
     const ORDERS: u64 = 602;
-    let (showtime, opens) = (ShowtimeId::new(GROUP, show), day * DAY);
+    let showtime = ShowtimeId::new(GROUP, show);
+    let opens = day * DAY;
     let mix = |number: u64| u128::from(show << 32 | number).wrapping_mul(0x9e37_79b9_7f4a_7c15_f39c_c060_5ced_c835);
     let mut sent = 0;
     let mut send = |shard: &mut Shard, command| {
@@ -345,7 +354,9 @@ fn sell_out(shard: &mut Shard, map: &Arc<SeatMap>, show: u64, day: u64) {
     let admission = Admission { rate_per_minute: 60_000_000, active_max: 2_000, ..Admission::default() };
     let sale = Sale { method: Method::Fifo, opens_at: Some(Timestamp(opens)), admission, ..Sale::default() };
     let amount = |amount| Money { amount, currency: Currency(*b"EUR") };
-    let (organisation, seat_map, prices) = (OrganisationId(1), Arc::clone(map), vec![amount(5_000)]);
+    let organisation = OrganisationId(1);
+    let seat_map = Arc::clone(map);
+    let prices = vec![amount(5_000)];
     send(
         shard,
         ShardCommand::CreateShowtime(CreateShowtime {
@@ -364,14 +375,16 @@ fn sell_out(shard: &mut Shard, map: &Arc<SeatMap>, show: u64, day: u64) {
     let called = shard.now() + Millis(70_000);
     advance_time(shard, called);
     for number in 1..=ORDERS {
-        let (user, ticket) = (UserId(mix(number)), TicketNumber(number));
+        let user = UserId(mix(number));
+        let ticket = TicketNumber(number);
         send(shard, ShardCommand::ClaimAdmission(ClaimAdmission { showtime, user, ticket }));
         let choice = SeatChoice::Named([2, 1].map(|back| SeatId((2 * number - back) as u32)).into());
         let hold = HoldSeats { showtime, user, ticket: Some(ticket), channel: None, choice };
         let Outcome::Held { hold } = send(shard, ShardCommand::HoldSeats(hold)) else { unreachable!("it was granted") };
         let email = format!("{:012x}@example.org", mix(number) as u64 >> 16);
         send(shard, ShardCommand::PlaceOrder(PlaceOrder { hold: hold.hold, user, email }));
-        let (order, payment) = (OrderId::new(GROUP, (show - 1) * ORDERS + number), PaymentId(mix(number) as u64));
+        let order = OrderId::new(GROUP, (show - 1) * ORDERS + number);
+        let payment = PaymentId(mix(number) as u64);
         let paid = RecordPayment { order, payment, outcome: PaymentOutcome::Succeeded, amount: amount(10_000) };
         send(shard, ShardCommand::RecordPayment(paid));
     }
@@ -391,13 +404,15 @@ fn advance_time(shard: &mut Shard, until: Timestamp) {
 fn old_shows() {
     const SHOWS: u64 = 200;
     const FIRST: u64 = 20;
-    let (map, mut shards) = (layout(43, 28), Vec::new());
+    let map = layout(43, 28);
+    let mut shards = Vec::new();
     for (when, is_over, is_compressed) in [
         ("compressed", true, true),
         ("once replies and events have expired", true, false),
         ("on the day of its sale", false, false),
     ] {
-        let (mut shard, mut before) = (Shard::new(GROUP), 0);
+        let mut shard = Shard::new(GROUP);
+        let mut before = 0;
         apply_commands(&mut shard, 0, vec![ShardCommand::RaiseLevel(RaiseLevel { to: LEVEL_MAX, history: 1 })]);
         for show in 1..=FIRST + SHOWS {
             sell_out(&mut shard, &map, show, if is_over { 10 * show } else { 0 });
@@ -425,10 +440,12 @@ fn old_shows() {
 /// Measures the memory and rows of a confirmed account with a password and one session.
 fn accounts() {
     let mut shard = create(layout(1, 1), Sale::default());
-    let (before, mut made) = (resident(), 0);
+    let before = resident();
+    let mut made = 0;
     let of = |number: u64| {
         let random = fingerprint(&[&number.to_be_bytes()]);
-        let (user, email) = (UserId::of_account(GROUP, random), format!("{:012x}@example.org", random as u64 >> 16));
+        let user = UserId::of_account(GROUP, random);
+        let email = format!("{:012x}@example.org", random as u64 >> 16);
         let link = AccountChange::PutLink(Purpose::Confirm, random, AddressKey::of_mail(&email));
         let origin = Origin::Typed(email, PasswordHash { memory: 19_456, passes: 2, salt: [1; 16], hash: [2; 32] });
         let wishes = AccountPreferences {

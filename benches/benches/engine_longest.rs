@@ -111,7 +111,8 @@ impl Group {
 fn block(group: &mut Group, seats: impl Iterator<Item = u32>) {
     let seats: Vec<SeatId> = seats.map(SeatId).collect();
     for some in seats.chunks(SEATS_A_COMMAND) {
-        let (seats, reason) = (some.to_vec(), "kept".to_owned());
+        let seats = some.to_vec();
+        let reason = "kept".to_owned();
         group.time_command(ShardCommand::BlockSeats(BlockSeats { showtime: SHOWTIME, seats, reason, channel: None }));
     }
 }
@@ -126,7 +127,8 @@ fn sold_out(quantity: u32, is_by_category: bool) -> Group {
     block(&mut group, 0..SEATS);
     for user in 1..=u128::from(SEATS) {
         let category = is_by_category.then(|| format!("C{}", user % u128::from(CATEGORIES)));
-        let (user, together) = (UserId(user), false);
+        let user = UserId(user);
+        let together = false;
         group.time_command(ShardCommand::JoinWaitlist(JoinWaitlist {
             showtime: SHOWTIME,
             user,
@@ -170,7 +172,8 @@ fn waitlist() {
 fn joins() {
     let sale = Sale { method: Method::Draw, prequeue_at: Some(Timestamp(0)), opens_at: None, ..Sale::default() };
     let mut group = Group::new(layout(3_000, 0), sale);
-    let (mut all, mut longest) = (Duration::ZERO, (Duration::ZERO, 0));
+    let mut all = Duration::ZERO;
+    let mut longest = (Duration::ZERO, 0);
     for number in 1..=JOINS {
         let id = number.wrapping_mul(0x9e37_79b9_7f4a_7c15_f39c_c060_5ced_c835);
         let join = ShardCommand::JoinQueue(JoinQueue { showtime: SHOWTIME, user: UserId(id) });
@@ -188,9 +191,11 @@ fn joins() {
 
 fn wheelchair() {
     let wish = |quantity| {
-        let (accessible, together) = (true, false);
+        let accessible = true;
+        let together = false;
         let best = BestSeats { quantity, category: None, section: None, accessible, companion: false, together };
-        let (user, choice) = (UserId(5), SeatChoice::Best(best));
+        let user = UserId(5);
+        let choice = SeatChoice::Best(best);
         ShardCommand::HoldSeats(HoldSeats { showtime: SHOWTIME, user, ticket: None, channel: None, choice })
     };
     let cases = [

@@ -97,7 +97,8 @@ fn commands(criterion: &mut Criterion) {
     // Three commands per seat: hold, order and pay.
     let buys: Vec<_> = (0..COUNT / 3)
         .flat_map(|n| {
-            let (user, number) = (UserId(n as u128 + 1), n as u64 + 1);
+            let user = UserId(n as u128 + 1);
+            let number = n as u64 + 1;
             let order = OrderId::new(GROUP, number);
             let place = PlaceOrder { hold: HoldId::new(GROUP, number), user, email: "someone@example.org".into() };
             let amount = Money { amount: 5_000, currency: Currency(*b"EUR") };
@@ -191,7 +192,8 @@ fn scattered(criterion: &mut Criterion) {
     {
         let mut shard = shard(layout(2_000, 100), Sale { seats_per_hold_max: 100, ..open_sale(Method::Passthrough) });
         let block = |seats: Vec<SeatId>, channel: &str| {
-            let (reason, channel) = ("kept".to_owned(), Some(channel.to_owned()));
+            let reason = "kept".to_owned();
+            let channel = Some(channel.to_owned());
             ShardCommand::BlockSeats(BlockSeats { showtime: SHOWTIME, seats, reason, channel })
         };
         let press: Vec<SeatId> = (0..200_000).step_by(2).map(SeatId).collect();
@@ -199,7 +201,11 @@ fn scattered(criterion: &mut Criterion) {
         if is_carried == Some(true) {
             apply(&mut shard, 3, vec![block((1..200_000).step_by(20).map(SeatId).collect(), "club")]);
         }
-        let (category, section, accessible, companion, together) = (None, None, false, false, false);
+        let category = None;
+        let section = None;
+        let accessible = false;
+        let companion = false;
+        let together = false;
         let wish = BestSeats { quantity: 100, category, section, accessible, companion, together };
         let command = ShardCommand::HoldSeats(HoldSeats {
             showtime: SHOWTIME,
@@ -229,7 +235,8 @@ fn measure_queue(criterion: &mut Criterion) {
     };
     let joined = || {
         let admission = Admission { rate_per_minute: 60_000_000, active_max: 1, ..Admission::default() };
-        let (prequeue_at, opens_at) = (Some(Timestamp(0)), Some(Timestamp(1_000_000_000)));
+        let prequeue_at = Some(Timestamp(0));
+        let opens_at = Some(Timestamp(1_000_000_000));
         let sale = Sale { method: Method::Draw, prequeue_at, opens_at, admission, ..Sale::default() };
         let mut shard = shard(layout(10, 10), sale);
         for first in (1..=ENTRANTS).step_by(1_000) {
@@ -272,11 +279,13 @@ fn measure_queue(criterion: &mut Criterion) {
 fn gaps(criterion: &mut Criterion) {
     let joined = |method: Method, count: u64, left: std::ops::Range<u64>, step: usize| {
         let admission = Admission { rate_per_minute: 60_000_000, active_max: 1, ..Admission::default() };
-        let (prequeue_at, opens_at) = (Some(Timestamp(0)), Some(Timestamp(1_000_000_000)));
+        let prequeue_at = Some(Timestamp(0));
+        let opens_at = Some(Timestamp(1_000_000_000));
         let mut shard = shard(layout(10, 10), Sale { method, prequeue_at, opens_at, admission, ..Sale::default() });
         let join = |user: u64| ShardCommand::JoinQueue(JoinQueue { showtime: SHOWTIME, user: UserId(user.into()) });
         let leave = |number: u64| {
-            let (user, ticket) = (UserId(number.into()), TicketNumber(number));
+            let user = UserId(number.into());
+            let ticket = TicketNumber(number);
             ShardCommand::LeaveQueue(LeaveQueue { showtime: SHOWTIME, user, ticket })
         };
         apply(&mut shard, 2, (1..=count).map(join).collect());
@@ -321,7 +330,8 @@ fn waitlist(criterion: &mut Criterion) {
     let mut shard = shard(layout(10, 100), sale);
     apply(&mut shard, 2, (0..1_000).map(|seat| hold(u64::from(seat) + 1, seat)).collect());
     let join = |user: u64| {
-        let (category, together) = (None, true);
+        let category = None;
+        let together = true;
         let user = UserId(u128::from(user) + 1_000_000);
         ShardCommand::JoinWaitlist(JoinWaitlist { showtime: SHOWTIME, user, quantity: 4, category, together })
     };

@@ -75,8 +75,10 @@ fn quantile(sorted: &[Duration], share: f64) -> f64 {
 
 /// Alternates between short runs of bare syncs and of appends.
 fn side_by_side() {
-    let (mut bare, (wal, runtime, _dir)) = (Bare::new(), open());
-    let (mut of_bare, mut of_append) = (Vec::new(), Vec::new());
+    let mut bare = Bare::new();
+    let (wal, runtime, _dir) = open();
+    let mut of_bare = Vec::new();
+    let mut of_append = Vec::new();
     for _ in 0..TURNS {
         for _ in 0..IN_A_TURN {
             let begun = Instant::now();
@@ -94,7 +96,9 @@ fn side_by_side() {
     of_bare.sort_unstable();
     of_append.sort_unstable();
     for (what, times) in [("bare write and fdatasync", &of_bare), ("append, durable", &of_append)] {
-        let (p50, p99, count) = (quantile(times, 0.5), quantile(times, 0.99), times.len());
+        let p50 = quantile(times, 0.5);
+        let p99 = quantile(times, 0.99);
+        let count = times.len();
         println!("{what}: p50 {p50:.3} ms, p99 {p99:.3} ms ({count} in turn with the other)");
     }
     let ratio = |share| quantile(&of_append, share) / quantile(&of_bare, share);
@@ -106,7 +110,8 @@ fn side_by_side() {
 fn entries_per_sync() {
     for groups in [1, 8, 64] {
         let (wal, runtime, _dir) = open();
-        let (begun, frames) = (Instant::now(), wal.stats().frames);
+        let begun = Instant::now();
+        let frames = wal.stats().frames;
         let entries: u64 = runtime.block_on(async {
             let appending = (0..groups).map(|number| {
                 let wal = wal.clone();

@@ -240,7 +240,8 @@ impl<C: Connector> Client<C> {
     ) -> Result<Response<Incoming>, Error> {
         self.shared.counters.attempts.fetch_add(1, Ordering::Relaxed);
         let position = self.shared.preferred.load(Ordering::Relaxed) % self.shared.gateways.len();
-        let (gateway, body) = (&self.shared.gateways[position], call.body?);
+        let gateway = &self.shared.gateways[position];
+        let body = call.body?;
         let mut request = Self::request(gateway, &call.method, &call.path, call.token, None, &body, call.media)?;
         for &(name, value) in headers {
             let header = HeaderName::try_from(name).ok().zip(HeaderValue::try_from(value).ok());
@@ -265,7 +266,8 @@ impl<C: Connector> Client<C> {
 
     /// Counts an unanswered attempt at the gateway at `position`, and prefers the next one.
     fn fail_over(&self, position: usize) {
-        let (counters, next) = (&self.shared.counters, (position + 1) % self.shared.gateways.len());
+        let counters = &self.shared.counters;
+        let next = (position + 1) % self.shared.gateways.len();
         counters.unanswered.fetch_add(1, Ordering::Relaxed);
         let moved = self.shared.preferred.compare_exchange(position, next, Ordering::Relaxed, Ordering::Relaxed);
         if moved.is_ok() && next != position {
@@ -369,7 +371,8 @@ impl<C: Connector> Client<C> {
             request.headers_mut().insert(HeaderName::from_static("vestibule-rehearsal"), token.clone());
         }
         self.shared.http.request(request).await.map_err(|error| {
-            let (gateway, reason) = (gateway.to_string(), format_error_chain(&error));
+            let gateway = gateway.to_string();
+            let reason = format_error_chain(&error);
             if error.is_connect() { Error::Unreachable { gateway, reason } } else { Error::Lost { gateway, reason } }
         })
     }
@@ -614,7 +617,8 @@ mod tests {
             (6, Some(1), 1.0, 1.6),
         ] {
             let (shortest, longest) = pauses(attempt, asked);
-            let (few, case) = ((most - least) / 20.0, format!("{attempt} {asked:?}: {shortest} {longest}"));
+            let few = (most - least) / 20.0;
+            let case = format!("{attempt} {asked:?}: {shortest} {longest}");
             assert!((least..least + few).contains(&shortest), "{case}");
             assert!((most - few..=most).contains(&longest), "{case}");
         }

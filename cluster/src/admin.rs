@@ -203,7 +203,8 @@ impl Admin {
     async fn directory_overview(&self, timeout: Duration) -> Overview {
         let (nodes, placements) = join(self.nodes_within(timeout), self.placements_within(timeout)).await;
         let silence = nodes.as_ref().err().or(placements.as_ref().err()).map(ToString::to_string);
-        let (nodes, placements) = (nodes.unwrap_or_default(), placements.unwrap_or_default());
+        let nodes = nodes.unwrap_or_default();
+        let placements = placements.unwrap_or_default();
         Overview { nodes, placements, reports: Vec::new(), silence }
     }
 
@@ -281,7 +282,8 @@ impl Admin {
         }
         let incarnation = u128::from_str_radix(&status.incarnation, 16)
             .map_err(|_| AdminError::Failed(format!("{address} did not report a valid data incarnation")))?;
-        let (number, address) = (NodeNumber(node), address.to_owned());
+        let number = NodeNumber(node);
+        let address = address.to_owned();
         let request = RegisterNode { node: number, expected_version: None, address, incarnation };
         self.propose_to_directory(DirectoryCommand::RegisterNode(request)).await?;
         self.node(node).await
@@ -450,7 +452,8 @@ mod tests {
 
     #[tokio::test]
     async fn add_node_requires_advertised_address() {
-        let ((leader, known), (waiting, address)) = (FakeNode::start().await, FakeNode::start().await);
+        let (leader, known) = FakeNode::start().await;
+        let (waiting, address) = FakeNode::start().await;
         register(&mut leader.state());
         let member = |address: &str| v1::Member { node: 5, address: address.to_owned(), state: String::new() };
         let says = |address: &str| v1::StatusResponse {

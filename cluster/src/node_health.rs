@@ -108,7 +108,8 @@ impl HealthReports {
             times.sort_unstable();
             times.get(voters.len() / 2).map_or(UNREACHABLE_MS, |time| sync_ms(node).max(*time))
         };
-        let (leader_ms, leader_link_ms) = (commit_ms(leader, &|it| it.sync_ms), commit_ms(leader, &|_| 0));
+        let leader_ms = commit_ms(leader, &|it| it.sync_ms);
+        let leader_link_ms = commit_ms(leader, &|_| 0);
         let is_better = |&voter: &NodeId| {
             let voter_ms = commit_ms(voter, &|it| it.sync_ms.max(it.sync_max_ms));
             // A read needs two round trips within an election timeout. So slow links stop a leader, and slow disks do not.

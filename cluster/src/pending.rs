@@ -101,7 +101,8 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn each_request_expires_at_its_own_deadline() {
-        let (begun, mut pending) = (Instant::now(), PendingRequests::default());
+        let begun = Instant::now();
+        let mut pending = PendingRequests::default();
         let keys = [2_000, 300, 500, 500].map(|millis| pending.insert(begun + Duration::from_millis(millis), millis));
         assert_eq!(pending.remove(keys[1]), Some(300));
         assert_eq!((pending.expired().await, begun.elapsed().as_millis()), (vec![500, 500], 500));

@@ -105,7 +105,8 @@ impl Zones {
 
     /// The voters of a new group: the least loaded `open` nodes, in different zones.
     pub fn voters(&self, wanted: &Voters, open: &BTreeSet<NodeId>) -> BTreeSet<NodeId> {
-        let (loads, mut voters) = (replica_counts(wanted, open), BTreeSet::new());
+        let loads = replica_counts(wanted, open);
+        let mut voters = BTreeSet::new();
         for _ in 0..REPLICAS {
             voters.extend(self.least_loaded(&loads, open, &voters));
         }
@@ -288,7 +289,9 @@ mod tests {
 
     #[test]
     fn new_groups_span_three_zones_evenly() {
-        let (zones, all, mut wanted) = (zones("aabbcc"), nodes(1..=6), Voters::new());
+        let zones = zones("aabbcc");
+        let all = nodes(1..=6);
+        let mut wanted = Voters::new();
         for group in (0..12).map(GroupId) {
             wanted.insert(group, zones.voters(&wanted, &all));
         }
@@ -298,7 +301,8 @@ mod tests {
 
     #[test]
     fn groups_spread_into_new_zones_and_stay_spread() {
-        let (zones, all) = (zones("aaabbc"), nodes(1..=6));
+        let zones = zones("aaabbc");
+        let all = nodes(1..=6);
         let mut wanted = placed(7, &nodes(1..=3));
         assert_eq!(zones.decisive(&wanted[&GroupId(1)]), Some("a"));
         assert!(zones.spread(&wanted, &nodes(2..=6)).is_empty(), "node 1 may be anywhere");
@@ -321,7 +325,8 @@ mod tests {
         assert_eq!(replica_counts(&next, &active)[&4], 0);
         assert!(replica_counts(&next, &active)[&5] > 0);
         // Node 2 leaves and node 3 is full, so only nodes 1 and 5 can take its replicas.
-        let (active, open) = (nodes([1, 3, 4, 5]), nodes([1, 5]));
+        let active = nodes([1, 3, 4, 5]);
+        let open = nodes([1, 5]);
         let next: Voters = wanted.clone().into_iter().chain(repair(&wanted, &active, &open)).collect();
         assert!(next.values().all(|voters| *voters == nodes([1, 3, 5])), "{next:?}");
         // No node has room, so node 2 keeps its replicas.

@@ -184,7 +184,8 @@ impl Inheritance {
         });
         let blocks = self.blocks.iter().flat_map(|block| {
             block.seats.chunks(SEATS_MAX).map(|seats| {
-                let (reason, channel) = (block.reason.clone(), block.channel.clone());
+                let reason = block.reason.clone();
+                let channel = block.channel.clone();
                 ShowtimeChange::Block(BlockView { seats: seats.to_vec(), reason, channel })
             })
         });

@@ -119,7 +119,8 @@ pub fn root(from: u64, count: u64, perfect: &mut impl FnMut(u64, u64) -> Option<
 
 /// The audit path of leaf `index` of `count`, from the leaf up; see [`root`] for `perfect`.
 pub fn proof(index: u64, count: u64, perfect: &mut impl FnMut(u64, u64) -> Option<Hash>) -> Vec<Hash> {
-    let (mut from, mut count) = (0, count);
+    let mut from = 0;
+    let mut count = count;
     let mut path = Vec::new();
     while count > 1 {
         let left = split(count);
@@ -142,7 +143,8 @@ pub fn verify(leaf: &Hash, index: u64, count: u64, path: &[Hash], root: &Hash) -
         return false;
     }
     // RFC 9162, 2.1.3.2.
-    let (mut at, mut last) = (index, count - 1);
+    let mut at = index;
+    let mut last = count - 1;
     let mut node = *leaf;
     for sibling in path {
         if last == 0 {

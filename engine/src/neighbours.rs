@@ -62,7 +62,9 @@ pub(crate) fn by_position(section: &Section) -> Vec<PlacedRow> {
     let all: Vec<u64> = (0..rows.len()).flat_map(steps_of).collect();
     let usual_of_all = typical_spacing(all);
     let place = |row: usize| {
-        let (order, steps, listed) = (&orders[row], steps_of(row), &section.rows[row].seats);
+        let order = &orders[row];
+        let steps = steps_of(row);
+        let listed = &section.rows[row].seats;
         let usual = if steps.len() < SPACING_SAMPLES_MIN { usual_of_all } else { typical_spacing(steps.clone()) };
         let is_wide = |step: u64| usual > 0 && u128::from(step) * AISLE_RATIO.1 > u128::from(usual) * AISLE_RATIO.0;
         let is_marked =
@@ -142,7 +144,8 @@ fn seats_in_order(points: &[Point]) -> Vec<usize> {
     };
     let one = farthest(0);
     let other = farthest(one);
-    let (first, last) = (points[one.min(other)], points[one.max(other)]);
+    let first = points[one.min(other)];
+    let last = points[one.max(other)];
     sort_if_shorter(points, |seat| points[seat].from(first).dot(last.from(first)))
 }
 
@@ -175,7 +178,8 @@ mod tests {
     /// Builds a section from row names and seat coordinates.
     fn section(rows: &[(&str, Vec<(i32, i32)>)]) -> Section {
         let seat = |((x, y), number): ((i32, i32), usize)| {
-            let (number, category) = (number.to_string(), CategoryId(0));
+            let number = number.to_string();
+            let category = CategoryId(0);
             Seat { guid: number.clone(), number, x, y, category, flags: 0 }
         };
         let row = |(name, seats): &(&str, Vec<(i32, i32)>)| {

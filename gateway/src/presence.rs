@@ -123,7 +123,8 @@ impl Presence {
         }
         let entry = stripe.entry(key).or_default();
         if let Some(ticket) = ticket {
-            (entry.ticket, entry.ticket_age_rounds) = (ticket, 0);
+            entry.ticket = ticket;
+            entry.ticket_age_rounds = 0;
         }
         change(entry);
     }
@@ -163,7 +164,8 @@ impl Presence {
     /// Updates a ticket's state without counting as activity.
     pub(crate) fn set_ticket_state(&self, key: Key, ticket: KnownTicketState) {
         if let Some(entry) = self.stripe(key.1).lock().get_mut(&key) {
-            (entry.ticket, entry.ticket_age_rounds) = (ticket, 0);
+            entry.ticket = ticket;
+            entry.ticket_age_rounds = 0;
         }
     }
 }

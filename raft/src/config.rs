@@ -98,7 +98,8 @@ pub struct NodeOptions {
 
 impl Default for NodeOptions {
     fn default() -> Self {
-        let (calm, pack_after) = (Duration::from_secs(5 * 60), crate::state::COMPRESS_AFTER);
+        let calm = Duration::from_secs(5 * 60);
+        let pack_after = crate::state::COMPRESS_AFTER;
         Self {
             meter: Arc::new(Unmeasured),
             version: Version::default(),

@@ -25,7 +25,8 @@ pub struct Finding {
 
 impl Finding {
     pub(crate) fn damage(file: impl Into<String>, reason: impl Into<String>) -> Self {
-        let (file, reason) = (file.into(), reason.into());
+        let file = file.into();
+        let reason = reason.into();
         Self { is_damage: true, file, offset: None, group: None, index: None, key: None, reason }
     }
 

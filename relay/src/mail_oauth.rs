@@ -60,7 +60,8 @@ impl OAuthClient {
             (CONTENT_TYPE, HeaderValue::from_static("application/x-www-form-urlencoded")),
             (ACCEPT, HeaderValue::from_static("application/json")),
         ]);
-        let (form, requested_at) = (settings.token_request(), Instant::now());
+        let form = settings.token_request();
+        let requested_at = Instant::now();
         let answer = self.outbound.send(Method::POST, &self.address, headers, form.into()).await;
         let answer = answer.map_err(|error| format!("the token endpoint failed: {error}"))?;
         let body: Value = serde_json::from_slice(&answer.body).unwrap_or_default();

@@ -44,7 +44,8 @@ impl Relay {
         park_after: Duration,
     ) -> Self {
         let metrics = Metrics::new(deliverers.iter().map(|deliverer| deliverer.sink()));
-        let (leases, stop) = (AtomicU32::new(0), watch::Sender::new(false));
+        let leases = AtomicU32::new(0);
+        let stop = watch::Sender::new(false);
         let context = Arc::new(Context {
             cluster,
             clock,
@@ -116,7 +117,8 @@ impl Relay {
 
     /// Renders the metrics as OpenMetrics. The delay and dead-letter gauges are current and cover the whole cluster.
     pub async fn metrics(&self) -> String {
-        let (views, context) = (self.query_sinks().await, &self.context);
+        let views = self.query_sinks().await;
+        let context = &self.context;
         let silent = views.iter().filter(|view| view.is_none()).count();
         let sinks: Vec<_> = views.into_iter().flatten().flat_map(|view| view.sinks).collect();
         context.metrics.render(&sinks, context.clock.now(), context.leases.load(Ordering::Relaxed), silent)

@@ -148,7 +148,8 @@ impl Settings {
                 return Err(invalid_setting(&place)("the name must be 1 to 40 letters, digits and hyphens"));
             }
             let broker = Broker::with_credentials(&settings.connection, &settings.credentials);
-            let (sink, broker) = (format!("broker:{name}"), broker.map_err(invalid_setting(&place))?);
+            let sink = format!("broker:{name}");
+            let broker = broker.map_err(invalid_setting(&place))?;
             let event_types = BrokerDeliverer::event_types(flow.events.take()).map_err(invalid_setting(&place))?;
             let limits = flow.limits(DEFAULT_CONNECTIONS).map_err(invalid_setting(&place))?;
             deliverers.push(Arc::new(BrokerDeliverer {

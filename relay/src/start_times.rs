@@ -45,7 +45,9 @@ impl StartTimeSync {
     /// Synchronises all showtimes. Returns the directory's event sequence at the start of the scan.
     async fn sync_all(&mut self) -> Result<Sequence, CallError> {
         let from = Timestamp(self.context.clock.now().0.saturating_sub(LOOKBACK_MILLIS));
-        let (mut after, mut first, mut current) = (None, None, BTreeMap::new());
+        let mut after = None;
+        let mut first = None;
+        let mut current = BTreeMap::new();
         self.unreachable.clear();
         loop {
             let page = self.context.cluster.starts(from, after).await?;

@@ -13,7 +13,8 @@ use vestibule_sim::{HostResult, Observation, Site};
 struct Stall(Rc<RefCell<Option<(u64, Token)>>>, Rc<RefCell<BTreeMap<String, u64>>>);
 
 async fn kiosk(site: Site, Stall(counter, book): Stall) -> HostResult {
-    let (client, showtime) = (site.client(), ShowtimeId(site.catalogue().await.showtimes[0].to_string()));
+    let client = site.client();
+    let showtime = ShowtimeId(site.catalogue().await.showtimes[0].to_string());
     let wish = HoldRequest::Best { best: BestSeats { quantity: 1, ..BestSeats::default() } };
     let salt = std::env::var("KIOSK_FORGETS").map_or(0, |_| site.dice("salt").number());
     loop {
@@ -36,7 +37,8 @@ async fn kiosk(site: Site, Stall(counter, book): Stall) -> HostResult {
 }
 
 async fn people(site: Site, Stall(counter, _): Stall) -> HostResult {
-    let (client, mut person) = (site.client(), 0);
+    let client = site.client();
+    let mut person = 0;
     while !site.is_closing() || counter.borrow().is_some() {
         if counter.borrow().is_none()
             && let Ok(guest) = client.guest().await
@@ -62,7 +64,9 @@ fn one_each(observation: &Observation, Stall(_, book): &Stall, seated: &mut BTre
 
 fn main() -> ExitCode {
     let stall = Stall::default();
-    let (street, watched, mut seated) = (stall.clone(), stall.clone(), BTreeSet::new());
+    let street = stall.clone();
+    let watched = stall.clone();
+    let mut seated = BTreeSet::new();
     vestibule_sim::simulation!()
         .settings("line = none\ntuning = usual")
         .service("kiosk", move |site| kiosk(site, stall.clone()))

@@ -162,7 +162,9 @@ impl SimDisk {
     pub fn clear_faults(&self) {
         let mut inner = self.lock();
         inner.failures.clear();
-        (inner.sync_delay, inner.delay, inner.capacity) = (Duration::ZERO, Duration::ZERO, u64::MAX);
+        inner.sync_delay = Duration::ZERO;
+        inner.delay = Duration::ZERO;
+        inner.capacity = u64::MAX;
     }
 
     /// Applies the data loss of a power cut: only data that reached the platter remains. Open handles become invalid.
@@ -217,7 +219,8 @@ impl SimDisk {
     /// Limits the total size of all files, including existing ones, to this many bytes.
     pub fn set_capacity(&self, capacity: u64) {
         let mut inner = self.lock();
-        (inner.capacity, inner.was_full) = (capacity, false);
+        inner.capacity = capacity;
+        inner.was_full = false;
     }
 
     /// Lets `syncs` more file syncs succeed, then fails one.
@@ -233,13 +236,15 @@ impl SimDisk {
     /// Sets how long a sync takes.
     pub fn set_sync_delay(&self, delay: Duration) {
         let mut inner = self.lock();
-        (inner.sync_delay, inner.was_slow) = (delay, false);
+        inner.sync_delay = delay;
+        inner.was_slow = false;
     }
 
     /// Sets how long a write or a read takes.
     pub fn set_delay(&self, delay: Duration) {
         let mut inner = self.lock();
-        (inner.delay, inner.was_slow) = (delay, false);
+        inner.delay = delay;
+        inner.was_slow = false;
     }
 
     /// Whether a delayed operation is in progress. It takes its full time even if the delay is removed meanwhile.
@@ -550,7 +555,8 @@ impl Disk for SimDisk {
         Box::pin(async move {
             self.power.check().await;
             let inner = self.lock();
-            let (file, life) = (inner.file_id(name)?, inner.life);
+            let file = inner.file_id(name)?;
+            let life = inner.life;
             Ok(Arc::new(SimFile { disk: self.clone(), file, life }) as Arc<dyn DiskFile>)
         })
     }

@@ -45,7 +45,8 @@ impl Site {
     pub fn client(&self) -> Client<HttpConnector> {
         let urls = (1..=self.options.gateways).map(|number| format!("http://{}:{PORT}", gateway_name(number)));
         let luck = self.dice(&format!("client {}", self.clients.replace(self.clients.get() + 1))).number();
-        let (connector, settings) = (HttpConnector::new(self.trace.clone()), self.options.web.client.clone());
+        let connector = HttpConnector::new(self.trace.clone());
+        let settings = self.options.web.client.clone();
         Client::with_connector(connector, urls.collect::<Vec<_>>(), settings, luck).expect("the URLs are well formed")
     }
 
@@ -130,12 +131,19 @@ impl Extensions {
         shop.web.expect_visitors(self.workloads.len());
         let services = self.services.drain(..).map(|host| (host, true));
         for ((name, software), is_service) in services.chain(self.workloads.drain(..).map(|host| (host, false))) {
-            let (options, shop, trace, complaint) = (options.clone(), shop.clone(), trace.clone(), complaint.clone());
+            let options = options.clone();
+            let shop = shop.clone();
+            let trace = trace.clone();
+            let complaint = complaint.clone();
             let lives = Cell::new(0);
             plant.add_host(name, is_service, move || {
                 lives.set(lives.get() + 1);
-                let (options, shop, trace, clients) = (options.clone(), shop.clone(), trace.clone(), Cell::new(0));
-                let (web, complaint) = (shop.web.clone(), complaint.clone());
+                let options = options.clone();
+                let shop = shop.clone();
+                let trace = trace.clone();
+                let clients = Cell::new(0);
+                let web = shop.web.clone();
+                let complaint = complaint.clone();
                 let running = software(Site { name, life: lives.get(), options, shop, trace, clients });
                 async move {
                     if let Err(error) = running.await {

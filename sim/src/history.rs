@@ -353,7 +353,8 @@ mod tests {
         let history = History::new(Trace::default());
         let attempt = || history.attempt("gateway-1", GROUP, RequestId(1), ask(1));
         let no = || Answer::NotDone("no leader".to_owned());
-        let (one, other) = (attempt(), attempt());
+        let one = attempt();
+        let other = attempt();
         one.end(no());
         assert_eq!(told(&history), ["0 called"], "the other attempt is still under way");
         other.end(no());

@@ -405,7 +405,8 @@ impl Machine {
         };
         let incoming = net::listen(PORT, self.trace.clone(), self.certificate.clone()).await?;
         let mut options = self.options.clone();
-        (options.meter, options.version.level) = (Arc::new(self.memory.clone()), self.running.get());
+        options.meter = Arc::new(self.memory.clone());
+        options.version.level = self.running.get();
         options.name.clone_from(&self.name.borrow());
         options.replace_dead_after = self.replace_dead_after.get().or(options.replace_dead_after);
         Node::start_with(options, self.config.clone(), seams, incoming).await
@@ -419,7 +420,8 @@ impl Machine {
 
 fn node_options(id: NodeId, options: &Options) -> NodeOptions {
     let mut node = NodeOptions::default();
-    (node.zone, node.calm) = (options.zone(id), REBALANCING_FREEZE);
+    node.zone = options.zone(id);
+    node.calm = REBALANCING_FREEZE;
     if let Some(upgrade) = &options.upgrade {
         node.version.client_memory = upgrade.client_memory;
     }

@@ -111,7 +111,8 @@ impl ProviderLedger {
 
     /// Applies the changes that are due (or all scheduled changes) and takes the resulting webhooks.
     pub(crate) fn take_page_webhooks(&self, all: bool) -> Vec<WebhookEvent> {
-        let (mut inner, until) = (self.lock(), if all { Duration::MAX } else { self.trace.now() });
+        let mut inner = self.lock();
+        let until = if all { Duration::MAX } else { self.trace.now() };
         self.apply_bank_responses(&mut inner, until);
         self.advance_refunds(&mut inner, until);
         std::mem::take(&mut inner.page_webhooks)

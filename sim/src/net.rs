@@ -38,7 +38,8 @@ impl Connection {
 
     /// One end of a connection to a node. These connections are watched for stalls.
     fn to_node(stream: TcpStream, trace: Trace, side: Side) -> io::Result<Self> {
-        let (local, peer) = (stream.local_addr()?, stream.peer_addr()?);
+        let local = stream.local_addr()?;
+        let peer = stream.peer_addr()?;
         let addresses = if side == Side::Client { (local, peer) } else { (peer, local) };
         let counts = trace.stalls.register(addresses, side);
         Ok(Self { stream, trace, counts, addresses: Some(addresses) })
@@ -169,7 +170,8 @@ impl Connector for SimConnector {
     fn channel(&self, address: &str) -> io::Result<Channel> {
         let Self { trace, certificate } = self.clone();
         let connect = move |uri: Uri| {
-            let (trace, certificate) = (trace.clone(), certificate.clone());
+            let trace = trace.clone();
+            let certificate = certificate.clone();
             async move {
                 let host = uri.host().unwrap_or_default().to_owned();
                 let stream = TcpStream::connect((host, uri.port_u16().unwrap_or_default())).await?;

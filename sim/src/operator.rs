@@ -249,7 +249,8 @@ impl Operator {
     async fn do_flood(&self, cluster: &dyn Cluster, group: GroupId) {
         let command = ShardCommand::ReleaseHold(ReleaseHold { hold: HoldId::default(), user: UserId(1) });
         let envelope = Envelope { request: None, command };
-        let (mut refused, mut answered) = (0, 0);
+        let mut refused = 0;
+        let mut answered = 0;
         for _ in 0..FLOOD_ROUNDS {
             let asked = (0..FLOOD_WIDTH).map(|_| cluster.propose::<Shard>(group, &envelope, FLOOD_TIMEOUT));
             for answer in join_all(asked).await {

@@ -78,7 +78,8 @@ impl Pauser {
     async fn starve(&self, span: Duration) {
         let mut last = None;
         for index in 0..span.as_nanos().div_ceil(self.tick.as_nanos()) * TASKS_PER_STEP {
-            let (tick, pause) = (self.tick, self.latest.borrow().clone());
+            let tick = self.tick;
+            let pause = self.latest.borrow().clone();
             last = Some(tokio::spawn(async move {
                 if index.is_multiple_of(TASKS_PER_STEP) && pause.is_active() {
                     tokio::time::advance(tick).await;
@@ -102,8 +103,10 @@ mod tests {
     fn wake_ups(tick_ms: u64, resume_at_ms: u128) -> Vec<u128> {
         let tick = Duration::from_millis(tick_ms);
         let mut sim = turmoil::Builder::new().tick_duration(tick).build();
-        let (pauser, times) = (Rc::new(Pauser::new(tick)), Arc::new(Mutex::new(Vec::new())));
-        let (host, recorded) = (pauser.clone(), times.clone());
+        let pauser = Rc::new(Pauser::new(tick));
+        let times = Arc::new(Mutex::new(Vec::new()));
+        let host = pauser.clone();
+        let recorded = times.clone();
         sim.client("host", async move {
             let start = tokio::time::Instant::now();
             let task = tokio::spawn(async move {

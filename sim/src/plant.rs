@@ -105,9 +105,11 @@ impl Plant {
         let mut pausers = BTreeMap::new();
         let mut pauser_of = |host: String| pausers.entry(host).or_insert(Rc::new(Pauser::new(options.tick))).clone();
         for machine in machines.values() {
-            let (machine, pauser) = (machine.clone(), pauser_of(host_name(machine.id)));
+            let pauser = pauser_of(host_name(machine.id));
+            let machine = machine.clone();
             sim.host(host_name(machine.id), move || {
-                let (machine, pauser) = (machine.clone(), pauser.clone());
+                let machine = machine.clone();
+                let pauser = pauser.clone();
                 async move {
                     pauser.run(machine.run()).await;
                     Ok(())
@@ -118,9 +120,11 @@ impl Plant {
             .map(|number| Rc::new(Gateway::new(number, options.clone(), trace.clone(), shop.clone())))
             .collect();
         for gateway in &gateways {
-            let (gateway, pauser) = (gateway.clone(), pauser_of(gateway_name(gateway.number)));
+            let pauser = pauser_of(gateway_name(gateway.number));
+            let gateway = gateway.clone();
             sim.host(gateway_name(gateway.number), move || {
-                let (gateway, pauser) = (gateway.clone(), pauser.clone());
+                let gateway = gateway.clone();
+                let pauser = pauser.clone();
                 async move {
                     pauser.run(gateway.run()).await;
                     Ok(())

@@ -115,7 +115,8 @@ impl<M: StateMachine, N: Model<Command = M::Command>> Typed<M, N> {
 
     /// Checks that the model has evicted as many events as the state machine.
     fn compare_evicted(&self) -> Result<(), String> {
-        let (oldest, forgotten) = (self.machine.events(1, 0).err().unwrap_or(1), self.model.forgotten());
+        let oldest = self.machine.events(1, 0).err().unwrap_or(1);
+        let forgotten = self.model.forgotten();
         if oldest == forgotten + 1 {
             return Ok(());
         }
@@ -131,7 +132,8 @@ impl<M: StateMachine, N: Model<Command = M::Command>> Typed<M, N> {
         }
         let differs = modelled.iter().zip(events).position(|(modelled, event)| modelled != event);
         let place = differs.unwrap_or(modelled.len().min(events.len()));
-        let (event, modelled) = (events.get(place), modelled.get(place));
+        let event = events.get(place);
+        let modelled = modelled.get(place);
         Err(format!("{}: the event is {event:?}, but the model says {modelled:?}", self.group))
     }
 }

@@ -63,7 +63,8 @@ async fn until(condition: impl Fn() -> bool) {
 }
 
 pub(crate) async fn take_backup(trace: &Trace, cluster: &GrpcCluster, admin: &Admin) -> Outcome<Vec<u8>> {
-    let (begun_at, groups) = (SimClock::new(trace.clone()).now(), admin.group_plan().await?.count);
+    let begun_at = SimClock::new(trace.clone()).now();
+    let groups = admin.group_plan().await?.count;
     let mut writer = BackupWriter::new(Vec::new(), &BackupHead { cluster: "sim".into(), begun_at, groups })?;
     for group in (0..=groups).map(GroupId) {
         let mut taken = cluster.backup(group).await?;
@@ -83,10 +84,12 @@ pub(crate) async fn start_node(
     mut config: NodeConfig,
     file: Option<&[u8]>,
 ) -> Outcome<Node> {
-    (config.wal.segment_len, config.wal.ballast_len) = (1 << 20, 0);
-    let (power, tally) = (Power::of_machine(), Tally::default());
-    let (disk, clock) =
-        (SimDisk::of_machine(dice.number(), power.clone(), tally.clone()), SimClock::new(trace.clone()));
+    config.wal.segment_len = 1 << 20;
+    config.wal.ballast_len = 0;
+    let power = Power::of_machine();
+    let tally = Tally::default();
+    let disk = SimDisk::of_machine(dice.number(), power.clone(), tally.clone());
+    let clock = SimClock::new(trace.clone());
     let owner = Owner { cluster: 0x52, node: config.id, incarnation: dice.wide() };
     Wal::create(&disk, owner).await?;
     let seams = NodeSeams {
@@ -195,7 +198,8 @@ impl Restore {
     }
 
     async fn check(&self) -> Outcome<()> {
-        let ((cluster, admin), orders) = (self.client((1..=NODES).map(address).collect()), self.orders.take());
+        let (cluster, admin) = self.client((1..=NODES).map(address).collect());
+        let orders = self.orders.take();
         if orders.is_empty() {
             return Err("no order was completed before the backup, so the restore proves nothing".into());
         }

@@ -79,7 +79,8 @@ impl Stalls {
                     let counts = sockets.get(&(addresses, side)).and_then(Weak::upgrade);
                     counts.map_or(0, |counts| counts.written.load(Ordering::Relaxed))
                 };
-                let (from_client, from_server) = (written(Side::Client), written(Side::Server));
+                let from_client = written(Side::Client);
+                let from_server = written(Side::Server);
                 suspects.insert(addresses, Suspect { from_client, from_server, until: now + STALL_MAX });
             }
         }
@@ -108,8 +109,10 @@ mod tests {
 
     /// A connection whose server has read 4 of the client's 10 bytes.
     fn connection() -> (Stalls, Arc<ByteCounts>, Arc<ByteCounts>) {
-        let (stalls, addresses) = (Stalls::default(), ((CLIENT, 50_000).into(), (SERVER, 7101).into()));
-        let (client, server) = (stalls.register(addresses, Side::Client), stalls.register(addresses, Side::Server));
+        let stalls = Stalls::default();
+        let addresses = ((CLIENT, 50_000).into(), (SERVER, 7101).into());
+        let client = stalls.register(addresses, Side::Client);
+        let server = stalls.register(addresses, Side::Server);
         client.written.store(10, Ordering::Relaxed);
         server.read.store(4, Ordering::Relaxed);
         (stalls, client, server)

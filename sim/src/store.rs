@@ -196,8 +196,11 @@ impl SimStore {
     /// Cancels all planned failures and delays.
     pub fn clear_faults(&self) {
         let mut inner = self.lock();
-        (inner.room, inner.failure, inner.read_failure) = (None, None, None);
-        (inner.delay, inner.flush_delay) = (Duration::ZERO, Duration::ZERO);
+        inner.room = None;
+        inner.failure = None;
+        inner.read_failure = None;
+        inner.delay = Duration::ZERO;
+        inner.flush_delay = Duration::ZERO;
     }
 
     /// Sets how long a write takes.
@@ -287,7 +290,8 @@ impl SimStore {
     /// Replaces the store with an empty one, as an operator does with damaged checkpoints.
     pub fn wipe(&self) {
         let mut inner = self.lock();
-        (inner.image, inner.replacement) = (Image::default(), None);
+        inner.image = Image::default();
+        inner.replacement = None;
     }
 
     /// The rows that would survive any power cut.
@@ -298,7 +302,8 @@ impl SimStore {
     /// Replaces all rows with an older copy.
     pub fn put_back(&self, rows: Rows) {
         let mut inner = self.lock();
-        (inner.image, inner.replacement) = (Image { cached: rows.clone(), durable: rows, ..Image::default() }, None);
+        inner.image = Image { cached: rows.clone(), durable: rows, ..Image::default() };
+        inner.replacement = None;
     }
 
     /// Flips a bit of one durable value. Returns its namespace, or `None` if there is no value.
@@ -484,7 +489,8 @@ mod tests {
 
     #[test]
     fn injected_read_failure_occurs_once() {
-        let (tally, mut sim) = (Tally::default(), turmoil::Builder::new().build());
+        let tally = Tally::default();
+        let mut sim = turmoil::Builder::new().build();
         let store = SimStore::of_machine(1, Power::default(), tally.clone());
         store.fail_read_after(1);
         sim.client("reader", async move {

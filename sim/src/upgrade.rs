@@ -60,7 +60,8 @@ impl Upgrades {
     pub fn act(&mut self, plant: &Plant, is_last_call: bool) {
         let now = plant.elapsed();
         let Some(options) = self.options.clone().filter(|_| now >= self.next) else { return };
-        (self.next, self.is_last_call) = (now + POLL_INTERVAL, is_last_call);
+        self.next = now + POLL_INTERVAL;
+        self.is_last_call = is_last_call;
         self.restart(plant);
         if let Some((node, until)) = self.turn {
             let runs = plant.machines[&node].node().is_some() && plant.machines[&node].runs_what_is_installed();

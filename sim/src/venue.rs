@@ -11,7 +11,8 @@ const AREAS: [(&str, u32, &str); 2] = [("Terrace", 12, "Lower"), ("Gallery", 6, 
 pub(crate) fn layout(seats: usize) -> SeatMap {
     let plan = plan::arena(seats).expect("the options name sizes that there are plans for");
     let areas = AREAS.map(|(name, capacity, category)| {
-        let (name, category) = (name.to_owned(), category.to_owned());
+        let name = name.to_owned();
+        let category = category.to_owned();
         ExtraArea { name, capacity, category }
     });
     plan::import_with_areas(plan.as_bytes(), &areas).expect("the generated plan is valid")

@@ -133,7 +133,8 @@ impl World {
         let mut shop = Shop::new(History::new(trace.clone()));
         shop.is_organiser_idle = plan.is_organiser_idle;
         shop.needs_receipts = plan.backup_at.is_some();
-        (shop.clerks, shop.has_staff) = (plan.clerks, plan.has_staff);
+        shop.clerks = plan.clerks;
+        shop.has_staff = plan.has_staff;
         plan.adapter.into_iter().for_each(|service| shop.web.books.use_fake(service));
         if let count @ 1.. = plan.browsers {
             own.workloads.push((BROWSERS_HOST, Box::new(move |site| Box::pin(crate::browsers::run(site, count)))));

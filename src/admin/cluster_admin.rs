@@ -69,7 +69,9 @@ async fn wait_for_placement(admin: &Admin, until: WaitArgs, is_done: impl Fn(&Ov
 }
 
 fn print_node(until: WaitArgs, record: &NodeRecord) {
-    let (node, state, address) = (record.node.0, record.state.as_str(), &record.address);
+    let node = record.node.0;
+    let state = record.state.as_str();
+    let address = &record.address;
     if until.json {
         println!("{}", json!({ "node": node, "state": state, "address": address }));
     } else {
@@ -105,12 +107,14 @@ async fn retry<T>(
 }
 
 pub(crate) async fn init(nodes: Nodes, until: WaitArgs) -> anyhow::Result<ExitCode> {
-    let (admin, deadline) = (admin(&nodes)?, Instant::now() + Duration::from_secs(until.timeout_seconds));
+    let admin = admin(&nodes)?;
+    let deadline = Instant::now() + Duration::from_secs(until.timeout_seconds);
     // The nodes may still be starting.
     let is_new = retry(until, deadline, async || Ok(admin.init().await?)).await?;
     let is_formed = async || {
         let overview = admin.quick_overview().await;
-        let (led, level) = (overview.led(), overview.level());
+        let led = overview.led();
+        let level = overview.level();
         let is_up = led.len() > 1 && led.values().all(|led| led.is_some_and(|led| led.status.level >= level));
         // A founder can be replaced only once the metadata group has its name.
         let has_names = async || Ok::<_, AdminError>(admin.node_names().await?.len() >= overview.present().len());
@@ -129,7 +133,8 @@ pub(crate) async fn init(nodes: Nodes, until: WaitArgs) -> anyhow::Result<ExitCo
 }
 
 pub(crate) async fn finalize_upgrade(nodes: Nodes, until: WaitArgs) -> anyhow::Result<ExitCode> {
-    let (admin, deadline) = (admin(&nodes)?, Instant::now() + Duration::from_secs(until.timeout_seconds));
+    let admin = admin(&nodes)?;
+    let deadline = Instant::now() + Duration::from_secs(until.timeout_seconds);
     let level = retry(until, deadline, async || Ok(admin.finalize_upgrade().await?)).await?;
     let is_raised = async || {
         let overview = admin.quick_overview().await;
@@ -211,7 +216,8 @@ pub(crate) async fn remove_node(nodes: Nodes, id: &str, force: bool, until: Wait
 }
 
 pub(crate) async fn retain_nodes(nodes: Nodes, retained: &[String], until: WaitArgs) -> anyhow::Result<ExitCode> {
-    let (admin, deadline) = (admin(&nodes)?, Instant::now() + Duration::from_secs(until.timeout_seconds));
+    let admin = admin(&nodes)?;
+    let deadline = Instant::now() + Duration::from_secs(until.timeout_seconds);
     let read = async || Ok((admin.nodes().await?, admin.node_names().await?));
     let (records, names) = retry(until, deadline, read).await?;
     let members = records.values().filter(|record| record.state != NodeState::Removed);
@@ -262,7 +268,8 @@ pub(crate) async fn groups(nodes: Nodes, count: Option<u32>, until: WaitArgs) ->
     let mut plan = admin.group_plan().await?;
     while let Some(count) = count.filter(|&count| !until.no_wait && plan.count < count) {
         if Instant::now() >= deadline {
-            let (seconds, formed) = (until.timeout_seconds, plan.count);
+            let seconds = until.timeout_seconds;
+            let formed = plan.count;
             bail!(
                 "after {seconds} s, {formed} of {count} groups are formed. \
                  The change continues in the background: see `ctl status`"
@@ -289,7 +296,8 @@ pub(crate) async fn groups(nodes: Nodes, count: Option<u32>, until: WaitArgs) ->
 
 /// Fails unless each name belongs to a reachable node that is not leaving.
 async fn require_joined(admin: &Admin, expected: &[String]) -> anyhow::Result<()> {
-    let (names, overview) = (admin.node_names().await?, admin.quick_overview().await);
+    let names = admin.node_names().await?;
+    let overview = admin.quick_overview().await;
     ensure!(!overview.placements.is_empty(), "the metadata group did not answer, or has not placed the groups yet");
     let has_joined = |id: u64| {
         let state = overview.nodes.get(&id).map(|record| record.state);
@@ -302,7 +310,8 @@ async fn require_joined(admin: &Admin, expected: &[String]) -> anyhow::Result<()
 }
 
 pub(crate) async fn rebalance(nodes: Nodes, wait_for: &[String], until: WaitArgs) -> anyhow::Result<ExitCode> {
-    let (admin, deadline) = (admin(&nodes)?, Instant::now() + Duration::from_secs(until.timeout_seconds));
+    let admin = admin(&nodes)?;
+    let deadline = Instant::now() + Duration::from_secs(until.timeout_seconds);
     if !wait_for.is_empty() {
         retry(until, deadline, async || require_joined(&admin, wait_for).await).await?;
     }

@@ -100,7 +100,8 @@ pub(crate) async fn run_maintenance(mut listens: SocketAddr, security: Security,
     if listens.ip().is_unspecified() {
         listens.set_ip(if listens.is_ipv4() { Ipv4Addr::LOCALHOST.into() } else { Ipv6Addr::LOCALHOST.into() });
     }
-    let (path, mut is_first) = (data.join(ERASURES_FILE), true);
+    let path = data.join(ERASURES_FILE);
+    let mut is_first = true;
     loop {
         tokio::time::sleep(if is_first { RETRY_DELAY } else { KEY_CHECK_INTERVAL }).await;
         let cluster = GrpcCluster::new(vec![listens.to_string()], security.connector());

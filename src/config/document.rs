@@ -158,7 +158,8 @@ pub(super) fn render(entries: &[Entry]) -> anyhow::Result<String> {
         }
         Ok(())
     }
-    let (mut lines, mut output) = (Vec::new(), Vec::new());
+    let mut lines = Vec::new();
+    let mut output = Vec::new();
     flatten("", entries, &mut lines)?;
     lines.sort();
     for (line, text) in lines {

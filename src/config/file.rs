@@ -26,7 +26,8 @@ pub(crate) struct ConfigFile {
 
 impl ConfigFile {
     pub(crate) fn load(path: &Path) -> anyhow::Result<Self> {
-        let (options, settings) = (BTreeMap::new(), BTreeMap::new());
+        let options = BTreeMap::new();
+        let settings = BTreeMap::new();
         let mut file = Self { path: path.to_owned(), root: super::command(), options, settings };
         let loaded = document::read_text(path).and_then(|text| file.add_section(&[], document::parse(&text)?));
         loaded.with_context(|| file.error_context())?;
@@ -116,7 +117,8 @@ impl ConfigFile {
         let is_cluster_command = CLUSTER_COMMANDS.contains(&path[0]);
         let mut arguments = Vec::new();
         for arg in options_of(&self.root).chain(options_of(command)).filter(|arg| !is_given(arg)) {
-            let (key, outermost) = (key_of(arg), usize::from(!is_cluster_command && !arg.is_global_set()));
+            let key = key_of(arg);
+            let outermost = usize::from(!is_cluster_command && !arg.is_global_set());
             let section = |len: usize| self.options.iter().find(|(section, _)| **section == path[..len]);
             let sections = (outermost..=path.len()).rev().filter_map(section);
             let entry = sections.flat_map(|(_, entries)| entries).find(|entry| entry.key == key);

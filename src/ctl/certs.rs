@@ -90,7 +90,8 @@ impl CertificateAuthority {
     /// Loads or creates the CA. If renewed certificates would outlive the CA certificate, it is renewed first with the
     /// same key, so that existing certificates stay valid.
     fn open(directory: &Path, validity: Validity) -> anyhow::Result<Self> {
-        let (certificate, key) = (directory.join("ca.pem"), directory.join("ca.key"));
+        let certificate = directory.join("ca.pem");
+        let key = directory.join("ca.key");
         if certificate.exists() {
             let context = || format!("{} exists, but its key {} cannot be used", certificate.display(), key.display());
             let pem = std::fs::read_to_string(&key).with_context(context)?;
@@ -130,7 +131,8 @@ impl CertificateAuthority {
         usages: Vec<ExtendedKeyUsagePurpose>,
         validity: Validity,
     ) -> anyhow::Result<()> {
-        let (certificate, key) = (directory.join(format!("{file}.pem")), directory.join(format!("{file}.key")));
+        let certificate = directory.join(format!("{file}.pem"));
+        let key = directory.join(format!("{file}.key"));
         let is_there = certificate.exists();
         if is_there && !validity.renew {
             println!("{} is there already: pass --renew to issue it again", certificate.display());

@@ -118,7 +118,9 @@ impl Status {
         if overview.answers().next().is_none() {
             return vec![format!("none of {} nodes answers: nothing is known of the groups", overview.reports.len())];
         }
-        let (led, silent, mut problems) = (overview.led(), overview.silent(), Vec::new());
+        let led = overview.led();
+        let silent = overview.silent();
+        let mut problems = Vec::new();
         if !silent.is_empty() {
             let leaders = self.leaders();
             problems.push(format!(
@@ -131,14 +133,17 @@ impl Status {
         let weak = overview.under_replicated();
         if !weak.is_empty() {
             let listed: Vec<String> = weak.iter().take(LISTED_MAX).map(ToString::to_string).collect();
-            let (count, more) = (weak.len(), if weak.len() > LISTED_MAX { ", …" } else { "" });
+            let count = weak.len();
+            let more = if weak.len() > LISTED_MAX { ", …" } else { "" };
             problems.push(format!("{count} of {} groups are under-replicated: {}{more}", led.len(), listed.join(", ")));
         }
         let mut issues: Vec<&HealthIssue> = silent.iter().chain(faults).collect();
         let is_clock_off = faults.iter().any(|fault| matches!(fault, HealthIssue::ClockOff { .. }));
         if let ([one, other], true) = (&overview.answers().collect::<Vec<_>>()[..], is_clock_off) {
             issues.retain(|issue| !matches!(issue, HealthIssue::ClockOff { .. } | HealthIssue::TimeAhead { .. }));
-            let (one, other, apart_ms) = (one.node, other.node, one.now.abs_diff(other.now));
+            let apart_ms = one.now.abs_diff(other.now);
+            let other = other.node;
+            let one = one.node;
             problems.push(format!(
                 "the clocks of node {one} and node {other} differ by {apart_ms} ms: check both; the earlier one counts"
             ));
@@ -176,7 +181,8 @@ impl Status {
         let Self { overview, processes, .. } = self;
         let mut reasons = processes.upgrade_obstacles(overview);
         if processes.is_upgrade_held(overview) {
-            let (level, newest) = (overview.level(), overview.newest_level());
+            let level = overview.level();
+            let newest = overview.newest_level();
             reasons.push(format!(
                 "the cluster is held at level {level}: `vestibule ctl finalize-upgrade` raises it to {newest}"
             ));
@@ -257,7 +263,8 @@ pub(crate) async fn status(nodes: Nodes, wait_seconds: Option<u32>, all: bool, j
 pub(crate) async fn ok_to_stop(nodes: Nodes, stopping: &[String], wait: u32, json: bool) -> anyhow::Result<ExitCode> {
     let admin = admin(&nodes)?;
     let deadline = Instant::now() + Duration::from_secs(wait.into()).max(ELECTION_GRACE);
-    let (known, mut ids) = (admin.nodes().await?, Vec::new());
+    let known = admin.nodes().await?;
+    let mut ids = Vec::new();
     for text in stopping {
         let id = admin.resolve_node(text).await?;
         anyhow::ensure!(known.contains_key(&id), "there is no node {id}");
@@ -274,7 +281,8 @@ pub(crate) async fn ok_to_roll_out(nodes: Nodes, order: &[String], wait: u32, js
     let ids = records.values().rev().filter(|it| it.state != NodeState::Removed).map(|it| it.node.0);
     let id_of = |text: &String| ids.clone().find(|id| names.get(id) == Some(text) || text.parse() == Ok(*id));
     let members: Vec<(u64, &String)> = order.iter().filter_map(|text| Some((id_of(text)?, text))).collect();
-    let (first, overview) = (members.first().context("none of these nodes is a member")?, admin.quick_overview().await);
+    let first = members.first().context("none of these nodes is a member")?;
+    let overview = admin.quick_overview().await;
     let down: Vec<_> = members.iter().filter(|(id, _)| !overview.is_there(*id)).collect();
     for (id, name) in if down == [first] { &members[..1] } else { &members[..] } {
         let deadline = Instant::now() + Duration::from_secs(wait.into()).max(ELECTION_GRACE);
@@ -363,7 +371,8 @@ fn status_json(whole: &Status) -> Value {
         }),
     };
     let node = |record: &NodeRecord| {
-        let (node, name) = (record.node.0, names.get(&record.node.0));
+        let node = record.node.0;
+        let name = names.get(&record.node.0);
         json!({ "node": node, "name": name, "address": record.address, "state": record.state.as_str() })
     };
     let process = |it: &ClientProcess| json!({ "role": it.role, "host": it.host, "instance": it.instance, "version": it.version, "levelMax": it.level_max });
@@ -405,7 +414,8 @@ fn share_of_core(micros: u64) -> String {
 
 /// A node's memory use as a percentage, if reported.
 fn memory(status: &StatusResponse) -> String {
-    let (used, limit) = (status.memory_used_bytes, status.memory_limit_bytes);
+    let used = status.memory_used_bytes;
+    let limit = status.memory_limit_bytes;
     let mark = if is_short_of_memory(status) { "!" } else { "" };
     match limit / 100 {
         0 => "?".to_owned(),
@@ -419,7 +429,8 @@ fn print_nodes(Status { overview, faults, health, names, .. }: &Status) {
     let column = |len: Option<usize>| move |text: &str| len.map_or_else(String::new, |len| format!("{text:<len$}  "));
     let zone_column = column(overview.answers().filter_map(zone).map(|zone| zone.len().max("zone".len())).max());
     let name_column = column(names.values().map(|name| name.len().max("name".len())).max());
-    let (name, zone) = (name_column("name"), zone_column("zone"));
+    let name = name_column("name");
+    let zone = zone_column("zone");
     println!(" node  {name}{:<24} state     groups  leads      clock  disk  memory  {zone}version", "address");
     let print = |node: Option<u64>, address: &str, state: &str, report: Result<&StatusResponse, &str>| {
         let name = name_column(node.and_then(|node| names.get(&node)).map_or("", String::as_str));
@@ -431,7 +442,8 @@ fn print_nodes(Status { overview, faults, health, names, .. }: &Status) {
         let is_behind = |fault: &HealthIssue| matches!(fault, HealthIssue::Behind { node, .. } if *node == status.node);
         let state = if faults.iter().any(is_behind) { "behind!" } else { state };
         let clock = format!("{:+} ms{}", status.clock_ahead_ms, if status.clock_is_wild { "!" } else { "" });
-        let (hosts, leads) = (status.groups.len(), overview.leads(status.node));
+        let hosts = status.groups.len();
+        let leads = overview.leads(status.node);
         let is_slow = health.nodes.get(&status.node).is_some_and(|it| it.sync_ms >= it.election_timeout_ms / 2);
         let disk = if status.disk_full {
             "full!"
@@ -442,7 +454,9 @@ fn print_nodes(Status { overview, faults, health, names, .. }: &Status) {
         } else {
             "ok"
         };
-        let (memory, zone, version) = (memory(status), zone_column(&status.zone), version(status));
+        let memory = memory(status);
+        let zone = zone_column(&status.zone);
+        let version = version(status);
         println!("{head} {state:<9} {hosts:>6} {leads:>6} {clock:>10}  {disk:<5} {memory:>6}  {zone}{version}");
     };
     let members = overview.present();
@@ -483,7 +497,8 @@ fn print_processes(processes: &Processes) {
 }
 
 fn print_groups(whole: &Status, all: bool) {
-    let (mut groups, troubled) = (whole.overview.led(), whole.troubled_groups());
+    let mut groups = whole.overview.led();
+    let troubled = whole.troubled_groups();
     let count = groups.len();
     groups.retain(|group, _| all || troubled.contains(group));
     println!();
@@ -535,7 +550,8 @@ fn print_table(whole: &Status, all: bool) {
         println!("continuous backup: {lag} s behind");
     }
     print_moves(overview);
-    let (problems, notices) = (whole.problems(), whole.notices());
+    let problems = whole.problems();
+    let notices = whole.notices();
     if !problems.is_empty() || !notices.is_empty() {
         println!();
     }

@@ -69,7 +69,10 @@ fn item_line(item: &ReconciledItem) -> String {
     let ReconciledItem { account, kind, reference, amount, .. } = item;
     let order = item.order_number.as_deref().unwrap_or("unknown");
     let seller = item.organisation.map(|organisation| format!(" of {organisation}")).unwrap_or_default();
-    let (at, sum, currency, action) = (time(item.at), decimal(*amount), amount.currency, describe(item.action).1);
+    let at = time(item.at);
+    let sum = decimal(*amount);
+    let currency = amount.currency;
+    let action = describe(item.action).1;
     format!("{at}  {account}  {kind} {reference}  {sum} {currency}  order {order}{seller}: {action}")
 }
 
@@ -113,7 +116,8 @@ impl ResumeArgs {
         }
         let [refunds, email] = [restore.are_refunds_paused, restore.is_email_paused]
             .map(|is_paused| if is_paused { "paused" } else { "running" });
-        let (at, keys) = (time(restore.complete_until), gateway.count_suspended_keys().await?);
+        let at = time(restore.complete_until);
+        let keys = gateway.count_suspended_keys().await?;
         Ok(format!(
             "Restored from a backup that is complete up to {at}.\nrefunds: {refunds}\nemail: {email}\nsuspended API keys: {keys}"
         ))

@@ -19,7 +19,8 @@ const CONNECT_TIMEOUT: Duration = Duration::from_secs(3);
 pub(crate) async fn run(args: &RecoverArgs) -> anyhow::Result<ExitCode> {
     write_atomically(&args.out, async |draft| {
         let parent = args.scratch.clone().unwrap_or_else(std::env::temp_dir);
-        let (mut copies, mut survivors) = (Vec::new(), Vec::new());
+        let mut copies = Vec::new();
+        let mut survivors = Vec::new();
         for data in &args.data {
             let copy = tempfile::Builder::new().permissions(Permissions::from_mode(0o700)).tempdir_in(&parent);
             let copy = copy.with_context(|| format!("cannot make a directory in {}", parent.display()))?;

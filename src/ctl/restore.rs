@@ -30,7 +30,8 @@ pub(crate) fn read_id(data: &Path) -> anyhow::Result<Option<u64>> {
 
 /// Prepares the data directory of one node of a new cluster. A failure leaves no copy of the data behind.
 pub(crate) async fn restore(args: RestoreArgs) -> anyhow::Result<ExitCode> {
-    let (data, draft) = (args.data.clone(), args.data.join(STAGING));
+    let data = args.data.clone();
+    let draft = args.data.join(STAGING);
     named::clear_if_only_waited(&data)?;
     let mut names = fs::read_dir(&data).into_iter().flatten().flatten().map(|entry| entry.file_name());
     ensure!(
@@ -59,7 +60,8 @@ fn move_into_place(draft: &Path, data: &Path) -> anyhow::Result<()> {
 }
 
 async fn restore_through(draft: &Path, args: RestoreArgs) -> anyhow::Result<ExitCode> {
-    let (data, from) = (&args.data, &args.from);
+    let data = &args.data;
+    let from = &args.from;
     let input = Input::open(from, &args.source).await?;
     let verified = input.verify()?;
     let stored_erasures = input.erasures(&verified.head).await?;

@@ -41,7 +41,8 @@ pub(crate) fn plan() -> String {
         zones.push(section(&format!("Floor {letter}"), if block < 2 { "Premium" } else { "Floor" }, |_| BLOCK, place));
     }
     for (first, category, radius, curved) in [(101, "Lower", 1_300.0, 5), (201, "Upper", 2_400.0, 8)] {
-        let (end, angle) = (f64::from(STRAIGHT), PI / f64::from(curved));
+        let end = f64::from(STRAIGHT);
+        let angle = PI / f64::from(curved);
         for index in 0..2 * STRAIGHT + curved {
             let is_curved = (STRAIGHT..STRAIGHT + curved).contains(&index);
             let length = |depth| if is_curved { (radius + depth) * angle } else { BLOCK };

@@ -97,7 +97,8 @@ pub(crate) async fn run(args: DemoArgs) -> anyhow::Result<ExitCode> {
     };
     let gateway = args.sign_in.configure(gateway.with_drand(&[])?)?;
     let gateway = mailbox.iter().cloned().fold(gateway.with_webhook_hosts(hosts.clone()), Gateway::with_mailbox);
-    let (origin, has_mailbox) = (args.public_url.given.as_ref().unwrap_or(&url), mailbox.is_some());
+    let origin = args.public_url.given.as_ref().unwrap_or(&url);
+    let has_mailbox = mailbox.is_some();
     let relay = relay::RunningRelay::new(connect_as("relay")?, origin, &args.relay, hosts, mailbox)?;
     let (stop_relay, relay_stopped) = tokio::sync::oneshot::channel::<()>();
     let relaying = tokio::spawn(Arc::clone(&relay).run(relay_stopped.map(drop)));
@@ -130,7 +131,8 @@ pub(crate) async fn run(args: DemoArgs) -> anyhow::Result<ExitCode> {
     }
     // The buyers' ticket emails need those sinks too.
     if on_sale.is_some() {
-        let (client, token) = (Client::new([&url], Settings::default(), entropy_seed())?, Token::new(token.clone()));
+        let client = Client::new([&url], Settings::default(), entropy_seed())?;
+        let token = Token::new(token.clone());
         let cluster = vestibule_relay::calls(security::cluster(&nodes_at)?);
         if let Err(error) = create_sold_out_show(&client, &token, &cluster, args.extra_hold_seconds()).await {
             tracing::warn!(event = "demo_sold_out_show_failed", %error, "failed to create the demo's sold-out show");
@@ -163,7 +165,8 @@ fn state_path(root: &Path) -> PathBuf {
 }
 
 fn save_state(root: &Path, state: &DemoState) -> anyhow::Result<()> {
-    let (path, draft) = (state_path(root), root.join("demo.json.draft"));
+    let path = state_path(root);
+    let draft = root.join("demo.json.draft");
     std::fs::write(&draft, serde_json::to_vec_pretty(state)?)
         .and_then(|()| std::fs::rename(&draft, &path))
         .with_context(|| format!("cannot write {}", path.display()))

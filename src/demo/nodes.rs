@@ -159,8 +159,10 @@ impl Slot {
         if self.running.is_some() {
             return Ok(());
         }
-        let (config, listener) = (self.config.clone(), self.listener()?);
-        let (options, clock) = (node::options(ProcessMemory::new(None), REBALANCE_FREEZE), Arc::new(LaptopClock));
+        let config = self.config.clone();
+        let listener = self.listener()?;
+        let options = node::options(ProcessMemory::new(None), REBALANCE_FREEZE);
+        let clock = Arc::new(LaptopClock);
         let started = node::start(config, options, clock, &self.directory, listener, &Security::Loopback).await;
         self.running = Some(started.with_context(|| format!("node {} cannot start", self.config.id))?);
         if let Some(rejecter) = self.rejecter.take() {

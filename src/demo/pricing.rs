@@ -34,7 +34,8 @@ async fn add_to_showtime(
         let whole_euros = |full: &Money| Money { amount: full.amount * percent / 10_000 * 100, ..full.clone() };
         let prices = prices.iter().map(|(category, full)| (category.clone(), whole_euros(full)));
         let mut settings = TicketTypeSettings::new(name, prices.collect());
-        (settings.condition, settings.audience) = (condition.to_owned(), audience);
+        settings.condition = condition.to_owned();
+        settings.audience = audience;
         settings
     });
     let types: Vec<_> = types.into_iter().filter(|it| !is_for_adults || it.name != "Child").collect();

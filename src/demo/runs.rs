@@ -37,13 +37,15 @@ pub(crate) async fn create_run(client: &Client, token: &Token) -> anyhow::Result
     ];
     let id = create(client, token, texts, super::shows::rename(&plan::theatre(), "The Lantern")?, &[]).await?;
     let [mut presale, mut general] = [(); 2].map(|()| EntryRulesChange::default());
-    (presale.admits, general.admits) = (Some(Audience::Invited), Some(Audience::Anybody));
+    presale.admits = Some(Audience::Invited);
+    general.admits = Some(Audience::Anybody);
     client.change_entry_rules(token, &id, &presale).await?;
     let mut phase = NewPhase::new("General sale", (SystemTime::now() + ONE_DAY).into());
     phase.entry = Some(general);
     client.set_phases(token, &id, "Presale", &[phase]).await?;
 
-    let (first, mut publication) = (client.showtime_details(&id).await?, Publication::default());
+    let first = client.showtime_details(&id).await?;
+    let mut publication = Publication::default();
     let draft = client
         .copy_showtime(token, &id, &[1, 2].map(|days| first.starts_at + ONE_DAY * days), &client.new_key())
         .await?;

@@ -73,7 +73,11 @@ pub(crate) fn has_details(title: &str) -> bool {
 pub(crate) async fn describe_show(client: &Client, token: &Token, id: &EventId, title: &str) -> anyhow::Result<()> {
     let Some(details) = SHOW_DETAILS.iter().find(|details| details.title == title) else { return Ok(()) };
     let mut facts = Facts::default();
-    [facts.length_minutes, facts.interval_minutes, facts.doors_minutes, facts.age_min] = details.numbers.map(Some);
+    let [length, interval, doors, age] = details.numbers;
+    facts.length_minutes = Some(length);
+    facts.interval_minutes = Some(interval);
+    facts.doors_minutes = Some(doors);
+    facts.age_min = Some(age);
     facts.picture_text = Some(details.picture_text.to_owned());
     client.set_facts(token, id, &facts, &client.new_key()).await?;
     let file = tokio::task::spawn_blocking(details.poster).await?;

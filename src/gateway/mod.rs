@@ -41,7 +41,8 @@ pub(crate) fn connect_with(
 ) -> anyhow::Result<Gateway> {
     let admin_of = |cluster: Arc<GrpcCluster>| Admin::new(cluster, Arc::new(SystemIds));
     let operator = security::operator_cluster(nodes, &cluster, admin)?;
-    let (reads, connector) = (admin_of(cluster.clone()), cluster.connector());
+    let reads = admin_of(cluster.clone());
+    let connector = cluster.connector();
     let gateway =
         Gateway::with_payments(config, cluster, Arc::new(SystemClock), Arc::new(SystemIds), Arc::new(NoPayments));
     let gateway = gateway.with_certificates("own", connector).with_process_metrics(metrics::process::render);
@@ -96,7 +97,8 @@ fn metrics_router(gateway: Gateway) -> Router {
 
 pub(crate) async fn run(args: GatewayArgs) -> anyhow::Result<ExitCode> {
     metrics::check_address(args.metrics, args.insecure_metrics)?;
-    let (defaults, accounts) = (GatewayConfig::default(), payments::load_accounts(&args.accounts)?);
+    let defaults = GatewayConfig::default();
+    let accounts = payments::load_accounts(&args.accounts)?;
     let connections_max = open_files::connection_limit(args.limits.connections, defaults.connections_max)?;
     let drain_timeout = Duration::from_secs(args.drain_timeout.into());
     let head_timeout = Duration::from_secs(args.idle_timeout.into());

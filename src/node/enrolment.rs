@@ -31,7 +31,9 @@ pub(crate) async fn identify(
     let (id, plan) = match named::open(directory, &config.cluster, name, &SystemIds)? {
         NamedData::Enrolled { id, plan } => (id, plan),
         NamedData::Empty(empty) => {
-            let (connector, ids, incarnation) = (security.connector(), Arc::new(SystemIds), empty.incarnation());
+            let connector = security.connector();
+            let ids = Arc::new(SystemIds);
+            let incarnation = empty.incarnation();
             let applicant =
                 Applicant { config: config.clone(), name: name.to_owned(), incarnation, grace, connector, ids };
             // The operator can run `ctl init` only after `systemctl start` has returned.

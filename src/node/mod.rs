@@ -176,7 +176,8 @@ pub(crate) async fn listen(address: SocketAddr) -> anyhow::Result<TcpListener> {
 fn config(args: &NodeArgs) -> NodeConfig {
     let address = args.advertise.clone();
     // A named node learns its id later.
-    let (id, join) = (args.id.unwrap_or(1), [&args.join.0[..], &args.seeds].concat());
+    let id = args.id.unwrap_or(1);
+    let join = [&args.join.0[..], &args.seeds].concat();
     let mut config = match &args.peers {
         Some(peers) => NodeConfig::new(id, &args.cluster, peers.0.clone(), args.groups),
         None => NodeConfig::joining(id, &args.cluster, args.listen.to_string(), join),
@@ -218,7 +219,8 @@ fn memory(args: &NodeArgs) -> ProcessMemory {
 /// Reports the first panic of any task, including openraft's own, so that the node never stays half alive. The threads
 /// of the log and the checkpoints are not tasks: they handle their panics themselves.
 fn watch_panics() -> tokio::sync::mpsc::Receiver<String> {
-    let ((report, panics), print) = (tokio::sync::mpsc::channel(1), std::panic::take_hook());
+    let (report, panics) = tokio::sync::mpsc::channel(1);
+    let print = std::panic::take_hook();
     std::panic::set_hook(Box::new(move |panic| {
         print(panic);
         if tokio::task::try_id().is_some() {
@@ -233,7 +235,8 @@ pub(crate) fn prepare(args: &NodeArgs) -> anyhow::Result<(Security, NodeConfig, 
     let security = Security::new(&args.security)?;
     security.check_listen(args.listen).map_err(invalid_config)?;
     metrics::check_address(args.metrics, args.insecure_metrics || args.security.insecure_plaintext)?;
-    let (election_ms, least_ms) = (args.election_timeout_ms, 3 * args.heartbeat_interval_ms);
+    let election_ms = args.election_timeout_ms;
+    let least_ms = 3 * args.heartbeat_interval_ms;
     if election_ms < least_ms {
         let reason = format!(
             "invalid --election-timeout-ms {election_ms}: expected at least {least_ms}, three heartbeat intervals"
@@ -289,7 +292,9 @@ pub(crate) async fn run(args: NodeArgs) -> anyhow::Result<ExitCode> {
             "the data directory has no identity file, so --peers may found a new cluster"
         );
     }
-    let (id, listener, mut panics) = (config.id, TcpListener::from_std(listener)?, watch_panics());
+    let id = config.id;
+    let listener = TcpListener::from_std(listener)?;
+    let mut panics = watch_panics();
     let running = start(config, options, Arc::new(SystemClock), &args.data, listener, &security).await?;
     let asked_to_stop = early_stop.map_or_else(|| shutdown_signal().map(Box::pin), Ok)?;
     if args.metrics.is_some() {

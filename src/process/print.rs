@@ -45,10 +45,8 @@ pub(crate) fn error(error: &anyhow::Error, format: LogFormat) {
     let line = match format {
         LogFormat::Text => format!("vestibule: {message}\n"),
         LogFormat::Json => {
-            let (timestamp, fields) = (
-                format!("{:.6}", jiff::Timestamp::now()),
-                serde_json::json!({ "event": "fatal_error", "message": message }),
-            );
+            let timestamp = format!("{:.6}", jiff::Timestamp::now());
+            let fields = serde_json::json!({ "event": "fatal_error", "message": message });
             let line = serde_json::json!({ "timestamp": timestamp, "level": "ERROR", "fields": fields, "target": "vestibule" });
             format!("{line}\n")
         }

@@ -137,8 +137,8 @@ mod tests {
                 set.iter().find(|it| it.0 == name.trim_start_matches("EXPORTER_OTLP_")).map(|it| it.1.to_owned())
             })
         };
-        let (grpc, http) =
-            (|url: &str| Some(Collector::Grpc(url.into())), |url: &str| Some(Collector::Http(url.into())));
+        let grpc = |url: &str| Some(Collector::Grpc(url.into()));
+        let http = |url: &str| Some(Collector::Http(url.into()));
         assert_eq!(find(None, &[("ENDPOINT", "http://a/otlp/")]), http("http://a/otlp/v1/traces"));
         assert_eq!(find(None, &[("ENDPOINT", "http://a"), ("TRACES_ENDPOINT", "http://b/x")]), http("http://b/x"));
         assert_eq!(find(None, &[("ENDPOINT", "a:1"), ("PROTOCOL", "grpc")]), grpc("https://a:1"));

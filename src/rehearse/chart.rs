@@ -39,7 +39,8 @@ impl Chart {
         let peak = |value: fn(&TimelineSecond) -> Option<f64>| seconds.iter().filter_map(value).fold(0.0, f64::max);
         let top = axis_end(series.iter().map(|series| peak(series.2)).fold(0.0, f64::max));
         let line = |&(name, class, value): &Series| {
-            let (mut path, mut is_connected) = (String::new(), false);
+            let mut path = String::new();
+            let mut is_connected = false;
             for second in seconds {
                 if let Some(value) = value(second) {
                     let point =

@@ -48,7 +48,8 @@ pub(super) struct Rehearsal {
 impl Rehearsal {
     /// Reads the showtime and chooses a group for its copy. Changes nothing.
     pub(super) async fn plan(cluster: Arc<dyn Cluster>, admin: &Admin, args: &RehearseArgs) -> anyhow::Result<Self> {
-        let (original, now) = (args.showtime, SystemClock.now());
+        let original = args.showtime;
+        let now = SystemClock.now();
         let found = read_directory(&*cluster, DirectoryQuery::Showtime(original)).await;
         let found = found.map_err(|error| cluster.isolation().map_or(error, |isolation| anyhow!("{isolation}")))?;
         let DirectoryAnswer::Showtime(Some(record)) = found else { bail!("there is no showtime {original}") };

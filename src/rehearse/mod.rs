@@ -40,7 +40,8 @@ pub(crate) async fn run(args: RehearseArgs) -> anyhow::Result<ExitCode> {
     let failure = || format!("cannot write the report to {}", args.report.display());
     check_writable(&args.report).with_context(failure)?;
 
-    let (cluster, admin) = (security::cluster(&args.nodes)?, cluster_admin::admin(&args.nodes)?);
+    let cluster = security::cluster(&args.nodes)?;
+    let admin = cluster_admin::admin(&args.nodes)?;
     let rehearsal = Rehearsal::plan(cluster, &admin, &args).await?;
     let options = RushOptions {
         buyers: args.buyers,
@@ -60,7 +61,8 @@ pub(crate) async fn run(args: RehearseArgs) -> anyhow::Result<ExitCode> {
 
     let interrupted = shutdown::shutdown_signal()?;
     eprintln!("Rehearsing a copy of {} in the group {}.", args.showtime, rehearsal.id.group());
-    let (progress, mut events) = (progress_bar(args.buyers), Vec::new());
+    let progress = progress_bar(args.buyers);
+    let mut events = Vec::new();
     let sale = async {
         rehearsal.create().await?;
         supervisor.check_gateways(&token).await?;
@@ -84,7 +86,9 @@ pub(crate) async fn run(args: RehearseArgs) -> anyhow::Result<ExitCode> {
         eprintln!("warning: the purge is not confirmed ({error:#}). The cluster purges the copy by itself.");
     }
 
-    let (seconds, sold_out_after, is_purged) = (timeline.seconds(), timeline.sold_out_after(), purged.is_ok());
+    let seconds = timeline.seconds();
+    let sold_out_after = timeline.sold_out_after();
+    let is_purged = purged.is_ok();
     let run =
         Run { args: &args, rehearsal: &rehearsal, ended: ended?, lasted, seconds, sold_out_after, events, is_purged };
     let verdict = run.verdict();

@@ -32,7 +32,8 @@ const GENERATOR: [Series; 2] = [
 
 pub(super) fn render(run: &Run<'_>, verdict: &Verdict) -> anyhow::Result<String> {
     let Run { args, rehearsal, seconds, .. } = run;
-    let (sale, end) = (&rehearsal.copy.sale, time_axis_end(seconds));
+    let sale = &rehearsal.copy.sale;
+    let end = time_axis_end(seconds);
     let events = run.events.iter().map(|event| {
         let label = if event.kind == EventKind::Draw { "Draw" } else { "Transfer" };
         json!({ "at": duration_text(event.at), "x": position(event.at, seconds), "label": label, "text": event.text })

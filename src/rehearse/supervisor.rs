@@ -102,7 +102,8 @@ impl<'a> Supervisor<'a> {
     }
 
     async fn watch_gateway(&self, canary: &Client) -> String {
-        let (showtime, mut in_a_row) = (ShowtimeId(self.args.showtime.to_string()), 0);
+        let showtime = ShowtimeId(self.args.showtime.to_string());
+        let mut in_a_row = 0;
         loop {
             sleep(INTERVAL).await;
             let error = canary.showtime(&showtime).await.err();
@@ -151,12 +152,14 @@ impl<'a> Supervisor<'a> {
 
     /// Under load, another node than the chosen one may win the election. Any change of leader serves the purpose.
     async fn transfer(&self) -> anyhow::Result<String> {
-        let (group, mut first_leader) = (self.rehearsal.id.group(), None);
+        let group = self.rehearsal.id.group();
+        let mut first_leader = None;
         let mut error = anyhow!("{group} has no leader");
         for _ in 0..TRANSFER_ATTEMPTS_MAX {
             let overview = self.admin.quick_overview().await;
             if let Some(led) = overview.led().remove(&group).flatten() {
-                let (from, leader) = (*first_leader.get_or_insert(led.leader.node), led.leader.node);
+                let from = *first_leader.get_or_insert(led.leader.node);
+                let leader = led.leader.node;
                 let moved_to = |to| format!("The leadership of {group} moved from node {from} to node {to}.");
                 if leader != from {
                     return Ok(moved_to(leader));

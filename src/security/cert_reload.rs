@@ -23,7 +23,9 @@ pub(crate) struct CertificateFiles {
 impl CertificateFiles {
     /// The files from the command line, or `None` unless all three are given.
     pub(crate) fn from_args(args: &SecurityArgs) -> Option<Self> {
-        let (authority, certificate, key) = (args.tls_ca.clone()?, args.tls_cert.clone()?, args.tls_key.clone()?);
+        let authority = args.tls_ca.clone()?;
+        let certificate = args.tls_cert.clone()?;
+        let key = args.tls_key.clone()?;
         Some(Self { authority, certificate, key })
     }
 
@@ -97,7 +99,8 @@ impl Reminders {
             [(&mut self.own, own, &files.certificate), (&mut self.authority, authority, &files.authority)]
         {
             let Some(standing) = reminder.due(until, now) else { continue };
-            let (file, until) = (file.display(), format_utc(until));
+            let file = file.display();
+            let until = format_utc(until);
             match standing {
                 CertificateStatus::Expired => {
                     tracing::error!(event = "certificate_expired", %file, until, renew, "a certificate has expired")
@@ -154,7 +157,8 @@ pub(crate) fn spawn_reloader(files: CertificateFiles, tls: Tls) {
         loop {
             tokio::time::sleep(RELOAD_INTERVAL).await;
             let reload = {
-                let (files, tls) = (files.clone(), tls.clone());
+                let files = files.clone();
+                let tls = tls.clone();
                 move || files.reload(&tls, SystemClock.now())
             };
             // The files may be on a slow disk.

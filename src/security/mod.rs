@@ -104,7 +104,8 @@ pub(crate) fn operator_cluster(
     let Some(certificate) = &admin.admin_cert else {
         return Ok(own.tls().is_none_or(|tls| tls.is_named(OPERATOR)).then(|| Arc::clone(cluster)));
     };
-    let (tls_cert, tls_key) = (admin.admin_cert.clone(), admin.admin_key.clone());
+    let tls_cert = admin.admin_cert.clone();
+    let tls_key = admin.admin_key.clone();
     let operator = Security::new(&SecurityArgs { tls_cert, tls_key, ..nodes.security.clone() })?;
     let is_operator = operator.tls().is_some_and(|tls| tls.is_named(OPERATOR));
     ensure!(is_operator, "{} does not name {OPERATOR}: nodes would reject changes made with it", certificate.display());
@@ -118,7 +119,8 @@ mod tests {
 
     #[tokio::test]
     async fn remote_plaintext_requires_the_insecure_flag() {
-        let (here, there) = ("127.0.0.1:1".to_owned(), "192.0.2.1:1".to_owned());
+        let here = "127.0.0.1:1".to_owned();
+        let there = "192.0.2.1:1".to_owned();
         let everywhere: SocketAddr = "0.0.0.0:1".parse().expect("an address");
         let insecure = SecurityArgs { insecure_plaintext: true, ..SecurityArgs::default() };
         for (args, may_leave) in [(SecurityArgs::default(), false), (insecure, true)] {

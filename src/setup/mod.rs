@@ -135,7 +135,8 @@ fn parse(words: &str) -> anyhow::Result<Command> {
 
 /// Writes the configuration unless the operator has edited it.
 fn write_config(origin: &Origin) -> anyhow::Result<()> {
-    let (wanted, present) = (templates::config(&origin.url), fs::exists(CONFIG)?.then(|| fs::read_to_string(CONFIG)));
+    let wanted = templates::config(&origin.url);
+    let present = fs::exists(CONFIG)?.then(|| fs::read_to_string(CONFIG));
     let present = present.transpose().with_context(|| format!("cannot read {CONFIG}"))?;
     if present.is_some_and(|text| text == wanted || !templates::is_unedited(&text)) {
         println!("Keeping {CONFIG}.");

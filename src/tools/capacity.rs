@@ -85,14 +85,18 @@ fn round_up(amount: f64) -> u64 {
 }
 
 fn estimate(args: CapacityArgs) -> Estimate {
-    let (buyers, seats, shows) = (args.buyers as f64, args.seats as f64, args.shows as f64);
-    let (arrival_secs, sale_secs) = (args.minutes as f64 * 60.0, args.sale_minutes as f64 * 60.0);
+    let buyers = args.buyers as f64;
+    let seats = args.seats as f64;
+    let shows = args.shows as f64;
+    let arrival_secs = args.minutes as f64 * 60.0;
+    let sale_secs = args.sale_minutes as f64 * 60.0;
     let poll_interval =
         |waiting: f64| (waiting / shows / POLLS_PER_SECOND).clamp(POLL_INTERVAL_SECS.0, POLL_INTERVAL_SECS.1);
     let uncached = if args.cdn { 0.0 } else { 1.0 };
-    let (joins, statuses) = (buyers / arrival_secs, uncached * buyers / poll_interval(buyers));
-    let (holds, reloads) =
-        ((seats / 2.0).min(buyers) * ORDER_REQUESTS / sale_secs, buyers.min(shows * RELOADS_PER_SECOND));
+    let joins = buyers / arrival_secs;
+    let statuses = uncached * buyers / poll_interval(buyers);
+    let holds = (seats / 2.0).min(buyers) * ORDER_REQUESTS / sale_secs;
+    let reloads = buyers.min(shows * RELOADS_PER_SECOND);
     // The arrivals are over before the sell-out's reloads begin.
     let a_second = |of: fn(Cost) -> f64| {
         HEADROOM * ((joins * of(ARRIVAL)).max(reloads * of(LATER_PAGE)) + statuses * of(STATUS) + holds * of(HOLD))
@@ -110,7 +114,8 @@ fn estimate(args: CapacityArgs) -> Estimate {
     let streams_of = |gateways: u64| {
         (gateways * args.streams.unwrap_or(args.connections * 4 / 5)).min(args.buyers).min(args.shows * STREAMS_MAX)
     };
-    let (gateways, streams) = ((working + 1) as f64, streams_of(working + 1) as f64);
+    let gateways = (working + 1) as f64;
+    let streams = streams_of(working + 1) as f64;
     let gateway_bytes =
         GATEWAY_BYTES + buyers.min(CACHED_BUYERS_MAX) * CACHED_BUYER_BYTES + streams / gateways * STREAM_BYTES;
 
@@ -151,7 +156,8 @@ fn estimate(args: CapacityArgs) -> Estimate {
 
 /// Prints what is needed. Fails if no number of machines is enough.
 pub(crate) fn run(args: CapacityArgs) -> anyhow::Result<ExitCode> {
-    let (it, cores) = (estimate(args), args.cores);
+    let it = estimate(args);
+    let cores = args.cores;
     anyhow::ensure!(
         args.minutes >= it.minutes_min,
         "each show runs on one group, which cannot process this many joins in {} min. \
@@ -213,7 +219,8 @@ mod tests {
 
     #[test]
     fn estimate_scales_with_at_most_three_nodes_per_show() {
-        let (few, many) = (sale(1, 1, 8), sale(10_000_000, 1, 1));
+        let few = sale(1, 1, 8);
+        let many = sale(10_000_000, 1, 1);
         assert_eq!((few.nodes, few.gateways, few.node_memory_gigabytes, few.streams), (3, 2, 1, 1));
         assert!(many.nodes == 3 && many.gateways > 2 && many.node_memory_gigabytes > 1, "{many:?}");
         let tour = sale(100_000_000, 20, 2);

@@ -14,7 +14,8 @@ fn checkout_survives_going_offline_and_the_next_buyer_is_alerted() {
     let Some(driver) = Driver::start() else { return };
     let cluster = Cluster::start(1, 1);
     let showtime = cluster.sell(&cluster.token(), &["--max-active", "1"]);
-    let (ann, bob) = (driver.window(LAPTOP.0, LAPTOP.1), driver.window(LAPTOP.0, LAPTOP.1));
+    let ann = driver.window(LAPTOP.0, LAPTOP.1);
+    let bob = driver.window(LAPTOP.0, LAPTOP.1);
     join(&ann, &cluster, &showtime);
     ann.fill_in("#best input[name=quantity]", "6");
     ann.click("#best .row button.button");
@@ -73,7 +74,8 @@ fn waiting_page_shows_a_cancellation() {
     let cluster = Cluster::start(1, 1);
     let token = cluster.token();
     let showtime = cluster.sell(&token, &["--max-active", "1"]);
-    let (ann, bob) = (driver.window(LAPTOP.0, LAPTOP.1), driver.window(LAPTOP.0, LAPTOP.1));
+    let ann = driver.window(LAPTOP.0, LAPTOP.1);
+    let bob = driver.window(LAPTOP.0, LAPTOP.1);
     join(&ann, &cluster, &showtime);
     ann.wait_for("#best");
     join(&bob, &cluster, &showtime);

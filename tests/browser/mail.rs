@@ -61,7 +61,8 @@ fn emailed_tickets_scan_and_verify() {
     assert_eq!(seats.len(), 2, "each seat has a page");
 
     // The link needs no cookie.
-    let (text, start) = (mail.body_text(0).expect("a text"), format!("{}/t/", cluster.urls()[0]));
+    let text = mail.body_text(0).expect("a text");
+    let start = format!("{}/t/", cluster.urls()[0]);
     let link = text.split_whitespace().find(|word| word.starts_with(&start));
     let link = link.unwrap_or_else(|| panic!("no link in {text}"));
     let html = mail.body_html(0).expect("HTML").replace("&#x2f;", "/");

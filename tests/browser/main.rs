@@ -101,7 +101,8 @@ fn buyer_queues_picks_seats_and_gets_tickets() {
     let cluster = Cluster::start(1, 1);
     // There is room for one buyer, so the second one waits.
     let showtime = cluster.sell(&cluster.token(), &["--max-active", "1"]);
-    let (first, second) = (driver.window_without_script(PHONE.0, PHONE.1), driver.window(DESKTOP.0, DESKTOP.1));
+    let first = driver.window_without_script(PHONE.0, PHONE.1);
+    let second = driver.window(DESKTOP.0, DESKTOP.1);
 
     first.open(&cluster.urls()[0]);
     first.screenshot("home-phone");
@@ -165,7 +166,8 @@ fn second_buyer_of_a_seat_sees_the_conflict() {
     let showtime = cluster.sell(&cluster.token(), &["--method", "passthrough"]);
     let wanted = "label:has(> input[value='Stalls-C-11'])";
     // Without JavaScript, the page is not updated after loading.
-    let (quick, slow) = (driver.window(DESKTOP.0, DESKTOP.1), driver.window_without_script(DESKTOP.0, DESKTOP.1));
+    let quick = driver.window(DESKTOP.0, DESKTOP.1);
+    let slow = driver.window_without_script(DESKTOP.0, DESKTOP.1);
     for window in [&quick, &slow] {
         window.open(&sale_url(&cluster, &showtime));
         window.click("#seats details[data-row='C'] summary");

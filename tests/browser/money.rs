@@ -29,8 +29,10 @@ fn redirect_and_transfer_payments_appear_in_the_ledger() {
     let Some(driver) = Driver::start() else { return };
     let cluster = Cluster::start(1, 1);
     let showtime = cluster.sell(&cluster.token(), &["--method", "passthrough"]);
-    let (site, page) = (cluster.urls()[0].clone(), sale_url(&cluster, &showtime));
-    let (buyer, office) = (driver.window(PHONE.0, PHONE.1), driver.window(DESKTOP.0, DESKTOP.1));
+    let site = cluster.urls()[0].clone();
+    let page = sale_url(&cluster, &showtime);
+    let buyer = driver.window(PHONE.0, PHONE.1);
+    let office = driver.window(DESKTOP.0, DESKTOP.1);
 
     check_out(&buyer, &page, "page");
     buyer.wait_for("button[value=bank]");

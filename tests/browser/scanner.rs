@@ -15,7 +15,8 @@ fn film(svg_path: &str, video: &Path) {
     let mut luma = vec![235_u8; VIDEO_WIDTH * VIDEO_HEIGHT];
     for run in svg_path.split('M').skip(1) {
         let numbers: Vec<usize> = run.split([' ', 'h', 'v']).take(3).map(|it| it.parse().expect("a number")).collect();
-        let (left, top) = (160 + numbers[0] * MODULE, 80 + numbers[1] * MODULE);
+        let left = 160 + numbers[0] * MODULE;
+        let top = 80 + numbers[1] * MODULE;
         for row in top..top + MODULE {
             luma[row * VIDEO_WIDTH + left..][..numbers[2] * MODULE].fill(16);
         }

@@ -19,7 +19,8 @@ fn tickets_bought_on_a_laptop_open_offline_on_a_phone() {
     let link = laptop.wait_for("#link a[href*='/t/']");
     drop(laptop);
 
-    let (phone, home) = (driver.window(PHONE.0, PHONE.1), cluster.urls()[0].clone());
+    let phone = driver.window(PHONE.0, PHONE.1);
+    let home = cluster.urls()[0].clone();
     phone.open(&link);
     eventually("the page says that the ticket is saved", || phone.text("[data-kept]").filter(|text| !text.is_empty()));
     axe::check(&phone, "tickets by link");

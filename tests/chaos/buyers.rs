@@ -110,7 +110,8 @@ impl Crowd {
         let mut extra = extra.lock().expect("no holder of this lock panics");
         let seat = seats.iter().rev().nth(extra.len()).expect("there are enough seats for the test");
         let key = IdempotencyKey::new(format!("extra-{}", extra.len())).expect("a key");
-        let (wish, showtime) = (HoldRequest::Seats { seats: vec![seat.clone()] }, showtime.as_str().into());
+        let wish = HoldRequest::Seats { seats: vec![seat.clone()] };
+        let showtime = showtime.as_str().into();
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
         let (guest, hold) = runtime.block_on(async {
             // Connections belong to the runtime that made them.

@@ -72,7 +72,8 @@ fn frames(bytes: &[u8]) -> Vec<usize> {
     const PAGE_LEN: usize = 4_096;
     const HEADER_LEN: usize = 32;
     let number = &bytes[48..56];
-    let (mut frames, mut at) = (Vec::new(), PAGE_LEN);
+    let mut frames = Vec::new();
+    let mut at = PAGE_LEN;
     while let Some(header) = bytes.get(at..at + HEADER_LEN).filter(|header| &header[8..16] == number) {
         frames.push(at + HEADER_LEN);
         at += HEADER_LEN + u32::from_le_bytes(header[24..28].try_into().expect("four bytes")) as usize;

@@ -12,7 +12,8 @@ const QUERIES: usize = 50;
 
 /// Checks what a node answers about a hold that it missed: it may refuse to answer, but it must not deny the hold.
 fn check_no_stale_reads(session: &mut Session, hold: HoldId) -> (usize, usize) {
-    let (mut answered, mut refused) = (0, 0);
+    let mut answered = 0;
+    let mut refused = 0;
     for _ in 0..QUERIES {
         match session.next() {
             Some(Ok(answer)) => {

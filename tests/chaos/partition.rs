@@ -19,12 +19,14 @@ impl Network {
     /// short.
     fn create() -> Result<Self, String> {
         let network = Self { number: std::process::id() };
-        let (bridge, subnet) = (network.bridge(), network.subnet());
+        let bridge = network.bridge();
+        let subnet = network.subnet();
         run(&["ip", "link", "add", &bridge, "type", "bridge"])?;
         run(&["ip", "address", "add", &format!("{subnet}.254/24"), "dev", &bridge])?;
         run(&["ip", "link", "set", &bridge, "up"])?;
         for node in 1..=NODES {
-            let (namespace, port) = (network.namespace(node), network.port(node));
+            let namespace = network.namespace(node);
+            let port = network.port(node);
             let inside = ["ip", "-n", &namespace];
             let within = |more: &[&str]| run(&[&inside[..], more].concat());
             run(&["ip", "netns", "add", &namespace])?;
@@ -93,7 +95,8 @@ impl Drop for Network {
 
 /// Runs `ctl` where only one node can be reached. Returns whether it succeeded, and its output.
 fn ctl_in_namespace(network: &Network, cluster: &Cluster, node: usize, args: &[&str]) -> (bool, Vec<u8>) {
-    let (nodes, plain) = (cluster.node_address(node), "--insecure-plaintext");
+    let nodes = cluster.node_address(node);
+    let plain = "--insecure-plaintext";
     let args = [&["ctl"], args, &["--nodes", &nodes, plain]].concat();
     let output = vestibule_in(&network.namespace(node), &args).output().expect("the binary runs");
     (output.status.success(), output.stdout)

@@ -23,7 +23,8 @@ fn text(path: &Path) -> &str {
 impl Disk {
     fn create() -> Result<Self, String> {
         let directory = tempfile::tempdir().expect("a temporary directory");
-        let (image, mount) = (directory.path().join("image"), directory.path().join("mount"));
+        let image = directory.path().join("image");
+        let mount = directory.path().join("mount");
         std::fs::create_dir(&mount).expect("a directory");
         let file = std::fs::File::create(&image).expect("a file");
         file.set_len(768 << 20).expect("files can have holes");
@@ -43,7 +44,8 @@ impl Disk {
 
     /// Replaces the disk with a copy of the surviving data.
     fn replace(&self) {
-        let (image, copy) = (self.directory.path().join("image"), self.directory.path().join("copy"));
+        let image = self.directory.path().join("image");
+        let copy = self.directory.path().join("copy");
         run(&["cp", "--sparse=always", text(&image), text(&copy)]).expect("the image can be copied");
         run(&["umount", text(&self.mount)]).expect("the file system can be unmounted");
         std::fs::rename(&copy, &image).expect("the path can be renamed");
@@ -100,7 +102,8 @@ fn acknowledged_writes_survive_a_power_cut_of_all_nodes() {
             let output = vestibule(&["ctl", "verify-data", text(&data), "--json"]).output().expect("the binary runs");
             let report: Value = serde_json::from_slice(&output.stdout).expect("JSON");
             assert!(output.status.success(), "node {id}: {report}");
-            let (records, rows) = (report["records"].as_u64(), report["rows"].as_u64());
+            let records = report["records"].as_u64();
+            let rows = report["rows"].as_u64();
             assert!(records > Some(0) && rows > Some(20), "node {id}: {report}");
             eprintln!("node {id} has {records:?} records and {rows:?} rows");
         }

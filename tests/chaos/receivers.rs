@@ -56,9 +56,12 @@ fn delivery_is_complete_and_ordered_despite_receiver_faults() {
         Instant::now() > wanted_from
     });
 
-    let (buyers, mut paid, mut killed_at) = ((repetitions(64, 3_000) / 8).to_string(), 0, None);
+    let buyers = (repetitions(64, 3_000) / 8).to_string();
+    let mut paid = 0;
+    let mut killed_at = None;
     for (wave, trouble) in Trouble::ALL.into_iter().enumerate() {
-        let (begun, before) = (Instant::now(), fixture.troubled.count());
+        let begun = Instant::now();
+        let before = fixture.troubled.count();
         let rush = |cluster: &Cluster, index: usize| {
             let seed = (2 * wave + index).to_string();
             cluster.start_rush(
@@ -122,7 +125,8 @@ fn delivery_is_complete_and_ordered_despite_receiver_faults() {
 impl Fixture {
     fn start() -> Self {
         let runtime = Handle::current();
-        let (smtp, brokers) = (runtime.block_on(FakeSmtp::start()), runtime.block_on(AnyBroker::start_all()));
+        let smtp = runtime.block_on(FakeSmtp::start());
+        let brokers = runtime.block_on(AnyBroker::start_all());
         let [troubled, healthy] = [(); 2].map(|()| runtime.block_on(FakeEndpoint::start()));
         let cluster = Cluster::start_for_webhooks(repetitions(1, 3));
         let tables: String = brokers.iter().map(AnyBroker::table).collect();
@@ -175,7 +179,8 @@ impl Fixture {
     }
 
     fn orders(&self, token: &str) -> Vec<Value> {
-        let (mut orders, mut path) = (Vec::new(), "/orders?limit=100".to_owned());
+        let mut orders = Vec::new();
+        let mut path = "/orders?limit=100".to_owned();
         loop {
             let page = self.cluster.call(token, "GET", &path, &Value::Null);
             orders.extend_from_slice(page["items"].as_array().expect("a list"));
@@ -187,7 +192,9 @@ impl Fixture {
 
 /// Checks that duplicates are identical, and that first deliveries are in order.
 fn first_deliveries<'a>(who: &str, bodies: impl Iterator<Item = &'a [u8]>) -> FirstDeliveries {
-    let (mut seen, mut firsts, mut repeats) = (BTreeMap::new(), FirstDeliveries::new(), 0);
+    let mut seen = BTreeMap::new();
+    let mut firsts = FirstDeliveries::new();
+    let mut repeats = 0;
     // CloudEvents encodes the sequence number as a string.
     let sequence = |event: &Value| event["sequence"].as_u64().or_else(|| text(event, "sequence").parse().ok());
     for body in bodies {
@@ -266,7 +273,8 @@ fn is_ticket_email(mail: &FakeMail) -> bool {
 
 /// Checks the longest delivery gap at the endpoint while a showtime had a pending event.
 fn check_delivery_gaps(hooks: &[FakeHook], killed_at: SystemTime) {
-    let (mut last, mut longest) = (BTreeMap::new(), [Duration::ZERO; 2]);
+    let mut last = BTreeMap::new();
+    let mut longest = [Duration::ZERO; 2];
     for hook in hooks {
         let event: Value = serde_json::from_str(&hook.body).expect("JSON");
         let at = SystemTime::from(OffsetDateTime::parse(text(&event, "at"), &Rfc3339).expect("a time"));

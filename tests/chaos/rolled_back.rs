@@ -20,7 +20,8 @@ fn rolled_back_node_is_rejected_without_data_loss() {
 
     let data = cluster.node_data(VICTIM);
     let snapshot = data.with_extension("snapshot");
-    let (data, snapshot) = (data.to_str().expect("the path is UTF-8"), snapshot.to_str().expect("the path is UTF-8"));
+    let data = data.to_str().expect("the path is UTF-8");
+    let snapshot = snapshot.to_str().expect("the path is UTF-8");
     // Suspend the process, so that the copy is consistent.
     cluster.node(VICTIM).signal("STOP");
     run(&["cp", "-a", data, snapshot]).expect("the data directory can be copied");

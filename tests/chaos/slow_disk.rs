@@ -42,7 +42,8 @@ impl Drop for StopOnDrop<'_> {
 
 /// Proposes and counts large commands until stopped. The group logs each command and then refuses it.
 fn generate_load(cluster: &Cluster, showtime: &str, is_over: &AtomicBool, count: &AtomicUsize) {
-    let (group, showtime): (u64, ShowtimeId) = (group_of(showtime), showtime.parse().expect("a showtime's id"));
+    let group: u64 = group_of(showtime);
+    let showtime: ShowtimeId = showtime.parse().expect("a showtime's id");
     let text = Some("x".repeat(LOAD_LEN));
     let command = || ShardCommand::SetQueueMessage(SetQueueMessage { showtime, text: text.clone() });
     while !is_over.load(Ordering::SeqCst) {
@@ -95,7 +96,8 @@ fn slow_follower_disk_causes_no_slowdown_or_crash() {
 
     // This duration exceeds every disk timeout in the node.
     let span = Duration::from_secs(repetitions(45, 150) as u64);
-    let (is_over, count) = (AtomicBool::new(false), AtomicUsize::new(0));
+    let is_over = AtomicBool::new(false);
+    let count = AtomicUsize::new(0);
     std::thread::scope(|scope| {
         // Stop the load when this scope exits, even on a panic.
         let _over = StopOnDrop(&is_over);

@@ -62,7 +62,8 @@ fn held_upgrade_can_be_rolled_back_until_it_is_finalised() {
         cluster.start_node_with(id, args);
         cluster.wait_until_caught_up(id);
     };
-    let (new, hold) = (Path::new(PROGRAM), ["--hold-cluster-version"]);
+    let new = Path::new(PROGRAM);
+    let hold = ["--hold-cluster-version"];
     cluster.log_nodes("warn");
     (1..=3).for_each(|id| restart(&mut cluster, id, new, &hold));
     eventually("only the hold delays the upgrade", || {

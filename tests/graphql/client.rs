@@ -47,7 +47,8 @@ pub(crate) struct Server {
 impl Server {
     pub(crate) async fn start(world: &World) -> Self {
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
-        let (address, (stop, shutdown)) = (listener.local_addr().unwrap(), oneshot::channel());
+        let address = listener.local_addr().unwrap();
+        let (stop, shutdown) = oneshot::channel();
         let stopped = tokio::spawn(vestibule_gateway::serve(listener, world.gateway.clone(), async {
             let _ = shutdown.await;
         }));

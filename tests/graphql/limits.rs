@@ -15,7 +15,8 @@ async fn excessive_documents_are_refused_before_any_call() {
     let world = World::new().with_graphql();
     let doubling = repeat(20, |n| format!("fragment F{n} on Query {{ ...F{0} ...F{0} }} ", n + 1));
     let doubling = format!("{doubling} fragment F20 on Query {{ __typename }}");
-    let (deep, seats) = ("[".repeat(5_000), "seats(showtimeId: 's') { cursor } ".repeat(3));
+    let deep = "[".repeat(5_000);
+    let seats = "seats(showtimeId: 's') { cursor } ".repeat(3);
     let introspection = "fields { type { fields { type { fields { name } } } } }";
     for (document, reason) in [
         (format!("{{ __typename {}}}", " ".repeat(20_000)), "longer than"),
@@ -79,7 +80,8 @@ async fn request_and_each_field_are_rate_limited() {
 #[tokio::test(start_paused = true)]
 async fn slow_mutations_share_one_deadline() {
     let world = World::new().with_graphql();
-    let (show, token) = (world.open_sale("fifo").await, world.guest().await);
+    let show = world.open_sale("fifo").await;
+    let token = world.guest().await;
     world.cluster.stalled.send_replace(true);
     let fields = repeat(10, |n| format!("a{n}: joinQueue(showtimeId: \"{show}\") {{ state }} "));
     let started = tokio::time::Instant::now();

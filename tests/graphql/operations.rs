@@ -51,7 +51,8 @@ async fn organisations_are_isolated_over_graphql() {
 #[tokio::test(start_paused = true)]
 async fn purchase_keeps_amounts_above_32_bits() {
     let world = World::new().with_graphql();
-    let (price, sale) = (eur(5_000_000_000), json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z"}));
+    let price = eur(5_000_000_000);
+    let sale = json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z"});
     let show = world.priced_showtime(venue(), sale, json!({"Stalls": price, "Circle": eur(1)})).await;
     let token = world.guest().await;
     let send = async |field: String| {
@@ -105,7 +106,9 @@ async fn search_text_cannot_add_parameters() {
 #[tokio::test(start_paused = true)]
 async fn failed_field_is_null_and_has_the_problems_fields() {
     let world = World::new().with_graphql();
-    let (show, ann, bob) = (world.open_sale("passthrough").await, world.guest().await, world.guest().await);
+    let show = world.open_sale("passthrough").await;
+    let ann = world.guest().await;
+    let bob = world.guest().await;
     let hold = format!("holdSeats(showtimeId: '{show}', input: {{seats: ['Stalls-A-1']}}) {{ holdId }}");
     let document = format!("mutation {{ {hold} createGuest {{ expiresIn }} }}");
     world.graphql().token(&ann).key("k").data(&document).await;
@@ -119,7 +122,8 @@ async fn failed_field_is_null_and_has_the_problems_fields() {
 #[tokio::test(start_paused = true)]
 async fn longer_lists_take_no_more_cluster_queries() {
     let world = World::new().with_graphql();
-    let (show, token) = (world.open_sale("passthrough").await, shop_buyer(&world, &world.organizer().await).await);
+    let show = world.open_sale("passthrough").await;
+    let token = shop_buyer(&world, &world.organizer().await).await;
     let document = "{ events { items { title } } myOrders { items { order { seats { label } total { amount } } } } }";
     let mut counts = Vec::new();
     for (len, seat) in [(1, "Stalls-A-1"), (2, "Stalls-A-2"), (3, "Stalls-A-3")] {

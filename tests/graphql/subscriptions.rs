@@ -18,7 +18,8 @@ fn error_code(answer: Result<Value, u16>) -> Value {
 #[tokio::test]
 async fn subscription_sends_changes_until_shutdown() {
     let world = World::new().with_graphql();
-    let (show, server) = (world.open_sale("passthrough").await, Server::start(&world).await);
+    let show = world.open_sale("passthrough").await;
+    let server = Server::start(&world).await;
     let mut socket = server.connect(None).await;
     let next = |text: Value| Ok(json!({"type": "next", "id": "1", "payload": {"data": {"queue": {"message": text}}}}));
     assert_eq!(socket.subscribe("1", &watch(&show)).await, next(Value::Null));
@@ -34,7 +35,8 @@ async fn subscription_sends_changes_until_shutdown() {
 #[tokio::test]
 async fn refused_subscription_leaves_the_socket_open() {
     let world = World::new().with_graphql();
-    let (show, server) = (world.open_sale("passthrough").await, Server::start(&world).await);
+    let show = world.open_sale("passthrough").await;
+    let server = Server::start(&world).await;
     let mut socket = server.connect(None).await;
     assert_eq!(error_code(socket.subscribe("1", &watch("../events")).await), "no_such_showtime");
     assert_eq!(error_code(socket.subscribe("1", "mutation { createGuest { expiresIn } }").await), "malformed_request");
@@ -50,7 +52,8 @@ async fn refused_subscription_leaves_the_socket_open() {
 #[tokio::test]
 async fn protocol_violations_close_the_socket() {
     let world = World::new().with_graphql();
-    let (show, server) = (world.open_sale("passthrough").await, Server::start(&world).await);
+    let show = world.open_sale("passthrough").await;
+    let server = Server::start(&world).await;
     assert_eq!(server.open().await.unwrap().subscribe("1", &watch(&show)).await, Err(4401));
     for (message, code) in [(json!({"type": "connection_init"}), 4429), (json!({"type": "other"}), 4400)] {
         let mut socket = server.connect(None).await;

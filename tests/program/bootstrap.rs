@@ -95,7 +95,8 @@ fn long_named_nodes_replace_themselves_and_scale_down_and_up() {
     cluster.start_node(1);
 
     // A second process with a node's name does not take it, even while that node restarts.
-    let (listen, data) = (free_addresses(1)[0].to_string(), cluster.node_data(9));
+    let listen = free_addresses(1)[0].to_string();
+    let data = cluster.node_data(9);
     let mut twin = vestibule(&["node", "--name", "node-3", "--listen", &listen, "--seeds", &cluster.node_list()]);
     let log = data.with_extension("log");
     twin.args(cluster.tls_args("node-3")).arg("--data").arg(&data).env("VESTIBULE_LOG", "warn");

@@ -63,13 +63,14 @@ impl Staff {
     }
 
     async fn sell_during_the_rush(&self) -> Result<Tally, Error> {
-        let (Self { client, token, showtime }, deadline) = (self, Instant::now() + TIMEOUT);
+        let Self { client, token, showtime } = self;
+        let deadline = Instant::now() + TIMEOUT;
         while self.sold_online().await? == 0 {
             assert!(Instant::now() < deadline, "the rush does not begin");
             tokio::time::sleep(Duration::from_millis(50)).await;
         }
-        let (before, first_day) =
-            (self.sold_online().await?, client.cash_up(token, &CashUpFilter::default()).await?.day);
+        let before = self.sold_online().await?;
+        let first_day = client.cash_up(token, &CashUpFilter::default()).await?.day;
         let mut tally = Tally { first_day, ..Tally::default() };
         let best = BestSeats { quantity: SEATS_PER_ORDER, ..BestSeats::default() };
         let choice = HoldChoice::new(HoldRequest::Best { best });
@@ -115,8 +116,10 @@ impl Staff {
         let by_rate: i64 = sales.taxes.iter().map(|it| it.gross.amount).sum();
         assert_eq!([by_day, by_type, by_rate], [net; 3]);
 
-        let (mut ledger, mut receipts) = (LedgerFilter::default(), ReceiptFilter::default());
-        (ledger.from, receipts.from) = (Some("2020-01-01".to_owned()), Some("2020-01-01".to_owned()));
+        let mut ledger = LedgerFilter::default();
+        let mut receipts = ReceiptFilter::default();
+        ledger.from = Some("2020-01-01".to_owned());
+        receipts.from = Some("2020-01-01".to_owned());
         let mut lines = client.ledger(token, &ledger).await?.items;
         lines.retain(|line| line.showtime_id == *showtime);
         let booked = |payment_method: &str| {

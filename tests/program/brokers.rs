@@ -31,7 +31,8 @@ fn brokers_get_cloud_events_and_the_metrics_count_them() {
     let showtime = cluster.sell(&cluster.token(), &["--method", "passthrough"]);
     let order = runtime.block_on(buy(&cluster, &showtime, "ann@example.org"));
 
-    let (source, mut all) = (format!("{}/showtimes/{showtime}", cluster.urls()[0]), Vec::new());
+    let source = format!("{}/showtimes/{showtime}", cluster.urls()[0]);
+    let mut all = Vec::new();
     for broker in &brokers {
         let delivered = format!("delivered_total{{sink=\"broker:{}\"}}", broker.name());
         eventually("the relay has counted every delivery", || {

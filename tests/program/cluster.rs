@@ -61,7 +61,8 @@ fn long_corruption_is_reported_and_checkpoints_are_rebuilt() {
 
     // An unreadable checkpoint may be intact, so it stays in place. Replacing the directory with a file simulates a
     // disk error.
-    let (checkpoint, elsewhere) = (cluster.node_data(2).join("checkpoint"), cluster.node_data(2).join("elsewhere"));
+    let checkpoint = cluster.node_data(2).join("checkpoint");
+    let elsewhere = cluster.node_data(2).join("elsewhere");
     std::fs::rename(&checkpoint, &elsewhere).expect("the path can be renamed");
     std::fs::write(&checkpoint, "not a directory").expect("the file can be written");
     let says = cluster.start_expecting_failure(2);

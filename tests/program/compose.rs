@@ -124,7 +124,8 @@ fn services_are_configured_consistently() {
     let made = words(&compose["services"]["certs"]["command"]);
     let volumes: BTreeSet<&String> = compose["volumes"].as_object().expect("volumes").keys().collect();
     let networks = compose["networks"].as_object().expect("networks");
-    let (mut founders, mut data) = (BTreeSet::new(), BTreeSet::new());
+    let mut founders = BTreeSet::new();
+    let mut data = BTreeSet::new();
     for (name, service) in services(&compose) {
         let variables = environment(service);
         let text = |variable: &str| variables.get(variable).and_then(Value::as_str).unwrap_or_default().to_owned();

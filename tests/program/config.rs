@@ -16,7 +16,8 @@ struct Example {
 
 impl Example {
     fn new() -> Self {
-        let (root, free) = (tempfile::tempdir().expect("a temporary directory"), free_addresses(2));
+        let root = tempfile::tempdir().expect("a temporary directory");
+        let free = free_addresses(2);
         let page = include_str!("../../docs/operations/configure.md");
         let text = page.split("```toml\n").nth(1).and_then(|rest| rest.split("```").next()).expect("an example");
         let text = text.replace("127.0.0.1:7101", &free[0].to_string()).replace("127.0.0.1:8090", &free[1].to_string());

@@ -245,7 +245,8 @@ async fn client_uses_oauth_and_live_streams_of_the_demo() {
 
     let mut demo = Process::start("demo", &["demo", "--ephemeral", "--http", "127.0.0.1:0", "--json", "--nodes", "1"]);
     let (url, showtime, line) = wait_until_ready(&mut demo);
-    let (client, showtime) = (Client::new([&url], Settings::default(), 1).expect("a URL"), ShowtimeId(showtime));
+    let client = Client::new([&url], Settings::default(), 1).expect("a URL");
+    let showtime = ShowtimeId(showtime);
     let organiser = Token::new(line["organizerToken"].as_str().expect("a token"));
     assert_eq!(client.openid_configuration().await.expect("discovery")["issuer"], url);
 

@@ -52,7 +52,8 @@ fn quorum_loss_is_reported_everywhere() {
     });
 
     cluster.kill_node(2);
-    let (second, third) = (cluster.node_address(2), cluster.node_address(3));
+    let second = cluster.node_address(2);
+    let third = cluster.node_address(3);
     let line = wait_for_log(&cluster, "WARN", json!({ "event": "peer_unreachable", "peer": 2, "address": second }));
     assert!(line["fields"]["error"].to_string().contains("the connection is refused"), "{line}");
     let sample = |cluster: &Cluster, id, name: &str| {
@@ -123,9 +124,11 @@ fn unreachable_cluster_logs_addresses_and_causes() {
             text.lines().find(|line| parts.iter().all(|part| line.contains(part))).map(str::to_owned)
         })
     };
-    let (peers, data) = (format!("1={node},2={absent}"), root.path().join("data"));
+    let peers = format!("1={node},2={absent}");
+    let data = root.path().join("data");
     let data = data.to_str().expect("the path is UTF-8");
-    let (listen, metrics) = (node.to_string(), figures.to_string());
+    let listen = node.to_string();
+    let metrics = figures.to_string();
     let args = ["node", "--id", "1", "--listen", &listen, "--peers", &peers, "--data", data, "--metrics", &metrics];
     let (_node, log) = logged("node", &args);
     said(&log, &["ERROR", "reaches none of the others", &format!("node 2 at {absent}: the connection is refused")]);

@@ -41,7 +41,9 @@ fn assert_private(root: &Path) {
 fn key_files_are_readable_only_by_the_owner() {
     let root = tempfile::tempdir().expect("a temporary directory");
     let path = |name: &str| root.path().join(name).to_str().expect("the path is UTF-8").to_owned();
-    let (data, certs, backup) = (path("demo"), path("certs"), path("monday"));
+    let data = path("demo");
+    let certs = path("certs");
+    let backup = path("monday");
     let start = || {
         let args = ["demo", "--http", "127.0.0.1:0", "--json", "--nodes", "1", "--groups", "1", "--data", &data];
         let mut demo = Process::spawn("demo", with_open_umask(&args));

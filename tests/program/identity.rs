@@ -24,7 +24,8 @@ fn ctl_output(cluster: &Cluster, args: &[&str]) -> String {
 async fn gateway_cannot_rotate_keys_or_become_an_operator() {
     let cluster = Cluster::start_secured(1, 1);
     ctl_output(&cluster, &["rotate-keys"]);
-    let (staff, operator) = (cluster.token(), ctl_output(&cluster, &["token", "--admin"]));
+    let staff = cluster.token();
+    let operator = ctl_output(&cluster, &["token", "--admin"]);
     let statuses = || {
         [(&staff, "venues"), (&operator, "admin/organisations")].map(|(token, path)| {
             let head = format!("GET /api/v1/{path} HTTP/1.1\r\nAuthorization: Bearer {token}");
@@ -34,7 +35,8 @@ async fn gateway_cannot_rotate_keys_or_become_an_operator() {
     eventually("the gateway listens", || TcpStream::connect(cluster.http_address()).ok());
     eventually("both tokens are accepted", || (statuses() == ["200"; 2]).then_some(()));
 
-    let (nodes, security) = (cluster.node_list(), cluster.tls_args("gateway"));
+    let nodes = cluster.node_list();
+    let security = cluster.tls_args("gateway");
     for command in [&["rotate-keys"][..], &["token", "--admin"], &["sign-in", "--admin"]] {
         let security: Vec<_> = security.iter().map(String::as_str).collect();
         let says = refusal(&[&["ctl"], command, &["--nodes", &nodes], &security].concat());
@@ -44,7 +46,8 @@ async fn gateway_cannot_rotate_keys_or_become_an_operator() {
     let [authority, certificate, key] = [1, 3, 5].map(|at| std::fs::read(&security[at]).expect("the file exists"));
     let tls = Tls::from_pem(&authority, &certificate, &key).expect("the key matches");
     let nodes: Arc<dyn vestibule_cluster::Cluster> = GrpcCluster::new(vec![nodes], Arc::new(TlsConnector(tls)));
-    let (by, user) = (UserId(1), UserId(2));
+    let by = UserId(1);
+    let user = UserId(2);
     for command in [
         DirectoryCommand::GrantRole(GrantRole {
             by,

@@ -12,8 +12,8 @@ fn text(output: &Output) -> String {
 fn sales_continue_while_a_node_is_low_on_memory() {
     let mut cluster = Cluster::start_logging(3, "warn,openraft=off");
     let token = cluster.token();
-    let (sale, line) =
-        (cluster.sell(&token, &["--method", "passthrough", "--hold-seconds", "5"]), cluster.sell(&token, &[]));
+    let sale = cluster.sell(&token, &["--method", "passthrough", "--hold-seconds", "5"]);
+    let line = cluster.sell(&token, &[]);
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
     let client = Client::new(cluster.urls(), Settings::default(), 5).expect("a client");
     let line = line.as_str().into();

@@ -85,7 +85,8 @@ fn metrics_are_accurate() {
 #[test]
 fn gateway_serves_metrics_only_on_its_metrics_port() {
     let [http, metrics] = free_addresses(2)[..] else { panic!("two addresses") };
-    let (http_text, metrics_text) = (http.to_string(), metrics.to_string());
+    let http_text = http.to_string();
+    let metrics_text = metrics.to_string();
     let args = |metrics| ["gateway", "--http", &http_text, "--nodes", "127.0.0.1:1", "--metrics", metrics];
     let checked = vestibule(&["check-config"]).args(args("0.0.0.0:9100")).output().expect("the binary runs");
     assert!(String::from_utf8_lossy(&checked.stdout).contains("--insecure-metrics"), "{checked:?}");

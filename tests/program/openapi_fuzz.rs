@@ -77,8 +77,8 @@ impl Demo {
     fn fuzz_as(&self, caller: &Caller, people: &Value, is_full: bool) -> bool {
         let session = (caller.session)(self);
         let buyer = if caller.buys { text(&session["accessToken"]) } else { self.guest() };
-        let (staff, webhook) =
-            (self.ctl_token(&[]), format!("http://{}/", self.webhook.local_addr().expect("the listener is bound")));
+        let staff = self.ctl_token(&[]);
+        let webhook = format!("http://{}/", self.webhook.local_addr().expect("the listener is bound"));
         // An organisation's endpoints are limited, and earlier callers have added some.
         for old in
             self.call(&staff, "GET", "/webhook-endpoints", &Value::Null)["items"].as_array().into_iter().flatten()
@@ -88,10 +88,8 @@ impl Demo {
         let [kept, doomed] = [(); 2].map(|()| self.path_resources(&staff, &buyer, &webhook));
         let things = json!({"kept": kept, "doomed": doomed, "people": people, "webhook": webhook, "session": session});
 
-        let (folder, file) = (
-            tempfile::tempdir().expect("a folder"),
-            concat!(env!("CARGO_MANIFEST_DIR"), "/tests/program/openapi_fuzz"),
-        );
+        let folder = tempfile::tempdir().expect("a folder");
+        let file = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/program/openapi_fuzz");
         let mut command = Command::new("schemathesis");
         command.current_dir(folder.path()).env("VESTIBULE_THINGS", things.to_string());
         command
@@ -163,7 +161,8 @@ impl Demo {
 
     /// Creates a member, an invitation, an API key, a room and an organisation. Returns their ids and the member's token.
     fn team_resources(&self, name: &str) -> Value {
-        let (staff, member) = (self.ctl_token(&[]), self.invited(name, "door").0);
+        let staff = self.ctl_token(&[]);
+        let member = self.invited(name, "door").0;
         let invitation =
             self.post(&staff, "/invitations", &json!({"email": format!("{name}@example.com"), "role": "door"}));
         let organisation = self.post(&self.ctl_token(&["--admin"]), "/admin/organisations", &json!({"name": name}));
@@ -184,7 +183,8 @@ impl Demo {
 
     /// The session and membership of a new account that accepted an invitation.
     fn invited(&self, name: &str, role: &str) -> (Value, Value) {
-        let (session, body) = (self.account(name), json!({"email": format!("{name}@example.org"), "role": role}));
+        let session = self.account(name);
+        let body = json!({"email": format!("{name}@example.org"), "role": role});
         let (_, token) =
             self.call_and_read_email("/invitations/", || self.post(&self.ctl_token(&[]), "/invitations", &body));
         let membership = self.post(&text(&session["accessToken"]), "/account/memberships", &token);
@@ -193,7 +193,8 @@ impl Demo {
 
     /// A new member's session in the organisation.
     fn member(&self, role: &str) -> Value {
-        let ((session, membership), secret) = (self.invited(role, role), b"12345678901234567890");
+        let (session, membership) = self.invited(role, role);
+        let secret = b"12345678901234567890";
         let step = jiff::Timestamp::now().as_second().unsigned_abs() / 30;
         let app = json!({"secret": totp::write_secret(secret), "code": totp::at(secret, step)});
         self.post(&text(&session["accessToken"]), "/account/authenticator", &app);
@@ -218,10 +219,12 @@ impl Demo {
             http_request(self.http, &format!("GET /mailbox{at} HTTP/1.1\r\nHost: localhost"), "").replace("&#x2f;", "/")
         };
         let mails = || -> BTreeSet<String> {
-            let (page, is_end) = (page(""), |letter| matches!(letter, '"' | '/' | '#'));
+            let page = page("");
+            let is_end = |letter| matches!(letter, '"' | '/' | '#');
             page.split("\"/mailbox/").skip(1).flat_map(|rest| rest.split(is_end).next()).map(str::to_owned).collect()
         };
-        let (before, answer) = (mails(), call());
+        let before = mails();
+        let answer = call();
         let token = eventually("the mail has come", || {
             mails().difference(&before).find_map(|id| {
                 let is_end = |letter: char| !letter.is_ascii_alphanumeric() && !"-_".contains(letter);

@@ -194,7 +194,9 @@ fn gateway_needs_an_operator_certificate_to_change_the_cluster() {
 
     // A second gateway has an operator certificate in addition to its own.
     let changes = free_addresses(1)[0];
-    let (http, nodes, operator) = (changes.to_string(), cluster.node_list(), cluster.tls_args("operator"));
+    let http = changes.to_string();
+    let nodes = cluster.node_list();
+    let operator = cluster.tls_args("operator");
     let mut args = vec!["gateway", "--http", &http, "--nodes", &nodes, "--admin-cert", &operator[3], "--admin-key"];
     let security = cluster.tls_args("gateway");
     args.push(&operator[5]);

@@ -15,8 +15,10 @@ fn proxy_forwards_streams_and_fails_over_between_gateways() {
     let Some(program) = vestibule_servers::find_program("haproxy", "run `apt-get install haproxy`") else { return };
     let cluster = Cluster::start(1, 1);
     let addresses = free_addresses(2);
-    let (proxy, gateways) = (addresses[0], [cluster.http_address(), addresses[1]]);
-    let (http, nodes) = (gateways[1].to_string(), cluster.node_list());
+    let proxy = addresses[0];
+    let gateways = [cluster.http_address(), addresses[1]];
+    let http = gateways[1].to_string();
+    let nodes = cluster.node_list();
     let mut second = Process::start("gateway", &["gateway", "--http", &http, "--nodes", &nodes]);
     let token = cluster.token();
     for gateway in gateways {

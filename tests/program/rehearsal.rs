@@ -14,7 +14,9 @@ use vestibule_engine::{GroupId, Shard, ShardAnswer, ShardQuery, ShowtimeId};
 
 /// The command line for a rehearsal. The latency limit suits a busy test machine.
 fn rehearse(cluster: &Cluster, showtime: &str, report: &Path, more: &str) -> Vec<&'static str> {
-    let (nodes, urls, report) = (cluster.node_list(), cluster.urls().join(","), report.display());
+    let nodes = cluster.node_list();
+    let urls = cluster.urls().join(",");
+    let report = report.display();
     let line = format!(
         "rehearse --nodes {nodes} --url {urls} --showtime {showtime} --report {report} --p99-limit 60000 --concurrency 30 {more}"
     );
@@ -65,7 +67,8 @@ fn long_rehearsal_of_2000_buyers_holds_and_leaves_no_trace() {
     let _relay = Relay::start(&cluster, &mail_table(mail_server.local_addr().expect("an address").port()));
     let paths = ["/events", &format!("/showtimes/{showtime}/report"), "/ledger", "/orders"];
     let books = || paths.map(|path| cluster.call(&token, "GET", path, &Value::Null));
-    let (before, folder) = (books(), tempfile::tempdir().expect("a temporary directory"));
+    let before = books();
+    let folder = tempfile::tempdir().expect("a temporary directory");
 
     let report = folder.path().join("report.html");
     let args = rehearse(&cluster, &showtime, &report, "--buyers 2000 --ramp-seconds 5 --transfer-leadership");

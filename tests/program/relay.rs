@@ -48,7 +48,10 @@ fn bounces_appear_on_their_orders_unless_forged() {
     let cluster = Cluster::start(1, 1);
     let token = cluster.token();
     let showtime = cluster.sell(&token, &["--method", "passthrough"]);
-    let (mail, port, user, password) = (mail_table(smtp.port()), imap.port(), imap.user(), imap.password());
+    let mail = mail_table(smtp.port());
+    let port = imap.port();
+    let user = imap.user();
+    let password = imap.password();
     let settings = format!(
         "bounces_every_seconds = 1\n{mail}[bounces]\nhost = \"127.0.0.1\"\nport = {port}\nsecurity = \"none\"\n\
          user = \"{user}\"\npassword = \"{password}\"\n"
@@ -93,7 +96,8 @@ fn invalid_settings_are_rejected_with_their_location() {
     let file = directory.path().join("relay.toml");
     let file = file.to_str().expect("the path is UTF-8");
     let unused = free_addresses(2);
-    let (mail, nodes) = (mail_table(unused[0].port()), unused[1].to_string());
+    let mail = mail_table(unused[0].port());
+    let nodes = unused[1].to_string();
     for (settings, named) in [
         (format!("{mail}pasword = \"hush\"\n"), "line 7: unknown field `pasword`"),
         (format!("{mail}password = hush\n"), "line 7: "),

@@ -73,7 +73,8 @@ impl ReleasedCluster {
         let peers: BTreeMap<u64, String> = serde_json::from_value(demo["nodes"].clone()).expect("addresses by number");
         let groups = serde_json::from_value(demo["groups"].clone()).expect("a number");
         let (nodes, http, token) = runtime.block_on(async {
-            let (mut moved, mut listeners) = (RemappingConnector::default(), BTreeMap::new());
+            let mut moved = RemappingConnector::default();
+            let mut listeners = BTreeMap::new();
             for (id, address) in &peers {
                 let listener = TcpListener::bind("127.0.0.1:0").await.expect("loopback has free ports");
                 moved.0.insert(address.clone(), listener.local_addr().expect("the listener is bound"));
@@ -164,7 +165,8 @@ fn differences(place: &str, then: &Value, today: &Value) -> Vec<String> {
 async fn replay<M: StateMachine>(log: &WalGroup) -> BTreeMap<u64, [u8; 32]> {
     assert_eq!(log.purged(), None, "the log reaches back to the beginning");
     let end = log.last().expect("the group was formed").index + 1;
-    let (mut machine, mut digests) = (M::new(log.id()), BTreeMap::new());
+    let mut machine = M::new(log.id());
+    let mut digests = BTreeMap::new();
     while let Some(next) = Some(digests.len() as u64).filter(|next| *next < end) {
         for (position, body) in log.read(next, end, 1 << 20).await.expect("the log can be read") {
             if let EntryBody::Batch(bytes) = body {
@@ -219,7 +221,8 @@ fn check_account(recorded: &Value, http: SocketAddr) {
 /// Opens the data, raises all groups to the current level, and replays the log.
 fn check_data(release: Release) {
     let root = tempfile::tempdir().expect("a temporary directory");
-    let (data, backup) = (release.data(root.path()), release.backup(root.path()));
+    let data = release.data(root.path());
+    let backup = release.backup(root.path());
     for id in 1..=3 {
         ctl(&["verify-data"], &data.join(format!("node{id}")));
     }

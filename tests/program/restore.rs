@@ -63,8 +63,10 @@ fn wait_for_state(cluster: &Cluster, token: &str, order: &str, state: &str) {
 #[test]
 #[ignore = "long: just long"]
 fn long_gateway_and_relay_recover_from_a_restore_and_nothing_is_paid_twice() {
-    let (runtime, root) = (runtime(), tempfile::tempdir().expect("a temporary directory"));
-    let (stripe, smtp) = (runtime.block_on(serve_stripe()), runtime.block_on(FakeSmtp::start()));
+    let runtime = runtime();
+    let root = tempfile::tempdir().expect("a temporary directory");
+    let stripe = runtime.block_on(serve_stripe());
+    let smtp = runtime.block_on(FakeSmtp::start());
     let [backup, settings] = ["backup", "payments.toml"].map(|name| root.path().join(name).display().to_string());
     std::fs::write(&settings, stripe.settings("main")).expect("the file can be written");
     let mut cluster = Cluster::start_with_payments(settings.as_ref());

@@ -14,7 +14,8 @@ fn dead_voter_is_reported_although_another_node_has_its_address() {
     eventually("the node has caught up", || cluster.reports_caught_up(1).then_some(()));
 
     cluster.kill_node(3);
-    let (data, address) = (cluster.node_data(7), cluster.node_address(3));
+    let data = cluster.node_data(7);
+    let address = cluster.node_address(3);
     let mut successor =
         vestibule(&["node", "--id", "7", "--listen", &address, "--join", &cluster.node_list(), "--data"]);
     successor.arg(data);
@@ -64,7 +65,8 @@ fn long_status_lists_processes_and_reports_a_stopped_relay() {
 fn errors_that_a_restart_cannot_fix_have_their_own_exit_codes() {
     let mut cluster = Cluster::start(1, 0);
     cluster.token();
-    let (data, address) = (cluster.node_data(1), cluster.node_address(1));
+    let data = cluster.node_data(1);
+    let address = cluster.node_address(1);
     let code = |args: &[&str]| {
         let mut command = vestibule(&["node", "--listen", &address]);
         command.args(args).arg("--data").arg(&data).output().expect("the binary runs").status.code()

@@ -186,7 +186,8 @@ async fn certificates_determine_identity_and_permissions() {
         })
     };
     let ask = |who, sender| {
-        let (channel, body) = (own(who).channel(), Some(v1::request::Body::Propose(limits().into())));
+        let channel = own(who).channel();
+        let body = Some(v1::request::Body::Propose(limits().into()));
         let request = v1::Request {
             id: 1,
             group: elsewhere as u32,
@@ -284,9 +285,11 @@ fn unusable_certificates_are_reported_at_startup() {
         std::fs::write(file(&format!("{who}.key")), pair.key).expect("the file can be written");
     }
 
-    let (ca, data) = (file("ca.pem"), file("data"));
+    let ca = file("ca.pem");
+    let data = file("data");
     let node = |certificate: &str, key: &str| {
-        let (certificate, key) = (file(certificate), file(key));
+        let certificate = file(certificate);
+        let key = file(key);
         refusal(&[
             "node",
             "--id",
@@ -319,7 +322,8 @@ fn unusable_certificates_are_reported_at_startup() {
         assert!(said.contains(says), "{certificate}: {said}");
     }
     let gateway = |certificate: &str, key: &str| {
-        let (certificate, key) = (file(certificate), file(key));
+        let certificate = file(certificate);
+        let key = file(key);
         let security = ["--tls-ca", &ca, "--tls-cert", &certificate, "--tls-key", &key];
         refusal(&[&["gateway", "--http", "127.0.0.1:0", "--nodes", "127.0.0.1:1"][..], &security].concat())
     };
@@ -341,7 +345,8 @@ fn certificate_reload_rejects_invalid_files() {
     };
     certs(&["--node", "2"]);
     let ca = || CertAndKey::read(directory, "ca").certificate;
-    let (first_ca, now) = (ca(), SystemClock.now());
+    let first_ca = ca();
+    let now = SystemClock.now();
     let CertAndKey { certificate, key } = CertAndKey::read(directory, "node-1");
     let tls = Tls::from_pem(first_ca.as_bytes(), certificate.as_bytes(), key.as_bytes()).expect("the key matches");
     let renew = |authority: &str, pair: &CertAndKey| {

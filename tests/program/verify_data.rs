@@ -46,7 +46,8 @@ fn checkpoint_corruption_is_detected_or_repaired() {
         let bytes = std::fs::read(&file).expect("the file is readable");
         offsets.extend((0..bytes.len()).filter(|at| bytes[*at] != 0).map(|at| (file.clone(), at)));
     }
-    let (mut named, mut outlived) = (0, 0);
+    let mut named = 0;
+    let mut outlived = 0;
     for (file, at) in offsets.iter().step_by((offsets.len() / FLIPS).max(1)) {
         let bytes = std::fs::read(file).expect("the file is readable");
         let mut bad = bytes.clone();

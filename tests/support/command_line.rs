@@ -95,7 +95,8 @@ fn describe_command(program: &Path, path: &[&str], lines: &mut BTreeSet<String>)
 
 /// The entries of a help text with their headings. The lines of an entry are joined by two spaces.
 pub(crate) fn entries(help: &str) -> Vec<(&str, String)> {
-    let (mut heading, mut entries) = ("", Vec::<(&str, String)>::new());
+    let mut heading = "";
+    let mut entries = Vec::<(&str, String)>::new();
     for line in help.lines().filter(|line| !line.trim().is_empty()) {
         match (line.len() - line.trim_start().len(), entries.last_mut()) {
             (0, _) => heading = line,
@@ -124,7 +125,9 @@ fn bracketed<'a>(entry: &'a str, label: &'a str) -> impl Iterator<Item = &'a str
 
 /// Reads a usage line such as `vestibule ctl drain [OPTIONS] --nodes <NODES> <NODE>`.
 fn required_arguments(usage: &str) -> Vec<String> {
-    let (mut required, mut position, mut is_value) = (Vec::new(), 0, false);
+    let mut required = Vec::new();
+    let mut position = 0;
+    let mut is_value = false;
     for word in usage.split(' ') {
         if word.starts_with("--") {
             required.push(format!("{word}{REQUIRED}"));

@@ -163,7 +163,8 @@ impl Cluster {
     /// Starts a cluster with the given number of shard groups.
     pub(crate) fn start_with_groups(program: &Path, nodes: usize, gateways: usize, groups: u64) -> Self {
         let mut cluster = Self::prepare(nodes, gateways);
-        (cluster.program, cluster.groups) = (program.into(), groups);
+        cluster.program = program.into();
+        cluster.groups = groups;
         cluster.start_all();
         cluster
     }
@@ -208,7 +209,8 @@ impl Cluster {
         cluster.name = name.to_owned();
         let peers = cluster.peers();
         for id in 1..=nodes {
-            let (data, id) = (cluster.node_data(id), id.to_string());
+            let data = cluster.node_data(id);
+            let id = id.to_string();
             let args = ["ctl", "restore", "--from", text(backup), "--data", text(&data), "--id", &id];
             let output = vestibule_of(program, &args)
                 .args(["--peers", &peers, "--cluster", name])
@@ -278,7 +280,8 @@ impl Cluster {
     /// Starts a gateway, and nodes that have a network namespace each; the nodes are to listen at the given addresses.
     pub(crate) fn in_namespaces(namespaces: Vec<String>, addresses: Vec<SocketAddr>) -> Self {
         let mut cluster = Self::prepare(namespaces.len(), 1);
-        (cluster.namespaces, cluster.node_addresses) = (namespaces, addresses);
+        cluster.namespaces = namespaces;
+        cluster.node_addresses = addresses;
         cluster.start_all();
         cluster
     }
@@ -343,7 +346,9 @@ impl Cluster {
     }
 
     fn gateway_at(&self, http: SocketAddr) -> Process {
-        let (http, nodes, security) = (http.to_string(), self.node_list(), self.tls_args("gateway"));
+        let http = http.to_string();
+        let nodes = self.node_list();
+        let security = self.tls_args("gateway");
         let mut args = vec!["gateway", "--http", &http, "--nodes", &nodes];
         args.extend(self.extra_gateway_args);
         args.extend(security.iter().map(String::as_str));
@@ -492,7 +497,8 @@ impl Cluster {
     }
 
     fn node_args(&self, id: usize) -> Vec<String> {
-        let (listen, data) = (self.node_addresses[id - 1].to_string(), self.node_data(id));
+        let listen = self.node_addresses[id - 1].to_string();
+        let data = self.node_data(id);
         let groups = self.groups.to_string();
         let args = ["node", "--listen", &listen, "--data", text(&data), "--groups", &groups];
         let mut args: Vec<String> = args.map(str::to_owned).into();
@@ -643,7 +649,8 @@ pub(crate) fn files(directory: &Path) -> Vec<PathBuf> {
 pub(crate) fn http_request(address: SocketAddr, head: &str, body: &str) -> String {
     let mut stream = TcpStream::connect(address).expect("the server accepts the connection");
     stream.set_read_timeout(Some(TIMEOUT)).expect("a time limit");
-    let (len, host) = (body.len(), if head.contains("\r\nHost: ") { "" } else { "\r\nHost: test" });
+    let len = body.len();
+    let host = if head.contains("\r\nHost: ") { "" } else { "\r\nHost: test" };
     write!(stream, "{head}{host}\r\nConnection: close\r\nContent-Length: {len}\r\n\r\n{body}")
         .expect("the request is sent");
     let mut answer = String::new();

@@ -22,7 +22,8 @@ impl Process {
         let mut child = command.stdout(Stdio::piped()).spawn().expect("the binary starts");
         if let Some(stderr) = child.stderr.take() {
             // The test harness captures what a test's threads print, but not what its child processes write.
-            let (lines, name) = (BufReader::new(stderr).split(b'\n').map_while(Result::ok), name.to_owned());
+            let lines = BufReader::new(stderr).split(b'\n').map_while(Result::ok);
+            let name = name.to_owned();
             std::thread::spawn(move || lines.for_each(|line| eprintln!("{name}: {}", String::from_utf8_lossy(&line))));
         }
         Self { child, name: name.to_owned() }

@@ -17,7 +17,9 @@ impl Relay {
         let metrics = free_addresses(1)[0];
         let file = cluster.root.path().join(format!("relay{}.toml", metrics.port()));
         std::fs::write(&file, settings).expect("a file");
-        let (nodes, url, address) = (cluster.node_list(), cluster.urls()[0].clone(), metrics.to_string());
+        let nodes = cluster.node_list();
+        let url = cluster.urls()[0].clone();
+        let address = metrics.to_string();
         let mut args = vec!["relay", "--nodes", &nodes, "--public-url", &url, "--relay", text(&file)];
         args.extend(["--webhook-hosts", "127.0.0.1", "--metrics", &address]);
         let mut relay = Self { process: Process::spawn("relay", vestibule_of(&cluster.program, &args)), metrics };

@@ -139,7 +139,8 @@ fn program(release: Release, directory: &Path) -> Result<PathBuf, String> {
     if !cfg!(all(target_os = "linux", target_arch = "x86_64")) {
         return Err("the released program is for x86-64 Linux".to_owned());
     }
-    let (mut unpacking, program) = (decompress_command(release)?, directory.join("vestibule"));
+    let mut unpacking = decompress_command(release)?;
+    let program = directory.join("vestibule");
     let status = unpacking.stdout(File::create(&program).expect("a file")).status();
     assert!(status.expect("the decompressor runs").success(), "{unpacking:?}");
     // A program that is still open for writing cannot be started.

@@ -15,7 +15,8 @@ impl Cluster {
     /// Kills the nodes, and starts a restored cluster at their addresses.
     pub(crate) fn restore_in_place(&mut self, backup: &Path, name: &str) {
         name.clone_into(&mut self.name);
-        let (ids, peers) = (1..=self.nodes.len(), self.peers());
+        let ids = 1..=self.nodes.len();
+        let peers = self.peers();
         ids.clone().for_each(|id| self.kill_node(id));
         for id in ids {
             let data = self.node_data(id);

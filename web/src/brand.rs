@@ -29,8 +29,8 @@ pub fn brand_sheet(path: &str) -> Option<String> {
 }
 
 fn properties(accent: Colour, ground: Colour) -> String {
-    let (border, text) =
-        (with_contrast(accent, ground, CONTROL_CONTRAST), with_contrast(accent, ground, TEXT_CONTRAST));
+    let border = with_contrast(accent, ground, CONTROL_CONTRAST);
+    let text = with_contrast(accent, ground, TEXT_CONTRAST);
     let [accent, on_accent, border, text] = [accent, opposite(accent), border, text].map(hex);
     format!("--accent: #{accent}; --on-accent: #{on_accent}; --accent-border: #{border}; --accent-text: #{text};")
 }
@@ -51,7 +51,8 @@ fn with_contrast(colour: Colour, ground: Colour, wanted: f32) -> Colour {
 }
 
 fn contrast(one: Colour, other: Colour) -> f32 {
-    let (one, other) = (luminance(one) + 0.05, luminance(other) + 0.05);
+    let one = luminance(one) + 0.05;
+    let other = luminance(other) + 0.05;
     one.max(other) / one.min(other)
 }
 

@@ -35,7 +35,8 @@ pub(crate) fn money_column(amount: i64, currency: &str, language: Language) -> S
 
 fn format_money(amount: i64, currency: &str, language: Language, with_zero_decimals: bool) -> String {
     let unit = 10_u64.pow(minor_digits(currency));
-    let (whole, part) = (amount.unsigned_abs() / unit, amount.unsigned_abs() % unit);
+    let whole = amount.unsigned_abs() / unit;
+    let part = amount.unsigned_abs() % unit;
     let (separator, point) = if language == Language::German { ('.', ',') } else { (',', '.') };
     let mut number = grouped(whole.try_into().unwrap_or(i64::MAX), separator);
     if part > 0 || (with_zero_decimals && unit > 1) {

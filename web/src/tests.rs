@@ -64,7 +64,8 @@ fn untranslated_language_falls_back_to_english() {
 fn pages_comply_with_csp() {
     for language in Language::OFFERED {
         for sample in samples::all(language) {
-            let (name, page) = (&sample.name, page(&sample));
+            let name = &sample.name;
+            let page = page(&sample);
             assert!(!page.contains(" style=") && !page.contains("<style"), "{name} has a style of its own");
             let handlers =
                 page.split(" on").skip(1).filter(|rest| rest.trim_start_matches(char::is_alphabetic).starts_with('='));
@@ -104,22 +105,21 @@ fn with_texts(mut view: Page, text: &str) -> Page {
             }
         }
         Page::Event(EventPage { title, description, performers, category, showtimes, .. }) => {
-            (*title, *description, *category) = (
-                other(),
-                format!(
-                    "{XSS_PAYLOAD}
+            *title = other();
+            *description = format!(
+                "{XSS_PAYLOAD}
 
 {XSS_PAYLOAD}"
-                ),
-                Some(other()),
             );
+            *category = Some(other());
             performers.iter_mut().for_each(|performer| *performer = other());
             for row in showtimes {
                 row.show.venue = Some(other());
             }
         }
         Page::Queue(line) => {
-            (line.show.title, line.show.venue) = (other(), Some(other()));
+            line.show.title = other();
+            line.show.venue = Some(other());
             line.prices.iter_mut().for_each(|group| group.name = other());
             if let Some(message) = &mut line.message {
                 message.text = other();
@@ -140,15 +140,22 @@ fn with_texts(mut view: Page, text: &str) -> Page {
                 open.name = other();
                 for row in &mut open.rows {
                     row.name = other();
-                    row.seats.iter_mut().for_each(|seat| (seat.id, seat.label) = (other(), other()));
+                    row.seats.iter_mut().for_each(|seat| {
+                        seat.id = other();
+                        seat.label = other();
+                    });
                 }
             }
         }
         Page::Checkout(checkout) => {
-            (checkout.show.title, checkout.pay.email.value, checkout.pay.name.value) = (other(), other(), other());
+            checkout.show.title = other();
+            checkout.pay.email.value = other();
+            checkout.pay.name.value = other();
         }
         Page::Order(order) => {
-            (order.show.title, order.email, order.name) = (other(), other(), Some(other()));
+            order.show.title = other();
+            order.email = other();
+            order.name = Some(other());
             if let OrderState::Paid { passes } = &mut order.state {
                 let texts = passes.iter_mut().flat_map(|pass| pass.holder.iter_mut().chain(&mut pass.area));
                 texts.for_each(|place| *place = other());
@@ -170,7 +177,8 @@ fn with_texts(mut view: Page, text: &str) -> Page {
             }
         }
         Page::Console(console) => {
-            (console.show.title, console.message) = (other(), other());
+            console.show.title = other();
+            console.message = other();
             if let Some(Undo::Message { text }) = &mut console.undo {
                 *text = other();
             }
@@ -193,13 +201,18 @@ fn with_texts(mut view: Page, text: &str) -> Page {
             found.search.q = other();
             found.shows.iter_mut().for_each(|show| show.title = other());
             for row in &mut found.rows {
-                (row.show.title, row.email, row.name) = (other(), other(), Some(other()));
+                row.show.title = other();
+                row.email = other();
+                row.name = Some(other());
                 row.places.iter_mut().for_each(|place| *place = other());
             }
         }
         Page::OrganiserOrder(order) => {
-            (order.show.title, order.address, order.email.value) = (other(), other(), other());
-            (order.name, order.called.value) = (Some(other()), other());
+            order.show.title = other();
+            order.address = other();
+            order.email.value = other();
+            order.name = Some(other());
+            order.called.value = other();
             for happened in &mut order.history {
                 match &mut happened.what {
                     OrderHistoryEvent::Ordered { channel: Some(channel) } => *channel = other(),
@@ -211,7 +224,9 @@ fn with_texts(mut view: Page, text: &str) -> Page {
         Page::RefundConfirmation(question) => {
             question.fields.iter_mut().for_each(|field| *field = (other(), other()));
             for row in &mut question.rows {
-                (row.show.title, row.email, row.name) = (other(), other(), Some(other()));
+                row.show.title = other();
+                row.email = other();
+                row.name = Some(other());
                 row.places.iter_mut().for_each(|place| *place = other());
             }
         }
@@ -227,7 +242,8 @@ fn with_texts(mut view: Page, text: &str) -> Page {
         Page::GuestList(list) => {
             list.show.title = other();
             for guest in &mut list.rows {
-                (guest.email, guest.name) = (other(), Some(other()));
+                guest.email = other();
+                guest.name = Some(other());
                 guest.places.iter_mut().for_each(|place| *place = other());
             }
             if let Some(plan) = &mut list.plan {
@@ -235,12 +251,15 @@ fn with_texts(mut view: Page, text: &str) -> Page {
             }
         }
         Page::BlockedSeats(kept) => {
-            (kept.show.title, kept.typed.words, kept.typed.reason, kept.typed.channel) =
-                (other(), other(), other(), other());
+            kept.show.title = other();
+            kept.typed.words = other();
+            kept.typed.reason = other();
+            kept.typed.channel = other();
             kept.typed.wrong.iter_mut().for_each(|line| *line = other());
             kept.code.iter_mut().for_each(|code| code.code = other());
             for block in &mut kept.blocks {
-                (block.seat, block.reason) = (other(), other());
+                block.seat = other();
+                block.reason = other();
                 block.channel.iter_mut().chain(&mut block.places).for_each(|text| *text = other());
             }
         }
@@ -253,30 +272,47 @@ fn with_texts(mut view: Page, text: &str) -> Page {
             about.forms.values.values_mut().chain(about.forms.saved.values_mut()).for_each(|text| *text = other());
         }
         Page::SaleSettings(terms) => {
-            (terms.show.title, terms.opens, terms.closes) = (other(), other(), other());
-            (terms.seats, terms.minutes) = (other(), other());
+            terms.show.title = other();
+            terms.opens = other();
+            terms.closes = other();
+            terms.seats = other();
+            terms.minutes = other();
         }
         Page::ApiReference(api) => {
             api.version = other();
-            api.rules.iter_mut().for_each(|rule| (rule.name, rule.about) = (other(), other()));
+            api.rules.iter_mut().for_each(|rule| {
+                rule.name = other();
+                rule.about = other();
+            });
             for call in api.groups.iter_mut().flat_map(|group| &mut group.calls) {
-                (call.id, call.path, call.summary, call.example) = (other(), other(), other(), other());
-                call.parameters.iter_mut().for_each(|member| (member.name, member.about) = (other(), other()));
+                call.id = other();
+                call.path = other();
+                call.summary = other();
+                call.example = other();
+                call.parameters.iter_mut().for_each(|member| {
+                    member.name = other();
+                    member.about = other();
+                });
             }
         }
-        Page::Sandbox(sandbox) => (sandbox.notices, sandbox.refunds) = (other(), other()),
+        Page::Sandbox(sandbox) => {
+            sandbox.notices = other();
+            sandbox.refunds = other();
+        }
         Page::Finance(books) => {
             books.forms.values.values_mut().for_each(|text| *text = other());
             books.owing.iter_mut().for_each(|row| row.email = other());
-            books
-                .ledger
-                .iter_mut()
-                .flat_map(|ledger| &mut ledger.rows)
-                .for_each(|row| (row.way, row.reference) = (other(), other()));
+            books.ledger.iter_mut().flat_map(|ledger| &mut ledger.rows).for_each(|row| {
+                row.way = other();
+                row.reference = other();
+            });
         }
         Page::Statement(statement) => {
             for row in &mut statement.rows {
-                (row.payer, row.text, row.carried, row.refused) = (other(), other(), other(), Some(other()));
+                row.payer = other();
+                row.text = other();
+                row.carried = other();
+                row.refused = Some(other());
             }
         }
         Page::Payout(payout) => payout.rows.iter_mut().for_each(|row| row.label = other()),
@@ -285,7 +321,10 @@ fn with_texts(mut view: Page, text: &str) -> Page {
         Page::Pricing(view, page) => {
             view.forms.values.values_mut().chain(view.forms.saved.values_mut()).for_each(|text| *text = other());
             page.bands.iter_mut().for_each(|band| band.0 = other());
-            page.types.iter_mut().for_each(|row| (row.name, row.condition) = (other(), other()));
+            page.types.iter_mut().for_each(|row| {
+                row.name = other();
+                row.condition = other();
+            });
             page.codes.iter_mut().flat_map(|row| &mut row.unlocks).for_each(|name| *name = other());
         }
         #[allow(deprecated, reason = "no sample uses it")]
@@ -314,7 +353,8 @@ fn with_texts(mut view: Page, text: &str) -> Page {
             page.scanners.iter_mut().for_each(|row| row.door = other());
             page.pairing.iter_mut().for_each(|(door, _)| *door = other());
             for row in &mut page.conflicts {
-                (row.seat, row.scan.0) = (Some(other()), other());
+                row.seat = Some(other());
+                row.scan.0 = other();
                 row.earlier.iter_mut().for_each(|(door, _)| *door = other());
             }
         }
@@ -323,12 +363,17 @@ fn with_texts(mut view: Page, text: &str) -> Page {
             form.sources.iter_mut().for_each(|source| source.name = other());
             form.types.iter_mut().for_each(|(_, name)| *name = other());
             for line in form.basket.iter_mut().flat_map(|basket| &mut basket.lines) {
-                (line.block, line.ticket.seat, line.ticket.area) = (Some(other()), None, Some(other()));
+                line.block = Some(other());
+                line.ticket.seat = None;
+                line.ticket.area = Some(other());
             }
             form.result.iter_mut().for_each(|result| result.name = Some(other()));
         }
         Page::Branding(page) => page.forms.values.values_mut().for_each(|text| *text = other()),
-        Page::RoomExit(exit) => (exit.name, exit.url) = (other(), other()),
+        Page::RoomExit(exit) => {
+            exit.name = other();
+            exit.url = other();
+        }
         Page::RoomList(list) => list.rooms.iter_mut().for_each(|room| room.name = other()),
         Page::Room(page) => page.room.name = other(),
         Page::Statistics(stats) => stats.show.title = other(),
@@ -400,11 +445,16 @@ fn details_with_texts(mut details: crate::views::PageDetails, text: &str) -> cra
     let other = || text.to_owned();
     let about = &mut details.about;
     about.changes.values_mut().for_each(|change| change.reason = other());
-    about.cards.values_mut().for_each(|card| (card.performers, card.venue) = (vec![other()], Some(other())));
+    about.cards.values_mut().for_each(|card| {
+        card.performers = vec![other()];
+        card.venue = Some(other());
+    });
     about.pictures.values_mut().for_each(|picture| picture.text = other());
     about.way.address.iter_mut().chain(&mut about.way.access).for_each(|text| *text = other());
     if let Some(seller) = &mut about.seller {
-        (seller.name, seller.email, seller.returns) = (other(), Some(other()), Some(other()));
+        seller.name = other();
+        seller.email = Some(other());
+        seller.returns = Some(other());
     }
     details.organiser.planner.ticket_types.iter_mut().for_each(|row| row.name = other());
     details.pay.email_form.rejected.iter_mut().for_each(|email| *email = other());
@@ -425,7 +475,10 @@ fn details_with_texts(mut details: crate::views::PageDetails, text: &str) -> cra
         .flat_map(|books| &mut books.rows)
         .for_each(|row| row.reference = other());
     let statement = &mut details.organiser.statement;
-    statement.debits.iter_mut().for_each(|row| (row.payer, row.text) = (other(), other()));
+    statement.debits.iter_mut().for_each(|row| {
+        row.payer = other();
+        row.text = other();
+    });
     if let Some(preview) = &mut statement.preview {
         let cells = preview.headings.iter_mut().chain(preview.rows.iter_mut().flatten());
         let cells = cells.chain(preview.question.iter_mut().map(|it| &mut it.cell)).chain(preview.mapping.values_mut());
@@ -433,10 +486,14 @@ fn details_with_texts(mut details: crate::views::PageDetails, text: &str) -> cra
     }
     details.areas.iter_mut().for_each(|area| area.name = other());
     for block in details.organiser.blocked_seats.undo.iter_mut().chain(&mut details.organiser.blocked_seats.overlaps) {
-        (block.words, block.reason, block.channel) = (other(), other(), Some(other()));
+        block.words = other();
+        block.reason = other();
+        block.channel = Some(other());
     }
     for question in &mut details.organiser.planner.questions {
-        (question.source, question.text, question.seats) = (other(), other(), vec![other()]);
+        question.source = other();
+        question.text = other();
+        question.seats = vec![other()];
     }
     details.form.conflicts.iter_mut().flatten().for_each(|saved| saved.value = other());
     details.organiser.planner.overlaps.iter_mut().for_each(|row| row.show.title = other());
@@ -448,23 +505,38 @@ fn plan_with_texts(step: &mut PlanStep, text: &str) {
     match step {
         PlanStep::Show(show) => {
             show.known.iter_mut().for_each(|title| *title = other());
-            (show.title, show.category, show.city, show.description) = (other(), other(), other(), other());
+            show.title = other();
+            show.category = other();
+            show.city = other();
+            show.description = other();
         }
         PlanStep::House(venue) => {
-            (venue.name, venue.city, venue.seats, venue.rows) = (other(), other(), other(), other());
+            venue.name = other();
+            venue.city = other();
+            venue.seats = other();
+            venue.rows = other();
             venue.venues.iter_mut().for_each(|venue| venue.name = other());
-            venue.notes.iter_mut().for_each(|note| (note.place, note.message) = (other(), other()));
+            venue.notes.iter_mut().for_each(|note| {
+                note.place = other();
+                note.message = other();
+            });
             if let Some(taken) = &mut venue.taken {
                 taken.name = other();
                 taken.parts.iter_mut().for_each(|part| part.name = other());
             }
         }
         PlanStep::Prices(prices) => {
-            prices.groups.iter_mut().for_each(|group| (group.name, group.price) = (other(), other()));
+            prices.groups.iter_mut().for_each(|group| {
+                group.name = other();
+                group.price = other();
+            });
             prices.missing.iter_mut().for_each(|name| *name = other());
         }
         PlanStep::Schedule(schedule) => schedule.opens = other(),
-        PlanStep::Limits(limits) => (limits.seats, limits.rate) = (other(), other()),
+        PlanStep::Limits(limits) => {
+            limits.seats = other();
+            limits.rate = other();
+        }
         PlanStep::Review(review) => {
             review.title = other();
             review.groups.iter_mut().for_each(|group| group.name = other());
@@ -480,8 +552,8 @@ fn untrusted_text_is_escaped() {
     for language in Language::OFFERED {
         for sample in samples::all(language) {
             let [plain, evil] = ["plain", XSS_PAYLOAD].map(|text| {
-                let (view, details) =
-                    (with_texts(sample.page.clone(), text), details_with_texts(sample.details.clone(), text));
+                let view = with_texts(sample.page.clone(), text);
+                let details = details_with_texts(sample.details.clone(), text);
                 page(&Sample { page: view, details, ..sample.clone() })
             });
             assert!(!evil.contains("<script>"), "{}", sample.name);

@@ -89,7 +89,8 @@ impl Texts {
     fn format(&self, id: &str, args: Option<&FluentArgs<'_>>) -> Result<String, TextError> {
         let message = self.bundle.get_message(id).ok_or_else(|| TextError::new(id, "no such message"))?;
         let pattern = message.value().ok_or_else(|| TextError::new(id, "has no value"))?;
-        let (mut text, mut errors) = (String::new(), Vec::new());
+        let mut text = String::new();
+        let mut errors = Vec::new();
         let written = self.bundle.write_pattern(&mut text, pattern, args, &mut errors);
         match errors.first() {
             None if written.is_ok() => Ok(text),

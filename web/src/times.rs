@@ -122,7 +122,8 @@ pub(crate) fn format_duration(seconds: u64, texts: &Texts) -> String {
 /// Formats an estimated wait as a range from 0.8 to 1.25 times the estimate. Rounds to minutes, to ten minutes above
 /// one hour, and to hours above three hours.
 pub(crate) fn format_wait(seconds: u64, texts: &Texts) -> String {
-    let (low, high) = (seconds.saturating_mul(4) / 5 / 60, seconds.saturating_mul(5).div_ceil(4).div_ceil(60));
+    let low = seconds.saturating_mul(4) / 5 / 60;
+    let high = seconds.saturating_mul(5).div_ceil(4).div_ceil(60);
     let (id, from, to) = match high {
         0..=60 => ("wait-minutes", low.max(1), high.max(2)),
         61..=180 => ("wait-minutes", low / 10 * 10, high.div_ceil(10) * 10),
@@ -136,7 +137,9 @@ pub(crate) fn format_wait(seconds: u64, texts: &Texts) -> String {
 
 /// The digits of a countdown: `24:18`, `1:04:09`.
 pub(crate) fn format_countdown(seconds: u64) -> String {
-    let (hours, minutes, seconds) = (seconds / 3_600, seconds / 60 % 60, seconds % 60);
+    let hours = seconds / 3_600;
+    let minutes = seconds / 60 % 60;
+    let seconds = seconds % 60;
     if hours > 0 { format!("{hours}:{minutes:02}:{seconds:02}") } else { format!("{minutes}:{seconds:02}") }
 }
 
@@ -216,7 +219,8 @@ mod tests {
 
     #[test]
     fn same_day_uses_the_venue_time_zone() {
-        let (tokyo, dublin) = (at(SATURDAY, "Asia/Tokyo"), at(SATURDAY, "Europe/Dublin"));
+        let tokyo = at(SATURDAY, "Asia/Tokyo");
+        let dublin = at(SATURDAY, "Europe/Dublin");
         assert!(dublin.is_same_day(19 * 3_600));
         assert!(!dublin.is_same_day(20 * 3_600));
         assert!(!tokyo.is_same_day(5 * 3_600));

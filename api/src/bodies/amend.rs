@@ -108,7 +108,8 @@ impl RepaymentBody {
     pub fn new(repayment: &RefundProgress) -> Self {
         let &RefundProgress { waiting, under_way, failed, refunded, returned, outstanding, ref failures } = repayment;
         let failures = failures.iter().map(|&(id, due)| FailedRefundBody { order_id: id.to_string(), due: due.into() });
-        let (returned, outstanding) = (returned.into(), outstanding.into());
+        let returned = returned.into();
+        let outstanding = outstanding.into();
         Self { waiting, under_way, failed, refunded, returned, outstanding, failures: failures.collect() }
     }
 }

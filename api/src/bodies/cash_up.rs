@@ -57,7 +57,8 @@ impl CashUpSumBody {
         amounts: [Money; 3],
     ) -> Self {
         let [received, paid_out, net] = amounts.map(MoneyBody::from);
-        let (clerk_id, method) = (clerk.map(|id| id.to_string()), method_name(method));
+        let clerk_id = clerk.map(|id| id.to_string());
+        let method = method_name(method);
         let [given_away, rounding, retained] = [Money::zero(amounts[0].currency); 3].map(MoneyBody::from);
         Self { clerk_id, clerk_name, method, tickets, received, paid_out, net, given_away, rounding, retained }
     }

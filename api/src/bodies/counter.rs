@@ -169,7 +169,8 @@ pub struct ExchangeQuoteBody {
 impl ExchangeQuoteBody {
     /// Describes a quote. The prices of `seating` are not used.
     pub fn new(quote: &ExchangeQuote, seating: Seating<'_>) -> Self {
-        let (old_total, difference) = (quote.old.into(), quote.difference.into());
+        let old_total = quote.old.into();
+        let difference = quote.difference.into();
         Self { quote: QuoteBody::new(&quote.new, seating), old_total, difference, cash_difference: None }
     }
 }

@@ -248,7 +248,9 @@ impl PromoCodeBody {
             PromoEffect::Amount(amount) => (None, Some(Money { amount, currency }.into()), None),
             PromoEffect::Unlock(ticket_type) => (None, None, Some(ticket_type.0)),
         };
-        let (code, max_uses, ends_at) = (view.promo.code.clone(), view.promo.uses_max, view.promo.until.map(Time));
+        let code = view.promo.code.clone();
+        let max_uses = view.promo.uses_max;
+        let ends_at = view.promo.until.map(Time);
         Self {
             code,
             percent_off,

@@ -38,7 +38,8 @@ impl QueuePace {
             return None;
         }
         let admission = &status.sale.admission;
-        let (capacity, rate) = (f64::from(admission.active_max.max(1)), f64::from(admission.rate_per_minute.max(1)));
+        let capacity = f64::from(admission.active_max.max(1));
+        let rate = f64::from(admission.rate_per_minute.max(1));
         let stalled = is_full(status) && status.rate_achieved == 0;
 
         // All rates are in queue positions per minute.
@@ -51,7 +52,8 @@ impl QueuePace {
             achieved => achieved.into(),
         };
         let trust = if usual < rate { (status.cursor as f64 / capacity - 1.0).clamp(0.0, 1.0) } else { 1.0 };
-        let (per_minute, active_max) = (trust * measured + (1.0 - trust) * usual, u64::from(admission.active_max));
+        let per_minute = trust * measured + (1.0 - trust) * usual;
+        let active_max = u64::from(admission.active_max);
         let is_filling = status.cursor < active_max && usual < rate;
         Some(Self {
             per_minute,

@@ -34,7 +34,8 @@ struct WaitingFields {
 
 impl<'a> QueueStatusBody<'a> {
     pub fn new(view: &'a ShowtimeView, history: u64, draw_seed: Option<[u8; 32]>, details_version: u32) -> Self {
-        let (draw_seed, details_version) = (draw_seed.map(|seed| hex(&seed)), details_version.to_string());
+        let draw_seed = draw_seed.map(|seed| hex(&seed));
+        let details_version = details_version.to_string();
         Self {
             status: StatusBody::new(view, history),
             waiting: WaitingFields { draw_seed, pace: QueuePace::of(view), details_version },

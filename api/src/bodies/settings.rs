@@ -25,7 +25,8 @@ pub struct VenueSettingsBody {
 
 impl VenueSettingsBody {
     pub fn new(VenueDetails { venue, name, city, country, time_zone, .. }: VenueDetails, mut profile: Profile) -> Self {
-        let (address, access) = (profile.remove("address"), profile.remove("access"));
+        let address = profile.remove("address");
+        let access = profile.remove("access");
         Self { venue_id: venue.to_string(), name, city, country, time_zone, address, access }
     }
 }

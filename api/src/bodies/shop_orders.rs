@@ -89,7 +89,8 @@ pub struct ShopOrderBody {
 
 impl ShopOrderBody {
     pub fn new(order: OrderBody, user: UserId, data: ShopData) -> Self {
-        let (external_reference, return_url) = (data.reference, data.return_url.map(|(_, url)| url));
+        let external_reference = data.reference;
+        let return_url = data.return_url.map(|(_, url)| url);
         let seats = order.places.seats.iter().map(|it| Some(it.price.as_ref()?.amount));
         let places = order.places.areas.iter().map(|it| Some(it.price.as_ref()?.amount * i64::from(it.quantity)));
         let current_total =

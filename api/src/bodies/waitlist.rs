@@ -68,7 +68,8 @@ fn category_name(category: Option<CategoryId>, map: &SeatMap) -> Option<String> 
 
 impl WaitlistEntryBody {
     pub fn new(entry: &WaitlistEntry, map: &SeatMap) -> Self {
-        let (view, contact) = (&entry.view, entry.contact.as_ref());
+        let view = &entry.view;
+        let contact = entry.contact.as_ref();
         Self {
             entry_id: view.entry.to_string(),
             showtime_id: view.showtime.to_string(),

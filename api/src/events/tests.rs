@@ -12,8 +12,12 @@ const PLAN: &str = r##"{"name": "Hall", "categories": [{"name": "All", "color": 
 
 fn events() -> Vec<Event> {
     let group = GroupId(1);
-    let (hold, order, entry) = (HoldId::new(group, 3), OrderId::new(group, 5), OfferId::new(group, 6));
-    let (user, payment, at) = (UserId(7), PaymentId(9), Timestamp(1_795_165_500_000));
+    let hold = HoldId::new(group, 3);
+    let order = OrderId::new(group, 5);
+    let entry = OfferId::new(group, 6);
+    let user = UserId(7);
+    let payment = PaymentId(9);
+    let at = Timestamp(1_795_165_500_000);
     let seat = |seat| Places { seats: [SeatId(seat)].into_iter().collect(), areas: Vec::new() };
     let total = Money { amount: 12_050, currency: Currency(*b"EUR") };
     let bundle = DrawBundle {
@@ -45,7 +49,8 @@ fn events() -> Vec<Event> {
 fn published_events(audience: Audience) -> Vec<serde_json::Value> {
     let area = ExtraArea { name: "Standing".to_owned(), capacity: 10, category: "All".to_owned() };
     let map = plan::read(PLAN.as_bytes(), &[area]).expect("a plan").map;
-    let (index, showtime) = (SeatIndex::new(&map), Some(ShowtimeId::new(GroupId(1), 1)));
+    let index = SeatIndex::new(&map);
+    let showtime = Some(ShowtimeId::new(GroupId(1), 1));
     let json = |(event, sequence)| {
         let record = EventRecord { sequence, at: Timestamp(1_795_165_200_000), showtime, event, chain: [0xab; 32] };
         EventEnvelope::of(&record, 0x9f2c, &map, &index, audience)

@@ -92,7 +92,8 @@ fn catalogue() -> Vec<Call> {
 }
 
 fn showtime_or_draft(schemas: &mut Schemas) -> RefOr<Schema> {
-    let (on_sale, draft) = (schemas.response::<ShowtimeBody>(), schemas.response::<DraftBody>());
+    let on_sale = schemas.response::<ShowtimeBody>();
+    let draft = schemas.response::<DraftBody>();
     OneOfBuilder::new().item(on_sale).item(draft).into()
 }
 

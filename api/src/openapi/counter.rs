@@ -53,7 +53,8 @@ const EXCHANGE_ERRORS: &[Code] = &[
 ];
 
 fn counter() -> Vec<Call> {
-    let (hold, passes) = ("hold_0008000000003", ["pass_000800000000500000007"]);
+    let hold = "hold_0008000000003";
+    let passes = ["pass_000800000000500000007"];
     let eur = |amount: i64| json!({"amount": amount, "currency": "EUR"});
     vec![
         call("holdAtCounter", "POST /showtimes/{showtime}/counter-holds", "Holds seats for a customer at the counter.")

@@ -119,7 +119,8 @@ pub fn query_parameters() -> Vec<(&'static str, String, Vec<Parameter>)> {
 /// Builds the OpenAPI document for a gateway with these routes.
 pub fn document(rights: &[Right]) -> OpenApi {
     let mut schemas = Schemas::default();
-    let (mut paths, mut tags) = (Paths::new(), Vec::new());
+    let mut paths = Paths::new();
+    let mut tags = Vec::new();
     for group in GROUPS.iter().copied().flatten() {
         tags.push(TagBuilder::new().name(group.name).description(Some(group.about)).build());
         for call in (group.calls)() {

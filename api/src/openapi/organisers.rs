@@ -188,7 +188,8 @@ fn showtimes() -> Vec<Call> {
 }
 
 fn showtime_or_draft(schemas: &mut Schemas) -> RefOr<Schema> {
-    let (on_sale, draft) = (schemas.request::<ShowtimeInput>(), schemas.request::<DraftInput>());
+    let on_sale = schemas.request::<ShowtimeInput>();
+    let draft = schemas.request::<DraftInput>();
     // `anyOf`, because a complete draft matches both schemas.
     AnyOfBuilder::new().item(on_sale).item(draft).into()
 }

@@ -285,7 +285,8 @@ fn set_description(schema: &mut RefOr<Schema>, about: &str) {
 
 /// The names of all schemas reachable from `from`, including `from` itself.
 fn reachable_from(found: &BTreeMap<String, RefOr<Schema>>, from: &BTreeSet<String>) -> BTreeSet<String> {
-    let (mut reached, mut next) = (BTreeSet::new(), from.iter().cloned().collect::<Vec<_>>());
+    let mut reached = BTreeSet::new();
+    let mut next = from.iter().cloned().collect::<Vec<_>>();
     while let Some(name) = next.pop() {
         let Some(schema) = found.get(&name).filter(|_| !reached.contains(&name)) else { continue };
         visit_mut(&mut schema.clone(), &mut |part| {

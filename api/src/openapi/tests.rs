@@ -7,7 +7,8 @@ use std::collections::BTreeSet;
 
 #[test]
 fn names_are_unique() {
-    let (mut ids, mut schemas) = (BTreeSet::new(), Schemas::default());
+    let mut ids = BTreeSet::new();
+    let mut schemas = Schemas::default();
     for call in calls() {
         assert!(ids.insert(call.id), "two calls are called {}", call.id);
         let right = Right { method: call.method, path: "", who: Who::Anybody };

@@ -37,9 +37,11 @@ impl Drop for Shipper {
 
 pub(crate) async fn run(args: &Sizes) {
     let nodes = Nodes::start(8);
-    let (cluster, out) = (nodes.client(), nodes.beside().join("backups/"));
+    let cluster = nodes.client();
+    let out = nodes.beside().join("backups/");
     nodes.settle(&cluster).await;
-    let (showtimes, mut command) = ([open_showtime(&*cluster, GroupId(1)).await], nodes.command());
+    let showtimes = [open_showtime(&*cluster, GroupId(1)).await];
+    let mut command = nodes.command();
     command
         .args(["ctl", "backup", "--follow", "--encrypt-to", RECIPIENT, "--nodes", &nodes.addresses(), "--out"])
         .arg(&out);

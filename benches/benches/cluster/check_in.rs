@@ -53,17 +53,20 @@ pub(crate) async fn run(args: &Sizes) {
     let organiser = format!("authorization: Bearer {}\r\n", tonight.token);
     for door in (0..args.doors).map(|number| format!("Door {number}")) {
         let mut connection = Connection::open(gateway.address).await.expect("the gateway accepts the connection");
-        let (path, body) = (tonight.path("scanners"), json!({"door": door}).to_string());
+        let path = tonight.path("scanners");
+        let body = json!({"door": door}).to_string();
         let pair = Request { key: Some(next_request().0 as u64), ..Request::post(&path, &organiser, &body) };
         let paired = connection.send(pair).await.expect("an answer");
         let key = paired.json()["key"].as_str().map(str::to_owned).unwrap_or_else(|| panic!("{}", paired.body()));
         doors.push((door, format!("authorization: Bearer {key}\r\n"), connection));
     }
-    let (path, interval) = (tonight.path("checkins"), Duration::from_millis(args.interval));
+    let path = tonight.path("checkins");
+    let interval = Duration::from_millis(args.interval);
     let mut scan_all = async |codes: &[String]| {
         let at_door = async |(number, (door, key, connection)): (usize, &mut (String, String, Connection))| {
             tokio::time::sleep(interval * number as u32 / args.doors as u32).await;
-            let (mut times, mut every) = (Vec::new(), tokio::time::interval(interval));
+            let mut times = Vec::new();
+            let mut every = tokio::time::interval(interval);
             for code in codes.iter().skip(number).step_by(args.doors) {
                 every.tick().await;
                 let body = json!({"door": door, "code": code, "nonce": next_request().0.to_string()}).to_string();
@@ -89,7 +92,8 @@ pub(crate) async fn run(args: &Sizes) {
 
 /// Sells `count` seats, and returns their entry codes.
 async fn sell(cluster: &dyn Cluster, signer: &PassKeys, showtime: ShowtimeId, count: usize) -> Vec<String> {
-    let (group, query) = (showtime.group(), ShardQuery::SeatMap(showtime));
+    let group = showtime.group();
+    let query = ShardQuery::SeatMap(showtime);
     let asked = cluster.query::<Shard>(group, &query, Consistency::Linearizable, TIMEOUT).await;
     let Ok((ShardAnswer::SeatMap(Some(map)), _)) = asked else { panic!("the showtime has no seats") };
     let plain = (0..).zip(map.seats()).filter(|(_, seat)| seat.flags & (SEAT_WHEELCHAIR | SEAT_COMPANION) == 0);
@@ -101,12 +105,14 @@ async fn sell(cluster: &dyn Cluster, signer: &PassKeys, showtime: ShowtimeId, co
     let patch = SalePatch { prevent_orphans: Some(false), ..SalePatch::default() };
     send(ShardCommand::UpdateSale(UpdateSale { showtime, patch })).await;
     let buy = async |seats: &[SeatId]| {
-        let (user, choice) = (UserId(u128::from(seats[0].0) + 1), SeatChoice::Named(seats.to_vec()));
+        let user = UserId(u128::from(seats[0].0) + 1);
+        let choice = SeatChoice::Named(seats.to_vec());
         let hold = ShardCommand::HoldSeats(HoldSeats { showtime, user, ticket: None, channel: None, choice });
         let Outcome::Held { hold } = send(hold).await else { panic!("no hold") };
         let place = PlaceOrder { hold: hold.hold, user, email: format!("{}@example.org", user.0) };
         let Outcome::Ordered { order } = send(ShardCommand::PlaceOrder(place)).await else { panic!("no order") };
-        let (payment, outcome) = (PaymentId(1), PaymentOutcome::Succeeded);
+        let payment = PaymentId(1);
+        let outcome = PaymentOutcome::Succeeded;
         let pay =
             ShardCommand::RecordPayment(RecordPayment { order: order.order, payment, outcome, amount: order.total });
         let Outcome::Ordered { order } = send(pay).await else { panic!("no payment") };

@@ -85,7 +85,8 @@ impl Crowd {
             if due > Instant::now() {
                 sleep_until(due).await;
             }
-            let (crowd, path) = (self.clone(), path.clone());
+            let crowd = self.clone();
+            let path = path.clone();
             joins.push(tokio::spawn(async move { crowd.join(&path, number, due).await }));
         }
         let mut people = Vec::with_capacity(count);

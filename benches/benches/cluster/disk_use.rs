@@ -29,7 +29,9 @@ pub(crate) struct Sizes {
 fn print(nodes: &Nodes, done: u64, begun: Instant) {
     let mib = |bytes: u64| bytes as f64 / f64::from(1 << 20);
     let of = |part: &str| (1..=NODES).map(|id| disk_use(&nodes.data(id).join(part))).max().unwrap_or(0);
-    let (log, checkpoints, all) = (of("wal"), of("checkpoint"), of("."));
+    let log = of("wal");
+    let checkpoints = of("checkpoint");
+    let all = of(".");
     let segments = (1..=NODES).map(|id| nodes.metric(id, "vestibule_node_log_segments")).fold(0.0, f64::max);
     println!(
         "{done:>10} {:>8.0} {segments:>9.0} {:>9.1} {:>15.1} {:>10.1} {:>16.0}",
@@ -58,12 +60,15 @@ pub(crate) async fn run(args: &Sizes) {
     );
     let begun = Instant::now();
     print(&nodes, 0, begun);
-    let (taken, done) = (Arc::new(AtomicU64::new(0)), Arc::new(AtomicU64::new(0)));
+    let taken = Arc::new(AtomicU64::new(0));
+    let done = Arc::new(AtomicU64::new(0));
     let commands = args.commands;
     let tasks: Vec<_> = (0..args.in_flight)
         .zip(showtimes.iter().cycle())
         .map(|(number, showtime)| {
-            let (buyer, taken, done) = (Buyer::new(cluster.clone(), *showtime, number), taken.clone(), done.clone());
+            let buyer = Buyer::new(cluster.clone(), *showtime, number);
+            let taken = taken.clone();
+            let done = done.clone();
             tokio::spawn(async move {
                 while taken.fetch_add(2, Ordering::Relaxed) < commands {
                     let (hold, _) = buyer.hold().await.expect("the seat is held");

@@ -71,7 +71,8 @@ pub(crate) async fn run(args: &Sizes) {
             }
         });
     }
-    let (mut firsts, mut lasts) = (Vec::new(), Vec::new());
+    let mut firsts = Vec::new();
+    let mut lasts = Vec::new();
     for number in 1..=args.kills {
         let leader = nodes.leader(&client, GROUP).await;
         let [first, last] = fail_over(&mut nodes, &cluster, showtime, leader).await;

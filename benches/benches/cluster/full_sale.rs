@@ -75,12 +75,15 @@ pub(crate) async fn run(args: &Sizes) {
 
 /// Polls for each waiting buyer in turn, in an endless loop.
 async fn poll(crowd: Arc<Crowd>, path: String, waiting: Vec<Person>, every: Duration) {
-    let (path, waiting): (Arc<str>, Vec<Arc<Person>>) = (path.into(), waiting.into_iter().map(Arc::new).collect());
+    let path: Arc<str> = path.into();
+    let waiting: Vec<Arc<Person>> = waiting.into_iter().map(Arc::new).collect();
     let mut due = Instant::now();
     for person in waiting.iter().cycle() {
         due += every.div_f64(waiting.len() as f64);
         sleep_until(due).await;
-        let (crowd, path, person) = (crowd.clone(), path.clone(), person.clone());
+        let crowd = crowd.clone();
+        let path = path.clone();
+        let person = person.clone();
         tokio::spawn(async move {
             crowd.send("status", person.number, due, Request { headers: &person.headers, ..Request::get(&path) }).await
         });

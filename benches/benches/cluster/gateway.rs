@@ -115,7 +115,8 @@ impl OnSale {
         let sold: Value = serde_json::from_str(&capture_output(&mut command)).expect("a line of JSON");
         let showtime: ShowtimeId = sold["showtimeId"].as_str().and_then(|id| id.parse().ok()).expect("an id");
 
-        let (cluster, query): (Arc<dyn Cluster>, _) = (nodes.client(), ShardQuery::SeatMap(showtime));
+        let cluster: Arc<dyn Cluster> = nodes.client();
+        let query = ShardQuery::SeatMap(showtime);
         let asked = cluster.query::<Shard>(showtime.group(), &query, Consistency::Linearizable, TIMEOUT).await;
         let Ok((ShardAnswer::SeatMap(Some(map)), _)) = asked else { panic!("it has no seats") };
         let index = SeatIndex::new(&map);

@@ -78,7 +78,8 @@ pub(crate) async fn run(args: &Sizes) {
             let figures = text.lines().last().and_then(|line| line.split_once(' ')).expect("two figures are printed");
             [figures.0, figures.1].map(|figure| figure.parse::<f64>().expect("a number"))
         });
-        let (in_memory, in_time) = (more_bytes / bytes, more_micros / micros);
+        let in_memory = more_bytes / bytes;
+        let in_time = more_micros / micros;
         println!(
             "| {name} | {usual}, {more} | {bytes:.0}, {more_bytes:.0} | {in_memory:.2} | {micros:.2}, {more_micros:.2} | {in_time:.2} |"
         );
@@ -107,7 +108,8 @@ const COMMANDS_A_SLICE: usize = 512;
 fn in_engine(commands: impl Iterator<Item = ShardCommand>) -> Cost {
     let mut shard = Shard::new(GROUP);
     let limits = ShardCommand::SetLimits(SetLimits { event_age_min: Some(Millis(0)), ..SetLimits::default() });
-    let (before, begun) = (memory(std::process::id()), Instant::now());
+    let before = memory(std::process::id());
+    let begun = Instant::now();
     for (number, command) in [limits].into_iter().chain(commands).enumerate() {
         let reply = shard.apply(Timestamp(2), &[Envelope { request: None, command }]).remove(0);
         reply.result.expect("the benchmark sends valid commands");
@@ -130,7 +132,8 @@ fn hold_best(showtime: ShowtimeId, number: usize, quantity: u32) -> ShardCommand
 }
 
 fn waiting(count: usize) -> Cost {
-    let (prequeue_at, opens_at) = (Some(Timestamp(0)), Some(Timestamp(1_000_000_000)));
+    let prequeue_at = Some(Timestamp(0));
+    let opens_at = Some(Timestamp(1_000_000_000));
     let sale = Sale { method: Method::Draw, prequeue_at, opens_at, ..Sale::default() };
     let show = ShardCommand::CreateShowtime(CreateShowtime { sale, ..create(SHOWTIME, layout_of(1)) });
     let join = |number| ShardCommand::JoinQueue(JoinQueue { showtime: SHOWTIME, user: user(number) });
@@ -157,7 +160,8 @@ async fn dates(count: usize) -> Cost {
     let nodes = Nodes::start(GROUPS);
     let cluster = nodes.client();
     nodes.settle(&cluster).await;
-    let (before, begun) = (memory(nodes.pids()[0]), Instant::now());
+    let before = memory(nodes.pids()[0]);
+    let begun = Instant::now();
     for group in (1..=GROUPS).cycle().take(count) {
         open_showtime(&*cluster, GroupId(group)).await;
     }

@@ -50,7 +50,8 @@ fn counter_increase(before: &[Counts], after: &[Counts], what: impl Fn(&Counts) 
 }
 
 async fn buy(buyer: Buyer, until: Instant) -> (Vec<Duration>, usize) {
-    let (mut times, mut refused) = (Vec::new(), 0);
+    let mut times = Vec::new();
+    let mut refused = 0;
     while Instant::now() < until {
         match buyer.hold().await {
             Ok((hold, took)) => {
@@ -64,7 +65,8 @@ async fn buy(buyer: Buyer, until: Instant) -> (Vec<Duration>, usize) {
 }
 
 async fn measure(nodes: &Nodes, cluster: &Arc<GrpcCluster>, showtimes: &[ShowtimeId], in_flight: u32, span: Duration) {
-    let (before, begun) = (counts(nodes), Instant::now());
+    let before = counts(nodes);
+    let begun = Instant::now();
     let cpu = |pids: Vec<u32>| pids.into_iter().map(cpu_time).sum::<Duration>();
     let cpu_before = cpu(nodes.pids());
     let tasks: Vec<_> = (0..in_flight)
@@ -74,14 +76,16 @@ async fn measure(nodes: &Nodes, cluster: &Arc<GrpcCluster>, showtimes: &[Showtim
             tokio::spawn(buy(Buyer::new(cluster, *showtime, number), begun + span))
         })
         .collect();
-    let (mut times, mut refused) = (Vec::new(), 0);
+    let mut times = Vec::new();
+    let mut refused = 0;
     for task in tasks {
         let (more, not) = task.await.expect("a buyer does not panic");
         times.extend(more);
         refused += not;
     }
     let took = begun.elapsed();
-    let (after, cpu_used) = (counts(nodes), cpu(nodes.pids()) - cpu_before);
+    let after = counts(nodes);
+    let cpu_used = cpu(nodes.pids()) - cpu_before;
     times.sort_unstable();
     println!(
         "{:>9} {in_flight:>9} {:>10.0} {:>8.2} {:>8.2} {:>8.2} {:>8.1} {:>10.1} {:>10.1} {:>10.0} {:>8}",
@@ -113,7 +117,8 @@ pub(crate) async fn run(args: &Sizes) {
     }
     let bare = |when: &str| {
         let syncs = bare_syncs(nodes.beside(), 500);
-        let (p50, p99) = (millis(quantile(&syncs, 0.5)), millis(quantile(&syncs, 0.99)));
+        let p50 = millis(quantile(&syncs, 0.5));
+        let p99 = millis(quantile(&syncs, 0.99));
         println!("bare write and fdatasync {when}: p50 {p50:.2} ms, p99 {p99:.2} ms");
     };
     bare("before");

@@ -91,12 +91,14 @@ impl Connection {
         self.stream.write_all(&self.sent).await?;
 
         self.answer.bytes.clear();
-        (self.answer.status, self.answer.body) = loop {
+        let (status, body) = loop {
             self.read_more().await?;
             if let Some(head) = read_head(&self.answer.bytes)? {
                 break head;
             }
         };
+        self.answer.status = status;
+        self.answer.body = body;
         while self.answer.bytes.len() < self.answer.body.end {
             self.read_more().await?;
         }

@@ -30,7 +30,8 @@ pub(crate) async fn run(args: &Sizes) {
         tokio::time::sleep(Duration::from_secs(5)).await;
         for _ in 0..args.rounds {
             let used = || nodes.pids().into_iter().map(cpu_time).sum::<Duration>();
-            let (before, begun) = (used(), Instant::now());
+            let before = used();
+            let begun = Instant::now();
             tokio::time::sleep(Duration::from_secs(args.seconds)).await;
             let share = (used() - before).as_secs_f64() / begun.elapsed().as_secs_f64();
             println!("{groups:>6} {:>14.1} {:>20.0}", share * 100.0, share * 1e6 / f64::from(groups + 1));

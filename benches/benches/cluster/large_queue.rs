@@ -98,8 +98,8 @@ async fn fill(directory: &Path, places: u64, is_remembered: bool) {
     let (checkpoints, task) = Checkpoints::new(store, data.owner(), Duration::from_secs(1));
     ThreadSpawner.spawn_blocking_task("checkpointer", Box::pin(task)).expect("a thread");
     let mut reading = checkpoints.begin_read(GROUP).await.expect("there is a checkpoint");
-    let (mut last, membership) =
-        (reading.meta().last.expect("the checkpoint has entries"), reading.meta().membership.clone());
+    let mut last = reading.meta().last.expect("the checkpoint has entries");
+    let membership = reading.meta().membership.clone();
     let mut rows: Vec<Row> = Vec::new();
     loop {
         let page = reading.next_page().await.expect("the checkpoint page is readable");
@@ -246,7 +246,8 @@ async fn stream(root: &Path, running: &Running, cluster: &Arc<GrpcCluster>, show
     let is_over = Arc::new(AtomicBool::new(false));
     let buyers: Vec<_> = (0..args.buyers)
         .map(|number| {
-            let (cluster, is_over): (Arc<dyn Cluster>, _) = (cluster.clone(), is_over.clone());
+            let cluster: Arc<dyn Cluster> = cluster.clone();
+            let is_over = is_over.clone();
             tokio::spawn(async move {
                 let buyer = Buyer::new(cluster, showtime, number);
                 while !is_over.load(Ordering::Relaxed) {
@@ -325,9 +326,11 @@ async fn measure(args: &Sizes, is_remembered: bool) {
     let with = if is_remembered { "what a group remembers of them" } else { "nothing else remembered" };
     println!("{} places, {with}: a checkpoint of {mib:.0} MiB, made in {:.0?}", args.places, begun.elapsed());
     for round in 1..=args.restarts {
-        let (begun, cpu_before) = (Instant::now(), cpu_time(std::process::id()));
+        let begun = Instant::now();
+        let cpu_before = cpu_time(std::process::id());
         let (running, times) = start(&directory, config.clone()).await;
-        let (loaded, cpu) = (begun.elapsed(), cpu_time(std::process::id()) - cpu_before);
+        let loaded = begun.elapsed();
+        let cpu = cpu_time(std::process::id()) - cpu_before;
         let cluster = client();
         assert_eq!(place_count(&cluster).await, args.places, "the queue still has every place");
         println!(

@@ -45,9 +45,11 @@ pub(crate) async fn measure(clients: Vec<impl Client>, span: Duration) -> Measur
     for task in tasks {
         times.extend(task.await.expect("a client does not panic"));
     }
-    let (count, took) = (times.len(), begun.elapsed());
+    let count = times.len();
+    let took = begun.elapsed();
     times.sort_unstable();
-    let (p50, p99) = (quantile(&times, 0.5), quantile(&times, 0.99));
+    let p50 = quantile(&times, 0.5);
+    let p99 = quantile(&times, 0.99);
     Measured { count, per_second: count as f64 / took.as_secs_f64(), p50, p99 }
 }
 
@@ -105,7 +107,8 @@ impl HttpBuyer {
             let mut connection = Connection::open(gateway.address).await.expect("the gateway accepts the connection");
             let guest = connection.send(Request::post("/api/v1/auth/guest", "", "")).await.expect("an answer");
             let authorization = headers(guest.text("accessToken"));
-            let (holds, wish) = (sale.path("holds"), serde_json::json!({"seats": [seat]}).to_string());
+            let holds = sale.path("holds");
+            let wish = serde_json::json!({"seats": [seat]}).to_string();
             buyers.push(Self { connection, authorization, holds, wish, key: next_request().0 as u64 >> 1 });
         }
         buyers

@@ -73,7 +73,8 @@ pub(crate) async fn run(args: &Sizes) {
         assert!(Instant::now() < deadline, "the refunds did not become due");
         tokio::time::sleep(Duration::from_millis(100)).await;
     }
-    let (begun, before) = (Instant::now(), sent.load(Ordering::Relaxed));
+    let begun = Instant::now();
+    let before = sent.load(Ordering::Relaxed);
     let busy = shop.measure(&gateway, measured, args.samples).await;
     let rate = (sent.load(Ordering::Relaxed) - before) as f64 / begun.elapsed().as_secs_f64();
     println!("{rate:.0} refunds per second were sent, and {} are still due", shop.owing().await);
@@ -93,8 +94,8 @@ async fn mollie(State(sent): State<Arc<AtomicU64>>, method: Method, uri: Uri, bo
     let last = uri.path().rsplit('/').next().unwrap_or_default();
     if method == Method::POST {
         let mut refund: serde_json::Value = serde_json::from_str(&body).expect("a refund is JSON");
-        (refund["id"], refund["status"]) =
-            (format!("re_{}", sent.fetch_add(1, Ordering::Relaxed)).into(), "refunded".into());
+        refund["id"] = format!("re_{}", sent.fetch_add(1, Ordering::Relaxed)).into();
+        refund["status"] = "refunded".into();
         return refund.to_string();
     }
     // A payment's reference ends with its amount. Anything else is an empty list.
@@ -146,16 +147,20 @@ impl Shop {
 
     /// Orders a seat and opens its payment. Unless `is_due`, no gateway polls it.
     async fn begin(&self, stock: &Stock, account: &str, is_due: bool) -> (OrderId, Money) {
-        let (user, payment) = (UserId(self.buyers.fetch_add(1, Ordering::Relaxed).into()), PaymentId(1));
+        let user = UserId(self.buyers.fetch_add(1, Ordering::Relaxed).into());
+        let payment = PaymentId(1);
         let seat = stock.seats[stock.sold.fetch_add(1, Ordering::Relaxed)];
-        let (showtime, choice) = (stock.showtime, SeatChoice::Named(vec![seat]));
+        let showtime = stock.showtime;
+        let choice = SeatChoice::Named(vec![seat]);
         let hold = ShardCommand::HoldSeats(HoldSeats { showtime, user, ticket: None, channel: None, choice });
         let Outcome::Held { hold } = self.send(hold).await else { panic!("no hold") };
         let place = PlaceOrder { hold: hold.hold, user, email: format!("{}@example.org", user.0) };
         let Outcome::Ordered { order } = self.send(ShardCommand::PlaceOrder(place)).await else { panic!("no order") };
-        let (order, amount) = (order.order, order.total);
+        let amount = order.total;
+        let order = order.order;
         self.send(ShardCommand::OpenPayment(OpenPayment { order, user, payment, way: account.to_owned() })).await;
-        let (reference, poll_at) = (reference(order, amount), Some(Timestamp(if is_due { 0 } else { 1 << 60 })));
+        let reference = reference(order, amount);
+        let poll_at = Some(Timestamp(if is_due { 0 } else { 1 << 60 }));
         let note = NoteTransaction { order, id: payment, reference, look_at: poll_at, ..NoteTransaction::default() };
         self.send(ShardCommand::NoteTransaction(note)).await;
         (order, amount)

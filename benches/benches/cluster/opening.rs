@@ -38,11 +38,13 @@ pub(crate) async fn run(args: &Sizes) {
     nodes.settle(&cluster).await;
     let gateways = [Gateway::start(&nodes).await, Gateway::start(&nodes).await];
     println!("{:>9} {:>9} {:>9} {HEADING}", "a second", "came", "placed");
-    let (mut carried, mut too_many) = (0.0, None);
+    let mut carried = 0.0;
+    let mut too_many = None;
     let mut rate = args.people as f64 / args.seconds as f64;
     for tried in 0..=args.tries {
         let sale = OnSale::with_queue(&nodes, &gateways[0], 20_000, 500).await;
-        let (crowd, count) = (Crowd::new(&gateways), (rate * args.seconds as f64) as usize);
+        let crowd = Crowd::new(&gateways);
+        let count = (rate * args.seconds as f64) as usize;
         let people = crowd.arrive(&sale, count, rate).await;
         let placed = places(&*cluster, &crowd, &sale, &people).await;
         println!("{rate:>9.0} {count:>9} {placed:>9} {}", crowd.table_row("join"));
@@ -70,7 +72,8 @@ async fn places(cluster: &dyn Cluster, crowd: &Crowd, sale: &OnSale, people: &[P
         let (ShardAnswer::Showtime(Some(view)), _) = asked.expect("an answer") else { panic!("the sale is gone") };
         view.joined
     };
-    let (before, path) = (length().await, sale.path("queue/entries"));
+    let before = length().await;
+    let path = sale.path("queue/entries");
     let ticket = async |person: &Person| {
         let request = Request::post(&path, &person.headers, "");
         Some(crowd.send("place", person.number, Instant::now(), request).await?.text("ticketId").to_string())

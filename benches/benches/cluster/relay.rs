@@ -53,7 +53,8 @@ type Times = [Duration; 5];
 /// Runs the benchmark and prints the results.
 pub(crate) async fn run(args: &Sizes) {
     let mut brokers = if args.no_brokers { Vec::new() } else { AnyBroker::start_all().await };
-    let (mut all, mut turn) = (KINDS.map(|_| Vec::new()), Duration::ZERO);
+    let mut all = KINDS.map(|_| Vec::new());
+    let mut turn = Duration::ZERO;
     for round in 0..args.rounds {
         for ((kind, name), sales) in KINDS.into_iter().zip(&mut all) {
             let times = sell(args, kind, round, turn, &mut brokers).await;
@@ -77,9 +78,10 @@ pub(crate) async fn run(args: &Sizes) {
     });
     let buyers = f64::from(args.buyers);
     for ((_, name), [buying, nodes, gateway, relay, later]) in KINDS.into_iter().zip(medians) {
-        let (rate, speed) = (buyers / buying.as_secs_f64(), 100.0 * medians[0][0].div_duration_f64(buying));
-        let ([nodes, gateway, relay], later) =
-            ([nodes, gateway, relay].map(|it| millis(it) / buyers), later.as_secs_f64());
+        let rate = buyers / buying.as_secs_f64();
+        let speed = 100.0 * medians[0][0].div_duration_f64(buying);
+        let [nodes, gateway, relay] = [nodes, gateway, relay].map(|it| millis(it) / buyers);
+        let later = later.as_secs_f64();
         println!("{name:<18} {rate:>8.0} {speed:>5.1} % {nodes:>9.2} {gateway:>11.2} {relay:>9.2} {later:>17.1}");
     }
 }
@@ -90,7 +92,8 @@ async fn sell(args: &Sizes, kind: Kind, seed: u32, turn: Duration, brokers: &mut
     nodes.settle(&nodes.client()).await;
     let gateway = Gateway::with_options(&nodes, &["--webhook-hosts", "127.0.0.1"]).await;
     let sale = OnSale::with_queue(&nodes, &gateway, 5 * args.buyers.max(200) as usize, 500).await;
-    let (smtp, endpoint) = (FakeSmtp::start().await, FakeEndpoint::start().await);
+    let smtp = FakeSmtp::start().await;
+    let endpoint = FakeEndpoint::start().await;
     let mut relay = None;
     if kind != Kind::Without {
         relay = Relay::start(&nodes, kind, &smtp, brokers).await;
@@ -126,7 +129,8 @@ async fn sell(args: &Sizes, kind: Kind, seed: u32, turn: Duration, brokers: &mut
             broker.trouble(of(receiver)).await;
         }
     };
-    let (has_troubles, mut step) = (matches!(kind, Kind::Troubled | Kind::LowestPriority), 0);
+    let has_troubles = matches!(kind, Kind::Troubled | Kind::LowestPriority);
+    let mut step = 0;
     let report = loop {
         trouble(has_troubles.then_some(step)).await;
         step += 1;
@@ -135,7 +139,8 @@ async fn sell(args: &Sizes, kind: Kind, seed: u32, turn: Duration, brokers: &mut
             () = sleep(turn), if has_troubles => {}
         }
     };
-    let (after, ended) = (used(), Instant::now());
+    let after = used();
+    let ended = Instant::now();
     trouble(None).await;
 
     let report: Value = serde_json::from_str(&report).expect("JSON");
@@ -188,16 +193,20 @@ impl Relay {
 
     /// Starts a relay. Returns `None` if it exits immediately, for example because it was built without broker clients.
     async fn start(nodes: &Nodes, kind: Kind, smtp: &FakeSmtp, brokers: &[AnyBroker]) -> Option<Self> {
-        let (file, metrics, port) = (nodes.beside().join("relay.toml"), free_address(), smtp.port());
+        let file = nodes.beside().join("relay.toml");
+        let metrics = free_address();
+        let port = smtp.port();
         let mail =
             format!("[mail]\nhost = \"127.0.0.1\"\nport = {port}\nsecurity = \"none\"\nfrom = \"a@venue.example\"\n");
         std::fs::write(&file, mail + &brokers.iter().map(AnyBroker::table).collect::<String>()).expect("a file");
-        let (binary, mut command) = (nodes.command(), Command::new("nice"));
+        let binary = nodes.command();
+        let mut command = Command::new("nice");
         command.args(["-n", if kind == Kind::LowestPriority { "19" } else { "0" }]).arg(binary.get_program());
         command.envs(binary.get_envs().filter_map(|(name, value)| Some((name, value?))));
         command.args(["relay", "--nodes", &nodes.addresses(), "--public-url", "https://tickets.example"]);
         command.args(["--webhook-hosts", "127.0.0.1", "--metrics", &metrics.to_string(), "--relay"]).arg(file);
-        let (mut relay, deadline) = (Self(command.spawn().expect("the binary starts")), Instant::now() + TIMEOUT);
+        let mut relay = Self(command.spawn().expect("the binary starts"));
+        let deadline = Instant::now() + TIMEOUT;
         while !get(metrics, "/health/ready").is_ok_and(|answer| answer.starts_with("HTTP/1.1 200")) {
             if relay.0.try_wait().expect("the process status can be read").is_some() {
                 return None;

@@ -94,7 +94,8 @@ async fn line(
     };
     let (all, count) = measure_usage(nodes, gateway, work).await;
     let each = |at: usize| (all[at] - idle[at] * all[0] / idle[0]).max(0.0) / count;
-    let (size, batch) = (nodes.pids().len(), all[4] / all[5].max(1.0));
+    let size = nodes.pids().len();
+    let batch = all[4] / all[5].max(1.0);
     println!(
         "{size:>5} {what:<6} {:>10.1} {:>10.1} {:>8.0} {batch:>16.0} {:>9.0}",
         each(1) * 1e6,
@@ -112,7 +113,8 @@ pub(crate) async fn run(args: &Sizes) {
         let nodes = Nodes::many(size, args.groups, &[]);
         nodes.settle(&nodes.client()).await;
         let gateway = Gateway::start(&nodes).await;
-        let (mut open, mut lines) = (Vec::new(), Vec::new());
+        let mut open = Vec::new();
+        let mut lines = Vec::new();
         for _ in 0..args.shows {
             open.push(OnSale::without_queue(&nodes, &gateway, 2_000).await);
             lines.push(OnSale::with_queue(&nodes, &gateway, 2_000, 100).await);
@@ -120,8 +122,8 @@ pub(crate) async fn run(args: &Sizes) {
         // Wait for checkpoints and leader balancing to finish, so that they are not counted as idle usage.
         tokio::time::sleep(Duration::from_secs(5)).await;
         let (idle, ()) = measure_usage(&nodes, &gateway, tokio::time::sleep(span)).await;
-        let (share, mib) =
-            (100.0 * idle[1] / idle[0], nodes.pids().into_iter().map(memory).sum::<f64>() / f64::from(1 << 20));
+        let share = 100.0 * idle[1] / idle[0];
+        let mib = nodes.pids().into_iter().map(memory).sum::<f64>() / f64::from(1 << 20);
         println!(
             "{size:>5} idle: each node takes {:.2} % of a core and {:.0} MiB, the gateway {:.2} %",
             share / size as f64,

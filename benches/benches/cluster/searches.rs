@@ -139,7 +139,8 @@ pub(crate) async fn run(args: &Sizes) {
     let mut quiet = None;
     for (what, mut times) in ["nobody", "the copy of the gateway", "the nodes"].into_iter().zip(times) {
         times.sort_unstable();
-        let (p50, p99) = (millis(quantile(&times, 0.5)), millis(quantile(&times, 0.99)));
+        let p50 = millis(quantile(&times, 0.5));
+        let p99 = millis(quantile(&times, 0.99));
         println!("{what:>36} {p50:>8.2} {p99:>8.2} {:>18.2}", p99 / *quiet.get_or_insert(p99));
     }
 }

@@ -34,7 +34,8 @@ pub(crate) async fn run(args: &Sizes) {
     let smtp = FakeSmtp::start().await;
     let _relay = Relay::for_mail(&nodes, &smtp).await;
     let gateways = [Gateway::with_options(&nodes, &["--password-threads", "1"]).await];
-    let (proxy, signed_in) = (Proxy::new(gateways[0].address, args.storm), AtomicUsize::new(0));
+    let proxy = Proxy::new(gateways[0].address, args.storm);
+    let signed_in = AtomicUsize::new(0);
     // Retry until the gateway has capacity.
     let send = async |path: &str, number: usize| {
         let name = if path.ends_with("register") { r#", "name": "A. Buyer""# } else { "" };
@@ -53,9 +54,11 @@ pub(crate) async fn run(args: &Sizes) {
     };
     each_once("/api/v1/auth/register").await;
     let used = || nodes.pids().into_iter().chain([gateways[0].id()]).map(cpu_time).sum::<Duration>();
-    let (before, begun) = (used(), Instant::now());
+    let before = used();
+    let begun = Instant::now();
     let count = each_once("/api/v1/auth/login").await as f64;
-    let (a_second, for_a_core) = (count / begun.elapsed().as_secs_f64(), count / (used() - before).as_secs_f64());
+    let a_second = count / begun.elapsed().as_secs_f64();
+    let for_a_core = count / (used() - before).as_secs_f64();
     println!(
         "{a_second:.0} sign-ins a second with one thread; {for_a_core:.0} for each second of a core, with the nodes"
     );
@@ -63,8 +66,10 @@ pub(crate) async fn run(args: &Sizes) {
     println!("{:>16} {HEADING}", "sign-ins a second");
     let mut p99 = Vec::new();
     for storm in [0, args.storm] {
-        let (sale, crowd) = (OnSale::with_queue(&nodes, &gateways[0], 20_000, 500).await, Crowd::new(&gateways));
-        let (before, begun) = (signed_in.load(Ordering::Relaxed), Instant::now());
+        let sale = OnSale::with_queue(&nodes, &gateways[0], 20_000, 500).await;
+        let crowd = Crowd::new(&gateways);
+        let before = signed_in.load(Ordering::Relaxed);
+        let begun = Instant::now();
         let again_and_again = async |number| {
             loop {
                 send("/api/v1/auth/login", number).await;

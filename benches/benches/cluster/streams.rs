@@ -108,13 +108,16 @@ async fn measure_fan_out(gateway: &Gateway, showtime: &str, open: Vec<Open>, arg
     let readers = open.into_iter().filter_map(|it| if let Open::Seats(reader) = it { Some(reader) } else { None });
     let mut readers: Vec<_> = readers.collect();
     let holds = format!("/api/v1/showtimes/{showtime}/holds");
-    let (mut held, mut reported, mut used) = (Vec::new(), Vec::new(), Duration::ZERO);
+    let mut held = Vec::new();
+    let mut reported = Vec::new();
+    let mut used = Duration::ZERO;
     for row in 1..=args.changes {
         let (_, guest) = gateway.send("POST", "/api/v1/auth/guest", "", "").await.expect("an answer");
         let guest: Value = serde_json::from_str(&guest).expect("JSON");
         let token = guest["accessToken"].as_str().expect("a token");
         let seats = json!({"seats": [format!("101-{row}-1")]}).to_string();
-        let (begun, cpu) = (Instant::now(), cpu_time(gateway.id()));
+        let begun = Instant::now();
+        let cpu = cpu_time(gateway.id());
         let (status, answer) = gateway.send("POST", &holds, token, &seats).await.expect("an answer");
         assert_eq!(status, 201, "{answer}");
         held.push(begun.elapsed());
@@ -125,7 +128,8 @@ async fn measure_fan_out(gateway: &Gateway, showtime: &str, open: Vec<Open>, arg
     }
     held.sort_unstable();
     reported.sort_unstable();
-    let (held, reported) = (millis(quantile(&held, 0.5)), millis(quantile(&reported, 0.5)));
+    let held = millis(quantile(&held, 0.5));
+    let reported = millis(quantile(&reported, 0.5));
     let each = used.as_secs_f64() * 1e6 / (args.changes * readers.len()) as f64;
     println!("a seat is held after {held:.1} ms, and all {} readers know after {reported:.1} ms (p50)", readers.len());
     println!("{each:.1} µs of the gateway's CPU for each reader that is told");

@@ -48,7 +48,8 @@ impl Counts {
 
     /// Fails if a count is too far from the baseline, and says what to do.
     pub(crate) fn check(&self, baseline: &Self) -> Result<()> {
-        let (mut slower, mut faster) = (Vec::new(), Vec::new());
+        let mut slower = Vec::new();
+        let mut faster = Vec::new();
         for (name, count, base) in self.paired_with(baseline) {
             match percent_above(count, base) {
                 percent if percent > ABOVE_PERCENT_MAX => slower.push(name),

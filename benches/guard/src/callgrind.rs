@@ -45,7 +45,8 @@ fn run_under_callgrind(program: &Path, parts: &Path) -> Result<()> {
 
 fn collect(parts: &Path, folder: &Path) -> Result<Vec<u64>> {
     let part = |number: usize| parts.join(format!("part.{number}"));
-    let (seen, made) = ((1..).take_while(|&number| part(number).exists()).count(), 2 * CASES.len());
+    let seen = (1..).take_while(|&number| part(number).exists()).count();
+    let made = 2 * CASES.len();
     if seen != made {
         return Err(format!("callgrind saw {seen} calls of {MARK}, but the guard makes {made}").into());
     }

@@ -137,7 +137,8 @@ async fn form(sale: &Sale, showtime: &str) -> Result<()> {
 /// Sends the requests sequentially, with a marker before and after the measured ones. Returns all responses.
 async fn count(sale: &Sale, case: Case, requests: Vec<Request<Body>>) -> Result<Vec<Answer>> {
     assert_eq!(requests.len(), UNCOUNTED + case.counted, "the number of requests for {}", case.name);
-    let (mut answers, began) = (Vec::with_capacity(requests.len()), Instant::now());
+    let mut answers = Vec::with_capacity(requests.len());
+    let began = Instant::now();
     for request in requests {
         if answers.len() == UNCOUNTED {
             marker::mark();

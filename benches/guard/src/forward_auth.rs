@@ -28,13 +28,15 @@ const SESSION_END: u64 = 4_102_444_800;
 
 /// Prints the rates of each round, and the median ratio.
 pub(crate) fn run() -> Result<()> {
-    let (ours, theirs) = (one_thread()?, one_thread()?);
+    let ours = one_thread()?;
+    let theirs = one_thread()?;
     let (gateway, requests) = ours.block_on(start_gateway())?;
     let bare = theirs.block_on(start_bare())?;
     let mut ratios = Vec::new();
     println!("   /guard  bare axum  ratio");
     for _ in 0..ROUNDS {
-        let (guarded, unguarded) = (requests_per_second(gateway, &requests)?, requests_per_second(bare, &requests)?);
+        let guarded = requests_per_second(gateway, &requests)?;
+        let unguarded = requests_per_second(bare, &requests)?;
         println!("{guarded:7.0}/s  {unguarded:7.0}/s   {:.2}", guarded / unguarded);
         ratios.push(guarded / unguarded);
     }
@@ -55,7 +57,8 @@ fn one_thread() -> Result<Runtime> {
 async fn start_gateway() -> Result<(SocketAddr, Vec<String>)> {
     let sale = Sale::new().await?;
     let room = sale.create("/api/v1/rooms", json!({"name": "Shop", "returnUrls": ["https://shop.example/"]})).await?;
-    let (id, secret) = (text_of(&room, "roomId")?, text_of(&room, "secret")?);
+    let id = text_of(&room, "roomId")?;
+    let secret = text_of(&room, "secret")?;
     let showtime = text_of(&room, "showtimeId")?.parse()?;
     let request = |number| {
         let session = Session::new(TicketId { showtime, number: TicketNumber(number) }.to_string(), SESSION_END, false);
@@ -93,7 +96,9 @@ fn requests_per_second(address: SocketAddr, requests: &[String]) -> Result<f64> 
         send(&mut stream)?;
         streams.push(stream);
     }
-    let (started, mut count, mut buffer) = (Instant::now(), 0_u32, [0; 4_096]);
+    let started = Instant::now();
+    let mut count = 0_u32;
+    let mut buffer = [0; 4_096];
     while started.elapsed() < SPAN {
         for stream in &mut streams {
             // A response without a body arrives in one piece over loopback.

@@ -33,8 +33,10 @@ struct Group<M> {
 
 impl LocalCluster {
     pub(crate) fn new() -> crate::Result<Self> {
-        let (directory, shard) = (Group::<Directory>::new(GroupId::DIRECTORY), Group::<Shard>::new(GroupId(1)));
-        let (at, raise) = (Timestamp(START), || RaiseLevel { to: LEVEL_MAX, history: 1 });
+        let directory = Group::<Directory>::new(GroupId::DIRECTORY);
+        let shard = Group::<Shard>::new(GroupId(1));
+        let at = Timestamp(START);
+        let raise = || RaiseLevel { to: LEVEL_MAX, history: 1 };
         let command = DirectoryCommand::SetGroups(SetGroups { expected_version: None, count: 1 });
         directory.apply(at, Envelope { request: Some(RequestId(u128::MAX)), command }).0.result?;
         directory.apply(at, Envelope { request: None, command: DirectoryCommand::RaiseLevel(raise()) }).0.result?;

@@ -116,7 +116,8 @@ pub(super) async fn run_final_checks<C: Connector>(rush: &LoadTest<C>, buying: D
         let may_pass =
             !input.final_snapshot.complete || lacks_accounts || violations.iter().any(|violation| violation.may_pass);
         if !may_pass || last_time {
-            let (outcomes, steps) = (lock(&rush.outcomes).clone(), lock(&rush.steps).stats());
+            let outcomes = lock(&rush.outcomes).clone();
+            let steps = lock(&rush.steps).stats();
             let http = rush.client_stats();
             return RushReport::new(
                 &rush.options,
@@ -141,7 +142,8 @@ async fn fetch_final_snapshot<C: Connector>(rush: &LoadTest<C>) -> Result<FinalS
     let all = rush.client.seats_bytes(showtime, None).await?;
     let status = rush.client.queue_status(showtime).await?;
     let answer = stock::parse(&all)?;
-    let (sequence, counts) = (answer.sequence, Some(answer.counts).filter(|_| !answer.has_areas()));
+    let sequence = answer.sequence;
+    let counts = Some(answer.counts).filter(|_| !answer.has_areas());
     let states = answer.states.into_iter().map(|(label, state)| (label.into_owned(), state)).collect();
     let followed = {
         let stock = rush.seat_cache();

@@ -104,7 +104,8 @@ impl<C: Connector> Buyer<'_, C> {
         let mut ticket = ticket;
         let mut jumped = false;
         // `last_rejoin` is the index of this buyer's latest rejoin in the record.
-        let (mut rejoin_count, mut last_rejoin) = (0, None);
+        let mut rejoin_count = 0;
+        let mut last_rejoin = None;
         loop {
             match ticket.state {
                 TicketState::Called if self.absence == Some(Absence::Late) => {
@@ -137,7 +138,9 @@ impl<C: Connector> Buyer<'_, C> {
                 }
                 TicketState::Expired if rejoin_count < REJOINS_MAX => {
                     rejoin_count += 1;
-                    (ticket, last_rejoin) = self.rejoin(&ticket).await?;
+                    let (rejoined, rejoin) = self.rejoin(&ticket).await?;
+                    ticket = rejoined;
+                    last_rejoin = rejoin;
                     if ticket.state == TicketState::Called {
                         continue;
                     }

@@ -334,7 +334,8 @@ impl<C: Connector> LoadTest<C> {
         F: Future<Output = Result<T, Error>>,
     {
         let (mut answer, first_sent, mut last_acked) = self.step(step, call()).await;
-        let (mut out_since, mut pause) = (first_sent, RETRY_PAUSE_MIN);
+        let mut out_since = first_sent;
+        let mut pause = RETRY_PAUSE_MIN;
         while let Err(error) = &answer {
             let problem = error.problem();
             // Rate limiting shows that the gateway is up, so it does not count as an outage.
@@ -348,7 +349,9 @@ impl<C: Connector> LoadTest<C> {
             let asked = problem.and_then(|problem| problem.retry_after).unwrap_or_default();
             sleep(pause.max(asked).mul_f64(1.0 + self.client.random_fraction() / 2.0)).await;
             pause = (pause * 2).min(RETRY_PAUSE_MAX);
-            (answer, _, last_acked) = self.step(step, call()).await;
+            let (retried, _, acked) = self.step(step, call()).await;
+            answer = retried;
+            last_acked = acked;
         }
         (answer, first_sent, last_acked)
     }

@@ -41,7 +41,8 @@ fn check_fulfilled_or_refunded(visits: &[PaymentVisit], findings: &mut Findings)
 fn check_charged_once(visits: &[PaymentVisit], findings: &mut Findings) {
     let mut found = Vec::new();
     for visit in visits {
-        let (order, charged) = (&visit.order, charged_amount(visit));
+        let order = &visit.order;
+        let charged = charged_amount(visit);
         if visit.paid.len() > 1 {
             found.push(format!("{order} was charged {} times", visit.paid.len()));
         }
@@ -63,7 +64,8 @@ fn check_ledger_matches_charges(visits: &[PaymentVisit], snapshot: &LedgerSnapsh
         *booked.entry(&line.order_id).or_insert(0) += line.amount.amount;
     }
     let found = visits.iter().filter_map(|visit| {
-        let (booked, charged) = (booked.get(&visit.order).copied().unwrap_or(0), charged_amount(visit));
+        let booked = booked.get(&visit.order).copied().unwrap_or(0);
+        let charged = charged_amount(visit);
         (booked != charged)
             .then(|| format!("the sandbox charged {charged} for {}, but the ledger shows {booked}", visit.order))
     });
@@ -87,7 +89,8 @@ fn check_ledger_matches_report(snapshot: &LedgerSnapshot) -> (usize, Vec<String>
     }
     let all: Vec<_> = ledger.items.iter().collect();
     for sums in ledger.sums.iter().filter(|sums| sums.way.is_none()) {
-        let (counted, claimed) = (paid_and_refunded(&all, &sums.paid), [sums.paid.amount, sums.refunded.amount]);
+        let counted = paid_and_refunded(&all, &sums.paid);
+        let claimed = [sums.paid.amount, sums.refunded.amount];
         if counted != claimed {
             found.push(format!("ledger entries sum to {counted:?} (paid, refunded), but the totals are {claimed:?}"));
         }
@@ -163,7 +166,9 @@ mod tests {
 
     #[test]
     fn each_payment_check_can_fail() {
-        let (none, kept, refunded) = ([0, 0], [10, 0], [10, 10]);
+        let none = [0, 0];
+        let kept = [10, 0];
+        let refunded = [10, 10];
         assert_eq!(failed_checks(0, false, [none; 3]), [""; 0]);
         assert_eq!(failed_checks(1, true, [kept; 3]), [""; 0]);
         assert_eq!(failed_checks(1, false, [refunded; 3]), [""; 0]);

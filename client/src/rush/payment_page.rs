@@ -64,7 +64,8 @@ pub(super) async fn visit<C: Connector>(
         });
         record.visits.len() - 1
     };
-    let (ending, flow) = (buyer.script.ending, RedirectFlow { buyer, order, behaviour, hold, visit });
+    let ending = buyer.script.ending;
+    let flow = RedirectFlow { buyer, order, behaviour, hold, visit };
     if ending == Ending::Pay {
         return flow.pay(Outcome::Bought).await;
     }
@@ -167,7 +168,8 @@ impl<C: Connector> RedirectFlow<'_, C> {
 
     /// Leaves the order to expire.
     fn abandon_order(&self, page: &OpenPayment) {
-        let (access, order) = (self.buyer.access.clone(), Some(self.order.order_id.clone()));
+        let access = self.buyer.access.clone();
+        let order = Some(self.order.order_id.clone());
         let vanished = Vanished { access, order, expires_at: page.pay_by, gone: false, overdue: false };
         self.buyer.end_hold(self.hold, HoldEnd::Vanished(vanished));
     }

@@ -149,7 +149,8 @@ fn check_join_order(input: &CheckInput, findings: &mut Findings) {
         let by_number: BTreeMap<u64, u64> = joins.iter().filter_map(|join| Some((join.number, join.place?))).collect();
         let in_order: Vec<_> = by_number.iter().collect();
         let found = in_order.windows(2).filter(|pair| pair[0].1 >= pair[1].1).map(|pair| {
-            let [(a, at_a), (b, at_b)] = [pair[0], pair[1]];
+            let (a, at_a) = pair[0];
+            let (b, at_b) = pair[1];
             format!("ticket {a} has position {at_a}, and ticket {b} has position {at_b}")
         });
         findings.add("places follow numbers", by_number.len(), false, found.collect());
@@ -179,7 +180,8 @@ fn check_rejoin_priority(input: &CheckInput, findings: &mut Findings) {
             && first.sent < last.sent
             && first.cursor < last.cursor
         {
-            let (from, to) = (first.cursor, last.cursor);
+            let from = first.cursor;
+            let to = last.cursor;
             found.push(format!(
                 "ticket {} rejoined and waited while the queue advanced from {from} to {to}",
                 rejoin.number
@@ -196,7 +198,8 @@ fn check_cursor_is_monotonic(input: &CheckInput, findings: &mut Findings) {
     by_sequence.sort_unstable();
     let mut found = Vec::new();
     for pair in by_sequence.windows(2) {
-        let [(before, from), (after, to)] = [pair[0], pair[1]];
+        let (before, from) = pair[0];
+        let (after, to) = pair[1];
         if to < from {
             found.push(format!("the cursor was {from} at sequence {before}, and {to} at sequence {after}"));
         }
@@ -316,7 +319,8 @@ fn check_sold_seats_are_paid(input: &CheckInput, findings: &mut Findings) {
     for (seat, state) in &input.final_snapshot.states {
         let before = record.initial_seats.get(seat);
         let sold_before = before == Some(&SeatState::Sold);
-        let (is_sold, is_paid) = (*state == SeatState::Sold, paid.contains(seat.as_str()));
+        let is_sold = *state == SeatState::Sold;
+        let is_paid = paid.contains(seat.as_str());
         observations += usize::from(is_sold || is_paid);
         if before.is_none() {
             found.push(format!("{seat} is missing from the initial snapshot"));
@@ -498,7 +502,8 @@ mod tests {
             seats: seats.iter().map(|seat| (*seat).to_owned()).collect(),
             is_refunded,
         };
-        let (completed, refunded) = (OrderState::Completed, OrderState::Refunded);
+        let completed = OrderState::Completed;
+        let refunded = OrderState::Refunded;
         assert_eq!(failed_checks(false, found(completed, &["A1", "A2"], false)), [""; 0]);
         assert_eq!(failed_checks(true, found(completed, &["A2"], true)), [""; 0], "one seat went back");
         assert_eq!(failed_checks(true, found(refunded, &["A1", "A2"], true)), [""; 0], "both seats were returned");

@@ -33,12 +33,15 @@ pub(super) async fn wait_for_payments<C: Connector>(rush: &LoadTest<C>) {
     }
     let record = &mut *rush.record();
     for visit in record.visits.iter().filter(|visit| !visit.paid.is_empty()) {
-        let (hold, found) = (&mut record.holds[visit.hold], visit.payments());
+        let hold = &mut record.holds[visit.hold];
+        let found = visit.payments();
         let is_bought = visit.saw_completed || found.is_some_and(|found| found.state == OrderState::Completed);
         hold.end =
             if is_bought && !found.is_some_and(|found| found.is_late) { HoldEnd::Paid } else { HoldEnd::Expired };
         if is_bought {
-            let (order, access, paid) = (visit.order.clone(), visit.access.clone(), visit.total.clone());
+            let order = visit.order.clone();
+            let access = visit.access.clone();
+            let paid = visit.total.clone();
             record.orders.push(OrderRecord { order, access, seats: hold.seats.clone(), paid, fetched: None });
         }
     }
@@ -85,6 +88,7 @@ async fn fetch_order_payments<C: Connector>(
     };
     let mut payments = order.payments.iter().filter(|it| !it.refund && it.status == PaymentStatus::Succeeded);
     let is_late = payments.any(|payment| payment.at >= order.pay_by);
-    let (captured, refunded) = (order.captured.amount, order.refunded.amount);
+    let captured = order.captured.amount;
+    let refunded = order.refunded.amount;
     Ok(OrderPayments { state: order.state, captured, refunded, has_tickets, is_late })
 }

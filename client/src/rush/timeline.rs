@@ -103,7 +103,8 @@ impl Timeline {
 
 impl State {
     fn end_second(&mut self) {
-        let (stats, [before, after]) = (std::mem::take(&mut self.latencies).stats(), self.http);
+        let stats = std::mem::take(&mut self.latencies).stats();
+        let [before, after] = self.http;
         self.http[0] = after;
         self.seconds.push(TimelineSecond {
             queue: stats.get(&Step::Join).copied(),

@@ -38,7 +38,8 @@ async fn serve(replies: impl IntoIterator<Item = MockReply>) -> (String, Arc<Ser
 async fn handle(State(server): State<Arc<Server>>, request: Request) -> Response {
     let (head, _) = request.into_parts();
     let header = |name: &str| head.headers.get(name).map_or("-", |value| value.to_str().unwrap()).to_owned();
-    let (key, authorization) = (header("idempotency-key"), header("authorization"));
+    let key = header("idempotency-key");
+    let authorization = header("authorization");
     server.requests.lock().unwrap().push(format!("{} {} {key} {authorization}", head.method, head.uri));
     let reply = server.replies.lock().unwrap().pop_front().unwrap_or(MockReply::Respond(200, "{}"));
     let status = |status| StatusCode::from_u16(status).unwrap();
@@ -105,7 +106,8 @@ async fn holds_are_changed_and_passes_read() {
         {"passId": "pass_2", "code": null, "seat": null, "state": "eaten"}]}"#;
     let (url, server) = serve([MockReply::Respond(200, HOLD), MockReply::Respond(200, passes)]).await;
     let client = Client::new([&url], settings(), 1).unwrap();
-    let (token, key) = (Token::new("secret"), IdempotencyKey::new("key-1").unwrap());
+    let token = Token::new("secret");
+    let key = IdempotencyKey::new("key-1").unwrap();
     let one = HoldRequest::Seats { seats: vec!["A-1-1".to_owned()] };
     client.change_hold(&token, &"hold_1".into(), Some(&one), None, &key).await.unwrap();
     let passes = client.passes(&token, &"order_1".into()).await.unwrap();
@@ -237,8 +239,10 @@ async fn untrusted_ids_are_percent_encoded() {
 #[tokio::test]
 async fn idempotency_keys_are_determined_by_the_seed() {
     let client = |seed| Client::new(["http://127.0.0.1:1"], settings(), seed).unwrap();
-    let (a, b) = (client(1), client(1));
-    let (first, second) = (a.new_key(), a.new_key());
+    let a = client(1);
+    let b = client(1);
+    let first = a.new_key();
+    let second = a.new_key();
     assert_eq!((b.new_key(), b.new_key()), (first.clone(), second.clone()));
     assert_ne!(first, second);
     assert_ne!(client(2).new_key(), first);

@@ -198,7 +198,8 @@ async fn handle(State(world): State<Arc<Mutex<GatewayState>>>, request: Request)
     let (status, value, trouble) = {
         let mut world = world.lock().unwrap();
         world.count += 1;
-        let (every, count) = (world.settings.fail_every, world.count);
+        let every = world.settings.fail_every;
+        let count = world.count;
         let trouble = if every > 0 && count % every == 0 { (count / every) % 3 + 1 } else { 0 };
         if trouble == 1 {
             (503, problem(503, "no_leader"), trouble)
@@ -321,14 +322,16 @@ impl GatewayState {
         if target > self.cursor {
             self.sequence += 1;
         }
-        let (cursor, out_of_turn) = (self.cursor, self.has_fault(Fault::CallsOutOfTurn));
+        let cursor = self.cursor;
+        let out_of_turn = self.has_fault(Fault::CallsOutOfTurn);
         let passes_over = self.has_fault(Fault::SkipsRejoinedBuyers);
         for ticket in &mut self.tickets {
             let far_behind = out_of_turn && ticket.number % 17 == 0 && ticket.place > cursor + 30;
             let is_passed_over =
                 passes_over && ticket.rejoined_at.is_some_and(|since| since.elapsed() < Duration::from_secs(4));
             if ticket.state == "waiting" && (ticket.place <= target || far_behind) && !is_passed_over {
-                (ticket.state, ticket.called_at) = ("called", Instant::now());
+                ticket.state = "called";
+                ticket.called_at = Instant::now();
             }
         }
         self.cursor = target;
@@ -443,7 +446,8 @@ impl GatewayState {
         {
             let found = &mut self.tickets[ticket];
             if found.state == "expired" {
-                (found.state, found.rejoined_at) = ("waiting", Some(Instant::now()));
+                found.state = "waiting";
+                found.rejoined_at = Some(Instant::now());
             }
             return self.ticket_response(200, ticket);
         }
@@ -506,7 +510,8 @@ impl GatewayState {
 
     fn seats_response(&self, query: &str) -> Answer {
         let since: u64 = query.strip_prefix("since=").and_then(|since| since.parse().ok()).unwrap_or(0);
-        let (mut counts, mut states) = (self.counts.clone(), Map::new());
+        let mut counts = self.counts.clone();
+        let mut states = Map::new();
         let labels: Vec<_> = match query {
             "" => self.seats.keys().collect(),
             _ => self.changes.range(since + 1..).map(|(_, label)| label).collect(),
@@ -554,7 +559,8 @@ impl GatewayState {
         for seat in &seats {
             self.set_seat(seat, "held", Some(hold));
         }
-        let (expires_at, extension) = (Instant::now() + self.settings.hold_ttl, self.settings.hold_extension);
+        let expires_at = Instant::now() + self.settings.hold_ttl;
+        let extension = self.settings.hold_extension;
         self.holds.push(Hold { user, seats, expires_at, extension, state: "live" });
         self.hold_response(201, hold)
     }

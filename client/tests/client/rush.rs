@@ -65,7 +65,8 @@ async fn correct_server_passes_all_checks() {
 
 /// Runs a load test with many dropouts, against a server whose queue skips inactive buyers.
 async fn rush_with_dropouts(fault: Fault) -> RushReport {
-    let (claim_ttl, silence_max) = (Duration::from_secs(1), Duration::from_millis(700));
+    let claim_ttl = Duration::from_secs(1);
+    let silence_max = Duration::from_millis(700);
     let settings = Settings {
         seats: 300,
         active_max: 20,
@@ -78,7 +79,9 @@ async fn rush_with_dropouts(fault: Fault) -> RushReport {
     let gateway = FakeGateway::start(settings).await;
     let options = options(250);
     let mut absences = Absences::default();
-    (absences.gone, absences.leave, absences.late) = (0.2, 0.1, 0.1);
+    absences.gone = 0.2;
+    absences.leave = 0.1;
+    absences.late = 0.1;
     let client = Client::new([&gateway.url], options.client_settings(), options.seed).unwrap();
     run_with(client, options, absences, ProgressBar::hidden()).await.unwrap()
 }
@@ -126,13 +129,15 @@ async fn ramped_buyers_return_to_a_gateway_that_dropped_one_connection() {
     let gateway = FakeGateway::start(Settings::default()).await;
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let first = format!("http://{}", listener.local_addr().unwrap());
-    let (target, posts) = (gateway.url.replace("http://", ""), Arc::new(AtomicUsize::new(0)));
+    let target = gateway.url.replace("http://", "");
+    let posts = Arc::new(AtomicUsize::new(0));
     let counted = posts.clone();
     // This proxy drops its first connection, and counts the later ones that a buyer opens.
     tokio::spawn(async move {
         drop(listener.accept().await);
         while let Ok((mut from, _)) = listener.accept().await {
-            let (mut to, counted) = (TcpStream::connect(&target).await.unwrap(), counted.clone());
+            let mut to = TcpStream::connect(&target).await.unwrap();
+            let counted = counted.clone();
             tokio::spawn(async move {
                 let mut start = [0];
                 from.peek(&mut start).await?;
@@ -256,7 +261,8 @@ async fn unreachable_server_fails_startup() {
 #[ignore = "takes minutes: just nightly"]
 async fn nightly_ten_thousand_buyers_in_an_arena() {
     // In an unoptimised build, a buyer's requests wait for seconds behind the polls of the others.
-    let (hold_ttl, time_limit) = (Duration::from_secs(12), Duration::from_secs(900));
+    let hold_ttl = Duration::from_secs(12);
+    let time_limit = Duration::from_secs(900);
     // Buyers who vanish must make room for others.
     let idle_timeout = hold_ttl;
     let settings =

@@ -64,12 +64,14 @@ impl Overview {
         if shards.is_empty() {
             return Vec::new();
         }
-        let (nodes, groups) = (active.len(), shards.len());
+        let nodes = active.len();
+        let groups = shards.len();
         let mut advice = Vec::from_iter((nodes > groups).then_some(Advice::TooFewGroups { nodes, groups }));
         let unused = active.iter().filter(|node| self.is_there(**node) && shards.iter().all(|it| !it.contains(node)));
         advice.extend(unused.copied().map(Advice::Unused));
 
-        let (zones, mut decisive) = (Zones::of(self.answers()), BTreeMap::new());
+        let zones = Zones::of(self.answers());
+        let mut decisive = BTreeMap::new();
         for placement in self.placements.values() {
             if let Some(zone) = zones.decisive(&voters(placement).into_iter().collect()) {
                 *decisive.entry(zone.to_owned()).or_insert(0) += 1;

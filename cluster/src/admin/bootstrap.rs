@@ -74,7 +74,8 @@ impl Admin {
         if let Ok(node) = text.parse() {
             return Ok(node);
         }
-        let (names, nodes) = (self.node_names().await?, self.nodes().await?);
+        let names = self.node_names().await?;
+        let nodes = self.nodes().await?;
         let holders = nodes.values().filter(|record| names.get(&record.node.0).is_some_and(|name| name == text));
         let rank = |state| (state != NodeState::Removed, state != NodeState::Leaving);
         let current = holders.max_by_key(|record| rank(record.state)).map(|record| record.node.0);
@@ -93,7 +94,8 @@ impl Admin {
         grace: Duration,
         heard_at: &mut Instant,
     ) -> Result<NodeId, AdminError> {
-        let (names, nodes) = (self.node_names().await?, self.nodes().await?);
+        let names = self.node_names().await?;
+        let nodes = self.nodes().await?;
         for holder in nodes.values().filter(|record| names.get(&record.node.0).is_some_and(|it| it == name)) {
             let id = holder.node.0;
             if holder.incarnation == incarnation {
@@ -109,7 +111,8 @@ impl Admin {
                 && holder.address != address
                 && heard_at.elapsed() < grace
             {
-                let (at, seconds) = (&holder.address, grace.as_secs());
+                let at = &holder.address;
+                let seconds = grace.as_secs();
                 return failed(format!(
                     "node {id} at {at} keeps the name until it is removed, or silent for {seconds} s"
                 ));

@@ -202,8 +202,10 @@ pub fn is_short_of_memory(status: &StatusResponse) -> bool {
 
 /// The problem to report if a node is low on memory.
 fn memory_issue(report: &StatusResponse) -> Option<HealthIssue> {
-    let (node, state) = (report.node, report.memory());
-    let (used, limit) = (report.memory_used_bytes, report.memory_limit_bytes);
+    let node = report.node;
+    let state = report.memory();
+    let used = report.memory_used_bytes;
+    let limit = report.memory_limit_bytes;
     (state > MemoryState::Enough).then_some(HealthIssue::Memory { node, state, used, limit })
 }
 
@@ -292,7 +294,8 @@ impl Overview {
     /// controller ignore them.
     pub fn ailments(&self) -> Vec<HealthIssue> {
         let of_node = |report: &StatusResponse| {
-            let (node, ahead_ms) = (report.node, report.clock_ahead_ms);
+            let node = report.node;
+            let ahead_ms = report.clock_ahead_ms;
             let disk = report.disk_full.then_some(HealthIssue::DiskFull(node));
             let leapt = report.clock_leap_ms.map(|leap_ms| HealthIssue::ClockLeapt { node, leap_ms });
             let clock = report.clock_is_wild.then_some(leapt.unwrap_or(HealthIssue::ClockOff { node, ahead_ms }));
@@ -310,7 +313,8 @@ impl Overview {
     /// The nodes with replicas that are disconnected from their leaders, or lack entries that the leaders had applied
     /// in `earlier`. Two samples are needed, because under load every replica is a few entries behind.
     pub fn behind(&self, earlier: &Self) -> Vec<HealthIssue> {
-        let (led, led_earlier) = (self.led(), earlier.led());
+        let led = self.led();
+        let led_earlier = earlier.led();
         let is_behind = |node: NodeId, copy: &GroupStatus| {
             let group = GroupId(copy.group);
             // A leaderless group is reported separately.
@@ -354,7 +358,8 @@ impl Overview {
     /// the node where it expires first.
     fn certificates(&self) -> Vec<(CertificateStatus, HealthIssue)> {
         let own = self.answers().filter_map(|report| {
-            let (node, standing) = (report.node, CertificateStatus::of(report.certificate_seconds_left?));
+            let node = report.node;
+            let standing = CertificateStatus::of(report.certificate_seconds_left?);
             Some((standing, HealthIssue::Certificate { node, standing }))
         });
         let authority = self.answers().filter_map(|report| Some((report.authority_seconds_left?, report.node))).min();
@@ -491,7 +496,8 @@ mod tests {
     fn dead_voter_is_reported_although_its_address_answers() {
         let mut overview = overview();
         let record = |(node, (address, _)): (u64, &(String, _))| {
-            let (address, state) = (address.clone(), NodeState::Active);
+            let address = address.clone();
+            let state = NodeState::Active;
             (node, NodeRecord { node: NodeNumber(node), address, incarnation: 1, state, version: 1 })
         };
         overview.nodes = (1..).zip(&overview.reports).map(record).collect();
@@ -535,13 +541,17 @@ mod tests {
         assert_eq!(lacking.differences(), lacking.faults(), "every difference is a fault");
         let full = with(|report| report.disk_full = true);
         assert_eq!(texts(full.faults()), ["the disk of node 3 is full"]);
-        let skewed = with(|report| (report.clock_is_wild, report.clock_ahead_ms) = (true, 1_500));
+        let skewed = with(|report| {
+            report.clock_is_wild = true;
+            report.clock_ahead_ms = 1_500;
+        });
         assert_eq!(texts(skewed.faults()), ["the clock of node 3 is off, by +1500 ms"]);
         let expired = with(|report| report.certificate_seconds_left = Some(-7));
         assert_eq!(texts(expired.faults()), ["the certificate of node 3 has expired"]);
         assert!(expired.ending().is_empty() && expired.differences().is_empty());
         let ending = with(|report| {
-            (report.certificate_seconds_left, report.authority_seconds_left) = (Some(864_000), Some(31 * 86_400));
+            report.certificate_seconds_left = Some(864_000);
+            report.authority_seconds_left = Some(31 * 86_400);
         });
         assert!(ending.faults().is_empty(), "the warning is not a fault yet");
         assert_eq!(texts(ending.ending()), ["the certificate of node 3 expires in 10 days"]);
@@ -549,7 +559,8 @@ mod tests {
         let expected = "the CA certificate that node 3 trusts expires in 1 second";
         assert_eq!(texts(authority.ending()), [expected]);
         let mut short = with(|report| {
-            (report.memory_used_bytes, report.memory_limit_bytes) = (290 << 20, 400 << 20);
+            report.memory_used_bytes = 290 << 20;
+            report.memory_limit_bytes = 400 << 20;
             report.set_memory(MemoryState::Scarce);
         });
         assert!(short.faults().is_empty(), "nothing is refused yet");
@@ -566,7 +577,10 @@ mod tests {
             "a detour is reported but is not a fault"
         );
         // Older versions are not an error.
-        let mut mixed = with(|report| (report.level_max, report.clients_level) = (2, 1));
+        let mut mixed = with(|report| {
+            report.level_max = 2;
+            report.clients_level = 1;
+        });
         assert!(mixed.faults().is_empty());
         let waits = |why: &str| format!("the upgrade to level 2 is pending: {why}");
         let runs = |node: u64| waits(&format!("node {node} runs an older version"));

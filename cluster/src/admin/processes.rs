@@ -112,7 +112,8 @@ impl Admin {
 
     /// Sums up the email outboxes of the shards that have a leader.
     pub async fn waiting_email(&self, overview: &Overview) -> WaitingEmail {
-        let (cluster, query): (&dyn Cluster, _) = (&*self.cluster, ShardQuery::Sinks(None));
+        let cluster: &dyn Cluster = &*self.cluster;
+        let query = ShardQuery::Sinks(None);
         let shards = overview.led().into_iter().filter(|(group, _)| *group != GroupId::DIRECTORY);
         let shards: Vec<_> = shards.filter_map(|(group, led)| Some((group, led?.leader.now))).collect();
         let query = &query;

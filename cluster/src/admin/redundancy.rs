@@ -11,7 +11,8 @@ impl Admin {
     /// Replaces `earlier` with a new overview.
     pub async fn obstacles_to_stopping(&self, nodes: &[NodeId], earlier: &mut Overview) -> Vec<String> {
         let overview = self.quick_overview().await;
-        let (health, timeout) = (self.health(&overview), self.cluster.scale_timeout(STATUS_TIMEOUT));
+        let health = self.health(&overview);
+        let timeout = self.cluster.scale_timeout(STATUS_TIMEOUT);
         let mut probes = Vec::new();
         for (address, report) in &overview.reports {
             let Some(node) = report.as_ref().ok().map(|it| it.node).filter(|it| !nodes.contains(it)) else { continue };
@@ -104,7 +105,8 @@ impl Overview {
             };
             let all = &led.status.voters;
             let fit: Vec<NodeId> = all.iter().copied().filter(|node| is_fit(*node, group)).collect();
-            let (left, quorum) = (fit.len(), all.len() / 2 + 1);
+            let left = fit.len();
+            let quorum = all.len() / 2 + 1;
             match () {
                 () if !nodes.iter().any(|node| all.contains(node)) => None,
                 () if led.status.is_joint => Some(HealthIssue::Changing(group).to_string()),

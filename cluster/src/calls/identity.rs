@@ -83,7 +83,8 @@ impl ClusterCalls {
     /// The spelling of an email address from which its [`AddressKey`] is derived. This is the canonical form, unless a
     /// release before 0.4.0 stored an account under another spelling. A plain address takes no query.
     pub async fn account_spelling(&self, email: &str) -> Result<String, CallError> {
-        let (canonical, spellings) = (canonical_email(email), email_spellings(email));
+        let canonical = canonical_email(email);
+        let spellings = email_spellings(email);
         let is_former = |spelling: &String| AddressKey::of_mail(spelling) != AddressKey::of_mail(&canonical);
         let mut found = None;
         if spellings.iter().any(is_former) {

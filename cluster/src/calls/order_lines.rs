@@ -16,7 +16,8 @@ impl ClusterCalls {
 
     /// A showtime's orders that have had a pass transfer. Empty if the node is too old to have any.
     pub async fn orders_with_transfers(&self, showtime: ShowtimeId) -> Result<BTreeSet<OrderId>, CallError> {
-        let (mut orders, mut from) = (BTreeSet::new(), 0);
+        let mut orders = BTreeSet::new();
+        let mut from = 0;
         loop {
             let page = match self.pass_page(showtime, from).await {
                 Ok(Some(page)) => page,

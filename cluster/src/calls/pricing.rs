@@ -156,7 +156,8 @@ impl ClusterCalls {
 
     /// Everything that a showtime's cancellation leaves to staff.
     pub async fn cancellation_tasks(&self, id: ShowtimeId) -> Result<CancellationTasks, CallError> {
-        let (mut all, mut next) = (CancellationTasks::default(), Some(0));
+        let mut all = CancellationTasks::default();
+        let mut next = Some(0);
         while let Some(from) = next {
             let ShardAnswer::CancellationTasks(page) =
                 self.query_without_fallback(id.group(), ShardQuery::CancellationTasks(id, from)).await?

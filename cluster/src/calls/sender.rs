@@ -115,7 +115,8 @@ impl ClusterCalls {
     /// Records that a request sent at `begun` got no response.
     fn record_timeout(&self, key: BreakerKey, begun: Instant, timeout: Duration) {
         if self.breaker.record_timeout(key, begun, timeout) {
-            let (cluster, silences) = (Arc::downgrade(&self.cluster), Arc::downgrade(&self.breaker));
+            let cluster = Arc::downgrade(&self.cluster);
+            let silences = Arc::downgrade(&self.breaker);
             tokio::spawn(probe_until_recovered(key, begun, cluster, silences, self.scale_timeout(self.read_timeout)));
         }
     }
@@ -233,7 +234,8 @@ impl ClusterCalls {
                 Consistency::Linearizable => (Responder::Leader, 0),
                 Consistency::AppliedMin(index) => (Responder::Replica, index),
             };
-            let (key, begun) = ((group, asked), Instant::now());
+            let key = (group, asked);
+            let begun = Instant::now();
             self.check_breaker(key, self.scale_timeout(self.read_timeout), CallError::Unavailable)
                 .inspect_err(|_| self.counter.queried(false))?;
             let answer =

@@ -89,7 +89,8 @@ impl GrpcCluster {
         gone.iter().for_each(|member| lock(&self.known_nodes).forget_removed(&status.cluster, member.node));
         // A node that has not read the directory reports the addresses it was started with, which may be old.
         let is_read = present.iter().any(|member| !member.state.is_empty());
-        let (gone, present): (BTreeSet<String>, BTreeSet<String>) = (addresses(gone), addresses(present));
+        let gone: BTreeSet<String> = addresses(gone);
+        let present: BTreeSet<String> = addresses(present);
         if is_read && self.has_latest_members(status) {
             let is_kept = |address: &String| {
                 present.contains(address) || self.configured_seeds.contains(address) && !gone.contains(address)
@@ -142,7 +143,8 @@ pub(crate) async fn poll_members(cluster: Weak<GrpcCluster>) {
     let mut asked: BTreeMap<String, Instant> = BTreeMap::new();
     loop {
         let Some(known) = cluster.upgrade() else { return };
-        let (now, seeds) = (Instant::now(), known.seeds());
+        let now = Instant::now();
+        let seeds = known.seeds();
         asked.retain(|seed, _| seeds.contains(seed));
         let identified = known.reachable_identities();
         let is_due = |seed: &String| {

@@ -247,7 +247,8 @@ impl GrpcCluster {
         }
         let channel = (routes.len() < SESSIONS_MAX).then(|| self.connector.channel(address).ok()).flatten();
         let session = channel.map(|channel| {
-            let (contacts, address) = (Arc::clone(&self.contacts), address.to_owned());
+            let contacts = Arc::clone(&self.contacts);
+            let address = address.to_owned();
             Session::start_with(channel, move || reachability::record_response(&contacts, &address))
         });
         let route = Arc::new(Route { address: address.to_owned(), session });
@@ -352,7 +353,9 @@ impl GrpcCluster {
             v1::request::Body::Propose(_) => COMMAND_ATTEMPT_TIMEOUT,
         });
         let mut pause = BACKOFF_MIN;
-        let (mut lost, mut full, mut has_waited) = (false, false, false);
+        let mut lost = false;
+        let mut full = false;
+        let mut has_waited = false;
         let mut seed: Option<String> = None;
         let mut redirector: Option<Arc<Route>> = None;
         loop {
@@ -400,7 +403,8 @@ impl GrpcCluster {
                         self.record_leader(group, Some(failure.leader_address));
                         // Follow the redirect without backoff, but only once: redirects may form a loop.
                         if pause == BACKOFF_MIN {
-                            (pause, now) = (pause * 2, Instant::now());
+                            pause = pause * 2;
+                            now = Instant::now();
                             continue;
                         }
                     }
@@ -423,7 +427,8 @@ impl GrpcCluster {
             }
             // Boxed, so that the future of every request stays small.
             Box::pin(self.back_off(group, pause.min(deadline.saturating_duration_since(Instant::now())))).await;
-            (pause, now) = ((pause * 2).min(BACKOFF_MAX), Instant::now());
+            pause = (pause * 2).min(BACKOFF_MAX);
+            now = Instant::now();
             has_waited = true;
         }
     }

@@ -81,9 +81,11 @@ pub(super) type Contacts = Mutex<BTreeMap<String, NodeConnectionState>>;
 
 /// Records a response from the node at `address`.
 pub(super) fn record_response(contacts: &Contacts, address: &str) {
-    let (last_response, mut contacts) = (Some(Instant::now()), lock(contacts));
+    let last_response = Some(Instant::now());
+    let mut contacts = lock(contacts);
     if let Some(contact) = contacts.get_mut(address) {
-        (contact.last_response, contact.failing) = (last_response, None);
+        contact.last_response = last_response;
+        contact.failing = None;
     } else {
         contacts.insert(address.to_owned(), NodeConnectionState { last_response, ..NodeConnectionState::default() });
     }
@@ -100,7 +102,8 @@ impl GrpcCluster {
             contacts.entry(member.address.clone()).or_default().node = member.node;
         }
         let contact = contacts.entry(address.to_owned()).or_default();
-        (contact.node, contact.omits_time) = (status.node, status.now == 0);
+        contact.node = status.node;
+        contact.omits_time = status.now == 0;
         contact.identity = Some(NodeIdentity::of(status));
         if status.now > 0 && took <= ROUND_TRIP_MAX {
             contact.clock = Some((Timestamp(status.now), begun + took / 2));
@@ -114,7 +117,8 @@ impl GrpcCluster {
         let contact = contacts.entry(address.to_owned()).or_default();
         // A later response shows that the node is reachable.
         if contact.last_response.is_none_or(|received| received < begun) {
-            (contact.identity, contact.clock) = (None, None);
+            contact.identity = None;
+            contact.clock = None;
             contact.failing = match contact.failing.take() {
                 // A connection often closes without a cause, so keep the earlier, more specific error.
                 Some(known) if why == Unreached::Closed => Some(known),
@@ -132,7 +136,8 @@ impl GrpcCluster {
     pub(super) fn record_status_time(&self, address: &str, time: Duration) {
         let mut contacts = lock(&self.contacts);
         let contact = contacts.entry(address.to_owned()).or_default();
-        (contact.status_time, contact.was_late) = (time, false);
+        contact.status_time = time;
+        contact.was_late = false;
     }
 
     /// Whether the node should be polled before its turn.

@@ -98,7 +98,8 @@ impl GrpcCluster {
 
     /// Forgets the old cluster's leaders and log positions if it was replaced.
     pub(super) fn detect_replacement(&self) {
-        let (reachable, seeds) = (self.reachable_identities(), self.seeds());
+        let reachable = self.reachable_identities();
+        let seeds = self.seeds();
         let mut known = lock(&self.known_nodes);
         let is_replaced = known.update(reachable, &seeds);
         known.nodes.retain(|address, _| seeds.contains(address));
@@ -126,7 +127,8 @@ mod tests {
         let mut known = KnownNodes::default();
         let node = |word: &str| {
             let history = if word.len() == 3 { Some(0) } else { word[3..].parse().ok() };
-            let (cluster, incarnation) = (word[1..2].to_owned(), word[2..3].to_owned());
+            let cluster = word[1..2].to_owned();
+            let incarnation = word[2..3].to_owned();
             (word[..1].to_owned(), NodeIdentity { cluster, node: 1, incarnation, history })
         };
         let seeds = ["1", "2"].map(str::to_owned);

@@ -215,7 +215,8 @@ async fn only_forwarder_is_found_and_remembered_until_it_fails() {
 #[tokio::test]
 async fn gateways_with_same_seeds_read_from_different_nodes() {
     let nodes = ["a:1", "b:1", "c:1"].map(str::to_owned);
-    let (mut first, mut second) = (BTreeMap::<_, u32>::new(), BTreeMap::<_, u32>::new());
+    let mut first = BTreeMap::<_, u32>::new();
+    let mut second = BTreeMap::<_, u32>::new();
     for draw in 1..=300 {
         let cluster = GrpcCluster::new(nodes.to_vec(), Arc::new(FailingConnector::default()));
         cluster.shuffle(draw);
@@ -258,7 +259,9 @@ async fn removal_of_the_only_known_node_is_no_replacement() {
         let replacements = cluster.replacements.subscribe();
         let poll = |node, address: &str, name: &str, state_of_first| {
             let mut status = members_as_of(9, &[(1, "a:1", state_of_first), (2, "b:1", "active")]);
-            (status.node, status.cluster, status.incarnation) = (node, name.to_owned(), address.to_owned());
+            status.node = node;
+            status.cluster = name.to_owned();
+            status.incarnation = address.to_owned();
             status.groups[0].history = histories[node as usize - 1];
             cluster.record_status(address, &status, Instant::now());
             cluster.update_members(&status);
@@ -295,7 +298,8 @@ async fn stale_addresses_are_dropped() {
 
 /// The number of organisations, and the index of the directory that the answer includes.
 async fn organisations(cluster: &GrpcCluster, consistency: Consistency) -> Result<(usize, u64), QueryError> {
-    let (cluster, timeout): (&dyn Cluster, _) = (cluster, Duration::from_secs(2));
+    let cluster: &dyn Cluster = cluster;
+    let timeout = Duration::from_secs(2);
     let query = DirectoryQuery::Organisations;
     let (answer, position) = cluster.query::<Directory>(GroupId::DIRECTORY, &query, consistency, timeout).await?;
     match answer {

@@ -59,13 +59,17 @@ pub struct TlsConnector(pub Tls);
 
 impl TlsConnector {
     fn connect(&self, address: &str, name: &str) -> io::Result<Channel> {
-        let (tls, address, name) = (self.0.clone(), Arc::<str>::from(address), Arc::<str>::from(name));
+        let tls = self.0.clone();
+        let address = Arc::<str>::from(address);
+        let name = Arc::<str>::from(name);
         // With its own TLS, tonic would keep the certificates that were current when the channel was made.
         let endpoint = endpoint("http", &address)?
             .origin(format!("https://{address}").parse().map_err(io::Error::other)?)
             .connect_timeout(CONNECT_TIMEOUT + HANDSHAKE_TIMEOUT);
         let connect = move |uri: Uri| {
-            let (tls, address, name) = (tls.clone(), address.clone(), name.clone());
+            let tls = tls.clone();
+            let address = address.clone();
+            let name = name.clone();
             async move { Ok::<_, io::Error>(TokioIo::new(connect_tls(&tls, uri, &address, &name).await?)) }
         };
         Ok(endpoint.connect_with_connector_lazy(tower::service_fn(connect)))

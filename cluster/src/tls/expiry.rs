@@ -135,7 +135,8 @@ mod tests {
 
     #[test]
     fn reminder_fires_initially_daily_and_on_expiry() {
-        let (mut reminder, end) = (Reminder::default(), days(100));
+        let mut reminder = Reminder::default();
+        let end = days(100);
         assert_eq!(reminder.due(end, days(69)), None, "no reminder is due yet");
         let ending = |days: i64| Some(CertificateStatus::Ending { seconds_left: days * 86_400 });
         assert_eq!(reminder.due(end, days(70)), ending(30));

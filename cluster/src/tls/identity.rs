@@ -104,7 +104,8 @@ impl Tls {
         }
         let next = KeyMaterial::new([authority, certificate, key], &self.log_throttle)?;
         next.check(now)?;
-        let (own, names) = (next.chain.first(), next.names());
+        let own = next.chain.first();
+        let names = next.names();
         // A wildcard is no name that `bears` accepts, so it has to be listed again.
         let is_kept = |name: &String| names.contains(name) || own.is_some_and(|own| bears(own, name));
         let is_lost = |name: &String| name.ends_with(".vestibule") && !is_kept(name);
@@ -135,7 +136,8 @@ impl KeyMaterial {
         for authority in &authorities {
             roots.add(authority.clone()).map_err(|error| TlsError::Authority(error.to_string()))?;
         }
-        let (roots, provider): (_, Arc<CryptoProvider>) = (Arc::new(roots), Arc::new(aws_lc_rs::default_provider()));
+        let roots = Arc::new(roots);
+        let provider: Arc<CryptoProvider> = Arc::new(aws_lc_rs::default_provider());
         let verifier = WebPkiClientVerifier::builder_with_provider(roots.clone(), provider.clone());
         let verifier = verifier.build().map_err(|error| TlsError::Authority(error.to_string()))?;
         let server = ServerConfig::builder_with_provider(provider.clone()).with_safe_default_protocol_versions();

@@ -44,7 +44,8 @@ fn shard(method: Method) -> Shard {
 
 /// A directory with an organisation, a venue and an event.
 fn directory() -> Directory {
-    let (by, organisation) = (UserId(1), OrganisationId(1));
+    let by = UserId(1);
+    let organisation = OrganisationId(1);
     let venue = CreateVenue {
         by,
         organisation,

@@ -35,21 +35,26 @@ fn venue() -> Arc<SeatMap> {
 static SHARD_ROWS: LazyLock<Vec<Row>> = LazyLock::new(|| {
     let showtime = ShowtimeId(1 << 48 | 1);
     let euro = Money { amount: 100, currency: Currency(*b"EUR") };
-    let (prequeue_at, opens_at) = (Some(Timestamp(0)), Some(Timestamp(100)));
+    let prequeue_at = Some(Timestamp(0));
+    let opens_at = Some(Timestamp(100));
     let sale = Sale { method: Method::Draw, prequeue_at, opens_at, waitlist: true, ..Sale::default() };
-    let (organisation, prices, draw_secret) = (OrganisationId(1), vec![euro], [1; 32]);
+    let organisation = OrganisationId(1);
+    let prices = vec![euro];
+    let draw_secret = [1; 32];
     let create = CreateShowtime { showtime, organisation, seat_map: venue(), prices, sale, draw_secret };
     let mut shard = Shard::new(GroupId(1));
     let join = |user| ShardCommand::JoinQueue(JoinQueue { showtime, user: UserId(user) });
     apply(&mut shard, 1, vec![ShardCommand::CreateShowtime(create)]);
     apply(&mut shard, 10, vec![join(1), join(2), join(3), join(4)]);
     let claim = |user: u64| {
-        let (ticket, user) = (TicketNumber(user), UserId(user.into()));
+        let ticket = TicketNumber(user);
+        let user = UserId(user.into());
         ShardCommand::ClaimAdmission(ClaimAdmission { showtime, user, ticket })
     };
     apply(&mut shard, 200, vec![claim(1), claim(2), claim(3)]);
     let hold = |user: u64, choice| {
-        let (ticket, user) = (Some(TicketNumber(user)), UserId(user.into()));
+        let ticket = Some(TicketNumber(user));
+        let user = UserId(user.into());
         ShardCommand::HoldSeats(HoldSeats { showtime, user, ticket, channel: None, choice })
     };
     let block = BlockSeats {
@@ -59,7 +64,8 @@ static SHARD_ROWS: LazyLock<Vec<Row>> = LazyLock::new(|| {
         channel: Some("press".into()),
     };
     let place = |hold: u64, user: u128| {
-        let (hold, user) = (HoldId(1 << 48 | hold), UserId(user));
+        let hold = HoldId(1 << 48 | hold);
+        let user = UserId(user);
         ShardCommand::PlaceOrder(PlaceOrder { hold, user, email: "a@b.example".into() })
     };
     let amount = Money { amount: 200, ..euro };
@@ -82,11 +88,16 @@ static SHARD_ROWS: LazyLock<Vec<Row>> = LazyLock::new(|| {
 });
 
 static DIRECTORY_ROWS: LazyLock<Vec<Row>> = LazyLock::new(|| {
-    let (by, organisation) = (UserId(1), OrganisationId(1));
-    let (name, city, country) = ("Hall".into(), "Berlin".into(), "DE".into());
+    let by = UserId(1);
+    let organisation = OrganisationId(1);
+    let name = "Hall".into();
+    let city = "Berlin".into();
+    let country = "DE".into();
     let details = EventDetails { title: "Aida".into(), ..EventDetails::default() };
-    let (user, email) = (UserId(2), "a@b.example".into());
-    let (password_hash, address) = (String::new(), "127.0.0.1:1".into());
+    let user = UserId(2);
+    let email = "a@b.example".into();
+    let password_hash = String::new();
+    let address = "127.0.0.1:1".into();
     let mut directory = Directory::new(GroupId::DIRECTORY);
     let commands = vec![
         DirectoryCommand::CreateOrganisation(CreateOrganisation { by, name: "Opera".into() }),

@@ -24,12 +24,14 @@ impl Directory {
         }
 
         if is_new {
-            let (earlier, before) = (self.moves.get(&args.showtime), record.starts_at);
+            let earlier = self.moves.get(&args.showtime);
+            let before = record.starts_at;
             let from = earlier.map(|moved| moved.from).filter(|from| *from != args.starts_at).unwrap_or(before);
             let reason = earlier.filter(|_| args.reason.is_empty()).map_or(&args.reason, |moved| &moved.reason).clone();
             let moved = Move { from, at: self.state.now, reason, before };
             self.moves.insert(args.showtime, moved);
-            (record.starts_at, record.version) = (args.starts_at, record.version + 1);
+            record.starts_at = args.starts_at;
+            record.version = record.version + 1;
             self.put_showtime(record.clone());
             events.push_group(Event::ShowtimeMoved { showtime: args.showtime, event: record.event });
         }

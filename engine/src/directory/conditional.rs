@@ -26,7 +26,8 @@ impl Directory {
         city.iter().try_for_each(|text| check_user_text(self.state.rules(), "city", text, 0, 200))?;
         time_zone.iter().try_for_each(|text| check_text("timeZone", text, 1, 64))?;
         self.check_profile_texts(&texts)?;
-        let (details, of) = (self.venue_details(venue).ok_or(Refusal::NoSuchVenue)?, ProfileOf::Venue(venue));
+        let details = self.venue_details(venue).ok_or(Refusal::NoSuchVenue)?;
+        let of = ProfileOf::Venue(venue);
         check_version(expected_digest, venue_digest(&details, &self.profiles.get(&of).cloned().unwrap_or_default()))?;
 
         // Only this first step can still be refused.

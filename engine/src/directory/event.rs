@@ -55,7 +55,8 @@ impl Directory {
         };
         check_version(args.expected_version, entry.version)?;
 
-        let (organisation, mut version) = (entry.organisation, entry.version);
+        let organisation = entry.organisation;
+        let mut version = entry.version;
         if entry.details != details {
             version += 1;
             self.put_event(EventEntry { event: args.event, organisation, version, details });

@@ -69,7 +69,8 @@ impl Directory {
     }
 
     pub(super) fn keep_group(&mut self, args: &KeepGroup) -> Result<Outcome, Refusal> {
-        let (showtime, group) = (args.showtime, args.showtime.group());
+        let showtime = args.showtime;
+        let group = args.showtime.group();
         self.showtimes.get(&showtime).ok_or(Refusal::NoSuchShowtime)?;
         let holder = self.group_reservation(group).map(|kept| kept.showtime);
         match (args.until, holder) {

@@ -14,7 +14,8 @@ const OPTIONS_MAX: usize = 1_000;
 
 impl Directory {
     pub(super) fn begin_job(&mut self, args: &BeginJob, events: &mut Events) -> Result<Outcome, Refusal> {
-        let (organisation, now) = (args.organisation, self.state.now);
+        let organisation = args.organisation;
+        let now = self.state.now;
         check_text("payload", &args.payload, 1, PAYLOAD_LEN_MAX)?;
         if args.options.len() > OPTIONS_MAX {
             return Err(Refusal::out_of_bounds("options", format!("there are more than {OPTIONS_MAX}")));

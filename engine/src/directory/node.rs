@@ -117,7 +117,9 @@ impl Directory {
             }
         }
 
-        let (node, expected_version, state) = (args.node, args.expected_version, args.state);
+        let node = args.node;
+        let expected_version = args.expected_version;
+        let state = args.state;
         self.set_node_state(&SetNodeState { node, expected_version, state }, events)
     }
 
@@ -144,7 +146,8 @@ impl Directory {
             return Ok(Outcome::Stored { version });
         }
 
-        let (group, version) = (args.group, version + 1);
+        let group = args.group;
+        let version = version + 1;
         self.placements.insert(group, PlacementRecord { group, voters: voters.clone(), version });
         events.push_group(Event::PlacementChanged { group, voters });
         Ok(Outcome::Stored { version })

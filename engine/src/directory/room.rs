@@ -33,12 +33,14 @@ impl Directory {
                 if self.rooms.contains_key(&[id.0]) {
                     return Err(Refusal::AlreadyExists);
                 }
-                let (group, bounds) = (self.group_for_run()?, self.state.bounds);
+                let group = self.group_for_run()?;
+                let bounds = self.state.bounds;
                 let own = self.index.rooms_of(organisation).count();
                 check_capacity("rooms of the organisation", own, bounds.organisation_rooms_max)?;
                 check_capacity("rooms", self.rooms.len(), bounds.rooms_max)?;
 
-                let (run, previous_secret) = (self.next_run(group), None);
+                let run = self.next_run(group);
+                let previous_secret = None;
                 RoomRecord {
                     room: id,
                     organisation,
@@ -68,7 +70,8 @@ impl Directory {
             }
             RoomChange::StartRun { sale, draw_secret } => {
                 sale.validate_for_room()?;
-                let (known, group) = (known?, self.group_for_run()?);
+                let known = known?;
+                let group = self.group_for_run()?;
                 RoomRecord { run: self.next_run(group), sale, draw_secret, ..known }
             }
             RoomChange::Delete => {

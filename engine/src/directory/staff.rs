@@ -8,7 +8,9 @@ use crate::{Outcome, Refusal, StaffAnswer, StaffCommand, StaffQuery};
 impl Directory {
     pub(super) fn change_staff(&mut self, command: &StaffCommand, events: &mut Events) -> Result<Outcome, Refusal> {
         let has_organisation = &|organisation| self.organisations.contains_key(&organisation);
-        let (now, groups, keys_version) = (self.state.now, self.group_count, self.keys_version);
+        let now = self.state.now;
+        let groups = self.group_count;
+        let keys_version = self.keys_version;
         let outcome = self.roster.execute(
             command,
             &DirectoryContext {
@@ -27,7 +29,9 @@ impl Directory {
     }
 
     pub(super) fn answer_staff(&self, query: &StaffQuery) -> StaffAnswer {
-        let (now, groups, keys_version) = (self.state.now, self.group_count, self.keys_version);
+        let now = self.state.now;
+        let groups = self.group_count;
+        let keys_version = self.keys_version;
         let around = DirectoryContext {
             now,
             rules: self.state.rules(),

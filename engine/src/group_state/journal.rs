@@ -67,10 +67,15 @@ impl Journal {
 
     /// The sequence number of the last event that either happened before `at` or has been evicted.
     pub(crate) fn last_before(&self, at: Timestamp) -> Sequence {
-        let (mut low, mut high) = (self.records.first(), self.records.next());
+        let mut low = self.records.first();
+        let mut high = self.records.next();
         while low < high {
             let middle = (low + high).div_ceil(2);
-            (low, high) = if self.time_of(middle) < Some(at) { (middle, high) } else { (low, middle - 1) };
+            if self.time_of(middle) < Some(at) {
+                low = middle;
+            } else {
+                high = middle - 1;
+            }
         }
         low
     }
@@ -100,7 +105,8 @@ impl Journal {
     /// Whether there are more than `count_max` events or `bytes_max` bytes. Bytes count only once the oldest page is
     /// full, because only full pages are dropped for their size.
     pub(crate) fn exceeds_limits(&self, count_max: u64, bytes_max: u64) -> bool {
-        let (first, next) = (self.records.first(), self.records.next());
+        let first = self.records.first();
+        let next = self.records.next();
         next - first > count_max || (self.oldest_page_end() <= next && self.records.bytes_from(first) > bytes_max)
     }
 

@@ -197,7 +197,8 @@ impl GroupState {
     /// The retention limits of the idempotency cache at the current time.
     fn request_retention(&self) -> Retention {
         let limits = &self.limits;
-        let (count_max, bytes_max) = (limits.requests_max, limits.request_bytes_max());
+        let count_max = limits.requests_max;
+        let bytes_max = limits.request_bytes_max();
         Retention { now: self.now, age_max: limits.request_age_max, count_max, bytes_max }
     }
 

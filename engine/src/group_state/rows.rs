@@ -36,7 +36,8 @@ struct Header {
 
 impl GroupState {
     fn header(&self) -> Vec<u8> {
-        let (events, requests) = (self.journal.records(), self.idempotency.records());
+        let events = self.journal.records();
+        let requests = self.idempotency.records();
         row_value(&Header {
             group: self.group,
             now: self.now,

@@ -187,7 +187,8 @@ impl AccountStore {
             let is_repeated = known.session(args.session.id, now).is_some_and(|it| it.secret == args.session.secret);
             return if is_repeated { Ok(None) } else { Err(Refusal::AlreadyExists) };
         }
-        let (mut address, mut mail) = (self.address(key, now), None);
+        let mut address = self.address(key, now);
+        let mut mail = None;
         match account.ends_at() {
             Some(end) => {
                 address.newcomer = Some((args.user, end));
@@ -231,7 +232,8 @@ impl AccountStore {
             return Ok((Outcome::Done, None));
         }
         let mut account = self.account(user, now).ok_or(Refusal::NoSuchUser)?;
-        let (was_confirmed, confirmed_before) = (account.is_confirmed, account.confirmed().map(str::to_owned));
+        let was_confirmed = account.is_confirmed;
+        let confirmed_before = account.confirmed().map(str::to_owned);
         let (outcome, mail) = account.change(change, now)?;
         // An account and its registration address have the same home group.
         if !was_confirmed
@@ -265,7 +267,9 @@ impl AccountStore {
         step: &AddressStep,
         now: Timestamp,
     ) -> Result<(Outcome, Mail), Refusal> {
-        let (mut address, mut outcome, mut mail) = (self.address(key, now), Outcome::Done, None);
+        let mut address = self.address(key, now);
+        let mut outcome = Outcome::Done;
+        let mut mail = None;
         match *step {
             AddressStep::Try => {
                 address.tries.record_attempt(now)?;
@@ -334,7 +338,8 @@ impl<T: Expiring> Stored for Records<T> {
     }
 
     fn load(&mut self, prefix: KeyPrefix, row: &Row) -> Result<(), CorruptRow> {
-        let (key, record) = (join_u128(prefix.rest_of(row)?), row.decode::<T>()?);
+        let key = join_u128(prefix.rest_of(row)?);
+        let record = row.decode::<T>()?;
         self.expiries.extend(record.end().map(|end| (end, key)));
         self.rows.insert(key, row.value.as_slice().into());
         Ok(())

@@ -145,7 +145,8 @@ impl Account {
                 return Err(Refusal::out_of_bounds("id", "a credential id has at most 1023 bytes"));
             }
             AccountChange::ResetFactors => {
-                (self.authenticator, self.code_tries) = (None, AttemptThrottle::default());
+                self.authenticator = None;
+                self.code_tries = AttemptThrottle::default();
                 self.passkeys.clear();
                 self.sessions.clear();
                 self.links.clear();
@@ -205,7 +206,8 @@ impl Account {
             None => {}
         }
         let session = self.session_mut(id)?;
-        (session.proved_at, session.used_at) = (now, now);
+        session.proved_at = now;
+        session.used_at = now;
         session.strength = if factor.is_some() { AuthLevel::Double } else { AuthLevel::Single };
         Ok(())
     }
@@ -235,7 +237,8 @@ impl Account {
     fn refresh(&mut self, id: u64, used: Fingerprint, next: Fingerprint, now: Timestamp) -> Result<bool, Denial> {
         let session = self.session_mut(id)?;
         let goes_on = [used, next].contains(&session.secret) && session.strength != AuthLevel::Half;
-        (session.secret, session.used_at) = (next, now);
+        session.secret = next;
+        session.used_at = now;
         self.sessions.retain(|session| goes_on || session.id != id);
         Ok(goes_on)
     }
@@ -289,7 +292,8 @@ impl Account {
         if !is_allowed {
             return Err(Denial::OtherAddress.into());
         }
-        (self.is_confirmed, self.new_email) = (true, None);
+        self.is_confirmed = true;
+        self.new_email = None;
         // Outstanding links were sent to the old address.
         self.links.clear();
         Ok(self.email.replace(email.to_owned()).map(AccountMail::Moved))
@@ -305,7 +309,9 @@ impl Account {
         self.require_verified()?;
         if let Some(id) = verified_session {
             let session = self.session_mut(id)?;
-            (session.strength, session.proved_at, session.used_at) = (AuthLevel::Double, now, now);
+            session.strength = AuthLevel::Double;
+            session.proved_at = now;
+            session.used_at = now;
         }
         if !self.has_factor() {
             self.recovery.clear();

@@ -104,7 +104,8 @@ impl Roster {
     /// Distrusts the credentials of a backup: retires the token `keys` and the operator keys, withdraws invitations and
     /// suspends API keys.
     pub(crate) fn secure_restored(&mut self, keys: Vec<TokenKey>, status: RestoreStatus) {
-        let (mut common, until) = (self.common(), status.complete_until);
+        let mut common = self.common();
+        let until = status.complete_until;
         common.former.extend(keys.into_iter().map(|key| FormerKey { key, trusted_until: until }));
         common.former.iter_mut().for_each(|former| former.trusted_until = former.trusted_until.min(until));
         common.former.drain(..common.former.len().saturating_sub(RETAINED_MAX));
@@ -167,7 +168,8 @@ impl Roster {
                 check_operator(private, public)?;
                 let mut common = self.common();
                 if common.operator.is_none() {
-                    (common.operator, common.operators) = (Some(private.clone()), vec![public.clone()]);
+                    common.operator = Some(private.clone());
+                    common.operators = vec![public.clone()];
                 }
                 (common, 0)
             }
@@ -178,7 +180,9 @@ impl Roster {
     }
 
     fn with_rotated_keys(&self, args: &TurnKeys, context: &DirectoryContext<'_>) -> Result<Common, Refusal> {
-        let (mut common, now, (private, public)) = (self.common(), context.now, &args.operator);
+        let mut common = self.common();
+        let now = context.now;
+        let (private, public) = &args.operator;
         args.keys.iter().try_for_each(check_key).and(check_operator(private, public))?;
         let kinds: BTreeSet<KeyAlgorithm> = args.keys.iter().map(|key| key.algorithm).collect();
         if kinds.len() != 2 || args.keys.len() != 2 {
@@ -299,13 +303,15 @@ impl Roster {
         name_of: impl Fn(OrganisationId) -> String,
         session: impl Fn(Fingerprint) -> Option<Timestamp>,
     ) -> StaffAnswer {
-        let (none, common) = (Team::default(), self.common.get(&[]));
+        let none = Team::default();
+        let common = self.common.get(&[]);
         let team = |organisation: OrganisationId| self.teams.get(&[organisation.0]).unwrap_or(&none);
         match query {
             StaffQuery::AccountGroups => StaffAnswer::AccountGroups(common.map_or(0, |common| common.account_groups)),
             StaffQuery::Keys => {
                 let Common { issuers, former, operators, .. } = self.common();
-                let (version, keys) = (context.keys_version, context.keys.to_vec());
+                let version = context.keys_version;
+                let keys = context.keys.to_vec();
                 StaffAnswer::Keys(Box::new(KeySet { version, keys, former, operators, issuers }))
             }
             StaffQuery::OperatorKey => StaffAnswer::OperatorKey(common.and_then(|common| common.operator.clone())),
@@ -418,7 +424,9 @@ impl Team {
                 }
                 self.invitations.retain(|_, other| AddressKey::of_mail(&other.email) != key);
                 check_capacity("invitations", self.invitations.len(), INVITATIONS_MAX)?;
-                let (email, by, ends_at) = (email.clone(), by.clone(), now + INVITATION_TTL);
+                let email = email.clone();
+                let by = by.clone();
+                let ends_at = now + INVITATION_TTL;
                 self.invitations
                     .insert(id, Invitation { email: email.clone(), rank, language, by, ends_at, secrets: Vec::new() });
                 logged("invite", &[&email, rank.as_str()])

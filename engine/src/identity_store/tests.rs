@@ -30,12 +30,15 @@ pub(crate) fn registration(number: u128, email: &str) -> Registration {
 }
 
 pub(crate) fn unmatched_payment() -> UnmatchedPayment {
-    let (account, reference, amount) = ("a".into(), "r".into(), Money { amount: 5, currency: Currency(*b"EUR") });
+    let account = "a".into();
+    let reference = "r".into();
+    let amount = Money { amount: 5, currency: Currency(*b"EUR") };
     UnmatchedPayment { account, reference, order: OrderId(7), amount, begun_at: Timestamp(3) }
 }
 
 pub(crate) fn api_key(ends_at: Timestamp) -> ApiKey {
-    let (showtimes, redirect_uris) = (vec![ShowtimeId(3)], vec!["u".into()]);
+    let showtimes = vec![ShowtimeId(3)];
+    let redirect_uris = vec!["u".into()];
     ApiKey { name: "shop".into(), hash: [1; 32], scopes: 5, showtimes, redirect_uris, ends_at, used_at: None }
 }
 
@@ -106,7 +109,10 @@ impl<M: StateMachine> Harness<M> {
 #[test]
 fn global_keys_and_roles_are_operator_only() {
     let staff = |command| DirectoryCommand::Staff(Box::new(command));
-    let (by, user, expected_version, (private, public)) = (UserId(1), UserId(2), None, key_rotation(0, None).operator);
+    let by = UserId(1);
+    let user = UserId(2);
+    let expected_version = None;
+    let (private, public) = key_rotation(0, None).operator;
     let grant = |organisation| {
         DirectoryCommand::GrantRole(GrantRole { by, user, expected_version, organisation, role: Role::Admin })
     };

@@ -71,7 +71,8 @@ impl SeatMap {
         if let Some((seat, id)) = own.clone().find(|it| it.0.number == number) {
             let id = seat.is_removed().then_some(SeatId(id))?;
             self.change_seats(&[id].into(), |it| {
-                (it.category, it.flags) = (category, it.flags & !SEAT_REMOVED | flags)
+                it.category = category;
+                it.flags = it.flags & !SEAT_REMOVED | flags;
             });
             return Some(id);
         }

@@ -142,7 +142,8 @@ pub fn arena(seats: usize) -> Result<String, PlanError> {
     }
 
     // In each ring, the blocks are divided equally between the left, back and right of the floor.
-    let (mut inner, mut behind) = (2 * floor_side + 300, 0);
+    let mut inner = 2 * floor_side + 300;
+    let mut behind = 0;
     // A small venue has few blocks, so that its rings lie close to the floor.
     let sides = (seats / 5_000).clamp(3, 8);
     for (first_name, count, per_side) in [(101, lower, sides), (201, upper, sides + 2)] {
@@ -166,7 +167,8 @@ pub fn arena(seats: usize) -> Result<String, PlanError> {
             };
             zones.push(block_zone((first_name + block).to_string(), corner, facing, count, category));
         }
-        (inner, behind) = (reach + block_depth(blocks[0]) + 400, back + block_depth(blocks[0]) + 400);
+        inner = reach + block_depth(blocks[0]) + 400;
+        behind = back + block_depth(blocks[0]) + 400;
     }
 
     zones.retain(|zone| !zone.rows.is_empty());
@@ -213,7 +215,8 @@ fn block_zone(
         let depth = rows.len();
         let row_len = width.min(seats - depth * width);
         let row_seats = (0..row_len).map(|along| {
-            let (x, y) = (along as i64 * SEAT_WIDTH, depth as i64 * ROW_DEPTH);
+            let x = along as i64 * SEAT_WIDTH;
+            let y = depth as i64 * ROW_DEPTH;
             let position = match facing {
                 Facing::Stage => Position::whole(x, y),
                 Facing::Right => Position::whole(-y, x),

@@ -552,7 +552,8 @@ impl<'a> SeatMapBuilder<'a> {
             self.report_problem(location, &field("capacity"), reason);
         }
         let category = self.category(location, &field("category"), category);
-        let (name, capacity) = (name.unwrap_or_default(), places.unwrap_or_default() as u32);
+        let name = name.unwrap_or_default();
+        let capacity = places.unwrap_or_default() as u32;
         self.areas.push(Area { name, capacity, category: category.unwrap_or(CategoryId(0)) });
     }
 

@@ -136,14 +136,19 @@ pub(super) fn parse_yes_no(text: &str) -> Option<bool> {
 /// Returns the flags that a remark implies, and whether the whole remark was recognised.
 pub(super) fn parse_remark(text: &str) -> (u8, bool) {
     let words = words(text);
-    let (mut flags, mut is_understood, mut rest) = (0, true, &words[..]);
+    let mut flags = 0;
+    let mut is_understood = true;
+    let mut rest = &words[..];
     let mut has_known = text.contains('♿');
     flags |= if has_known { SEAT_WHEELCHAIR } else { 0 };
     while let Some(word) = rest.first() {
         let longest =
             (1..=rest.len().min(3)).rev().find_map(|len| Some((len, *FLAGS_BY_KEYWORD.get(&*rest[..len].concat())?)));
         match longest {
-            Some((_, flag)) => (flags, has_known) = (flags | flag, true),
+            Some((_, flag)) => {
+                flags = flags | flag;
+                has_known = true;
+            }
             None if is_keyword_in(word, NEGATIONS) => return (0, false),
             // A short number next to a keyword just enumerates such seats: “Rollstuhlplatz (R1)”.
             None => is_understood &= word.len() <= 3 && word.ends_with(|letter: char| letter.is_ascii_digit()),

@@ -25,7 +25,8 @@ pub fn lay_out(name: &str, seats: &[ListedSeat]) -> String {
 
 /// Like [`lay_out`], with standing areas.
 pub fn lay_out_with_areas(name: &str, seats: &[ListedSeat], areas: &[ExtraArea]) -> String {
-    let (mut categories, mut known) = (Vec::new(), BTreeSet::from([""]));
+    let mut categories = Vec::new();
+    let mut known = BTreeSet::from([""]);
     let mut sections: Vec<(&str, Vec<ListedRow<'_>>)> = Vec::new();
     let mut section_numbers = BTreeMap::new();
     let mut row_numbers = BTreeMap::new();
@@ -46,13 +47,15 @@ pub fn lay_out_with_areas(name: &str, seats: &[ListedSeat], areas: &[ExtraArea])
     }
     let mut guids = 0..;
     let mut zones = Vec::with_capacity(sections.len());
-    let (mut top, mut widest) = (0, 0);
+    let mut top = 0;
+    let mut widest = 0;
     // Beyond about ten thousand rows, reduce the spacing to stay within `DEPTH_MAX`.
     let closer = (row_numbers.len() as i64 * ROW_DEPTH + sections.len() as i64 * AISLE) / DEPTH_MAX + 1;
     for (name, rows) in &mut sections {
         let LaidOutSection { name, rows, width } = LaidOutSection::new(name, rows, ROW_DEPTH / closer, &mut guids);
         let position = Position { x: 0, y: top };
-        (top, widest) = (top + (rows.len() as i64 * ROW_DEPTH + AISLE) / closer, widest.max(width));
+        top = top + (rows.len() as i64 * ROW_DEPTH + AISLE) / closer;
+        widest = widest.max(width);
         zones.push(Zone { name, position, rows });
     }
     categories.extend(areas.iter().map(|area| &area.category).filter(|category| known.insert(category)));

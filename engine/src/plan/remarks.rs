@@ -174,7 +174,8 @@ impl Remarks {
             seats.sort_unstable();
             seats.dedup();
             seats.iter().for_each(|&seat| flags[seat] |= Answer::ALL[answer as usize].2);
-            let (count, seats) = (seats.len(), format_by_row(seats.into_iter().map(&name).collect()));
+            let count = seats.len();
+            let seats = format_by_row(seats.into_iter().map(&name).collect());
             if !answers.contains_key(&number) {
                 let fate = if answer == Answer::Sell { "on sale" } else { "blocked" };
                 let more = if seats.len() > 3 { "; …" } else { "" };
@@ -216,10 +217,15 @@ impl RemarkColumn {
     /// Sets the flags of recognised remarks and returns the unrecognised ones.
     fn read(mut self, flags: &mut [u8]) -> Vec<UnresolvedRemark> {
         let mut is_silent = vec![true; flags.len()];
-        let (mut kinds, mut has_ordinary, mut has_marks) = (BTreeMap::<_, (String, Seats)>::new(), false, false);
+        let mut kinds = BTreeMap::<_, (String, Seats)>::new();
+        let mut has_ordinary = false;
+        let mut has_marks = false;
         for (text, seats) in std::mem::take(&mut self.values) {
             let (flag, is_understood) = self.interpret_value(&text);
-            seat_indexes(&seats).for_each(|seat| (flags[seat], is_silent[seat]) = (flags[seat] | flag, false));
+            seat_indexes(&seats).for_each(|seat| {
+                flags[seat] = flags[seat] | flag;
+                is_silent[seat] = false;
+            });
             has_ordinary |=
                 is_understood && flag == 0 || parse_yes_no(&text) == Some(true) && self.sense == ColumnKind::ForSale;
             has_marks |= flag != 0;

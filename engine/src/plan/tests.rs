@@ -193,7 +193,8 @@ fn accepts_json_text_encodings() {
 /// A map with newer features needs level 2, because released nodes do not support them.
 #[test]
 fn new_map_features_need_level_2() {
-    let [mut unnamed, mut blocked] = [import_value(&fixture()).unwrap(), import_value(&fixture()).unwrap()];
+    let mut unnamed = import_value(&fixture()).unwrap();
+    let mut blocked = import_value(&fixture()).unwrap();
     assert_eq!(unnamed.needs(), Needs::level(1));
     unnamed.sections[0].rows[0].name.clear();
     blocked.sections[0].rows[0].seats[0].flags |= SEAT_BLOCKED;

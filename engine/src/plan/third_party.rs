@@ -25,10 +25,13 @@ pub(super) struct ThirdPartyFlags(BTreeMap<[usize; 3], u8>);
 
 impl ThirdPartyFlags {
     pub(super) fn read(plan: &Plan, answers: &Answers, warnings: &mut PlanProblems) -> (Self, Vec<Question>) {
-        let (mut remarks, mut seats, mut rows) = (Remarks::default(), Vec::new(), Vec::new());
+        let mut remarks = Remarks::default();
+        let mut seats = Vec::new();
+        let mut rows = Vec::new();
         let name = |name: &super::json::Scalar| super::problems::excerpt(&name.text().unwrap_or_default());
         for (z, zone) in &plan.zones.items {
-            let (of_zone, section) = (seats.len(), name(&zone.name));
+            let of_zone = seats.len();
+            let section = name(&zone.name);
             for (r, row) in &zone.rows.items {
                 let of_row = seats.len();
                 for (s, seat) in row.seats.items.iter().filter(|(_, seat)| !has_explicit_sale_flag(seat)) {

@@ -97,7 +97,8 @@ pub(super) fn write_with_areas(plan: &Plan, areas: &[super::ExtraArea]) -> Strin
     list(&mut out, "\"zones\": [", &plan.zones, |out, zone| {
         let head = format!("{{\"name\": {}, \"position\": {}, \"rows\": [", json(&zone.name), json(&zone.position));
         list(out, &head, &zone.rows, |out, row| {
-            let (number, position) = (json(&row.row_number), json(&row.position));
+            let number = json(&row.row_number);
+            let position = json(&row.position);
             let head = format!("{{\"row_number\": {number}, \"position\": {position}, \"seats\": [");
             list(out, &head, &row.seats, |out, seat| out.push_str(&json(seat)));
             out.push('}');

@@ -32,7 +32,9 @@ impl PutRehearsal {
     /// A command that only renews a rehearsal. It has no seats, so it is refused if the rehearsal has been purged.
     pub fn renewal(showtime: ShowtimeId, purge_after: Millis) -> Self {
         let seat_map = SeatMap { name: String::new(), categories: Vec::new(), sections: Vec::new(), areas: Vec::new() };
-        let (seat_map, prices, sale) = (Arc::new(seat_map), Vec::new(), Sale::default());
+        let seat_map = Arc::new(seat_map);
+        let prices = Vec::new();
+        let sale = Sale::default();
         Self { showtime, seat_map, prices, sale, draw_secret: [0; 32], purge_after }
     }
 

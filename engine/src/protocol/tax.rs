@@ -22,7 +22,8 @@ impl TaxRate {
 
     /// The tax that a gross amount of at least 0 includes, rounded half up.
     pub fn included_in(self, gross: i64) -> i64 {
-        let (rate, whole) = (i128::from(self.0), i128::from(Self::MAX.0) + i128::from(self.0));
+        let rate = i128::from(self.0);
+        let whole = i128::from(Self::MAX.0) + i128::from(self.0);
         ((2 * i128::from(gross) * rate + whole) / (2 * whole)) as i64
     }
 }
@@ -83,7 +84,8 @@ impl TaxTotal {
         let mut sums = std::collections::BTreeMap::new();
         for &Self { rate, gross, tax } in totals {
             let sum = sums.entry(rate).or_insert(Self { rate, gross: 0, tax: 0 });
-            (sum.gross, sum.tax) = (sum.gross.saturating_add(gross), sum.tax.saturating_add(tax));
+            sum.gross = sum.gross.saturating_add(gross);
+            sum.tax = sum.tax.saturating_add(tax);
         }
         sums.into_values().collect()
     }

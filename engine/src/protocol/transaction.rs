@@ -66,7 +66,8 @@ pub struct Transaction {
 impl Transaction {
     /// Creates an open transaction with all optional fields empty.
     pub fn new(id: PaymentId, kind: TransactionKind, payment_method: &str, amount: Money, begun_at: Timestamp) -> Self {
-        let (state, payment_method) = (TransactionState::Open, payment_method.to_owned());
+        let state = TransactionState::Open;
+        let payment_method = payment_method.to_owned();
         let (of, moved_at, returned_at, reference, charge, url, memo) = Default::default();
         Self {
             id,

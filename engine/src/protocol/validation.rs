@@ -36,7 +36,8 @@ pub(crate) fn check_capacity(what: &str, len: usize, max: usize) -> Result<(), R
 
 /// Refuses a price list that does not fit the seat map.
 pub(crate) fn check_prices(seat_map: &SeatMap, prices: &[Money]) -> Result<(), Refusal> {
-    let (count, wanted) = (prices.len(), seat_map.categories.len());
+    let count = prices.len();
+    let wanted = seat_map.categories.len();
     if count != wanted {
         return Err(Refusal::out_of_bounds("prices", format!("{count} prices for {wanted} categories")));
     }

@@ -325,7 +325,8 @@ fn audit_payments<'a>(
     }
     let recalled = i128::from(shortfall.open) + i128::from(shortfall.written_off);
     let mut moved = BTreeMap::from([(order.captured.currency.0, (recalled, 0_i128))]);
-    let (failures, mut successes) = (failures(&order.payments), [0, 0]);
+    let failures = failures(&order.payments);
+    let mut successes = [0, 0];
     let has_succeeded = |payment: &&PaymentView| payment.outcome == PaymentOutcome::Succeeded;
     let named = order.payments.iter().filter(has_succeeded);
     for payment in older.chain(named) {

@@ -106,7 +106,8 @@ impl<'a> SeatSearch<'a> {
     }
 
     fn is_free(&self, position: u32) -> bool {
-        let (seats, seat) = (&self.showtime.seats, self.layout.seat(position));
+        let seats = &self.showtime.seats;
+        let seat = self.layout.seat(position);
         match seats.state(seat) {
             SeatState::Available => true,
             SeatState::Blocked => self.channel_blocks.as_ref().is_some_and(|opened| opened.contains(seats.block(seat))),
@@ -193,9 +194,12 @@ impl<'a> SeatSearch<'a> {
 
     /// The number of eligible seats in a stretch, and the length of their longest run.
     fn count_eligible(&self, stretch: &Stretch) -> (u32, u32) {
-        let (mut count, mut longest, mut run) = (0, 0, 0);
+        let mut count = 0;
+        let mut longest = 0;
+        let mut run = 0;
         for number in 0..stretch.len.div_ceil(64) {
-            let (mut word, mut left) = (self.fitting_word(stretch, number), 64.min(stretch.len - 64 * number));
+            let mut word = self.fitting_word(stretch, number);
+            let mut left = 64.min(stretch.len - 64 * number);
             count += word.count_ones();
             while left > 0 {
                 let ones = word.trailing_ones().min(left);
@@ -442,7 +446,8 @@ impl<'a> SeatSearch<'a> {
                     if !is_examined(index) {
                         return SplitCandidates::default();
                     }
-                    let (large, small) = (best_in(row, larger, false), best_in(row, smaller, false));
+                    let large = best_in(row, larger, false);
+                    let small = best_in(row, smaller, false);
                     // Only one of the two runs needs the accessible seats, and the best run that includes them may not
                     // be the best run overall.
                     let (large_accessible, small_accessible) = match self.need {
@@ -458,7 +463,8 @@ impl<'a> SeatSearch<'a> {
                 if pair[0].0 != pair[1].0 || pair[0].1 + 1 != pair[1].1 {
                     continue;
                 }
-                let (front, back) = (&parts[index], &parts[index + 1]);
+                let front = &parts[index];
+                let back = &parts[index + 1];
                 for (front, back, front_len) in [
                     (front.large_accessible, back.small, larger),
                     (front.large, back.small_accessible, larger),

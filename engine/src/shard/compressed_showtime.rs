@@ -82,7 +82,8 @@ impl CompressedShowtime {
             showtime.queue.owners().chain(showtime.buyers.keys().copied()).map(user_hash).collect();
         user_hashes.sort_unstable();
         user_hashes.dedup();
-        let (mut bytes, mut rows) = (Vec::new(), RowWriter::default());
+        let mut bytes = Vec::new();
+        let mut rows = RowWriter::default();
         put(&codec::encode(&Derived { buyers, addresses: showtime.addresses.clone() }), &mut bytes);
         showtime.write_own(&mut rows);
         rows.into_rows().iter().flat_map(|row| [&row.key, &row.value]).for_each(|part| put(part, &mut bytes));

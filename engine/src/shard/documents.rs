@@ -47,7 +47,8 @@ impl Shard {
             return Err(Refusal::AtCapacity { what: "corrections of the invoice".into() });
         }
 
-        let (before, at) = (known.map(|known| known.at + INVOICE_RETENTION), self.state.now);
+        let before = known.map(|known| known.at + INVOICE_RETENTION);
+        let at = self.state.now;
         if !self.receipts.of(id).is_empty() && self.state.rules().freezes_documents {
             self.reissue_invoice(id, known.cloned());
         }
@@ -81,7 +82,8 @@ impl Shard {
 
     fn erase_address_details(&mut self, id: OrderId) {
         if let Some(it) = self.order_attributes.get_mut([id.counter()]) {
-            (it.buyer_address, it.former_invoices) = Default::default();
+            it.buyer_address = Default::default();
+            it.former_invoices = Default::default();
         }
     }
 
@@ -190,7 +192,8 @@ impl Shard {
     }
 
     pub(super) fn document_contents(&self, id: OrderId) -> Vec<DocumentContent> {
-        let (stored, issued) = (self.attributes_of(id), self.receipts.of(id));
+        let stored = self.attributes_of(id);
+        let issued = self.receipts.of(id);
         let content = |index: u32| {
             let (invoice, buyer_address) = match stored.and_then(|it| it.former_invoices.iter().find(|it| index < it.0))
             {

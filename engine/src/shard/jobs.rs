@@ -19,7 +19,8 @@ impl Shard {
         self.seated_showtime(args.showtime)?;
 
         let last_jobs = self.attributes.get_or_default(args.showtime).last_jobs.clone();
-        let (mut refused, mut is_complete) = (Vec::new(), BTreeMap::new());
+        let mut refused = Vec::new();
+        let mut is_complete = BTreeMap::new();
         for (change, index) in args.changes.iter().zip(0..) {
             if last_jobs.get(&change.kind()) < Some(&args.job) {
                 let result = self.apply_change(args.showtime, change, events);

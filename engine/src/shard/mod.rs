@@ -230,9 +230,11 @@ impl Shard {
     }
 
     fn raise_level(&mut self, args: &RaiseLevel, events: &mut Events) -> Result<Outcome, Refusal> {
-        let (level_before, before) = (self.state.level(), self.state.rules());
+        let level_before = self.state.level();
+        let before = self.state.rules();
         let outcome = self.state.raise_level(args)?;
-        let (rules, now) = (self.state.rules(), self.state.now);
+        let rules = self.state.rules();
+        let now = self.state.now;
         if rules.seats_by_place != before.seats_by_place {
             self.layouts.rebuild(rules);
         }

@@ -53,7 +53,8 @@ impl Shard {
 
     /// Postpones the deadlines of calls, sessions, holds and unpaid orders, in all showtimes or in `only`.
     pub(crate) fn move_deadlines(&mut self, only: Option<ShowtimeId>, shift: Shift, events: &mut Events) {
-        let (mut moved, mut has_moved) = (Vec::new(), false);
+        let mut moved = Vec::new();
+        let mut has_moved = false;
         for (at, due) in std::mem::take(&mut self.deadlines).into_all() {
             let is_wanted = self.showtime_of(due).is_some_and(|showtime| only.is_none_or(|only| only == showtime));
             let at = if is_wanted { shift.apply_to(at) } else { at };

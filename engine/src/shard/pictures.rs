@@ -48,7 +48,8 @@ impl Shard {
         if let Some(size) = args.picture.as_ref().map(Picture::size).filter(|size| *size > PICTURE_LEN_MAX) {
             return Err(Refusal::out_of_bounds("picture", format!("{size} bytes are more than {PICTURE_LEN_MAX}")));
         }
-        let (pictures, bounds) = (&self.pictures, &self.state.bounds);
+        let pictures = &self.pictures;
+        let bounds = &self.state.bounds;
         let before = pictures.get(args.organisation, args.event).map_or(0, |picture| quota_size(picture));
         let more = args.picture.as_ref().map_or(0, quota_size).saturating_sub(before);
         if more > 0 && pictures.quota_used_by(args.organisation) + more > bounds.organisation_pictures_len_max {

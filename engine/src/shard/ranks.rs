@@ -27,7 +27,8 @@ impl Ranks {
         assert!(self.added.last().is_none_or(|&last| last < number), "{number} is not higher than all before it");
         self.added.push(number);
         let position = self.added.len();
-        let (mut sum, mut below) = (1, position - 1);
+        let mut sum = 1;
+        let mut below = position - 1;
         while below > position - lowest_bit(position) {
             sum += self.sums[below - 1];
             below -= lowest_bit(below);

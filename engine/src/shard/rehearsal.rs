@@ -96,7 +96,8 @@ impl Shard {
 
     /// Receipts, invoices and promo codes need a permanent showtime, so a rehearsal's order has none.
     fn delete_order_details(&mut self, order: &OrderView) {
-        let (id, counter) = (order.order, order.order.counter());
+        let id = order.order;
+        let counter = order.order.counter();
         let organisation = self.showtimes[&order.showtime].organisation();
         if let Some(notes) = self.notes.remove(counter) {
             self.index_notes(counter, &notes, false);

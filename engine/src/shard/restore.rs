@@ -57,7 +57,8 @@ impl Shard {
             if is_past || id.is_rehearsal() || self.seated_showtime(id).is_err() {
                 continue;
             }
-            let (state, stored) = (self.showtimes[&id].queue.head.state, self.attributes.get_or_default(id));
+            let state = self.showtimes[&id].queue.head.state;
+            let stored = self.attributes.get_or_default(id);
             stored.unannounced_restore = Some(complete_until);
             stored.is_also_paused_by_staff |=
                 pauses_sales && state == QueueState::Paused && !stored.is_paused_by_restore;
@@ -98,7 +99,8 @@ impl Shard {
             return false;
         }
         let stored = self.attributes.get_or_default(id);
-        (stored.is_paused_by_restore, stored.is_also_paused_by_staff) = (false, false);
+        stored.is_paused_by_restore = false;
+        stored.is_also_paused_by_staff = false;
         // The waitlist gets the seats that became free during the pause before any other buyer can.
         if let due @ Some(_) = self.showtimes[&id].offers_due() {
             self.deadlines.replace(due, None, Due::Offers(id));

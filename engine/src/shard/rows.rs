@@ -283,7 +283,9 @@ impl Shard {
 impl Showtime {
     /// The deadlines that follow from the showtime's own state.
     pub(super) fn deadlines(&self) -> Vec<(Timestamp, Due)> {
-        let (id, state, sale) = (self.id, self.queue.head.state, self.sale());
+        let id = self.id;
+        let state = self.queue.head.state;
+        let sale = self.sale();
         let is_ahead = matches!(state, QueueState::Scheduled | QueueState::Prequeue);
         let mut deadlines = match self.frozen_since() {
             Some(since) => vec![(since + FREEZE_MAX, Due::Unfreeze(id))],

@@ -177,13 +177,16 @@ impl Shard {
         let sales = || issued.iter().filter(|receipt| receipt.kind == ReceiptKind::Sale);
         let mut left: BTreeMap<TaxRate, i64> =
             self.receipts.balance_of(id).iter().map(|it| (it.rate, it.gross)).collect();
-        let (mut lines, mut corrects, mut rest) = (Vec::new(), BTreeSet::new(), amount);
+        let mut lines = Vec::new();
+        let mut corrects = BTreeSet::new();
+        let mut rest = amount;
         for &(line_id, price) in tickets {
             let mut all = sales().rev().flat_map(|receipt| receipt.lines.iter().map(move |line| (receipt, line)));
             let Some((receipt, line)) = all.find(|(_, line)| line.spot == Some(line_id)) else { continue };
             let left = left.entry(line.rate).or_default();
             let gross = price.min(*left).min(rest);
-            (*left, rest) = (*left - gross, rest - gross);
+            *left = *left - gross;
+            rest = rest - gross;
             lines.push(ReceiptLine { gross: -gross, ..line.clone() });
             corrects.insert(&receipt.number);
         }
@@ -205,7 +208,9 @@ impl Shard {
         corrects: Vec<String>,
     ) {
         let order = self.order(id).expect("the caller found the order");
-        let (showtime, currency, at) = (order.showtime, order.total.currency, self.state.now);
+        let showtime = order.showtime;
+        let currency = order.total.currency;
+        let at = self.state.now;
         let balance = self.receipts.balance_of(id);
         let totals: Vec<_> = lines.iter().map(|it| TaxTotal { rate: it.rate, gross: it.gross, tax: 0 }).collect();
         let mut taxes = TaxTotal::sum(&totals);
@@ -228,7 +233,9 @@ impl Shard {
         let original = self.receipts.original_of(id, &corrects).filter(|_| self.state.rules().freezes_documents);
         let terms_version = original.map_or(versions.len() - 1, |it| it.terms_version as usize);
         let restore = if history_from > 1 { format!("R{:X}-", begun_at.0 / 1_000) } else { String::new() };
-        let (prefix, group, counter) = (&versions[terms_version].prefix, showtime.group().0, showtime.counter());
+        let prefix = &versions[terms_version].prefix;
+        let group = showtime.group().0;
+        let counter = showtime.counter();
         let receipt = TaxReceipt {
             number: format!("{prefix}-{group}-{counter}-{restore}{sequence:05}"),
             series: series as u32,
@@ -263,7 +270,8 @@ impl Shard {
         };
         let showtimes: BTreeSet<_> = self.showtimes.of_organisation(filter.organisation).filter(is_wanted).collect();
         let before = if showtimes.is_empty() { 0 } else { filter.before.map_or(u64::MAX, |order| order.counter()) };
-        let (mut page, mut budget) = (ReceiptPage::default(), QueryBudget::new(&self.state.bounds));
+        let mut page = ReceiptPage::default();
+        let mut budget = QueryBudget::new(&self.state.bounds);
         for (counter, issued) in self.receipts.issued.iter_before(before) {
             // Tax is due for the period in which the money arrived.
             let is_found = |&(it, index): &(&TaxReceipt, u32)| {
@@ -290,7 +298,8 @@ impl Shard {
         for (counter, receipts) in issued.iter() {
             let order =
                 self.orders.get(counter).ok_or_else(|| format!("order {counter} has receipts and is missing"))?;
-            let (id, versions) = (order.order, terms.get(&[order.showtime.0]).map_or(0, Vec::len));
+            let id = order.order;
+            let versions = terms.get(&[order.showtime.0]).map_or(0, Vec::len);
             for it in receipts {
                 let totals: Vec<_> =
                     it.lines.iter().map(|it| TaxTotal { rate: it.rate, gross: it.gross, tax: 0 }).collect();

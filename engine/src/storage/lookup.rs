@@ -21,7 +21,8 @@ pub(crate) struct Index<T> {
 
 impl<T> Index<T> {
     pub(crate) fn new(bounds: &Bounds) -> Self {
-        let (split_at, tables_max) = (bounds.index_split_at, bounds.index_tables);
+        let split_at = bounds.index_split_at;
+        let tables_max = bounds.index_tables;
         Self { tables: vec![HashTable::new()], len: 0, split_at, tables_max }
     }
 
@@ -113,7 +114,8 @@ mod tests {
         let hash_of = |number: &u64| hasher(7).hash_one(*number);
         let Bounds { index_split_at: split_at, index_tables: tables, .. } = Bounds::SMALL;
         for capacity in [0, split_at - 1, split_at, 1_000] {
-            let (mut index, mut wanted) = (Index::new(&Bounds::SMALL), BTreeSet::new());
+            let mut index = Index::new(&Bounds::SMALL);
+            let mut wanted = BTreeSet::new();
             index.clear(capacity);
             for step in 0..2_000_u64 {
                 let number = step * step % 293;

@@ -60,7 +60,8 @@ impl RecordLog {
         if number.is_multiple_of(PAGE_LEN) {
             // Preallocate about the size of the previous page, so that reallocation is rare.
             let (from, len) = self.pages.back().map_or((0, 0), |page| (page.to(), page.bytes.len()));
-            let (ends, bytes) = (Vec::with_capacity(PAGE_LEN as usize), Vec::with_capacity(len + len / 8));
+            let ends = Vec::with_capacity(PAGE_LEN as usize);
+            let bytes = Vec::with_capacity(len + len / 8);
             let page = Page { from, ends, bytes };
             self.pages.push_back(page);
         }

@@ -71,7 +71,8 @@ pub(crate) fn check(name: &str, fixture: &str, lines: &[String]) {
     };
     let written: Vec<&str> = fixture.lines().collect();
     let lines: Vec<&str> = lines.iter().map(String::as_str).collect();
-    let (lost, new) = (missing(&written, &lines), missing(&lines, &written));
+    let lost = missing(&written, &lines);
+    let new = missing(&lines, &written);
     assert!(
         lost.is_empty(),
         "{name}: this is not written any more as version 1 wrote it:\n{}\nbut so:\n{}\n\

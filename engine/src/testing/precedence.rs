@@ -127,7 +127,8 @@ where
         let name = name_of(&command);
         let another = harmless.iter().find(|other| name_of(other) != name).expect("the two are of two kinds");
         let play = |chosen: &[&Row<W, C>], request: Option<RequestId>| {
-            let (mut world, mut command) = (base(), command.clone());
+            let mut world = base();
+            let mut command = command.clone();
             apply_command(&mut world, Some(USED), another.clone()).expect("it is harmless");
             prepare(&mut world);
             for row in chosen {

@@ -70,7 +70,8 @@ impl Call {
 }
 
 fn fill_path(template: &str, ids: &[&str]) -> String {
-    let (mut path, mut ids) = ("/api/v1".to_owned(), ids.iter().copied());
+    let mut path = "/api/v1".to_owned();
+    let mut ids = ids.iter().copied();
     for segment in template.split('/').skip(1) {
         path.push('/');
         path.push_str(if segment == "{}" {

@@ -55,7 +55,8 @@ impl Dispatcher {
 
     /// The sender of the outer request that has these headers and extensions.
     pub fn caller(&self, outer: &HeaderMap, extensions: &Extensions) -> Caller {
-        let (headers, peer) = (select(outer, &REQUEST_HEADERS), extensions.get().copied());
+        let headers = select(outer, &REQUEST_HEADERS);
+        let peer = extensions.get().copied();
         Caller { dispatcher: self.clone(), headers, peer, response_headers: Arc::default() }
     }
 }

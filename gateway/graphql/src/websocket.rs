@@ -78,7 +78,8 @@ impl Session {
         if self.socket.protocol().is_none() {
             return Err(WRONG_PROTOCOL);
         }
-        let (mut check_at, mut received) = (Instant::now() + CLIENT_TIMEOUT, 0);
+        let mut check_at = Instant::now() + CLIENT_TIMEOUT;
+        let mut received = 0;
         loop {
             tokio::select! {
                 // Subscriptions also end when the gateway stops, but clients reconnect only after a close.

@@ -1,8 +1,8 @@
 //! The standard health service, which follows the gateway's `/health/ready`, or `/health/serving` for the service `serving`.
 
 use crate::Api;
-use crate::status::to_status;
 use crate::proto::ticketing_server::SERVICE_NAME;
+use crate::status::to_status;
 use futures::StreamExt;
 use futures::stream::{self, BoxStream};
 use std::time::Duration;

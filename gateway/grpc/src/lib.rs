@@ -46,7 +46,8 @@ pub fn routes(dispatcher: &Dispatcher) -> Router {
             // Without these, tools such as grpcurl cannot show an error's details.
             .register_encoded_file_descriptor_set(tonic_types::pb::FILE_DESCRIPTOR_SET)
     };
-    let (v1, v1alpha) = (reflection().build_v1(), reflection().build_v1alpha());
+    let v1 = reflection().build_v1();
+    let v1alpha = reflection().build_v1alpha();
     let api = || Api(dispatcher.clone());
     // Unlike `Routes::default`, an empty router has no fallback that would conflict with the gateway's.
     Routes::from(Router::new())

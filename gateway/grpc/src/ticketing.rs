@@ -112,7 +112,8 @@ impl Ticketing for Api {
             Some(Selection::Area(area)) => json!({"area": area.name, "quantity": area.quantity}),
             None => json!({}),
         };
-        (body["code"], body["channel"]) = (json!(request.code), json!(request.channel));
+        body["code"] = json!(request.code);
+        body["channel"] = json!(request.channel);
         unary(&caller, Call::post("/showtimes/{}/holds", &[&request.showtime_id]).body(body), messages::hold).await
     }
 

@@ -175,7 +175,9 @@ struct Search<'a> {
 
 impl CatalogueCache {
     pub(crate) fn new(cluster: ClusterCalls) -> Self {
-        let (copy, reading, ended) = (RwLock::default(), Mutex::default(), watch::Sender::new(()));
+        let copy = RwLock::default();
+        let reading = Mutex::default();
+        let ended = watch::Sender::new(());
         let searches = Mutex::new(LruCache::new(SEARCHES_MAX));
         Self(Arc::new(Inner {
             cluster,
@@ -207,7 +209,8 @@ impl CatalogueCache {
     }
 
     async fn search(&self, filter: &EventFilter, calendar: DateOptions) -> Option<EventsFound> {
-        let (after, best) = (filter.after.filter(|_| calendar.next_after.is_none()), BTreeSet::new());
+        let after = filter.after.filter(|_| calendar.next_after.is_none());
+        let best = BTreeSet::new();
         let mut search =
             Search { filter, calendar, wanted: EventMatcher::new(filter), after, best, found: EventsFound::default() };
         if self.scan_batch(&mut search)? {
@@ -336,7 +339,8 @@ impl IndexedEvent {
 
     /// Returns `None` if the event does not match the search.
     fn sort_key(&self, search: &Search<'_>) -> Option<SortKey> {
-        let (EventFilter { organisation, from, to, .. }, entry) = (search.filter, &self.event.entry);
+        let EventFilter { organisation, from, to, .. } = search.filter;
+        let entry = &self.event.entry;
         let DateOptions { days: [first, last], next_after } = search.calendar;
         let is_then = |(at, day): &(Timestamp, &Date)| {
             first.map_or(from.is_none_or(|from| *at >= from), |first| **day >= first)
@@ -367,7 +371,8 @@ impl Inner {
     /// Updates the copy. `Err` holds the backoff before the next attempt.
     async fn read(&self) -> Result<(), Duration> {
         loop {
-            let (read_at, index) = (Instant::now(), self.cluster.directory_index());
+            let read_at = Instant::now();
+            let index = self.cluster.directory_index();
             let known = self.copy.read().as_ref().map(|copy| (copy.history, copy.sequence));
             let Some((history, sequence)) = known else { return self.read_all().await };
             let query = DirectoryQuery::CatalogueSince { history, sequence };
@@ -382,20 +387,23 @@ impl Inner {
             }
             part.deleted.iter().for_each(|id| known.remove(*id));
             listed.into_iter().for_each(|event| known.put(event));
-            (known.sequence, known.planned) = (part.sequence, planned);
+            known.sequence = part.sequence;
+            known.planned = planned;
             if known.size > SIZE_MAX {
                 *copy = None;
                 return Err(OVERSIZE_BACKOFF);
             }
             if !has_more {
-                (known.read_at, known.index) = (read_at, index);
+                known.read_at = read_at;
+                known.index = index;
                 return Ok(());
             }
         }
     }
 
     async fn index_events(&self, events: Vec<CatalogueEvent>, index: u64) -> Result<Vec<IndexedEvent>, Duration> {
-        let (mut profiles, of) = (BTreeMap::new(), |it: &CatalogueEvent| ProfileOf::Event(it.entry.event));
+        let mut profiles = BTreeMap::new();
+        let of = |it: &CatalogueEvent| ProfileOf::Event(it.entry.event);
         let wanted: Vec<_> = events.iter().filter(|it| !it.starts.is_empty()).map(of).collect();
         for wanted in wanted.chunks(PROFILES_PER_QUERY) {
             // A replica that is older than the page would leave a stale running time in the copy.
@@ -418,7 +426,8 @@ impl Inner {
 
     /// Makes a new copy.
     async fn read_all(&self) -> Result<(), Duration> {
-        let (read_at, index) = (Instant::now(), self.cluster.directory_index());
+        let read_at = Instant::now();
+        let index = self.cluster.directory_index();
         let mut copy = CatalogueSnapshot {
             events: BTreeMap::new(),
             version: self.next_version(),
@@ -435,7 +444,8 @@ impl Inner {
             let part = self.fetch_page(&DirectoryQuery::Catalogue { after }, index).await?.ok_or(BACKOFF)?;
             // Parts may come from several replicas. Changes since the oldest of them are read again.
             copy.sequence = copy.sequence.min(part.sequence);
-            (copy.history, copy.planned) = (part.history, part.planned.into_iter().collect());
+            copy.history = part.history;
+            copy.planned = part.planned.into_iter().collect();
             self.index_events(part.events, index).await?.into_iter().for_each(|event| copy.put(event));
             if copy.size > SIZE_MAX {
                 tracing::info!(

@@ -108,7 +108,8 @@ impl EventCache {
         {
             return Ok(Arc::clone(entry));
         }
-        let (cluster, entries) = (cluster.clone(), Arc::clone(&self.entries));
+        let cluster = cluster.clone();
+        let entries = Arc::clone(&self.entries);
         let read = || async move {
             let entry = Arc::new(load_entry(&cluster, id, Consistency::AppliedMin(0)).await?);
             entries.lock().put(id, (Arc::clone(&entry), Instant::now()));
@@ -207,7 +208,8 @@ async fn read_event_at(
             found.map(|(event, position)| (event, Consistency::AppliedMin(position.index)))
         }
     };
-    let ((event, consistency), query) = (found.ok_or_else(no_such_event)?, DirectoryQuery::Showtimes(id));
+    let (event, consistency) = found.ok_or_else(no_such_event)?;
+    let query = DirectoryQuery::Showtimes(id);
     let DirectoryAnswer::Showtimes(mut showtimes) = cluster.ask_directory(&query, consistency).await? else {
         return Err(ServiceError::internal("unexpected answer to a showtimes query"));
     };

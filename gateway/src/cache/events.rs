@@ -110,11 +110,13 @@ impl GroupEvents {
             if sequence <= self.applied().max(head.last) || is_fresh {
                 return;
             }
-            (head.asked_at, head.is_unanswered) = (Some(Instant::now()), true);
+            head.asked_at = Some(Instant::now());
+            head.is_unanswered = true;
         }
         if let Ok(answer) = self.cluster.history(self.group, Consistency::Linearizable).await {
             let mut head = self.head.lock();
-            (head.last, head.is_unanswered) = (answer.map_or(head.last, |(_, last)| last), false);
+            head.last = answer.map_or(head.last, |(_, last)| last);
+            head.is_unanswered = false;
         }
     }
 

@@ -147,7 +147,8 @@ impl Task {
             match snapshot(&self.cluster, &self.events, &first).await {
                 Ok(Some((history, view))) => {
                     let next = view.sequence + 1;
-                    (self.next, self.history) = (Some(next), history);
+                    self.next = Some(next);
+                    self.history = history;
                     self.events.set_applied(view.sequence);
                     self.metrics.snapshot_loaded();
                     first.start_loading(next);
@@ -308,8 +309,11 @@ impl Task {
         loads: &mpsc::UnboundedSender<SnapshotResult>,
         pause: Duration,
     ) {
-        let (cluster, events, loads) = (self.cluster.clone(), Arc::clone(&self.events), loads.clone());
-        let (id, showtime) = (showtime.id(), Arc::downgrade(showtime));
+        let cluster = self.cluster.clone();
+        let events = Arc::clone(&self.events);
+        let loads = loads.clone();
+        let id = showtime.id();
+        let showtime = Arc::downgrade(showtime);
         tokio::spawn(async move {
             tokio::time::sleep(pause).await;
             let Some(showtime) = showtime.upgrade() else { return };

@@ -68,7 +68,8 @@ impl PageCache {
             Page::Queue(queue) if is_shared && queue.ticket.is_some() => {
                 // This makes every test that opens a waiting page a test of the placeholders.
                 let expected = cfg!(debug_assertions).then(|| page.render(&frame, details)).transpose()?;
-                let (values, mut shared) = (queue.personal_values(&frame, &details.queue)?, queue.clone());
+                let values = queue.personal_values(&frame, &details.queue)?;
+                let mut shared = queue.clone();
                 if let variant @ Some(_) = shared.anonymise(&mut frame, &mut details.queue, self.secret) {
                     let body = self.render_shared(&Page::Queue(shared), frame, details, variant, values)?;
                     debug_assert!(
@@ -129,7 +130,8 @@ impl Text {
             return Self::Whole(SharedBody::new(html));
         }
         found.sort_unstable();
-        let (mut parts, mut from) = (Vec::new(), 0);
+        let mut parts = Vec::new();
+        let mut from = 0;
         for (at, index) in found {
             // A match inside another placeholder has no range.
             if let Some(part) = html.get(from..at) {

@@ -79,7 +79,8 @@ impl PictureCache {
         if let Some(shown) = self.entries.lock().get(&key) {
             return Ok(Some(shown.clone()));
         }
-        let (cluster, known) = (cluster.clone(), Arc::clone(&self.entries));
+        let cluster = cluster.clone();
+        let known = Arc::clone(&self.entries);
         let read = || async move {
             let Some(picture) = cluster.picture(name.group, organisation, event).await? else { return Ok(None) };
             let name = PictureName::of(name.group, &picture);

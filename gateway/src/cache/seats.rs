@@ -146,7 +146,8 @@ impl Seats {
             *state = (*state).min(BLOCKED);
             self.counts[usize::from(*state)] += 1;
         }
-        (self.full, self.compact) = (None, None);
+        self.full = None;
+        self.compact = None;
     }
 
     /// Applies an event of this showtime. Duplicates are ignored.

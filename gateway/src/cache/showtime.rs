@@ -186,7 +186,8 @@ impl Showtime {
     /// Returns the public status, at most slightly older than its TTL. Concurrent callers share one query. If the group
     /// is unresponsive, returns the last status, which reports its [age](Status::stale_age).
     pub(crate) async fn status(self: &Arc<Self>) -> Result<Status, ServiceError> {
-        let (age_max, index_min) = (self.config.status_age_max, *self.index_min.lock());
+        let age_max = self.config.status_age_max;
+        let index_min = *self.index_min.lock();
         let known = self.status.lock().clone();
         let fetch = || {
             let showtime = Arc::clone(self);
@@ -253,8 +254,10 @@ impl Showtime {
         let details_version = self.details_version(&view, history);
         let body = serde_json::to_vec(&QueueStatusBody::new(&view, history, draw_seed, details_version))
             .map_err(ServiceError::internal)?;
-        let (view, body) = (Arc::from(view), SharedBody::new(body));
-        let (index, fetched_at) = (position.index, Instant::now());
+        let view = Arc::from(view);
+        let body = SharedBody::new(body);
+        let index = position.index;
+        let fetched_at = Instant::now();
         let age_max = self.config.status_age_max * STALE_FACTOR + LATE_MIN;
         let status = Status { view, history, body, details_version, draw_seed, index, fetched_at, age_max };
         let mut index_min = self.index_min.lock();

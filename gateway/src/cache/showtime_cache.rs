@@ -190,7 +190,8 @@ impl ShowtimeCache {
         };
         // The showtime's group exists, which saves the first command a directory query.
         self.groups.fetch_max(id.group().0, Ordering::Relaxed);
-        let (cluster, config) = (self.cluster.clone(), Arc::clone(&self.config));
+        let cluster = self.cluster.clone();
+        let config = Arc::clone(&self.config);
         let showtime = Showtime::new(&record, room, layout, cluster, config, self.events(id.group()));
         let mut held = self.in_use.lock();
         held.retain(|_, showtime| showtime.strong_count() > 0);

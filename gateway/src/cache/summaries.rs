@@ -46,7 +46,8 @@ impl SummaryCache {
             Some((known, read_at)) if read_at.elapsed() < AGE_MAX => return Arc::clone(known),
             known => known.map(|(known, _)| Arc::clone(known)),
         };
-        let (cluster, known) = (cluster.clone(), Arc::clone(&self.entries));
+        let cluster = cluster.clone();
+        let known = Arc::clone(&self.entries);
         let read = || async move {
             if let Some(terms) = cluster.showtime_terms(id, Consistency::AppliedMin(0)).await? {
                 let query = ShardQuery::Showtime(id);

@@ -30,7 +30,8 @@ pub(super) async fn read_rehearsal(
     let found = cluster.find_in_shard(id.group(), &ShardQuery::SeatMap(id), 0, pick).await?;
     Ok(found.map(|(seat_map, _)| {
         let prices = view.availability.iter().map(|category| category.price).collect();
-        let (organisation, sale) = (view.organisation, view.sale);
+        let organisation = view.organisation;
+        let sale = view.sale;
         let showtime = CreateShowtime { showtime: id, organisation, seat_map, prices, sale, draw_secret: [0; 32] };
         placeholders(showtime, "Rehearsal", view.updated_at + REHEARSAL_STARTS_IN)
     }))

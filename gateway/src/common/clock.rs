@@ -55,7 +55,8 @@ impl CorrectedClock {
 
 impl Clock for CorrectedClock {
     fn now(&self) -> Timestamp {
-        let (local, offset_ms) = (self.local.now(), self.offset_ms.load(Ordering::Relaxed));
+        let local = self.local.now();
+        let offset_ms = self.offset_ms.load(Ordering::Relaxed);
         if offset_ms == UNMEASURED {
             return local;
         }

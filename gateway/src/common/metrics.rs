@@ -230,7 +230,8 @@ impl Metrics {
             "Payment provider webhooks, by `account` and `outcome`. `refused` may mean a wrong secret",
             notices.clone(),
         );
-        let (jobs_unfinished, oldest_job_age) = (Gauge::default(), Gauge::default());
+        let jobs_unfinished = Gauge::default();
+        let oldest_job_age = Gauge::default();
         registry.register(
             "jobs_unfinished",
             "Unfinished jobs and erasures in the whole cluster",

@@ -62,7 +62,8 @@ impl<K: Ord + Clone + Send + 'static, T: Clone + Send + Sync + 'static> SingleFl
         let pending = PendingFetch(answer);
         in_flight.insert(key.clone(), pending.clone());
         drop(in_flight);
-        let (fetching, entry) = (fetch(), FetchGuard { in_flight: Arc::clone(&self.0), key, pending: pending.clone() });
+        let fetching = fetch();
+        let entry = FetchGuard { in_flight: Arc::clone(&self.0), key, pending: pending.clone() };
         // Boxed, so that tokio's task code is compiled once and not for each type of fetch.
         let task: BoxFuture<'static, ()> = Box::pin(async move {
             let fetched = fetching.await;
@@ -105,7 +106,8 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn concurrent_callers_share_one_fetch() {
-        let (flights, count) = (SingleFlight::<u8, u32>::default(), Arc::new(AtomicU32::new(0)));
+        let flights = SingleFlight::<u8, u32>::default();
+        let count = Arc::new(AtomicU32::new(0));
         let fetch = || {
             let count = Arc::clone(&count);
             async move {

@@ -81,7 +81,8 @@ impl Table {
         let mut workbook = Workbook::new();
         let made_at = ExcelDateTime::from_timestamp(i64::try_from(now.0 / 1_000).unwrap_or_default())?;
         workbook.set_properties(&DocProperties::new().set_creation_datetime(&made_at));
-        let (bold, day) = (Format::new().set_bold(), Format::new().set_num_format("yyyy-mm-dd"));
+        let bold = Format::new().set_bold();
+        let day = Format::new().set_num_format("yyyy-mm-dd");
         let money = [0, 1, 2, 3, 4].map(|digits| {
             let format = if digits == 0 { "0".to_owned() } else { format!("0.{}", "0".repeat(digits)) };
             Format::new().set_num_format(format)
@@ -144,7 +145,8 @@ fn escape_formulas(text: &str, delimiter: char) -> String {
 /// `95.50`, with as many digits as the currency has.
 pub(crate) fn decimal(money: Money) -> String {
     let digits = minor_digits(&money.currency.to_string()) as usize;
-    let (unit, amount) = (10_u64.pow(digits as u32), money.amount.unsigned_abs());
+    let unit = 10_u64.pow(digits as u32);
+    let amount = money.amount.unsigned_abs();
     let sign = if money.amount < 0 { "-" } else { "" };
     match digits {
         0 => format!("{sign}{amount}"),

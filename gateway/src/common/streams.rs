@@ -65,7 +65,8 @@ impl Streams {
             return Err(ServiceError::TooManyStreams);
         };
         let counted = self.metrics.stream_opened(kind);
-        let (metrics, stopping) = (self.metrics.clone(), self.stopping.subscribe());
+        let metrics = self.metrics.clone();
+        let stopping = self.stopping.subscribe();
         Ok(OpenStream { kind, metrics, stopping, end: StreamEnd::Left, _taken: (permit, counted) })
     }
 

@@ -34,7 +34,9 @@ fn is_working_day(day: Date) -> bool {
 
 /// Easter Sunday in the year of `day`, by Lichtenberg's form of Gauss's algorithm.
 fn easter_day_of_year(day: Date) -> i16 {
-    let (year, century, cycle) = (day.year(), day.year() / 100, day.year() % 19);
+    let year = day.year();
+    let century = day.year() / 100;
+    let cycle = day.year() % 19;
     let solar_shift = (3 * century + 3) / 4;
     let moon = (19 * cycle + 15 + solar_shift - (8 * century + 13) / 25) % 30;
     let full_moon = 21 + moon - (moon + cycle / 11) / 29;

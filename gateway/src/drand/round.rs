@@ -70,7 +70,8 @@ fn resolve_round(
 /// Recomputes the round when a patch sets the opening time without naming a round. If the time is unchanged, a round
 /// chosen by the organiser is kept.
 fn reschedule_round(before: &Sale, opens_at: Option<Timestamp>) -> Option<BeaconPlan> {
-    let (planned, opens_at) = (before.beacon.as_ref()?, opens_at?);
+    let planned = before.beacon.as_ref()?;
+    let opens_at = opens_at?;
     let chain = Chain::of(&planned.source)?;
     let plan = BeaconPlan { source: chain.source(), round: round_after(chain, opens_at) };
     (before.opens_at != Some(opens_at) || *planned == plan).then_some(plan)
@@ -146,7 +147,8 @@ mod tests {
 
     #[test]
     fn the_round_follows_the_opening() {
-        let (day, quicknet) = (24 * 60 * 60 * 1_000, Chain::KNOWN[0].source());
+        let day = 24 * 60 * 60 * 1_000;
+        let quicknet = Chain::KNOWN[0].source();
         let plan = |round| Some(BeaconPlan { source: quicknet.clone(), round });
         let moved = |at| SalePatch { opens_at: Some(Some(Timestamp(at))), ..SalePatch::default() };
         let before = Sale { beacon: plan(ROUND), ..sale() };
@@ -155,7 +157,8 @@ mod tests {
             assert_eq!(Chain::KNOWN[0].published_at(round), Timestamp(at + 30_000));
         }
         // Retrying a successful request produces the same patch.
-        let (first, patch) = (with_round(moved(OPENING.0 + day), None, &before).unwrap(), moved(OPENING.0 + day));
+        let first = with_round(moved(OPENING.0 + day), None, &before).unwrap();
+        let patch = moved(OPENING.0 + day);
         assert_eq!(with_round(patch, None, &first.apply(&before)).unwrap(), first);
 
         let chosen = Sale { beacon: plan(ROUND + 500), ..sale() };

@@ -55,7 +55,8 @@ pub(super) async fn respond(
     if !app.ctx.config.guests {
         return Err(ServiceError::from(TokenError::Guest).into());
     }
-    let (id, now) = (room.record.room.to_string(), app.ctx.clock.now());
+    let id = room.record.room.to_string();
+    let now = app.ctx.clock.now();
     let signer = signer(room, &id, now);
     let known = cookie_values(headers, COOKIE).find_map(|value| {
         let (ticket, user) = signer.verify(WAITING, value, "")?.split_once('.')?;

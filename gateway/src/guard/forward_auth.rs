@@ -89,7 +89,8 @@ async fn admit_renewed(
     request: (&Method, &HeaderMap),
     address: Option<IpAddr>,
 ) -> Option<Response> {
-    let (admitted, now) = (admit(app, room, id, request, || address), app.ctx.clock.now());
+    let admitted = admit(app, room, id, request, || address);
+    let now = app.ctx.clock.now();
     if admitted.is_some() || !room.options.renew_on_activity {
         return admitted;
     }
@@ -123,7 +124,8 @@ pub(super) async fn check(
 ) -> Result<Response, Problem> {
     let is_status_only = query.text("mode") == Some("status");
     charge_lookup(&app, &client, id).map_err(|problem| if is_status_only { not_admitted() } else { problem })?;
-    let (room, id) = (app.rooms.room(id).await, id.to_string());
+    let room = app.rooms.room(id).await;
+    let id = id.to_string();
     if let Ok(room) = &room {
         if let Some(response) = admit_renewed(&app, room, &id, (&method, &headers), client.address).await {
             return Ok(response);
@@ -157,7 +159,8 @@ pub(super) async fn check(
     let is_form = !is_get(&method, &headers);
     let redirect = |url| {
         // The way to the queue is not signed, so it needs no secret.
-        let (signer, site) = (Signer::new(&id, "", None), app.ctx.site());
+        let signer = Signer::new(&id, "", None);
+        let site = app.ctx.site();
         Guard::new(signer, &site.origin)
             .redirect_to_queue(visitor(&app, &headers, &client), url, is_form)
             .into_response()
@@ -193,7 +196,9 @@ pub(super) async fn callback(
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
     charge_lookup(&app, &client, id)?;
-    let (room, id, site) = (app.rooms.room(id).await?, id.to_string(), app.ctx.site());
+    let room = app.rooms.room(id).await?;
+    let id = id.to_string();
+    let site = app.ctx.site();
     let guard = Guard::new(signer(&room, &id, app.ctx.clock.now()), &site.origin)
         .with_cross_site_cookie(room.options.cross_site_cookie)
         .with_renewal_secs(room.renewal_secs());

@@ -54,7 +54,8 @@ pub(crate) async fn sign_in_context(
         None if is_page || site.is_same_origin(headers) => Session::read(headers, &site).own(app).await?,
         None => None,
     };
-    let (language, before) = (language::negotiate("", headers, &site), before.map(|verified| verified.caller));
+    let language = language::negotiate("", headers, &site);
+    let before = before.map(|verified| verified.caller);
     Ok(SignInContext {
         key,
         device: device(headers),

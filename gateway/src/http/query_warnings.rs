@@ -44,7 +44,8 @@ pub(super) async fn check_query(request: Request, next: Next) -> Response {
 }
 
 fn find_warnings(request: &Request) -> Option<Vec<String>> {
-    let (query, route) = (request.uri().query()?, request.extensions().get::<MatchedPath>()?.as_str());
+    let query = request.uri().query()?;
+    let route = request.extensions().get::<MatchedPath>()?.as_str();
     let asked = request.method().as_str();
     let (.., known) = DOCUMENTED.iter().find(|(method, path, _)| *method == asked && path == route)?;
     let mut seen = BTreeSet::new();

@@ -270,7 +270,8 @@ pub(crate) async fn guest_cookie(app: &AppState, user: UserId) -> Result<HeaderV
 
 /// The session cookie of a buyer who signed in or was authenticated by a shop.
 pub(crate) async fn buyer_cookie(app: &AppState, caller: Caller) -> Result<HeaderValue, Problem> {
-    let (caller, ttl_secs) = (Caller { by_cookie: true, ..caller.as_customer() }, ACCOUNT_SESSION_TTL.0 / 1_000);
+    let caller = Caller { by_cookie: true, ..caller.as_customer() };
+    let ttl_secs = ACCOUNT_SESSION_TTL.0 / 1_000;
     set_cookie("session", &app.ctx.tokens.issue_for_caller(caller, ttl_secs, None).await?, ttl_secs, &app.ctx.site())
 }
 

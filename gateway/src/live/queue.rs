@@ -85,7 +85,9 @@ fn retry(app: &AppState) -> Bytes {
 /// Watches the status for one cohort, while it has clients.
 async fn publish(showtime: Arc<Showtime>, cohort: usize, readers: Sender<StatusEvent>) {
     let cohorts = &showtime.broadcasters.queue;
-    let (mut last, mut last_state, mut next_at) = (None, None, Instant::now());
+    let mut last = None;
+    let mut last_state = None;
+    let mut next_at = Instant::now();
     while cohorts[cohort].has_subscribers(&readers) {
         showtime.refresh_schedule_if_stale().await;
         let mut status = showtime.status().await;
@@ -107,8 +109,8 @@ async fn publish(showtime: Arc<Showtime>, cohort: usize, readers: Sender<StatusE
                 let interval = (Duration::from_secs(streams as u64) / EVENTS_PER_SECOND)
                     .min(Duration::from_millis(claim_ttl.0 / EVENTS_PER_CLAIM_TIME));
                 // The intervals differ, so that the cohorts drift apart.
-                (last, next_at) =
-                    (Some(event), Instant::now() + interval - interval * cohort as u32 / (3 * cohorts.len() as u32));
+                last = Some(event);
+                next_at = Instant::now() + interval - interval * cohort as u32 / (3 * cohorts.len() as u32);
             }
             Err(problem) => tracing::debug!(showtime = %showtime.id(), code = %problem.code(), "no status to send"),
         }
@@ -121,13 +123,15 @@ fn last_event(status: &Status) -> Since {
 }
 
 fn event_of(status: &Status) -> StatusEvent {
-    let (id, body) = (last_event(status), status.body.plain());
+    let id = last_event(status);
+    let body = status.body.plain();
     let mut event = Vec::with_capacity(body.len() + 80);
     event.extend_from_slice(format!("event: status\nid: {id}\ndata: ").as_bytes());
     // JSON without white space has no line breaks, so one `data:` line holds it.
     event.extend_from_slice(body);
     event.extend_from_slice(b"\n\n");
-    let (history, view) = (status.history, &status.view);
+    let history = status.history;
+    let view = &status.view;
     StatusEvent {
         history,
         chain: view.chain,

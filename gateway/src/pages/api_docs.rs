@@ -73,7 +73,8 @@ fn problem(code: Code) -> ApiProblem {
 fn describe_operation(document: &OpenApi, path: &str, method: &str, operation: &Operation) -> ApiCall {
     let id = operation.operation_id.clone().unwrap_or_default();
     let extension = |name: &str| operation.extensions.as_ref().and_then(|all| all.get(name)).and_then(Value::as_str);
-    let (mut answers, mut problems) = (Vec::new(), Vec::new());
+    let mut answers = Vec::new();
+    let mut problems = Vec::new();
     for (status, response) in &operation.responses.responses {
         let RefOr::T(response) = response else { continue };
         let codes = response.extensions.as_ref().and_then(|all| all.get("x-codes")).and_then(Value::as_array);

@@ -115,7 +115,8 @@ pub(super) async fn show_rate(
 ) -> Result<Response, Problem> {
     let mut body = ShowtimeTax::default();
     if let Some((rate, note)) = app.receipts.get_own_rate(caller, id).await? {
-        (body.rate, body.exemption_note) = (Some(TaxPercent(rate)), note);
+        body.rate = Some(TaxPercent(rate));
+        body.exemption_note = note;
     }
     json(StatusCode::OK, &body)
 }

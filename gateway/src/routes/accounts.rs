@@ -82,7 +82,8 @@ async fn order_list(
 ) -> Result<OwnShopOrderList, ServiceError> {
     let (mut orders, complete) = app.accounts.list_own_orders(caller).await?;
     page.select(&mut orders, |own| own.order.order.to_string());
-    let (mut loaded, mut links) = (Vec::new(), Vec::new());
+    let mut loaded = Vec::new();
+    let mut links = Vec::new();
     for own in orders {
         links.push(own.code.as_deref().map(|code| app.ctx.site().url(&short_link(code))));
         let order = if is_summary {
@@ -159,8 +160,8 @@ pub(super) async fn find_tickets(
 
 /// `GET /account/export`
 pub(super) async fn export(State(app): State<Arc<AppState>>, caller: Caller) -> HandlerResult {
-    let (SignedIn { user, session: own, account }, orders) =
-        (app.sessions.get_own_account(caller).await?, order_list(&app, caller, false, &mut Page::default()).await?);
+    let SignedIn { user, session: own, account } = app.sessions.get_own_account(caller).await?;
+    let orders = order_list(&app, caller, false, &mut Page::default()).await?;
     if !orders.complete {
         return Err(Problem::new(
             Code::Unavailable,
@@ -280,7 +281,8 @@ pub(super) async fn accept_invitation(
     Body(input): Body<TokenInput>,
 ) -> HandlerResult {
     let invited = app.organisations.accept_invitation(caller, &input.token).await?;
-    let (organisation_id, role) = (invited.organisation.to_string(), invited.invitation.rank.as_str());
+    let organisation_id = invited.organisation.to_string();
+    let role = invited.invitation.rank.as_str();
     json(StatusCode::CREATED, &MembershipBody { organisation_id, name: invited.organisation_name, role })
 }
 

@@ -28,7 +28,8 @@ pub(super) async fn list(
         channel: block.channel.as_deref(),
         seats: showtime.layout.labels(&block.seats),
     });
-    let (mut page, mut body) = (Page::of(&query), BlockList { items: items.collect() });
+    let mut page = Page::of(&query);
+    let mut body = BlockList { items: items.collect() };
     page.select(&mut body.items, |block| format!("{:?} {:?}", block.reason, block.channel));
     page.respond(&body)
 }

@@ -52,7 +52,8 @@ pub(super) async fn list_changes(
 ) -> Result<Response, Problem> {
     let error = || Problem::malformed("since: expected an RFC 3339 time").with("field", "since");
     let since = query.text("since").map(|text| parse_time(text).ok_or_else(error)).transpose()?;
-    let (cursor, limit) = (query.text("cursor"), query.parsed("limit")?.unwrap_or(DEFAULT_PAGE_SIZE));
+    let cursor = query.text("cursor");
+    let limit = query.parsed("limit")?.unwrap_or(DEFAULT_PAGE_SIZE);
     let page = app.back_office.list_order_changes(caller, since.unwrap_or_default(), cursor, limit).await?;
     let items = shop_order_bodies(&app, &page.orders).await?;
     json(StatusCode::OK, &OrderChangeList::new(items, page.cursor, page.has_more))

@@ -40,7 +40,10 @@ pub(super) async fn create(
         item.order_id = order_id;
         match refused {
             Some(error) if error.is_server_error() => return Err(error.into()),
-            Some(error) => (item.code, item.detail) = (Some(error.code().as_str()), Some(error.to_string())),
+            Some(error) => {
+                item.code = Some(error.code().as_str());
+                item.detail = Some(error.to_string());
+            }
             None => {}
         }
         items.push(item);

@@ -28,16 +28,24 @@ pub(super) async fn show(
         return export_response(&app, move || cash_up.table(language), format, &name).await;
     }
     let render = move || {
-        let (mut page, mut body) = (Page::of(&query), CashUpBody::default());
-        (body.day, body.time_zone) = (cash_up.day.to_string(), cash_up.zone.clone());
+        let mut page = Page::of(&query);
+        let mut body = CashUpBody::default();
+        body.day = cash_up.day.to_string();
+        body.time_zone = cash_up.zone.clone();
         for it in cash_up.sums() {
             let mut sum = CashUpSumBody::new(it.clerk, it.clerk_name, it.method, it.tickets, it.amounts);
-            [sum.given_away, sum.rounding, sum.retained] = it.adjustments.map(Into::into);
+            let [given_away, rounding, retained] = it.adjustments;
+            sum.given_away = given_away.into();
+            sum.rounding = rounding.into();
+            sum.retained = retained.into();
             body.sums.push(sum);
         }
         for entry in &cash_up.entries {
             let mut item = CashUpEntryBody::from(entry);
-            [item.given_away, item.rounding, item.retained] = cash_up.adjustments(entry).map(Into::into);
+            let [given_away, rounding, retained] = cash_up.adjustments(entry);
+            item.given_away = given_away.into();
+            item.rounding = rounding.into();
+            item.retained = retained.into();
             body.items.push(item);
         }
         page.select(&mut body.items, |it| format!("{} {} {}", it.order_id, it.payment_id, it.kind));

@@ -190,7 +190,8 @@ fn parse_change(mut add: Option<HoldInput>, remove: Option<HoldInput>) -> Result
         return Err(Problem::malformed("the counter needs no code: name the channel instead").with("field", "code"));
     }
     let channel = add.as_mut().and_then(|add| add.channel.take());
-    let (add, remove) = (add.map(parse_seat_request).transpose()?, remove.map(parse_seat_request).transpose()?);
+    let add = add.map(parse_seat_request).transpose()?;
+    let remove = remove.map(parse_seat_request).transpose()?;
     Ok(CounterHoldChange { add, remove, channel })
 }
 

@@ -89,8 +89,8 @@ pub(super) async fn set_contact(
 }
 
 fn wording_body(organisation: &OrganisationSettings, (kind, language): (EmailKind, Language)) -> WordingBody {
-    let (EmailTemplate { subject, text }, own) =
-        (organisation.wording(kind, language), organisation.own_wording(kind, language).is_some());
+    let EmailTemplate { subject, text } = organisation.wording(kind, language);
+    let own = organisation.own_wording(kind, language).is_some();
     WordingBody { kind: kind.name(), language: language.code(), subject, text, own }
 }
 

@@ -97,7 +97,8 @@ pub(super) async fn list_codes(
     query: Query,
 ) -> HandlerResult {
     app.ctx.get_own_showtime(caller, id).await?;
-    let (mut page, mut items) = (Page::of(&query), None);
+    let mut page = Page::of(&query);
+    let mut items = None;
     if let Some(limit) = page.limit {
         let from = page.take_cursor(parse_id).unwrap_or(0);
         let (codes, next) = app.queue.list_unused_codes(caller, id, from, limit).await?;

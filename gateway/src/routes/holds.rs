@@ -59,7 +59,8 @@ pub(super) async fn change(
         });
         wanted.transpose().map_err(|problem| problem.with("field", field))
     };
-    let (add, remove) = (read("add", input.add)?, read("remove", input.remove)?);
+    let add = read("add", input.add)?;
+    let remove = read("remove", input.remove)?;
     let written = app.checkout.change_hold(caller, id, add, remove, &key).await?;
     let response = hold_response(StatusCode::OK, &written)?;
     with_seen_cookie(&app, caller, (id.group(), written.index), response)

@@ -35,8 +35,8 @@ pub(super) async fn show(
     ReaderLanguage(language): ReaderLanguage,
     query: Query,
 ) -> Result<Response, Problem> {
-    let ([zone, payment_method], kind) =
-        (["timeZone", "way"].map(|name| query.text(name).map(str::to_owned)), parse_format(&query)?);
+    let [zone, payment_method] = ["timeZone", "way"].map(|name| query.text(name).map(str::to_owned));
+    let kind = parse_format(&query)?;
     let span = LedgerSelection { from: query.day("from")?, to: query.day("to")?, zone, method: payment_method };
     let ledger = app.back_office.get_ledger(caller, &span).await?;
     let is_method_unknown = query.text("way").is_some() && ledger.lines.is_empty();
@@ -46,7 +46,8 @@ pub(super) async fn show(
     } else {
         let journal = app.receipts.get_journal(caller, &ledger.selection()).await?;
         let render = move || {
-            let (mut page, mut body) = (Page::of(&query), LedgerWithTaxBody::new(body(&ledger), tax_sums(&journal)));
+            let mut page = Page::of(&query);
+            let mut body = LedgerWithTaxBody::new(body(&ledger), tax_sums(&journal));
             page.select(&mut body.items, |it| format!("{} {} {} {}", it.order_id, it.payment_id, it.kind, it.at.0.0));
             page.respond(&body)
         };
@@ -67,7 +68,8 @@ pub(super) async fn balance(
     let organisation = caller.organiser()?.organisation()?;
     let zone = app.ctx.organisation_time_zone(organisation).await?.unwrap_or_else(|| "UTC".to_owned());
     let currency = app.ctx.organisation_currency(organisation).await?.map(|currency| currency.to_string());
-    let (debts, mut body) = (app.back_office.list_debts(caller).await?, BalanceBody::new(zone, currency));
+    let debts = app.back_office.list_debts(caller).await?;
+    let mut body = BalanceBody::new(zone, currency);
     body.shortfalls = app.counter.list_shortfalls(caller).await?.into_iter().map(Into::into).collect();
     for (id, payment) in app.back_office.list_unmatched_payments(caller).await? {
         body.unmatched_payments.push(UnmatchedPaymentBody::new(id, order_number(payment.order), payment));

@@ -41,7 +41,8 @@ impl Parameters {
 pub(super) async fn configuration(State(app): State<Arc<AppState>>) -> Result<Response, Problem> {
     // The issuer depends on the key set, so load the keys first.
     app.ctx.tokens.ring().await?;
-    let (site, scopes) = (app.ctx.site(), Scope::all().filter(|scope| *scope != Scope::Team).map(Scope::as_str));
+    let site = app.ctx.site();
+    let scopes = Scope::all().filter(|scope| *scope != Scope::Team).map(Scope::as_str);
     json(
         StatusCode::OK,
         &json!({

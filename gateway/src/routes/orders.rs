@@ -171,7 +171,8 @@ pub(super) fn pass_body(
     OrderWithShowtime { order, name, showtime }: &OrderWithShowtime,
     received: Option<&PassTransfer>,
 ) -> OrderPassBody {
-    let (layout, terms) = (&showtime.layout, showtime.terms());
+    let layout = &showtime.layout;
+    let terms = showtime.terms();
     let seating = showtime.seating(terms.prices_of(order.hold));
     let named = |id: &str, category: CategoryId| {
         let listed = SeatBody::new(id, category, seating);
@@ -271,7 +272,8 @@ pub(super) async fn order_bodies_with(
 ) -> Result<Vec<ShopOrderBody>, ServiceError> {
     let lines = app.ctx.get_priced_lines(orders).await?;
     let body = |loaded: &OrderWithShowtime| {
-        let (id, user) = (loaded.order.order, loaded.order.user);
+        let id = loaded.order.order;
+        let user = loaded.order.user;
         ShopOrderBody::new(priced_order_body(loaded, lines.get(&id)), user, data.remove(&id).unwrap_or_default())
     };
     Ok(orders.iter().map(body).collect())

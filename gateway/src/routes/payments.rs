@@ -115,7 +115,8 @@ async fn pending_body(
 
 fn transfer_body(BankTransferDetails { payee, reference, amount }: BankTransferDetails) -> Option<TransferBody> {
     let payee = payee?;
-    let (code, bic) = (payee.code(amount, &reference), Some(payee.bic).filter(|bic| !bic.is_empty()));
+    let code = payee.code(amount, &reference);
+    let bic = Some(payee.bic).filter(|bic| !bic.is_empty());
     Some(TransferBody { account_holder: payee.holder, iban: payee.iban, bic, reference, amount: amount.into(), code })
 }
 
@@ -126,10 +127,8 @@ pub(super) async fn transactions(
     caller: Caller,
 ) -> Result<Response, Problem> {
     let here = app.checkout.get_order(caller, id).await?;
-    let (money, is_staff) = (
-        app.bank_transfers.get_order_payment_status(&here, false).await?,
-        caller.is_staff_of(here.showtime.info.organisation),
-    );
+    let money = app.bank_transfers.get_order_payment_status(&here, false).await?;
+    let is_staff = caller.is_staff_of(here.showtime.info.organisation);
     let items = money.view.dealings.transactions.iter().map(|it| TransactionBody::new(it, is_staff)).collect();
     json(StatusCode::OK, &TransactionList { items, transfer: money.transfer.and_then(transfer_body) })
 }

@@ -49,7 +49,9 @@ pub(super) async fn list_types(
                     let Some(currency) = entered.or(draft.outline.price_currency()) else { continue };
                     let mut body = TicketTypeBody::list(&[spec.resolve(&layout.map, currency)?], &layout.map, currency);
                     body.iter_mut().for_each(|body| {
-                        (body.ticket_type, body.quota, body.ends_at) = (number, spec.quota, spec.until.map(Time))
+                        body.ticket_type = number;
+                        body.quota = spec.quota;
+                        body.ends_at = spec.until.map(Time);
                     });
                     items.append(&mut body);
                 }
@@ -78,7 +80,8 @@ pub(super) async fn set_types(
         Err(error) if error.is_not_found() => {
             let mut draft = app.sales.get_own_draft(caller, id).await?;
             app.ctx.level.require(Feature::Pricing).await?;
-            (draft.version, draft.outline.ticket_types) = (input.version, specs);
+            draft.version = input.version;
+            draft.outline.ticket_types = specs;
             let layout = app.sales.draft_layout(&draft.outline).await?;
             draft.outline.resolve_ticket_types(layout.as_deref())?;
             app.sales.save_draft(caller, &key, &draft).await?.replayed
@@ -123,11 +126,12 @@ pub(super) async fn save_code(
             return Err(out_of_bounds("percentOff", reason).into());
         }
     };
-    let (code, until) = (normalise_promo_code(&input.code), input.ends_at.map(|time| time.0));
+    let code = normalise_promo_code(&input.code);
+    let until = input.ends_at.map(|time| time.0);
     let promo = PromoCode { code, effect, uses_max: input.max_uses, until };
     let mut limits = PromoLimits::default();
-    (limits.tickets_max, limits.excluded_types) =
-        (input.max_tickets, input.excluded_ticket_types.into_iter().map(TicketTypeId).collect());
+    limits.tickets_max = input.max_tickets;
+    limits.excluded_types = input.excluded_ticket_types.into_iter().map(TicketTypeId).collect();
     let written = app.pricing.save_promo_code(caller, id, &key, &promo, &limits).await?;
     let codes = app.pricing.list_promo_codes(caller, id).await?;
     let saved = codes.iter().find(|view| view.promo.code == promo.code);
@@ -138,8 +142,8 @@ pub(super) async fn save_code(
 }
 
 fn add_limits(body: &mut PromoCodeBody, limits: PromoLimits) {
-    (body.max_tickets, body.excluded_ticket_types) =
-        (limits.tickets_max, limits.excluded_types.into_iter().map(|it| it.0).collect());
+    body.max_tickets = limits.tickets_max;
+    body.excluded_ticket_types = limits.excluded_types.into_iter().map(|it| it.0).collect();
 }
 
 fn type_bodies(
@@ -152,8 +156,9 @@ fn type_bodies(
     for body in &mut all {
         let id = TicketTypeId(body.ticket_type);
         let limits = options.type_limits.get(&id).copied().unwrap_or_default();
-        (body.quota, body.ends_at, body.remaining) =
-            (limits.quota, limits.until.map(Time), options.tickets_left(id, app.ctx.clock.now()));
+        body.quota = limits.quota;
+        body.ends_at = limits.until.map(Time);
+        body.remaining = options.tickets_left(id, app.ctx.clock.now());
     }
     all
 }

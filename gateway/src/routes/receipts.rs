@@ -32,8 +32,8 @@ pub(super) async fn set_tax(
     key: IdempotencyKey,
     Body(mut input): Body<TaxTermsInput>,
 ) -> Result<Response, Problem> {
-    let (exemption_note, postal_address) =
-        (input.exemption_note.take().unwrap_or_default(), input.postal_address.take().map(Into::into));
+    let exemption_note = input.exemption_note.take().unwrap_or_default();
+    let postal_address = input.postal_address.take().map(Into::into);
     let written = app
         .receipts
         .set_tax_terms(caller, &key, OrganisationTax { terms: input.into(), exemption_note, postal_address })
@@ -47,8 +47,8 @@ fn settings_response(TaxSettings { terms: tax, behind, missing }: TaxSettings) -
         behind.iter().map(|it| it.showtime.to_string()).collect(),
     );
     if let Some((terms, tax)) = body.terms.as_mut().zip(tax) {
-        (terms.exemption_note, terms.postal_address) =
-            (Some(tax.exemption_note).filter(|it| !it.is_empty()), tax.postal_address.map(Into::into));
+        terms.exemption_note = Some(tax.exemption_note).filter(|it| !it.is_empty());
+        terms.postal_address = tax.postal_address.map(Into::into);
     }
     body.missing = missing;
     json(StatusCode::OK, &body)
@@ -61,7 +61,8 @@ pub(super) async fn list(
     ReaderLanguage(language): ReaderLanguage,
     query: Query,
 ) -> Result<Response, Problem> {
-    let (zone, format) = (query.text("timeZone").map(str::to_owned), parse_format(&query)?);
+    let zone = query.text("timeZone").map(str::to_owned);
+    let format = parse_format(&query)?;
     let span = LedgerSelection { from: query.day("from")?, to: query.day("to")?, zone, method: None };
     let mut journal = app.receipts.get_journal(caller, &span).await?;
     let days = [journal.period.from, journal.period.to].map(|day| day.to_string());
@@ -71,7 +72,8 @@ pub(super) async fn list(
         return export_response(&app, move || journal.table(&titles, language), format, &name).await;
     }
     let render = move || {
-        let (mut page, taxes) = (Page::of(&query), tax_sums(&journal));
+        let mut page = Page::of(&query);
+        let taxes = tax_sums(&journal);
         page.select(&mut journal.receipts, |it| it.number.clone());
         let items = journal.receipts.iter().map(TaxReceiptBody::from).collect();
         page.respond(&TaxReceiptList::new(days, journal.period.zone, items, taxes))

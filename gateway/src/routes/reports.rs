@@ -94,7 +94,8 @@ pub(super) async fn compare(
     ReaderLanguage(language): ReaderLanguage,
     query: Query,
 ) -> Result<Response, Problem> {
-    let (kind, organisation) = (parse_format(&query)?, caller.organiser()?.organisation()?);
+    let kind = parse_format(&query)?;
+    let organisation = caller.organiser()?.organisation()?;
     let mut ids: Vec<ShowtimeId> = match query.text("showtimeIds") {
         Some(ids) => ids.split(',').map(|id| id.trim().parse()).collect::<Result<_, _>>().map_err(|_| {
             Problem::malformed("showtimeIds: expected comma-separated showtime ids").with("field", "showtimeIds")
@@ -188,8 +189,8 @@ pub(super) async fn sales(
         channel: returned.channel.as_deref(),
         amount: returned.amount.into(),
     });
-    let (mut page, mut body) =
-        (Page::of(&query), SalesBody { items: items.collect(), returned: returned.collect(), days });
+    let mut page = Page::of(&query);
+    let mut body = SalesBody { items: items.collect(), returned: returned.collect(), days };
     page.select(&mut body.items, |sold| format!("{} {:?} {:?}", sold.day, sold.channel, sold.category));
     page.respond(&body)
 }
@@ -259,7 +260,8 @@ pub(crate) fn parse_format(query: &Query) -> Result<Option<ExportFormat>, Proble
 
 /// The name of a file about a showtime, such as `sales-hamlet-2026-12-24-1930`.
 async fn export_file_name(app: &AppState, export: &str, language: Language, showtime: &Showtime) -> String {
-    let (what, info) = (export_text(export, "file", language), &showtime.info);
+    let what = export_text(export, "file", language);
+    let info = &showtime.info;
     let named = app.ctx.cached_event(info.event).await.ok().and_then(|cached| {
         let at = time_zones::local(showtime.starts_at(), &time_zones::named(cached.zone(info.venue)))?;
         let title: String = cached.event.details.title.chars().take(TITLE_LEN_MAX).collect();

@@ -49,9 +49,13 @@ async fn respond_with(app: &AppState, id: ShowtimeId, settings: Vec<DifferingSet
         let version = setting.version();
         setting.dates.iter().map(move |(id, it)| {
             let mut body = DifferenceBody::default();
-            (body.setting, body.version, body.showtime_id) = (it.name.clone(), version.clone(), id.to_string());
-            (body.current, body.new) = (describe(&it.current, layout), describe(&it.new, layout));
-            (body.conflict, body.possible) = (it.conflict.map(str::to_owned), it.is_possible);
+            body.setting = it.name.clone();
+            body.version = version.clone();
+            body.showtime_id = id.to_string();
+            body.current = describe(&it.current, layout);
+            body.new = describe(&it.new, layout);
+            body.conflict = it.conflict.map(str::to_owned);
+            body.possible = it.is_possible;
             body
         })
     });
@@ -92,11 +96,14 @@ pub(super) async fn set_phases(
     caller: Caller,
     Body(input): Body<PhasesInput>,
 ) -> HandlerResult {
-    let ((_, showtime), mut phases) = (app.ctx.get_own_showtime(caller, id).await?, Vec::new());
+    let (_, showtime) = app.ctx.get_own_showtime(caller, id).await?;
+    let mut phases = Vec::new();
     for it in input.upcoming {
         let mut phase = SalePhase::default();
-        (phase.name, phase.starts_at) = (it.name, it.starts_at.0);
-        (phase.seats_per_buyer_max, phase.rate_per_minute) = (it.max_seats_per_buyer, it.rate_per_minute);
+        phase.name = it.name;
+        phase.starts_at = it.starts_at.0;
+        phase.seats_per_buyer_max = it.max_seats_per_buyer;
+        phase.rate_per_minute = it.rate_per_minute;
         if it.entry.as_ref().is_some_and(|entry| entry.admits.is_none()) {
             return Err(out_of_bounds("admits", "required in the entry rules of a phase").into());
         }
@@ -115,8 +122,8 @@ pub(super) async fn set_phases(
 
 pub(super) async fn list_windows(State(app): State<Arc<AppState>>, Id(id): Id<ShowtimeId>) -> HandlerResult {
     let showtime = app.ctx.cache.showtime(id).await?;
-    let (end, options) =
-        (app.ctx.cached_event(showtime.info.event).await?.end_of(showtime.starts_at()), showtime.options().await?);
+    let end = app.ctx.cached_event(showtime.info.event).await?.end_of(showtime.starts_at());
+    let options = showtime.options().await?;
     json(StatusCode::OK, &EntryWindowList::new(end, &options.windows, &showtime.layout.map))
 }
 
@@ -126,10 +133,12 @@ pub(super) async fn set_windows(
     caller: Caller,
     Body(input): Body<EntryWindowsInput>,
 ) -> HandlerResult {
-    let ((_, showtime), mut windows) = (app.ctx.get_own_showtime(caller, id).await?, Vec::new());
+    let (_, showtime) = app.ctx.get_own_showtime(caller, id).await?;
+    let mut windows = Vec::new();
     for it in input.items {
         let mut window = EntryWindow::default();
-        (window.from, window.until) = (it.from.0, it.until.0);
+        window.from = it.from.0;
+        window.until = it.until.0;
         window.categories =
             it.categories.into_iter().map(|name| category(&showtime.layout, name)).collect::<Result<_, _>>()?;
         windows.push(window);
@@ -146,8 +155,8 @@ pub(super) async fn correct_plan(
 ) -> HandlerResult {
     app.catalogue.get_own_venue(caller, id).await?;
     let layout = app.ctx.cache.latest_layout(id, Duration::ZERO).await?;
-    let (seats, category) =
-        (seat_ids(&input.seats, &layout)?, input.category.map(|name| category(&layout, name)).transpose()?);
+    let seats = seat_ids(&input.seats, &layout)?;
+    let category = input.category.map(|name| category(&layout, name)).transpose()?;
     let flags = |names: Vec<String>| {
         let all = names.iter().try_fold(0, |all, name| Some(all | SEAT_MARKS.iter().find(|it| it.0 == name)?.1));
         all.ok_or_else(|| out_of_bounds("accessibility", "expected wheelchair, companion, restrictedView or stepFree"))

@@ -42,10 +42,8 @@ async fn signed_in_response(
     entered: IssuedSession,
     caller: Caller,
 ) -> HandlerResult {
-    let (user, access_token) = (
-        user_body(entered.user, &entered.account),
-        app.ctx.tokens.issue_for_caller(caller, ACCESS_TOKEN_TTL_SECS, None).await?,
-    );
+    let user = user_body(entered.user, &entered.account);
+    let access_token = app.ctx.tokens.issue_for_caller(caller, ACCESS_TOKEN_TTL_SECS, None).await?;
     json(
         status,
         &SignedInBody { user, access_token, refresh_token: entered.refresh_token, expires_in: ACCESS_TOKEN_TTL_SECS },

@@ -59,7 +59,8 @@ pub(super) async fn create(
 
 /// `GET /showtimes`
 pub(super) async fn list(State(app): State<Arc<AppState>>, caller: Caller, query: Query) -> Result<Response, Problem> {
-    let (mut page, mut all) = (Page::of(&query), app.catalogue.list_own_showtimes(caller).await?);
+    let mut page = Page::of(&query);
+    let mut all = app.catalogue.list_own_showtimes(caller).await?;
     page.select(&mut all, |(record, _)| record.showtime.to_string());
     let items =
         all.into_iter().map(|(it, title)| OwnShowtimeBody::new(it.event.to_string(), title, showtime_of_event(&it)));
@@ -115,7 +116,8 @@ pub(super) async fn precondition(
 }
 
 fn showtime_body(SaleSnapshot { showtime, status, schedule: billing, terms, settings }: &SaleSnapshot) -> ShowtimeBody {
-    let (id, info) = (showtime.id(), &showtime.info);
+    let id = showtime.id();
+    let info = &showtime.info;
     ShowtimeBody {
         showtime_id: id.to_string(),
         event_id: info.event.to_string(),
@@ -238,6 +240,7 @@ pub(super) async fn set_dedicated_group(
 fn group_response(
     DedicatedGroupStatus { showtime, until, others, .. }: DedicatedGroupStatus,
 ) -> Result<Response, Problem> {
-    let (showtime_id, group) = (showtime.to_string(), showtime.group().0);
+    let showtime_id = showtime.to_string();
+    let group = showtime.group().0;
     json(StatusCode::OK, &OwnGroupBody { showtime_id, group, own: until.is_some(), until: until.map(Time), others })
 }

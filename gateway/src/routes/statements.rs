@@ -44,7 +44,8 @@ pub(super) async fn import(
     body.items = statement.lines.into_iter().map(credit_body).collect();
     body.debits = statement.debits.into_iter().map(debit_body).collect();
     body.balance_mismatch = statement.has_balance_mismatch;
-    (body.others, body.dry_run) = (statement.others as u64, is_dry_run);
+    body.others = statement.others as u64;
+    body.dry_run = is_dry_run;
     json(StatusCode::OK, &body)
 }
 
@@ -52,7 +53,10 @@ fn credit_body(StatementLine { id, entry, status, orders, shares, earlier }: Sta
     let mut body = StatementCreditBody::new(entry.day.to_string(), entry.amount.into(), status.as_str());
     body.split_id = split_id(&id, entry.amount);
     body.line_id = if entry.orders.len() > 1 { body.split_id.clone() } else { id };
-    (body.payer, body.payer_iban, body.text, body.reason) = (entry.payer, entry.iban, entry.text, status.reason());
+    body.payer = entry.payer;
+    body.payer_iban = entry.iban;
+    body.text = entry.text;
+    body.reason = status.reason();
     body.order_ids = orders.iter().map(ToString::to_string).collect();
     body.order_id = body.order_ids.first().filter(|_| status.as_str() != "unknown").cloned();
     for it in earlier {
@@ -66,7 +70,8 @@ fn credit_body(StatementLine { id, entry, status, orders, shares, earlier }: Sta
 
 fn debit_body(StatementDebit { entry, order, status }: StatementDebit) -> StatementDebitBody {
     let mut body = StatementDebitBody::new(entry.day.to_string(), entry.amount.into(), status.as_str());
-    (body.text, body.order_id) = (entry.text, order.to_string());
+    body.text = entry.text;
+    body.order_id = order.to_string();
     if let DebitStatus::Reversible(payment) = status {
         body.payment_id = Some(payment.to_string());
     }

@@ -50,7 +50,8 @@ pub(super) async fn show_member(
 
 /// `GET /members`
 pub(super) async fn members(State(app): State<Arc<AppState>>, caller: Caller, query: Query) -> HandlerResult {
-    let (mut page, team) = (Page::of(&query), app.organisations.get_team(caller).await?);
+    let mut page = Page::of(&query);
+    let team = app.organisations.get_team(caller).await?;
     let invitation = |(id, Invitation { email, rank, ends_at, .. }): (u64, Invitation)| InvitationBody {
         invitation_id: format!("{id:016x}"),
         email,
@@ -183,8 +184,8 @@ pub(super) async fn add_key(
         .showtime_ids
         .iter()
         .map(|id| id.parse().map_err(|_| out_of_bounds("showtimeIds", "every entry must be a showtime id")));
-    let (showtimes, ApiKeyInput { name, scopes, expires_at, redirect_uris, .. }) =
-        (showtimes.collect::<Result<_, _>>()?, input);
+    let showtimes = showtimes.collect::<Result<_, _>>()?;
+    let ApiKeyInput { name, scopes, expires_at, redirect_uris, .. } = input;
     let (id, text) = app
         .organisations
         .create_api_key(caller, ApiKeyParams { name, scopes, showtimes, redirect_uris, ends_at: expires_at.0 }, &key)
@@ -197,8 +198,8 @@ pub(super) async fn add_key(
 
 /// `GET /api-keys`
 pub(super) async fn keys(State(app): State<Arc<AppState>>, caller: Caller, query: Query) -> HandlerResult {
-    let (organisation, mut keys) =
-        (caller.organiser()?.organisation()?, app.organisations.get_team(caller).await?.keys);
+    let organisation = caller.organiser()?.organisation()?;
+    let mut keys = app.organisations.get_team(caller).await?.keys;
     if let Some(user) = query.parsed::<UserId>("createdBy")? {
         let own = app.organisations.keys_by_creator(caller).await?.remove(&user).unwrap_or_default();
         keys.retain(|id, _| own.iter().any(|it| it.0 == *id));
@@ -259,7 +260,8 @@ pub(super) async fn create_buyer_token(
 
 /// `GET /audit-log`
 pub(super) async fn list_audit_log(State(app): State<Arc<AppState>>, caller: Caller, query: Query) -> HandlerResult {
-    let (organisation, limit) = (caller.organiser()?.organisation()?, query.parsed("limit")?.unwrap_or(50));
+    let organisation = caller.organiser()?.organisation()?;
+    let limit = query.parsed("limit")?.unwrap_or(50);
     if !(1..=200).contains(&limit) {
         return Err(Problem::malformed("limit is not between 1 and 200").with("field", "limit"));
     }
@@ -326,7 +328,8 @@ fn organisation_body(OrganisationRow { id, name, members, is_closed }: Organisat
 
 /// `GET /admin/organisations`
 pub(super) async fn list_organisations(State(app): State<Arc<AppState>>, query: Query) -> HandlerResult {
-    let (mut page, mut rows) = (Page::of(&query), app.organisations.list_organisations().await?);
+    let mut page = Page::of(&query);
+    let mut rows = app.organisations.list_organisations().await?;
     page.select(&mut rows, |row| row.id.to_string());
     page.respond(&OrganisationList { items: rows.into_iter().map(organisation_body).collect() })
 }

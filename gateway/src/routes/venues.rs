@@ -58,7 +58,8 @@ pub(super) async fn create(
             Ok::<_, Problem>((new, read))
         })
         .await??;
-    let (map, zone) = (Arc::new(read.map), new.time_zone.clone());
+    let map = Arc::new(read.map);
+    let zone = new.time_zone.clone();
     let written = app.catalogue.create_venue(caller, &key, new, Arc::clone(&map)).await?;
     let (venue, version) = written.value;
     let body = MadeVenue {

@@ -27,7 +27,9 @@ pub(super) async fn join(
 ) -> Result<Response, Problem> {
     let contact =
         ContactMethods { email: input.email.as_deref(), phone: input.phone.as_deref(), push: input.push.as_deref() };
-    let (quantity, category, together) = (input.quantity, input.category.as_deref(), input.together);
+    let quantity = input.quantity;
+    let category = input.category.as_deref();
+    let together = input.together;
     let request = WaitlistRequest { quantity, category, together, contact, language };
     let written = app.queue.join_waitlist(caller, id, &key, request).await?;
     let found = app.queue.get_waitlist_entry(caller, id, written.value).await?;

@@ -43,12 +43,15 @@ fn with_secret(app: &AppState, endpoint: &Endpoint) -> EndpointBody {
 fn flow_control_body(flow: WebhookFlow) -> FlowControlBody {
     let mut body = FlowControlBody::default();
     body.ordering = if flow.is_ordered_per_order { WebhookOrdering::Order } else { WebhookOrdering::Showtime };
-    (body.per_second, body.max_connections) = (flow.per_second, flow.max_connections);
+    body.per_second = flow.per_second;
+    body.max_connections = flow.max_connections;
     body
 }
 
 fn delivery_body(WebhookLogEntry { name, event, kind, attempt: tried }: WebhookLogEntry) -> DeliveryBody {
-    let (at, milliseconds, delivered) = (Time(tried.at), tried.took, tried.is_delivered);
+    let at = Time(tried.at);
+    let milliseconds = tried.took;
+    let delivered = tried.is_delivered;
     DeliveryBody { delivery_id: name, event_id: event, r#type: kind, at, milliseconds, delivered, result: tried.said }
 }
 

@@ -101,8 +101,8 @@ pub(super) async fn edge_middleware(State(edge): State<Arc<Edge>>, request: Requ
     let reader = pages::problem::wants_html(request.uri(), request.headers())
         .then(|| (request.uri().clone(), request.headers().clone()));
     let id: Arc<str> = request_id.to_str().unwrap_or_default().into();
-    let (is_api, cors) =
-        (request.uri().path().starts_with("/api/"), edge.cors.get().and_then(|it| it.evaluate(&request)));
+    let is_api = request.uri().path().starts_with("/api/");
+    let cors = edge.cors.get().and_then(|it| it.evaluate(&request));
     let mut response = match cors.as_ref().and_then(CorsDecision::preflight) {
         Some(response) => response,
         None => on_behalf_of(id, trace_span.scope(handle(&edge, &route, request, next).instrument(span.clone()))).await,
@@ -136,7 +136,8 @@ pub(super) async fn edge_middleware(State(edge): State<Arc<Edge>>, request: Requ
     if let Some(cors) = cors {
         cors.add_headers(response.headers_mut());
     }
-    let (status, took) = (response.status(), started.elapsed());
+    let status = response.status();
+    let took = started.elapsed();
     app.ctx.metrics.record_response(method.as_str(), &route, status.as_u16(), took);
     request_span::finish(trace_span, status);
     let _entered = span.enter();
@@ -177,7 +178,8 @@ async fn handle(edge: &Edge, route: &str, request: Request, next: Next) -> Respo
         }
     };
     let answer = async {
-        let ((mut parts, body), mut charges) = (request.into_parts(), Charges::default());
+        let (mut parts, body) = request.into_parts();
+        let mut charges = Charges::default();
         let rehearsal = rehearsal::of_request(app, route, &parts.headers);
         let limits = limits.get().filter(|_| rehearsal.is_none());
         let mut response = match charges.take(app, limits, subjects, &mut parts).await {

@@ -25,13 +25,15 @@ impl Edge {
         if !is_plain_get(request) {
             return None;
         }
-        let (started, headers) = (Instant::now(), request.headers());
+        let started = Instant::now();
+        let headers = request.headers();
         let showtime = showtime.parse::<ShowtimeId>().ok().filter(|id| !id.is_rehearsal())?;
         let mut response = cached_status_response(&self.app, showtime, headers)?;
         if self.limits.get().is_some_and(|limits| !limits.allows_read(peer, headers, response.headers_mut())) {
             return None;
         }
-        let (id, took) = (self.ids.for_request(headers), started.elapsed());
+        let id = self.ids.for_request(headers);
+        let took = started.elapsed();
         let micros = took.as_micros() as u64;
         tracing::debug!(id = id.to_str().unwrap_or_default(), route = ROUTE, status = 200, micros, "answered");
         response.headers_mut().insert(REQUEST_ID, id);

@@ -119,7 +119,8 @@ mod tests {
     #[test]
     fn hot_showtime_leaves_slots_for_others() {
         let slots = Slots::new(4_096);
-        let (hot, cold) = (format!("/api/v1/showtimes/{}/queue", show(1, 1)), format!("/showtimes/{}", show(2, 1)));
+        let hot = format!("/api/v1/showtimes/{}/queue", show(1, 1));
+        let cold = format!("/showtimes/{}", show(2, 1));
         let crowd = fill(&slots, &hot);
         assert_eq!(crowd.len(), 3_072);
         assert_eq!(slots.take(&hot).err(), Some(ShedReason::Share));
@@ -157,7 +158,8 @@ mod tests {
             RequestTarget::from_path(&format!("/api/v1/showtimes/{id}/holds")),
             RequestTarget { group: GroupId(3), show: Some(id) }
         );
-        let (hold, order) = (HoldId::new(GroupId(3), 1), OrderId::new(GroupId(4), 1));
+        let hold = HoldId::new(GroupId(3), 1);
+        let order = OrderId::new(GroupId(4), 1);
         assert_eq!(
             RequestTarget::from_path(&format!("/api/v1/holds/{hold}/extend")),
             RequestTarget { group: GroupId(3), show: None }

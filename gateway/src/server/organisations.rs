@@ -25,7 +25,8 @@ impl Gateway {
     ///
     /// Intended for operators, like [`organizer_token`](Self::organizer_token).
     pub async fn set_branding(&self, name: &str, colour: &str, logo: Vec<u8>) -> Result<(), GatewayError> {
-        let (user, key) = (organiser_user_id(name), IdempotencyKey::new(None));
+        let user = organiser_user_id(name);
+        let key = IdempotencyKey::new(None);
         let organisation = self.app.sessions.find_or_create_organisation(name, user).await?;
         let grant = Grant::Access { role: Role::Organizer, organisation: Some(organisation) };
         let organiser =
@@ -62,7 +63,8 @@ impl Gateway {
         let language = Language::from_code(language).filter(|language| Language::OFFERED.contains(language));
         let language = language.ok_or_else(|| out_of_bounds("language", "expected en or de"))?;
 
-        let (service, key) = (&self.app.organisations, IdempotencyKey::new(None));
+        let service = &self.app.organisations;
+        let key = IdempotencyKey::new(None);
         let operator = Caller {
             staff: Some(Staff::AllOrganisations),
             scopes: Scopes::of(MemberRole::Admin),

@@ -76,10 +76,13 @@ impl Gateway {
 }
 
 async fn protocol_middleware(State(protocol): State<Arc<Protocol>>, mut request: Request, next: Next) -> Response {
-    let (edge, app, started) = (&protocol.edge, &protocol.edge.app, Instant::now());
+    let edge = &protocol.edge;
+    let app = &protocol.edge.app;
+    let started = Instant::now();
     let request_id = edge.ids.for_request(request.headers());
     request.headers_mut().insert(REQUEST_ID, request_id.clone());
-    let (method, route) = (request.method().clone(), request.extensions().get::<MatchedPath>().cloned());
+    let method = request.method().clone();
+    let route = request.extensions().get::<MatchedPath>().cloned();
     let cors = edge.cors.get().map(|cors| cors.decide(&request));
     let answer = match cors.as_ref().and_then(CorsDecision::preflight) {
         Some(response) => Ok(response),
@@ -127,9 +130,11 @@ impl Protocol {
 
     /// Reads the whole body. A reflection stream is cut off instead, after the body timeout or when the gateway stops.
     async fn bound_body(&self, request: Request) -> Result<Request, Problem> {
-        let (app, (parts, body)) = (&self.edge.app, request.into_parts());
+        let app = &self.edge.app;
+        let (parts, body) = request.into_parts();
         let body = if parts.uri.path().starts_with(REFLECTION) {
-            let (mut open, duration) = (app.streams.try_open("protocol")?, app.ctx.config.body_timeout);
+            let mut open = app.streams.try_open("protocol")?;
+            let duration = app.ctx.config.body_timeout;
             let end = timeout(duration, async move { open.stopped().await });
             Body::from_stream(Limited::new(body, BODY_LEN_MAX).into_data_stream().take_until(end))
         } else {

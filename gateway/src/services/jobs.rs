@@ -93,8 +93,8 @@ impl JobService {
     /// The unfinished jobs and erasures of the caller's organisation, oldest first.
     pub(crate) async fn list_jobs(&self, caller: Caller) -> Result<Vec<UnfinishedJob>, ServiceError> {
         let organisation = caller.organiser()?.organisation()?;
-        let (jobs, erasures) =
-            (self.ctx.jobs_of(organisation).await?, self.pending_erasures(Consistency::Linearizable).await?);
+        let jobs = self.ctx.jobs_of(organisation).await?;
+        let erasures = self.pending_erasures(Consistency::Linearizable).await?;
         let jobs = jobs.into_iter().map(|job| UnfinishedJob {
             kind: kind_of(&job),
             begun_at: job.begun_at,

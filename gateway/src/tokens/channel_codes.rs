@@ -31,7 +31,8 @@ fn mac(key: &hmac::Key, (showtime, revocations): CodeScope<'_>, channel: &str, m
 
 /// Splits a code into its channel name and decoded value.
 fn parse(code: &str) -> Option<(&str, u128)> {
-    let (mut value, mut count) = (0, 0);
+    let mut value = 0;
+    let mut count = 0;
     for (at, letter) in code.char_indices().rev().filter(|(_, letter)| !matches!(letter, '-' | ' ')) {
         value |= u128::from(digit(letter)?) << (5 * count);
         count += 1;
@@ -61,7 +62,8 @@ impl KeyRing {
     /// Verifies a code and returns its channel and expiry.
     pub(crate) fn verify_channel_code(&self, showtime: CodeScope<'_>, code: &str) -> Option<(String, Timestamp)> {
         let (channel, value) = parse(code)?;
-        let (minutes, given) = (value >> MAC_BITS, value & ((1 << MAC_BITS) - 1));
+        let minutes = value >> MAC_BITS;
+        let given = value & ((1 << MAC_BITS) - 1);
         let is_ours = |channel: &String| {
             self.codes.iter().any(|key| {
                 let wanted = mac(key, showtime, channel, minutes);
@@ -84,7 +86,8 @@ mod tests {
     fn code_is_valid_only_for_its_channel() {
         let (ring, other) =
             [7, 8].map(|now| KeyRing::new(&initial_key_set(generate_keys(Timestamp(now)).unwrap())).unwrap()).into();
-        let (showtime, until) = ((ShowtimeId(7), &BTreeMap::new()), Timestamp(1_795_165_200_000));
+        let showtime = (ShowtimeId(7), &BTreeMap::new());
+        let until = Timestamp(1_795_165_200_000);
         for name in ["press", "Freunde des Hauses", "A-1", "ABCD", "клуб", "0"] {
             let code = ring.channel_code(showtime, name, until).unwrap();
             let opened = Some((name.to_owned(), until));

@@ -66,7 +66,8 @@ impl KeyRing {
     }
 
     fn sign_cookie(&self, kind: &str, payload: &impl Serialize) -> Option<String> {
-        let (kid, mut value) = (self.ed25519_kid(), String::with_capacity(160));
+        let kid = self.ed25519_kid();
+        let mut value = String::with_capacity(160);
         value.extend([kind, kid, "."]);
         BASE64_URL_SAFE_NO_PAD.encode_string(codec::encode(payload), &mut value);
         let mac = hmac::sign(self.public(kid)?.cookie_key.as_ref()?, value.as_bytes());

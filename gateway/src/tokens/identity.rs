@@ -34,9 +34,13 @@ impl Tokens {
             self.access_claims(ttl_secs, caller.user, if is_looked_up { Role::Staff } else { role }, organisation);
         match caller.via {
             AuthSource::Token => {}
-            AuthSource::Session(user, id) => (claims.sub, claims.sid) = (user.to_string(), Some(format!("{id:016x}"))),
+            AuthSource::Session(user, id) => {
+                claims.sub = user.to_string();
+                claims.sid = Some(format!("{id:016x}"));
+            }
             AuthSource::Key(id) => {
-                (claims.key, claims.scope) = (Some(format!("{id:016x}")), Some(caller.scopes.names().join(" ")))
+                claims.key = Some(format!("{id:016x}"));
+                claims.scope = Some(caller.scopes.names().join(" "));
             }
             AuthSource::Shop(org) => claims.shop = Some(org.to_string()),
             AuthSource::Link(secret) => claims.sid = Some(format!("{:032x}", secret.expose())),
@@ -93,7 +97,8 @@ impl Tokens {
         age_min: Millis,
     ) -> Result<bool, ServiceError> {
         self.ring().await?;
-        let (set, now) = (self.fetch_key_set(Consistency::Linearizable).await?, self.clock.now());
+        let set = self.fetch_key_set(Consistency::Linearizable).await?;
+        let now = self.clock.now();
         if age_min.0 > 0 && set.keys.iter().all(|key| now < key.created_at + age_min) {
             return Ok(false);
         }
@@ -106,8 +111,8 @@ impl Tokens {
 
     /// Derives a 256-bit secret from `parts` and the current signing key. All gateways derive the same value.
     pub(crate) async fn derive(self: &Arc<Self>, parts: &[&[u8]]) -> Result<[u8; 32], ServiceError> {
-        let (ring, message) =
-            (self.ring().await?, [&b"vestibule:derived"[..], &fingerprint(parts).to_be_bytes()].concat());
+        let ring = self.ring().await?;
+        let message = [&b"vestibule:derived"[..], &fingerprint(parts).to_be_bytes()].concat();
         let tag = ring.codes.first().and_then(|key| hmac::sign(key, &message).as_ref().try_into().ok());
         tag.ok_or_else(|| ServiceError::internal("there is no key for codes"))
     }

@@ -133,7 +133,8 @@ impl Tokens {
         seen: Option<Instant>,
         consistency: Consistency,
     ) -> Result<Arc<Keys>, ServiceError> {
-        let (tokens, flight) = (Arc::clone(self), (seen, consistency == Consistency::Linearizable));
+        let tokens = Arc::clone(self);
+        let flight = (seen, consistency == Consistency::Linearizable);
         self.loading.join(flight, || async move { tokens.read(seen, consistency).await }).await
     }
 
@@ -201,7 +202,8 @@ impl Tokens {
         let command = DirectoryCommand::PutTokenKeys(PutTokenKeys { keys });
         match self.cluster.directory(RequestId(self.ids.draw()), command).await?.outcome()? {
             Outcome::TokenKeys { keys, version } => {
-                (set.keys, set.version) = (keys, version);
+                set.keys = keys;
+                set.version = version;
                 Ok(())
             }
             other => Err(ServiceError::internal(format!("unexpected outcome of installing token keys: {other:?}"))),
@@ -254,7 +256,8 @@ impl Tokens {
     }
 
     fn check(&self, ring: &Keys, token: &str) -> Result<Verified, TokenError> {
-        let (now, leeway) = (self.clock.now(), self.config.token_leeway);
+        let now = self.clock.now();
+        let leeway = self.config.token_leeway;
         let verified = if token.len() > TOKEN_LEN_MAX {
             return Err(TokenError::Malformed);
         } else if token.starts_with(GUEST_COOKIE) {
@@ -287,7 +290,8 @@ impl Tokens {
     /// Issues the access token for a guest's cookie. It need not use RS256, because API clients, which can rely on that,
     /// never see it.
     pub(crate) async fn guest_cookie(self: &Arc<Self>, ttl_secs: u64, user: UserId) -> Result<String, ServiceError> {
-        let (ring, now) = (self.ring().await?, self.now_secs());
+        let ring = self.ring().await?;
+        let now = self.now_secs();
         if self.level.is_known_to_support(Feature::HmacCookies)
             && let Some(value) = ring.sign_guest(user, now, now.saturating_add(ttl_secs))
         {

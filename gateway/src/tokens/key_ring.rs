@@ -134,7 +134,8 @@ impl<K> SigningKey<K> {
 
 impl SigningKey<RsaKeyPair> {
     fn sign(&self, claims: &impl Serialize) -> Result<String, KeyError> {
-        let (mut message, mut signature) = (self.message(claims)?, vec![0; self.pair.public_modulus_len()]);
+        let mut message = self.message(claims)?;
+        let mut signature = vec![0; self.pair.public_modulus_len()];
         let random = aws_lc_rs::rand::SystemRandom::new();
         self.pair
             .sign(&RSA_PKCS1_SHA256, &random, message.as_bytes(), &mut signature)
@@ -149,10 +150,12 @@ impl KeyRing {
     /// Reads keys. There must be one of each algorithm; the newest signs.
     pub(crate) fn new(set: &KeySet) -> Result<Self, KeyError> {
         let mut public = BTreeMap::new();
-        let (mut rsa, mut ed) = (None::<SigningKey<RsaKeyPair>>, None::<SigningKey<Ed25519KeyPair>>);
+        let mut rsa = None::<SigningKey<RsaKeyPair>>;
+        let mut ed = None::<SigningKey<Ed25519KeyPair>>;
         let mut codes: Vec<&TokenKey> = set.keys.iter().filter(|key| key.algorithm == KeyAlgorithm::Ed25519).collect();
         codes.sort_by_key(|key| Reverse(key.created_at));
-        let (codes_in_force, former) = (codes.len(), set.former.iter().rev());
+        let codes_in_force = codes.len();
+        let former = set.former.iter().rev();
         codes.extend(former.clone().map(|former| &former.key).filter(|key| key.algorithm == KeyAlgorithm::Ed25519));
         let former = former.map(|former| (&former.key, Some(former.trusted_until)));
         for (key, trusted_until) in former.chain(set.keys.iter().map(|key| (key, None))) {
@@ -198,7 +201,8 @@ impl KeyRing {
             );
         }
         for &OperatorKey { ref kid, ref modulus, ref exponent, trusted_until } in &set.operators {
-            let (key, jwk) = (DecodingKey::from_rsa_raw_components(modulus, exponent), rsa_jwk(modulus, exponent));
+            let key = DecodingKey::from_rsa_raw_components(modulus, exponent);
+            let jwk = rsa_jwk(modulus, exponent);
             public.insert(
                 kid.clone(),
                 PublicKey {
@@ -238,7 +242,8 @@ impl KeyRing {
         let jwk = |kid: &String| {
             let mut jwk =
                 self.public.get(kid).filter(|key| key.trusted_until.is_none_or(|until| now < until))?.jwk.clone();
-            (jwk["use"], jwk["kid"]) = ("sig".into(), kid.as_str().into());
+            jwk["use"] = "sig".into();
+            jwk["kid"] = kid.as_str().into();
             Some(jwk)
         };
         json!({"keys": kids.chain(operators.iter().map(|key| &key.kid)).filter_map(jwk).collect::<Vec<_>>()})

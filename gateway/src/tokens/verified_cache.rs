@@ -110,7 +110,8 @@ mod tests {
 
     #[test]
     fn oldest_tokens_are_evicted() {
-        let (cache, max) = (VerifiedTokenCache::default(), STRIPES * STRIPE_LEN_MAX.get());
+        let cache = VerifiedTokenCache::default();
+        let max = STRIPES * STRIPE_LEN_MAX.get();
         (0..max + max / 10).for_each(|number| cache.put(&number.to_string(), valid_from_1000_to_2000()));
         assert_eq!(cache.0.iter().map(|stripe| stripe.lock().len()).sum::<usize>(), max);
         let is_cached = |number: usize| cache.get(&number.to_string(), Timestamp(1_000_000), LEEWAY).is_some();

@@ -144,7 +144,8 @@ pub(super) fn validate_claims(
 }
 
 fn check_time(life: Range<u64>, now: Timestamp, leeway: Duration) -> Result<(), TokenError> {
-    let (now, leeway) = (now.0 / 1_000, leeway.as_secs());
+    let now = now.0 / 1_000;
+    let leeway = leeway.as_secs();
     if life.start > now.saturating_add(leeway.max(EARLY_SECS_MAX)) {
         return Err(TokenError::NotYetValid);
     }

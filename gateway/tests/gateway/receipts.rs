@@ -117,7 +117,8 @@ async fn buyer_requests_an_invoice_through_the_ticket_link() {
     let receipt = get(&fixture, &order, "receipts.pdf").await.body;
     assert!(receipt.starts_with(b"%PDF"));
     let link = fixture.ticket_link(&order).await;
-    let (mut ann, action) = (Browser::new(&fixture.world), format!("{link}/invoice"));
+    let mut ann = Browser::new(&fixture.world);
+    let action = format!("{link}/invoice");
     assert!(ann.open(&link).await.contains("Request an invoice"));
 
     let page = ann.submit(&action, &[("billingName", "<i>Acme"), ("billingAddress", "")]).await;
@@ -211,7 +212,8 @@ async fn buyer_requests_an_invoice_on_the_order_page() {
     let fixture = RelayFixture::without_relay().await;
     fixture.staff("POST", "/tax", terms("19")).await.expect(StatusCode::OK);
     let mut ann = buyer(&fixture.world, &fixture.showtime, &["Stalls-A-1"]).await;
-    let (order, action) = (ann.path.clone(), format!("{}/invoice", ann.path));
+    let order = ann.path.clone();
+    let action = format!("{}/invoice", ann.path);
     let body = ann.fill(&action, &[("billingName", "Acme"), ("billingAddress", "2 Mill Lane")]);
     assert_eq!(ann.send_once("POST", &action, body).await.status, 303);
     assert!(ann.open(&order).await.contains("Download invoice"), "{}", ann.page.html);

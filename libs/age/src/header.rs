@@ -44,7 +44,8 @@ pub(crate) fn write(file_key: &FileKey, recipients: &[Recipient]) -> Result<Stri
     let mut text = MAGIC.to_owned();
     for &recipient in recipients {
         let ephemeral = Identity::generate()?;
-        let (public, secret) = (ephemeral.recipient().0, ephemeral.agree(&recipient.0).ok_or(Error::InvalidRecipient)?);
+        let public = ephemeral.recipient().0;
+        let secret = ephemeral.agree(&recipient.0).ok_or(Error::InvalidRecipient)?;
         let mut body = file_key.to_vec();
         wrapping_key(&secret, &public, recipient)
             .seal_in_place_append_tag(zero_nonce(), Aad::empty(), &mut body)
@@ -58,12 +59,14 @@ pub(crate) fn write(file_key: &FileKey, recipients: &[Recipient]) -> Result<Stri
 
 /// Reads and authenticates the header, and returns the file key.
 pub(crate) fn read(input: &mut impl BufRead, identities: &[Identity]) -> Result<FileKey, Error> {
-    let (mut text, mut stanzas) = (String::new(), Vec::new());
+    let mut text = String::new();
+    let mut stanzas = Vec::new();
     if read_line(input, &mut text)? != MAGIC.trim_end() {
         return Err(Error::InvalidHeader);
     }
     let (mac, authenticated_len) = loop {
-        let (start, line) = (text.len(), read_line(input, &mut text)?);
+        let start = text.len();
+        let line = read_line(input, &mut text)?;
         if let Some(mac) = line.strip_prefix("--- ") {
             break (decode::<32>(mac)?, start + "---".len());
         }

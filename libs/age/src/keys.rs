@@ -67,7 +67,8 @@ fn decode_bech32(text: &str, prefix: &str) -> Option<[u8; 32]> {
     let data = text.strip_prefix(prefix)?.strip_prefix('1')?;
     let symbols: Vec<u8> =
         data.chars().map(|letter| alphabet.find(letter).map(|at| at as u8)).collect::<Option<_>>()?;
-    let (high, low) = (lower_prefix.bytes().map(|byte| byte >> 5), lower_prefix.bytes().map(|byte| byte & 31));
+    let high = lower_prefix.bytes().map(|byte| byte >> 5);
+    let low = lower_prefix.bytes().map(|byte| byte & 31);
     let is_valid = symbols.len() == KEY_SYMBOLS + CHECKSUM_SYMBOLS
         && checksum(high.chain([0]).chain(low).chain(symbols.iter().copied())) == 1
         && symbols[KEY_SYMBOLS - 1].is_multiple_of(16);

@@ -12,7 +12,8 @@ pub(crate) const CHUNK_LEN: usize = 64 << 10;
 
 /// Returns a reader of the encrypted form of `input`, which each of the `recipients` can decrypt.
 pub fn encrypt<R: BufRead>(input: R, recipients: &[Recipient]) -> Result<impl Read + use<R>, Error> {
-    let (file_key, nonce) = (random()?, random()?);
+    let file_key = random()?;
+    let nonce = random()?;
     let start = [header::write(&file_key, recipients)?.as_bytes(), &nonce].concat();
     Ok(Cursor::new(start).chain(Chunks::new(Direction::Encrypt, input, &file_key, &nonce)))
 }
@@ -20,7 +21,8 @@ pub fn encrypt<R: BufRead>(input: R, recipients: &[Recipient]) -> Result<impl Re
 /// Returns a reader of the content of an encrypted file. The reader returns only authenticated bytes, and fails where
 /// the file is damaged or truncated.
 pub fn decrypt<R: BufRead>(mut input: R, identities: &[Identity]) -> Result<impl Read + use<R>, Error> {
-    let (file_key, mut nonce) = (header::read(&mut input, identities)?, [0; 16]);
+    let file_key = header::read(&mut input, identities)?;
+    let mut nonce = [0; 16];
     input.read_exact(&mut nonce)?;
     Ok(Chunks::new(Direction::Decrypt, input, &file_key, &nonce))
 }

@@ -65,10 +65,8 @@ impl Key {
     /// Parses a COSE key and advances `bytes` past it.
     fn read(bytes: &mut &[u8]) -> Option<Self> {
         let map = parse_cbor_map(bytes)?;
-        let (number, part) = (
-            |at: i8| i64::try_from(map_value(&map, at)?.as_integer()?).ok(),
-            |at: i8| map_value(&map, at)?.as_bytes().cloned(),
-        );
+        let number = |at: i8| i64::try_from(map_value(&map, at)?.as_integer()?).ok();
+        let part = |at: i8| map_value(&map, at)?.as_bytes().cloned();
         Some(match (number(1)?, number(3)?, number(-1)) {
             (2, -7, Some(1)) => Self::Raw(&signature::ECDSA_P256_SHA256_ASN1, [vec![4], part(-2)?, part(-3)?].concat()),
             (1, -8, Some(6)) => Self::Raw(&signature::ED25519, part(-2)?),
@@ -95,7 +93,9 @@ impl Ceremony<'_> {
 
     /// Verifies an assertion from `navigator.credentials.get` against a stored key, and returns its signature counter.
     pub fn verify_assertion(self, mut key: &[u8], client_data: &str, data: &str, signed: &str) -> Option<u32> {
-        let (client_data, data, signed) = (decode(client_data)?, decode(data)?, decode(signed)?);
+        let client_data = decode(client_data)?;
+        let data = decode(data)?;
+        let signed = decode(signed)?;
         let count = self.check("webauthn.get", &client_data, &data)?;
         let message = [&data[..], &Sha256::digest(&client_data)].concat();
         let verified = match Key::read(&mut key)? {
@@ -116,7 +116,8 @@ impl Ceremony<'_> {
             cross_origin: bool,
         }
         let parsed: ClientData = serde_json::from_slice(client_data).ok()?;
-        let (origin, head) = (self.origin.parse::<http::Uri>().ok()?, data.first_chunk::<37>()?);
+        let origin = self.origin.parse::<http::Uri>().ok()?;
+        let head = data.first_chunk::<37>()?;
         let is_ours = (&*parsed.r#type, &*parsed.challenge, &*parsed.origin, parsed.cross_origin)
             == (kind, self.challenge, self.origin, false);
         let is_good = is_ours && head[..32] == Sha256::digest(origin.host()?)[..] && head[32] & VERIFIED == VERIFIED;
@@ -132,7 +133,8 @@ mod tests {
 
     #[test]
     fn passkey_requires_origin_challenge_and_user_verification() {
-        let (pair, text) = (Ed25519KeyPair::generate().unwrap(), |bytes: &[u8]| BASE64_URL_SAFE_NO_PAD.encode(bytes));
+        let pair = Ed25519KeyPair::generate().unwrap();
+        let text = |bytes: &[u8]| BASE64_URL_SAFE_NO_PAD.encode(bytes);
         let key = [&[0xa4, 1, 1, 3, 0x27, 0x20, 6, 0x21, 0x58, 32], pair.public_key().as_ref()].concat();
         let ceremony = Ceremony { origin: "https://tickets.example", challenge: "abc" };
         let client = |kind: &str, challenge: &str, origin: &str| {
@@ -162,7 +164,8 @@ mod tests {
             let signature = pair.sign(&[&data[..], &Sha256::digest(&client), added].concat());
             ceremony.verify_assertion(&key, &text(client.as_bytes()), &text(&data), &text(signature.as_ref()))
         };
-        let (good, ours) = (|| client("get", "abc", ceremony.origin), || data("tickets.example", 5));
+        let good = || client("get", "abc", ceremony.origin);
+        let ours = || data("tickets.example", 5);
         assert_eq!(signed(good(), ours(), b""), Some(9));
         let refused = [
             signed(good(), ours(), b"x"),

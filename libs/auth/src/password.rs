@@ -122,7 +122,8 @@ impl Pool {
         let (sender, jobs) = mpsc::channel::<Job>();
         let jobs = Arc::new(Mutex::new(jobs));
         for _ in 0..self.threads {
-            let (jobs, pause_factor) = (Arc::clone(&jobs), 1.0 / self.duty_cycle - 1.0);
+            let jobs = Arc::clone(&jobs);
+            let pause_factor = 1.0 / self.duty_cycle - 1.0;
             // If no thread starts, the channel closes and callers get `Busy`.
             let _ = std::thread::Builder::new().name("passwords".into()).spawn(move || {
                 // `nice` is per-thread only on Linux.
@@ -143,7 +144,8 @@ impl Pool {
 impl HashPermit<'_> {
     /// Hashes a new password.
     pub async fn hash(self, password: &str, salt: [u8; 16]) -> Result<PasswordHash, Busy> {
-        let (password, blank) = (normalise(password), PasswordHash { salt, ..dummy_hash() });
+        let password = normalise(password);
+        let blank = PasswordHash { salt, ..dummy_hash() };
         self.run(move |memory| Some(PasswordHash { hash: hash(&password, &blank, memory)?, ..blank }))
             .await?
             .ok_or(Busy)
@@ -194,7 +196,8 @@ fn normalise(password: &str) -> String {
 fn hash(password: &str, like: &PasswordHash, memory: &mut Vec<Block>) -> Option<[u8; 32]> {
     let params = Params::new(like.memory.min(1 << 18), like.passes.min(16), 1, Some(32)).ok()?;
     memory.resize(params.block_count(), Block::default());
-    let (argon, mut hash) = (Argon2::new(Algorithm::Argon2id, Version::V0x13, params), [0; 32]);
+    let argon = Argon2::new(Algorithm::Argon2id, Version::V0x13, params);
+    let mut hash = [0; 32];
     argon.hash_password_into_with_memory(password.as_bytes(), &like.salt, &mut hash, memory).ok().map(|()| hash)
 }
 

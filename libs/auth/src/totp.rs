@@ -17,7 +17,8 @@ pub fn at(secret: &[u8; 20], step: u64) -> String {
 
 /// Verifies a code against the current and adjacent time steps, and returns the step that matches.
 pub fn step_of(secret: &[u8; 20], typed: &str, now_secs: u64) -> Option<u64> {
-    let (typed, now) = (typed.replace([' ', '-'], ""), now_secs / 30);
+    let typed = typed.replace([' ', '-'], "");
+    let now = now_secs / 30;
     let is_match = |step: &u64| {
         aws_lc_rs::constant_time::verify_slices_are_equal(at(secret, *step).as_bytes(), typed.as_bytes()).is_ok()
     };

@@ -11,7 +11,8 @@ pub fn text_colour_on(colour: [u8; 3]) -> [u8; 3] {
 }
 
 fn contrast(one: [u8; 3], other: [u8; 3]) -> f32 {
-    let (one, other) = (luminance(one) + 0.05, luminance(other) + 0.05);
+    let one = luminance(one) + 0.05;
+    let other = luminance(other) + 0.05;
     one.max(other) / one.min(other)
 }
 

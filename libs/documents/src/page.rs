@@ -72,7 +72,8 @@ struct Scaled {
 impl Scaled {
     fn new(jpeg: Option<&[u8]>, (width_max, height_max): (f32, f32)) -> Option<Self> {
         let image = Image::from_jpeg(jpeg?.to_vec().into(), true).ok()?;
-        let (width, height) = (image.size().0.max(1) as f32, image.size().1.max(1) as f32);
+        let width = image.size().0.max(1) as f32;
+        let height = image.size().1.max(1) as f32;
         let scale = (width_max / width).min(height_max / height);
         Some(Self { image, size: (width * scale, height * scale) })
     }
@@ -155,7 +156,8 @@ impl Layout {
         canvas.dashes((STUB_LEFT, TOP), (STUB_LEFT, bottom), BORDER);
         canvas.frame((LEFT, TOP), (RIGHT, bottom), BORDER);
 
-        let (x, ink) = (LEFT + PADDING, text_colour_on(self.colour));
+        let x = LEFT + PADDING;
+        let ink = text_colour_on(self.colour);
         // Headings must start at the first level.
         let place_level = if self.show.height > 0.0 { 2 } else { 1 };
         if let Some(logo) = &self.logo {

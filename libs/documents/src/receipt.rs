@@ -89,7 +89,9 @@ fn write(receipts: &[Receipt], language_tag: &str, made_at_millis: u64, fonts: F
     let configuration = Configuration::new_with_validator(Validator::UA1);
     let mut document = Document::new_with(SerializeSettings { configuration, ..SerializeSettings::default() });
     let language = language(language_tag);
-    let (mut tags, mut outline, mut count) = (TagTree::new().with_lang(Some(language.clone())), Outline::new(), 0);
+    let mut tags = TagTree::new().with_lang(Some(language.clone()));
+    let mut outline = Outline::new();
+    let mut count = 0;
     for receipt in receipts {
         outline.push_child(OutlineNode::new(title(receipt), XyzDestination::new(count, Point::from_xy(0.0, 0.0))));
         for marks in lay_out(receipt, fonts) {
@@ -214,7 +216,8 @@ impl Pages {
     fn add_items(&mut self, rows: &[[String; 5]], ending_height: f32) {
         let Some((head, items)) = rows.split_first() else { return };
         for (index, item) in items.iter().enumerate() {
-            let (head, cells) = (self.cells(head, &ITEM_EDGES, STRONG), self.cells(item, &ITEM_EDGES, TEXT));
+            let head = self.cells(head, &ITEM_EDGES, STRONG);
+            let cells = self.cells(item, &ITEM_EDGES, TEXT);
             let above = if index == 0 { row_height(&head) } else { 0.0 };
             let below = if index + 1 == items.len() { ending_height } else { 0.0 };
             if self.require(above + row_height(&cells) + below) || index == 0 {

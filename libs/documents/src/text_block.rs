@@ -117,7 +117,8 @@ impl Block {
 
 /// Wraps text at a width in ems. Returns the lines and whether a word had to be broken.
 fn wrap(mut rest: &[Cluster], width: f32) -> (Vec<&[Cluster]>, bool) {
-    let (mut lines, mut breaks_a_word) = (Vec::new(), false);
+    let mut lines = Vec::new();
+    let mut breaks_a_word = false;
     while !rest.is_empty() {
         let mut used = 0.0;
         let overflow = rest.iter().position(|cluster| {
@@ -133,9 +134,8 @@ fn wrap(mut rest: &[Cluster], width: f32) -> (Vec<&[Cluster]>, bool) {
                 overflow.max(1)
             })
         });
-        let line;
-        (line, rest) = rest.split_at(end);
-        lines.push(line);
+        lines.push(&rest[..end]);
+        rest = &rest[end..];
     }
     (lines, breaks_a_word)
 }

@@ -93,7 +93,8 @@ fn oversized_text_does_not_overlap_code_or_margins() {
         let file = print(name, &sheets);
         let page = Picture::of(&file, 72).unwrap();
         for (at, (pixel, expected)) in page.pixels.iter().zip(&plain.pixels).enumerate() {
-            let (x, y) = (at % page.width, at / page.width);
+            let x = at % page.width;
+            let y = at / page.width;
             let is_margin = !(34..562).contains(&x) || !(34..758).contains(&y);
             let is_code = x > 335 && y < 260;
             assert!(pixel == expected || !(is_margin || is_code), "{name} drew at {x}, {y}");

@@ -63,7 +63,8 @@ impl Composer {
         view.subject = words.say(&format!("email-change-{name}"), &[("site", &site.name)]);
         view.paragraphs = vec![vec![format!("{}.", view.subject)]];
         if change == SecurityChange::FactorsReset {
-            (view.said, view.notes) = (vec![words.word("email-change-factors-reset-said")], Vec::new());
+            view.said = vec![words.word("email-change-factors-reset-said")];
+            view.notes = Vec::new();
         }
         self.site_email(&site, &view, to).map(Some)
     }
@@ -75,7 +76,8 @@ impl Composer {
             match *ticket {
                 TicketRef::Order(id) => {
                     let Some(buyer) = self.cluster().addressee(id).await? else { continue };
-                    let (path, order) = (format!("/t/{}", keys.1.code(id, buyer.link)), buyer.bought.order);
+                    let path = format!("/t/{}", keys.1.code(id, buyer.link));
+                    let order = buyer.bought.order;
                     let is_unpaid = order.state == OrderState::PendingPayment;
                     links.push(TicketLink { email: order.email, showtime: order.showtime, path, is_unpaid });
                 }
@@ -83,7 +85,8 @@ impl Composer {
                     let Some(lines) = self.cluster().order_lines(id).await? else { continue };
                     let Some(transfer) = lines.transfers.get(number as usize) else { continue };
                     let path = received_pass_path(id, transfer.spot, &keys.1.transfer_token(id, transfer));
-                    let (email, showtime) = (transfer.email.clone(), lines.showtime);
+                    let email = transfer.email.clone();
+                    let showtime = lines.showtime;
                     links.push(TicketLink { email, showtime, path, is_unpaid: false });
                 }
                 _ => {}
@@ -101,7 +104,8 @@ impl Composer {
         to: &str,
     ) -> Result<Email, ComposeError> {
         let site = self.site().await?;
-        let (mut view, words) = (self.site_view(&site, language, name, "/tickets/find"), Words::of(language));
+        let mut view = self.site_view(&site, language, name, "/tickets/find");
+        let words = Words::of(language);
         for link in links {
             let show = Show::new(&*self.reader().showtime_info(link.showtime).await?, String::new());
             let start = Moment { millis: i64::try_from(show.starts_at.0).unwrap_or(i64::MAX), zone: show.zone.clone() };

@@ -51,7 +51,8 @@ impl Composer {
     pub async fn about_account(&self, user: UserId, mail: &AccountMail) -> Result<Option<Email>, ComposeError> {
         let account = self.cluster().account(user, Consistency::Linearizable).await?;
         let Some((home, account)) = user.home().zip(account) else { return Ok(None) };
-        let (email, confirmed) = (account.email.as_deref(), account.confirmed());
+        let email = account.email.as_deref();
+        let confirmed = account.confirmed();
         let (name, path, to) = match mail {
             AccountMail::Link(Purpose::Confirm) => ("confirm", "confirm", email.filter(|_| !account.is_confirmed)),
             AccountMail::Link(Purpose::SignIn) => ("sign-in", "link", confirmed),
@@ -132,7 +133,8 @@ impl Composer {
         let language = language_of(invitation.language);
         let words = Words::of(language);
         let end = Moment { millis: i64::try_from(invitation.ends_at.0).unwrap_or(i64::MAX), zone: None };
-        let (role, when) = (words.word(&format!("email-role-{}", invitation.rank.as_str())), words.date(&end));
+        let role = words.word(&format!("email-role-{}", invitation.rank.as_str()));
+        let when = words.date(&end);
         let values = [("organisation", sender.name.as_str()), ("site", self.host()), ("role", &role), ("when", &when)];
         let link = self.url(&format!("/invitations/{token}?lang={}", language.code()));
         let view = view(&sender, language, "invitation", &values, link);

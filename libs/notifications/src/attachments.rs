@@ -43,7 +43,8 @@ impl InlineImages {
     }
 
     pub(crate) fn files(&self) -> Result<Vec<File>, ComposeError> {
-        let (ids, code) = (self.content_ids(), self.payment_code.as_deref().map(vestibule_documents::payment_code_png));
+        let ids = self.content_ids();
+        let code = self.payment_code.as_deref().map(vestibule_documents::payment_code_png);
         let all = [
             (ids.logo, "image/jpeg", thumbnail(self.logo.as_deref())),
             (ids.artwork, "image/jpeg", thumbnail(self.artwork.as_deref())),
@@ -65,7 +66,8 @@ impl BookingDetails {
     pub fn pdf(&self) -> Result<File, ComposeError> {
         let words = self.words();
         let ticket = |ticket: &Ticket| {
-            let (number, validity) = (Some(ticket.number.clone()), ticket.validity.clone().map(|it| it.1));
+            let number = Some(ticket.number.clone());
+            let validity = ticket.validity.clone().map(|it| it.1);
             let facts = [
                 ("valid", &validity),
                 ("pass-type", &ticket.type_name),
@@ -121,7 +123,8 @@ impl BookingDetails {
         let order = self.number.iter().map(|number| format!("{} {number}", self.words().word("order")));
         // Day tickets cover only their own days.
         let ends: Option<Vec<_>> = self.tickets.iter().map(|it| it.valid_until).collect();
-        let (start, end) = (self.visit_at(), ends.and_then(|ends| ends.into_iter().max()));
+        let start = self.visit_at();
+        let end = ends.and_then(|ends| ends.into_iter().max());
         let appointment = Appointment {
             uid: self.show.uid.clone(),
             sequence: self.show.sequence,
@@ -134,7 +137,8 @@ impl BookingDetails {
             url,
             is_canceled: self.show.is_canceled,
         };
-        let (name, bytes) = (self.calendar_name(), vestibule_documents::calendar(&appointment).into_bytes());
+        let name = self.calendar_name();
+        let bytes = vestibule_documents::calendar(&appointment).into_bytes();
         File { name, media_type: "text/calendar", bytes }
     }
 

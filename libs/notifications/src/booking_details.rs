@@ -84,7 +84,8 @@ impl Ticket {
 
 impl Show {
     pub(crate) fn new(info: &ShowtimeInfo, uid: String) -> Self {
-        let (billing, cancellation) = (&info.schedule, info.terms.cancellation.as_ref());
+        let billing = &info.schedule;
+        let cancellation = info.terms.cancellation.as_ref();
         let number = |name| info.event.get(name)?.parse().ok().filter(|minutes| *minutes > 0);
         let place = [Some(&billing.venue.name), info.venue.get("address"), Some(&billing.venue.city)];
         let place: Vec<&str> =
@@ -177,7 +178,8 @@ pub(crate) fn tickets(
     info: &ShowtimeInfo,
     language: Language,
 ) -> Vec<Ticket> {
-    let (ShowtimeSeats { map, index, .. }, words) = (seating, Words::of(language));
+    let ShowtimeSeats { map, index, .. } = seating;
+    let words = Words::of(language);
     let seat_of = |pass: &Pass| if let PassPlace::Seat(seat) = pass.spot { Some(seat) } else { None };
     passes.sort_by_cached_key(|it| seat_of(&it.pass).map(|seat| seats::listed_at(map, index, seat)));
     let ticket = |OrderPass { pass, number, line, .. }| {
@@ -210,7 +212,8 @@ impl BookingDetails {
     /// Sample data for an organiser's email preview. The entry codes are not valid.
     pub fn sample(organisation: Arc<OrganisationSettings>, language: Language, now: Timestamp, link: String) -> Self {
         const DAY: u64 = 24 * 60 * 60 * 1_000;
-        let (words, starts_at) = (Words::of(language), Timestamp((now.0 / DAY + 30) * DAY + DAY / 48 * 39));
+        let words = Words::of(language);
+        let starts_at = Timestamp((now.0 / DAY + 30) * DAY + DAY / 48 * 39);
         let euros = |amount| views::Money { amount, currency: "EUR".to_owned() };
         let ticket = |position: u32, seat: &str| {
             let name = views::SeatName {
@@ -245,8 +248,9 @@ impl BookingDetails {
             uid: "sample".to_owned(),
             sequence: 0,
         };
-        let (name, number, paid) =
-            (Some(words.word("email-sample-name")), Some("1-0001".to_owned()), Some(euros(9_000)));
+        let name = Some(words.word("email-sample-name"));
+        let number = Some("1-0001".to_owned());
+        let paid = Some(euros(9_000));
         let tickets = vec![ticket(1, "7"), ticket(2, "8")];
         Self {
             organisation,
@@ -315,7 +319,8 @@ impl BookingDetails {
 
     /// The time left until a deadline, in whole minutes, and the deadline with its zone.
     pub(crate) fn countdown_to(&self, deadline: Timestamp) -> (String, String) {
-        let (words, minutes) = (self.words(), (deadline.0.saturating_sub(self.now.0) + 20_000) / 60_000);
+        let words = self.words();
+        let minutes = (deadline.0.saturating_sub(self.now.0) + 20_000) / 60_000;
         let key = if minutes > 1 { "email-minutes" } else { "email-minute" };
         (words.say(key, &[("count", &minutes.to_string())]), words.zoned_clock(&self.local_time(deadline)))
     }

@@ -102,12 +102,11 @@ impl Composer {
         link: u8,
         language: Language,
     ) -> Result<BookingDetails, ComposeError> {
-        let (order, reader) = (&bought.order, &self.reader);
-        let (seating, info, keys) = (
-            reader.showtime_seats(order.showtime).await?,
-            reader.showtime_info(order.showtime).await?,
-            reader.keys().await?,
-        );
+        let order = &bought.order;
+        let reader = &self.reader;
+        let seating = reader.showtime_seats(order.showtime).await?;
+        let info = reader.showtime_info(order.showtime).await?;
+        let keys = reader.keys().await?;
         let show = Show::new(&info, format!("{}@{}", order.order, self.host()));
         let lines = lines_if_supported(self.cluster(), order.order).await?;
         let passes = if show.is_canceled { Vec::new() } else { keys.0.of_buyer(bought, lines.as_ref())? };
@@ -136,7 +135,8 @@ impl Composer {
             return Ok(None);
         };
         let Some(claim_by) = ticket.claim_by else { return Ok(None) };
-        let (reader, language) = (&self.reader, language_of(contact.language));
+        let reader = &self.reader;
+        let language = language_of(contact.language);
         let link = match contact.place_code.as_str() {
             "" => self.url(&format!("/showtimes/{}", id.showtime)),
             code => self.url(&format!("/place/{code}")),
@@ -155,7 +155,8 @@ impl Composer {
             link: format!("{link}?lang={}", language.code()),
         };
         let link = link_for_sms(&link, language);
-        let (words, short) = (booking.words(), booking.show.title.chars().take(40).collect::<String>());
+        let words = booking.words();
+        let short = booking.show.title.chars().take(40).collect::<String>();
         let (left, clock) = booking.countdown_to(claim_by);
         let text =
             words.say("email-turn-short", &[("show", &short), ("left", &left), ("clock", &clock), ("link", &link)]);
@@ -174,10 +175,8 @@ impl Composer {
         language: Language,
         template: EmailTemplate,
     ) -> Result<Email, ComposeError> {
-        let (organisation, info) = (
-            self.reader.organisation(self.reader.organisation_of(id).await?).await?,
-            self.reader.showtime_info(id).await?,
-        );
+        let organisation = self.reader.organisation(self.reader.organisation_of(id).await?).await?;
+        let info = self.reader.showtime_info(id).await?;
         let booking = BookingDetails {
             show: Show::new(&info, String::new()),
             ..BookingDetails::sample(organisation, language, self.now(), self.url("/"))
@@ -195,7 +194,10 @@ impl Composer {
                 let mark = booking.words().word("email-trial");
                 let mut email =
                     EmailKind::named(kind).map(|kind| Email::sample(kind, booking, None, to.clone())).transpose()?;
-                email.iter_mut().for_each(|it| (it.subject, it.to_name) = (format!("{mark} {}", it.subject), None));
+                email.iter_mut().for_each(|it| {
+                    it.subject = format!("{mark} {}", it.subject);
+                    it.to_name = None;
+                });
                 Ok(email)
             }
             RelayJob::EndpointOff(id) => {

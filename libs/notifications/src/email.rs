@@ -103,7 +103,8 @@ impl EmailReason {
 
     /// Returns the sentences that an organisation cannot customise, and the Fluent key of the button label.
     fn fixed_text(&self, booking: &BookingDetails) -> (Vec<String>, Option<&'static str>) {
-        let (words, show) = (booking.words(), &booking.show);
+        let words = booking.words();
+        let show = &booking.show;
         let date = |at| words.date(&booking.local_time(at));
         let reason = (!show.reason.is_empty()).then(|| words.say("email-reason", &[("reason", &show.reason)]));
         let order = self.pending_transfer().map(|_| "email-open-order");
@@ -163,8 +164,8 @@ fn paragraphs(text: &str) -> Vec<Vec<String>> {
 
 /// Returns an empty email with the organisation's branding.
 pub(crate) fn blank_view(organisation: &crate::OrganisationSettings, language: Language, subject: String) -> EmailView {
-    let (colour, ink) =
-        (colour_text(organisation.colour), colour_text(vestibule_documents::text_colour_on(organisation.colour)));
+    let colour = colour_text(organisation.colour);
+    let ink = colour_text(vestibule_documents::text_colour_on(organisation.colour));
     EmailView { language, house: organisation.name.clone(), colour, ink, subject, ..EmailView::default() }
 }
 
@@ -187,7 +188,10 @@ impl Email {
         to: String,
         unsubscribe_url: Option<String>,
     ) -> Result<Self, ComposeError> {
-        let (words, organisation, show, date) = (booking.words(), &booking.organisation, &booking.show, booking.date());
+        let words = booking.words();
+        let organisation = &booking.organisation;
+        let show = &booking.show;
+        let date = booking.date();
         let (template, head) = match (occasion, occasion.kind()) {
             (EmailReason::Message(own), _) => (own.clone(), None),
             (
@@ -204,8 +208,8 @@ impl Email {
                 (template.cloned().unwrap_or_else(|| organisation.wording(kind, booking.language)), Some(head))
             }
         };
-        let (name, number) =
-            (booking.name.as_deref().unwrap_or_default(), booking.number.as_deref().unwrap_or_default());
+        let name = booking.name.as_deref().unwrap_or_default();
+        let number = booking.number.as_deref().unwrap_or_default();
         let values = [
             ("name", name),
             ("show", &show.title),
@@ -299,7 +303,8 @@ impl Email {
         now: Timestamp,
     ) -> Result<Self, ComposeError> {
         let say = |language, part| vestibule_web::Words::of(language).say(&format!("{id}-{part}"), values);
-        let (language, subject) = (Language::default(), say(Language::default(), "subject"));
+        let language = Language::default();
+        let subject = say(Language::default(), "subject");
         let view = EmailView {
             head: subject.clone(),
             paragraphs: Language::OFFERED.map(|language| vec![say(language, "text")]).to_vec(),
@@ -368,7 +373,8 @@ impl Email {
         template: Option<&EmailTemplate>,
         to: String,
     ) -> Result<Self, ComposeError> {
-        let (words, soon) = (booking.words(), |millis| Timestamp(booking.now.0 + millis));
+        let words = booking.words();
+        let soon = |millis| Timestamp(booking.now.0 + millis);
         let amount = booking.paid.as_ref().map(|paid| words.money(paid)).unwrap_or_default();
         let back = Repayment { amount: amount.clone(), route: RepaymentRoute::Provider, is_total: false };
         let occasion = match kind {
@@ -395,13 +401,20 @@ impl Email {
             EmailKind::Moved => {
                 booking.show.moved = Some((Timestamp(booking.show.starts_at.0 - 7 * 24 * 3_600_000), booking.now))
             }
-            EmailKind::Turn => (booking.name, booking.number, booking.tickets) = (None, None, Vec::new()),
-            EmailKind::Lapsed => (booking.paid, booking.tickets) = (None, Vec::new()),
+            EmailKind::Turn => {
+                booking.name = None;
+                booking.number = None;
+                booking.tickets = Vec::new();
+            }
+            EmailKind::Lapsed => {
+                booking.paid = None;
+                booking.tickets = Vec::new();
+            }
             EmailKind::Canceled | EmailKind::Refund => booking.tickets.clear(),
             _ => {}
         }
-        (booking.show.reason, booking.show.is_canceled) =
-            (words.word("email-sample-reason"), kind == EmailKind::Canceled);
+        booking.show.reason = words.word("email-sample-reason");
+        booking.show.is_canceled = kind == EmailKind::Canceled;
         Self::compose(booking, &occasion, template, to)
     }
 

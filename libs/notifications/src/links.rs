@@ -82,7 +82,8 @@ impl LinkKey {
         let given = digits(typed).filter(|digits| (PREFIX_LEN + MAC_LEN..=LEN_MAX).contains(&digits.len()))?;
         let value = |digits: &[u8]| digits.iter().fold(0, |value, &digit| value << 5 | u64::from(digit));
         let counter = Some(value(&given[PREFIX_LEN..given.len() - MAC_LEN])).filter(|counter| *counter < 1 << 48)?;
-        let (order, generation) = (OrderId::new(GroupId(value(&given[1..PREFIX_LEN]) as u32 + 1), counter), given[0]);
+        let order = OrderId::new(GroupId(value(&given[1..PREFIX_LEN]) as u32 + 1), counter);
+        let generation = given[0];
         verify_slices_are_equal(&digits(&self.code(order, generation))?, &given).ok()?;
         Some((order, generation))
     }
@@ -106,7 +107,8 @@ pub fn order_number(order: OrderId) -> String {
 /// Reads an order number such as `1-0042`, or a ticket number such as `1-0042-2`, whose last part is returned too.
 pub fn parse_order_number(text: &str) -> Option<(OrderId, Option<usize>)> {
     let mut parts = text.splitn(3, '-');
-    let (group, counter) = (vestibule_engine::GroupId(parts.next()?.parse().ok()?), parts.next()?.parse().ok()?);
+    let group = vestibule_engine::GroupId(parts.next()?.parse().ok()?);
+    let counter = parts.next()?.parse().ok()?;
     let position = parts.next().map(str::parse).transpose().ok()?;
     Some((OrderId::new(group, counter), position)).filter(|(id, _)| id.counter() == counter)
 }

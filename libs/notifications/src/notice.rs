@@ -50,7 +50,8 @@ pub(crate) struct Notice {
 
 impl PendingTransfer {
     pub(crate) fn sentence(&self, booking: &BookingDetails) -> String {
-        let (words, show) = (booking.words(), &booking.show);
+        let words = booking.words();
+        let show = &booking.show;
         let when = words.zoned_date(&booking.local_time(self.pay_by.min(show.starts_at)));
         words.say("email-transfer-by", &[("amount", &self.amount), ("when", &when)])
     }

@@ -146,7 +146,9 @@ struct OrderFacts<'a> {
 
 impl OrderFacts<'_> {
     fn reason(&self, event: &Event) -> Option<EmailReason> {
-        let (order, show, words) = (self.order, &self.booking.show, self.booking.words());
+        let order = self.order;
+        let show = &self.booking.show;
+        let words = self.booking.words();
         match *event {
             Event::OrderCompleted { .. } => {
                 self.booking.has_tickets().then(|| EmailReason::Tickets(self.unused_part_payment()))
@@ -227,7 +229,8 @@ impl OrderFacts<'_> {
     /// A payment that did not settle the order. The engine counts it as due for refund, but a part payment goes back
     /// only if the order ends unpaid.
     fn wrong_amount(&self, amount: Money) -> Option<EmailReason> {
-        let (order, is_own) = (self.order, amount.currency == self.order.total.currency);
+        let order = self.order;
+        let is_own = amount.currency == self.order.total.currency;
         if self.is_unpaid() {
             let is_transfer = self.history.awaits_transfer && self.repayment_route(amount) == RepaymentRoute::Manual;
             let foreign = self.repayment(amount).filter(|_| !is_own).map(|back| back.sentence(self.booking));
@@ -253,7 +256,8 @@ impl OrderFacts<'_> {
     /// had arrived earlier.
     fn unused_part_payment(&self) -> Option<Repayment> {
         let is_paid = |it: &&PaymentView| !it.refund && it.outcome == PaymentOutcome::Succeeded && it.at <= self.at;
-        let (held, last) = (self.money_held(), self.order.payments.iter().rfind(is_paid)?.amount);
+        let held = self.money_held();
+        let last = self.order.payments.iter().rfind(is_paid)?.amount;
         let back = self.repayment(Money { amount: held.amount - self.order.total.amount, ..held })?;
         (held.amount > last.amount).then_some(Repayment { is_total: true, ..back })
     }
@@ -308,7 +312,8 @@ impl OrderFacts<'_> {
     }
 
     fn pending_transfer(&self) -> Option<PendingTransfer> {
-        let (order, organisation) = (self.order, &self.booking.organisation);
+        let order = self.order;
+        let organisation = &self.booking.organisation;
         let balance = Money { amount: (order.total.amount - order.refund_due.amount).max(0), ..order.total };
         let account = bank_details(organisation, order.order);
         let [holder, iban, bic] =

@@ -55,10 +55,12 @@ impl Composer {
         transfer: &PassTransfer,
         language: Language,
     ) -> Result<BookingDetails, ComposeError> {
-        let (order, reader) = (lines.order, self.reader());
-        let (seating, info) =
-            (reader.showtime_seats(lines.showtime).await?, reader.showtime_info(lines.showtime).await?);
-        let (keys, mut show) = (reader.keys().await?, Show::new(&info, format!("{order}@{}", self.host())));
+        let order = lines.order;
+        let reader = self.reader();
+        let seating = reader.showtime_seats(lines.showtime).await?;
+        let info = reader.showtime_info(lines.showtime).await?;
+        let keys = reader.keys().await?;
+        let mut show = Show::new(&info, format!("{order}@{}", self.host()));
         // An invitation has no ticket yet, but must name a day ticket's own day.
         let first_day = lines
             .lines
@@ -170,9 +172,11 @@ fn recipient_reason(
     booking: &BookingDetails,
     place: String,
 ) -> Option<EmailReason> {
-    let (words, show, has_ticket) = (booking.words(), &booking.show, booking.has_tickets());
-    let (is_live, is_pending) =
-        (facts.is_live() && !show.is_canceled, facts.transfer.state == PassTransferState::Pending);
+    let words = booking.words();
+    let show = &booking.show;
+    let has_ticket = booking.has_tickets();
+    let is_live = facts.is_live() && !show.is_canceled;
+    let is_pending = facts.transfer.state == PassTransferState::Pending;
     let reason = (!show.reason.is_empty()).then(|| words.say("email-reason", &[("reason", &show.reason)]));
     let seat = words.say("email-pass-seat", &[("seat", &place)]);
     let email = |name, lines: Vec<Option<String>>, button, has_calendar| {

@@ -147,7 +147,8 @@ impl PassKeys {
             PassHolder::Recipient(number) => all.transfers.get(number as usize).is_some_and(|it| it.spot == line.spot),
         };
         let pass = |(line, position): (&OrderLine, usize)| {
-            let (pass_place, generation) = (PassPlace::from(line.spot), line.generation);
+            let pass_place = PassPlace::from(line.spot);
+            let generation = line.generation;
             let code = line.shows_code_to(viewer).then(|| self.code(all.showtime, all.order, pass_place, generation));
             let pass =
                 Pass { id: pass_id(all.order, pass_place), spot: pass_place, generation, code: code.transpose()? };

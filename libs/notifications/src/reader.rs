@@ -73,8 +73,10 @@ fn missing(what: impl std::fmt::Display) -> CallError {
 impl CachedReader {
     /// Creates a reader. Data is fetched lazily.
     pub fn new(cluster: ClusterCalls, clock: Arc<dyn Clock>, ids: Arc<dyn IdSource>) -> Self {
-        let (owners, seat_maps) = (Cache::new(100_000, LONG_TTL), Cache::new(64, LONG_TTL));
-        let (organisations, showtimes) = (Cache::new(1_024, AGE_MAX), Cache::new(1_024, AGE_MAX));
+        let owners = Cache::new(100_000, LONG_TTL);
+        let seat_maps = Cache::new(64, LONG_TTL);
+        let organisations = Cache::new(1_024, AGE_MAX);
+        let showtimes = Cache::new(1_024, AGE_MAX);
         Self {
             cluster,
             clock,

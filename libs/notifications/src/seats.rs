@@ -30,7 +30,7 @@ pub fn kind_of(map: &SeatMap, index: &SeatIndex, seat: SeatId) -> Option<SeatKin
 /// The sort key for seat lists: wheelchair spaces, companion seats, then by row and seat number, regardless of the
 /// row's numbering direction.
 pub fn listed_at(map: &SeatMap, index: &SeatIndex, seat: SeatId) -> impl Ord + use<> {
-    let (kind, number) =
-        (kind_of(map, index, seat), name_of(map, index, seat).map(|name| (name.seat.len(), name.seat)));
+    let kind = kind_of(map, index, seat);
+    let number = name_of(map, index, seat).map(|name| (name.seat.len(), name.seat));
     (kind.is_none(), kind, index.row_of(seat).map(|span| span.first), number)
 }

@@ -32,7 +32,8 @@ impl Composer {
         };
         let organisation =
             self.reader().organisation(self.reader().organisation_of(view.order.showtime).await?).await?;
-        let (number, amount) = (order_number(id), format_money(amount, Language::default()));
+        let number = order_number(id);
+        let amount = format_money(amount, Language::default());
         let values = [("order", &*number), ("amount", &amount), ("reason", reason)];
         self.alert_staff(&organisation, text, &values, self.url(&format!("/organiser/orders/{id}"))).await
     }

@@ -87,7 +87,8 @@ impl Composer {
     /// Whether the email with this tag went to this address. Otherwise any recipient could forge a bounce for
     /// somebody else's address.
     pub async fn is_recipient_of_tag(&self, tag: &str, email: &str) -> Result<bool, ComposeError> {
-        let (keys, address) = (self.reader().keys().await?, ExactAddress::of(email));
+        let keys = self.reader().keys().await?;
+        let address = ExactAddress::of(email);
         Ok(match keys.1.order_of_tag(tag) {
             Some(order) => self
                 .cluster()

@@ -22,7 +22,8 @@ impl Composer {
             _ => return Ok(None),
         };
         let Some(contact) = contact else { return Ok(None) };
-        let (reader, language) = (self.reader(), language_of(contact.language));
+        let reader = self.reader();
+        let language = language_of(contact.language);
         let link = self.url(&format!("/showtimes/{showtime}"));
         let booking = BookingDetails {
             organisation: reader.organisation(reader.organisation_of(showtime).await?).await?,
@@ -37,7 +38,10 @@ impl Composer {
             adjustments: Default::default(),
             link: format!("{link}?lang={}", language.code()),
         };
-        let (words, show, date, link) = (booking.words(), &booking.show, booking.date(), link_for_sms(&link, language));
+        let words = booking.words();
+        let show = &booking.show;
+        let date = booking.date();
+        let link = link_for_sms(&link, language);
         let subject = |title: &str| words.say(&format!("email-{kind}-subject"), &[("show", title), ("date", &date)]);
         let text = format!("{} {link}", subject(&show.title.chars().take(SHORT_TITLE_LEN).collect::<String>()));
         let reason = (kind != "joined" && !show.reason.is_empty())

@@ -68,7 +68,8 @@ impl Composer {
         let (answer, _) = self.cluster().ask_shard(id.group(), &query, Consistency::AppliedMin(index)).await?;
         let ShardAnswer::Hold(HoldAnswer::Live(hold)) = answer else { return Ok(None) };
 
-        let (reader, language) = (self.reader(), language_of(contact.language));
+        let reader = self.reader();
+        let language = language_of(contact.language);
         let seating = reader.showtime_seats(hold.showtime).await?;
         let link = OfferLink { showtime: hold.showtime, entry: id, hold: hold.hold, user: hold.user };
         let link = self.url(&format!("/offer/{}", link.code(&reader.keys().await?.1)));
@@ -88,7 +89,8 @@ impl Composer {
         if booking.show.is_canceled {
             return Ok(None);
         }
-        let (words, link) = (booking.words(), link_for_sms(&link, language));
+        let words = booking.words();
+        let link = link_for_sms(&link, language);
         let deadline = words.zoned_date(&booking.local_time(hold.expires_at));
         let title: String = booking.show.title.chars().take(SHORT_TITLE_LEN).collect();
         let text = words.say("email-offer-short", &[("show", &title), ("when", &deadline), ("link", &link)]);
@@ -99,7 +101,8 @@ impl Composer {
 }
 
 fn email_view(booking: &BookingDetails, hold: &HoldView, seating: &ShowtimeSeats, deadline: &str) -> EmailView {
-    let (words, show) = (booking.words(), &booking.show);
+    let words = booking.words();
+    let show = &booking.show;
     let subject = words.say("email-offer-subject", &[("show", &show.title)]);
     let total = format_money(hold.total, booking.language);
     let about_show = [show.title.clone(), booking.date(), show.location.clone()];

@@ -155,8 +155,11 @@ mod tests {
 
     #[test]
     fn delivery_depends_on_endpoint_state_at_event_time() {
-        let (url, events, secret) = (String::new(), vec!["*".to_owned()], Secret(String::new()));
-        let (created_at, switched) = (Timestamp(10), Vec::new());
+        let url = String::new();
+        let events = vec!["*".to_owned()];
+        let secret = Secret(String::new());
+        let created_at = Timestamp(10);
+        let switched = Vec::new();
         let mut endpoint = Endpoint {
             id: 1,
             version: 0,

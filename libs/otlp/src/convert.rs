@@ -30,7 +30,8 @@ pub(crate) fn span(record: SpanRecord) -> SpanData {
 }
 
 fn context(context: SpanContext, state: Option<&str>) -> otel::SpanContext {
-    let (trace, span) = (TraceId::from_bytes(context.trace_id), SpanId::from_bytes(context.span_id));
+    let trace = TraceId::from_bytes(context.trace_id);
+    let span = SpanId::from_bytes(context.span_id);
     otel::SpanContext::new(
         trace,
         span,

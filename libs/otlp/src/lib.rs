@@ -71,7 +71,8 @@ impl Exporter {
 
     /// Turns tracing on for this process.
     pub fn start(self, sampling: Sampling) -> RunningExporter {
-        let ((sender, receiver), (stop, stopped)) = (mpsc::channel(QUEUE_LEN_MAX), oneshot::channel());
+        let (sender, receiver) = mpsc::channel(QUEUE_LEN_MAX);
+        let (stop, stopped) = oneshot::channel();
         let dropped = Arc::new(AtomicU64::new(0));
         vestibule_trace::install(Box::new(Queue { sender, dropped: Arc::clone(&dropped) }), sampling);
         RunningExporter { stop, task: tokio::spawn(self.run(receiver, dropped, stopped)) }
@@ -84,7 +85,8 @@ impl Exporter {
         mut stop: oneshot::Receiver<()>,
     ) {
         let (subscriber, rejections) = rejections::capture();
-        let (mut batch, mut warn_at) = (Vec::new(), Instant::now());
+        let mut batch = Vec::new();
+        let mut warn_at = Instant::now();
         loop {
             if queue.len() < BATCH_LEN_MAX && !queue.is_closed() {
                 tokio::select! {

@@ -134,7 +134,9 @@ impl Outbound {
         answer_len_max: usize,
     ) -> Result<Answer, OutboundError> {
         let mut request = Request::new(Full::new(body));
-        (*request.method_mut(), *request.uri_mut(), *request.headers_mut()) = (method, address.uri.clone(), headers);
+        *request.method_mut() = method;
+        *request.uri_mut() = address.uri.clone();
+        *request.headers_mut() = headers;
         let pool = if address.is_trusted { &self.trusted } else { &self.public };
         let call = async {
             let (head, body) = pool.request(request).await.map_err(|error| from_root_cause(&error))?.into_parts();

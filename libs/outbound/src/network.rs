@@ -49,7 +49,8 @@ impl Network {
 
     pub(crate) fn from_variables(variable: impl Fn(&str) -> Option<String>) -> (Self, Vec<NetworkError>) {
         let first_of = |names: &[&str]| names.iter().find_map(|name| variable(name).filter(|value| !value.is_empty()));
-        let (mut network, mut errors) = (Self::default(), Vec::new());
+        let mut network = Self::default();
+        let mut errors = Vec::new();
         if let Some(path) = first_of(&["SSL_CERT_FILE"]) {
             match read_roots(&path) {
                 Ok(own) => Arc::make_mut(&mut network.roots).roots.extend(own.roots),

@@ -12,7 +12,8 @@ pub(crate) fn digits(currency: Currency) -> u32 {
 /// Formats an amount such as `95.50`, with the currency's number of decimals.
 pub fn decimal(money: Money) -> String {
     let digits = digits(money.currency) as usize;
-    let (unit, amount) = (10_u64.pow(digits as u32), money.amount.unsigned_abs());
+    let unit = 10_u64.pow(digits as u32);
+    let amount = money.amount.unsigned_abs();
     let sign = if money.amount < 0 { "-" } else { "" };
     match digits {
         0 => format!("{sign}{amount}"),
@@ -24,7 +25,8 @@ pub fn decimal(money: Money) -> String {
 /// currency.
 pub(crate) fn from_decimal(text: &str, currency: Currency) -> Option<Money> {
     let (whole, fraction) = text.split_once('.').unwrap_or((text, ""));
-    let (fraction, digits) = (fraction.trim_end_matches('0'), digits(currency) as usize);
+    let fraction = fraction.trim_end_matches('0');
+    let digits = digits(currency) as usize;
     let is_plain = whole.bytes().chain(fraction.bytes()).all(|byte| byte.is_ascii_digit());
     if whole.is_empty() || !is_plain || fraction.len() > digits {
         return None;

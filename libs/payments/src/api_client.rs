@@ -125,7 +125,8 @@ impl ApiClient {
         if let Some(key) = call.idempotency_key.as_deref().and_then(|key| HeaderValue::from_str(key).ok()) {
             headers.insert(HeaderName::from_static("idempotency-key"), key);
         }
-        let (url, body) = (format!("{}{}", self.base, call.path), Bytes::from(call.body.clone()));
+        let url = format!("{}{}", self.base, call.path);
+        let body = Bytes::from(call.body.clone());
         let mut pauses = RETRY_DELAYS.iter();
         loop {
             self.limiter.wait(call.endpoint).await?;

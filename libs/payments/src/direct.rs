@@ -164,7 +164,8 @@ impl From<ChargeError> for ProviderError {
 impl Provider for Direct {
     fn abilities(&self) -> Capabilities {
         let test_cards = self.0.test_cards().to_vec();
-        let (refunds, is_test) = (self.0.can_refund(), !test_cards.is_empty());
+        let refunds = self.0.can_refund();
+        let is_test = !test_cards.is_empty();
         Capabilities { takes_tokens: true, refunds, is_test, test_cards, ..Capabilities::default() }
     }
 
@@ -188,7 +189,8 @@ impl Provider for Direct {
 
     fn refund<'a>(&'a self, repay: &'a ProviderRefundRequest) -> ProviderFuture<'a, Return> {
         Box::pin(async move {
-            let (refund, amount) = (repay.id, repay.amount);
+            let refund = repay.id;
+            let amount = repay.amount;
             let state = match self
                 .0
                 .refund(Refund { refund, order: repay.of.order, amount, payments: &repay.payments })

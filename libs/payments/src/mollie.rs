@@ -97,7 +97,9 @@ impl Resource {
 
     fn into_taken(self) -> Result<Option<TakenPayment>, ProviderError> {
         let Some(order) = id_in(&self.metadata["order"]).filter(|_| self.status == "paid") else { return Ok(None) };
-        let (amount, begun_at, organisation) = (self.money()?, self.begun_at()?, id_in(&self.metadata["organisation"]));
+        let amount = self.money()?;
+        let begun_at = self.begun_at()?;
+        let organisation = id_in(&self.metadata["organisation"]);
         Ok(Some(TakenPayment { organisation, ..TakenPayment::new(self.id, order, amount, begun_at) }))
     }
 
@@ -134,7 +136,8 @@ impl Mollie {
         methods: Vec<String>,
         limits: Limits,
     ) -> Result<Self, http::Error> {
-        let (headers, base) = (api_client::headers(key, &[("content-type", "application/json")])?, base.to_owned());
+        let headers = api_client::headers(key, &[("content-type", "application/json")])?;
+        let base = base.to_owned();
         let wire = ApiClient {
             transport,
             base,
@@ -185,7 +188,8 @@ impl Mollie {
         }
         for what in ["refunds", "chargebacks"] {
             for found in self.list_since(what, since).await? {
-                let (of, begun_at) = (found.payment_id.clone(), found.begun_at()?);
+                let of = found.payment_id.clone();
+                let begun_at = found.begun_at()?;
                 let details = if what == "refunds" { found.into_refund() } else { found.into_chargeback() };
                 all.returns.push(ListedReturn::new(of, details?, begun_at));
             }
@@ -195,7 +199,8 @@ impl Mollie {
 
     /// Mollie has no filter by time, but lists the newest first.
     async fn list_since(&self, what: &'static str, since: Timestamp) -> Result<Vec<Resource>, ProviderError> {
-        let (mut all, mut query) = (Vec::new(), format!("limit={PAGE_LEN_MAX}"));
+        let mut all = Vec::new();
+        let mut query = format!("limit={PAGE_LEN_MAX}");
         for _ in 0..LIST_LEN_MAX / PAGE_LEN_MAX {
             let page: List = self.api.request(Call::get(what, format!("/v2/{what}?{query}"))).await?;
             for found in page.lists.into_values().flatten() {
@@ -213,7 +218,8 @@ impl Mollie {
     }
 
     async fn list(&self, what: &'static str, payment: &str) -> Result<Vec<Resource>, ProviderError> {
-        let (mut all, mut query) = (Vec::new(), format!("limit={PAGE_LEN}"));
+        let mut all = Vec::new();
+        let mut query = format!("limit={PAGE_LEN}");
         for _ in 0..PAGES_MAX {
             let page: List =
                 self.api.request(Call::get(what, format!("/v2/payments/{payment}/{what}?{query}"))).await?;
@@ -293,7 +299,8 @@ impl Provider for Mollie {
             if repay.of.reference.is_empty() {
                 return Err(ProviderError::ByHand);
             }
-            let (id, order) = (repay.id.to_string(), repay.of.order.to_string());
+            let id = repay.id.to_string();
+            let order = repay.of.order.to_string();
             let body = json!({"amount": amount_json(repay.amount), "description": order, "metadata": {"order": order, "refund": id}});
             let path = format!("/v2/payments/{}/refunds", repay.of.reference);
             self.api.request::<Resource>(Call::post("refund", path, Some(id), body.to_string())).await?.into_refund()

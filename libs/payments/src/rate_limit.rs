@@ -59,7 +59,9 @@ impl RateLimiter {
     /// Reserves the earliest slot that both limits allow. It may lie between reserved slots, so a burst on one endpoint
     /// does not delay the others.
     fn reserve_slot(&self, endpoint: &'static str) -> Result<Instant, ProviderError> {
-        let (now, gap, mut turns) = (Instant::now(), self.limits.gap(self.limits.total), self.schedule.lock());
+        let now = Instant::now();
+        let gap = self.limits.gap(self.limits.total);
+        let mut turns = self.schedule.lock();
         while turns.taken.first().is_some_and(|&first| first + gap <= now) {
             turns.taken.pop_first();
         }
@@ -86,7 +88,8 @@ mod tests {
 
     /// Returns the send times, in milliseconds, of requests that all arrive at once. Rejected requests are omitted.
     async fn send_times(gateways: u32, calls: impl Iterator<Item = &'static str>) -> Vec<u128> {
-        let (limiter, start) = (RateLimiter::new(Limits { total: 100, per_endpoint: 25, gateways }), Instant::now());
+        let limiter = RateLimiter::new(Limits { total: 100, per_endpoint: 25, gateways });
+        let start = Instant::now();
         let call = async |endpoint| limiter.wait(endpoint).await.ok().map(|()| start.elapsed().as_millis());
         join_all(calls.map(call)).await.into_iter().flatten().collect()
     }

@@ -211,7 +211,8 @@ impl Sandbox {
     fn return_of(&self, order: OrderId, (id, amount): (PaymentId, Money), memo: &str) -> Option<Return> {
         // The gateway replaces the memo of a failed refund with its reason.
         let failed = (memo == FAILURE_REASON).then_some(Memo { what: Refunds::Fail, at: 0 });
-        let (memo, now) = (Memo::<Refunds>::of(memo).or(failed)?, self.store.now());
+        let memo = Memo::<Refunds>::of(memo).or(failed)?;
+        let now = self.store.now();
         let state = match memo.what {
             Refunds::Hang if !memo.is_older(REFUND_PENDING_DURATION, now) => ReturnState::Pending,
             Refunds::Bounce if memo.is_older(BOUNCES_AFTER, now) => ReturnState::Failed,
@@ -250,7 +251,8 @@ impl Provider for Sandbox {
     }
 
     fn refund<'a>(&'a self, repay: &'a ProviderRefundRequest) -> ProviderFuture<'a, Return> {
-        let (order, payment) = (repay.of.order, &repay.of);
+        let order = repay.of.order;
+        let payment = &repay.of;
         if payment.reference.is_empty() {
             return self.cards.refund(repay);
         }

@@ -73,7 +73,8 @@ pub fn read(text: &str, transport: &Arc<dyn Transport>) -> Result<Accounts, BadS
     if file.accounts.is_empty() {
         return Err(BadSettings("no account is defined: add a section such as [accounts.stripe]".to_owned()));
     }
-    let (mut accounts, mut served) = (Accounts::default(), BTreeSet::new());
+    let mut accounts = Accounts::default();
+    let mut served = BTreeSet::new();
     for (name, entry) in file.accounts {
         let wrong = |reason: String| BadSettings(format!("accounts.{name}: {reason}"));
         check_name(&name).map_err(wrong)?;

@@ -83,7 +83,8 @@ fn sunrise(x: f32, y: f32) -> Colour {
 
 fn beams(x: f32, y: f32) -> Colour {
     let mut colour = mix([14.0, 16.0, 40.0], [52.0, 24.0, 84.0], y / 720.0);
-    let (pink, teal) = ([238.0, 84.0, 130.0], [70.0, 200.0, 210.0]);
+    let pink = [238.0, 84.0, 130.0];
+    let teal = [70.0, 200.0, 210.0];
     let lamps =
         [(120.0, 0.6, teal), (380.0, -0.2, pink), (640.0, 0.0, LIGHT), (900.0, 0.2, pink), (1_160.0, -0.6, teal)];
     for (lamp, lean, tint) in lamps {
@@ -91,7 +92,8 @@ fn beams(x: f32, y: f32) -> Colour {
         colour = mix(colour, tint, inside.clamp(0.0, 1.0) * (0.85 - y / 1_300.0));
     }
     for person in [-1.0, 0.0, 1.0].map(|beside| (x / 58.0).floor() + 1.0 + beside) {
-        let (centre, top) = (person * 58.0 - 29.0, 590.0 + 40.0 * pseudo_random(person));
+        let centre = person * 58.0 - 29.0;
+        let top = 590.0 + 40.0 * pseudo_random(person);
         colour = mix(
             colour,
             INK,
@@ -105,7 +107,8 @@ fn moon(x: f32, y: f32) -> Colour {
     let sickle = in_circle(x, y, (740.0, 220.0), 130.0).min(-in_circle(x, y, (690.0, 190.0), 118.0));
     let sky = mix(mix([16.0, 34.0, 62.0], [44.0, 104.0, 128.0], y / 720.0), CREAM, sickle);
     let roof = 400.0 + 40.0 * (pseudo_random(x / 128.0) * 5.0).floor();
-    let (column, floor) = ((x / 32.0).floor(), (y / 40.0).floor());
+    let column = (x / 32.0).floor();
+    let floor = (y / 40.0).floor();
     let is_window = (10.0..22.0).contains(&(x % 32.0)) && y % 40.0 >= 20.0;
     match y >= roof {
         true if is_window && pseudo_random(column * 31.0 + floor) > 0.86 => LIGHT,

@@ -13,7 +13,8 @@ const ADDRESS: &str = "127.0.0.1:3000";
 #[tokio::main]
 async fn main() -> Result<(), Box<dyn std::error::Error>> {
     let variable = |name: &str| std::env::var(name).map_err(|_| format!("set the environment variable {name}"));
-    let (gateway, site) = (variable("GATEWAY")?.parse()?, format!("http://{ADDRESS}").parse()?);
+    let gateway = variable("GATEWAY")?.parse()?;
+    let site = format!("http://{ADDRESS}").parse()?;
     let guard = RoomGuardLayer::new(gateway, site, variable("ROOM")?, variable("ROOM_SECRET")?);
     let shop = Router::new().route("/", get(welcome)).layer(guard);
 

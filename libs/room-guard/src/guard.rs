@@ -149,8 +149,8 @@ impl<'a> Guard<'a> {
         let has_nonce = cookie_values(visitor.headers, NONCE_COOKIE).any(|nonce| state.has_nonce(nonce));
         if has_nonce && visitor.now < expires_at {
             let name = format!("{SESSION_COOKIE_PREFIX}{}", self.signer.room());
-            let (value, ttl_secs) =
-                (session.sign(self.signer, visitor.address), session.expires_at.saturating_sub(visitor.now));
+            let value = session.sign(self.signer, visitor.address);
+            let ttl_secs = session.expires_at.saturating_sub(visitor.now);
             let set = if self.is_cross_site { set_cross_site_cookie } else { set_cookie };
             let cookie = set(&name, &value, ttl_secs.saturating_add(self.renewal_secs), state.url().origin());
             return Redirect { location: state.url().to_string(), cookie: Some(cookie) };

@@ -46,7 +46,8 @@ struct Settings {
 impl RoomGuardLayer {
     /// Creates a layer from the public URLs of the gateway and of this site, and the room's id and secret.
     pub fn new(gateway: Origin, site: Origin, room: impl Into<String>, secret: impl Into<String>) -> Self {
-        let (room, secret) = (room.into(), secret.into());
+        let room = room.into();
+        let secret = secret.into();
         Self(Arc::new(Settings {
             gateway,
             site,

@@ -40,7 +40,8 @@ impl State {
     /// Parses the result of [`encode`](Self::encode).
     pub fn decode(text: &str) -> Option<Self> {
         let mut parts = text.splitn(3, '.');
-        let (nonce_hash, flag) = (u128::from_str_radix(parts.next()?, 16).ok()?, parts.next()?);
+        let nonce_hash = u128::from_str_radix(parts.next()?, 16).ok()?;
+        let flag = parts.next()?;
         let url = String::from_utf8(BASE64_URL_SAFE_NO_PAD.decode(parts.next()?).ok()?).ok()?;
         let mut url = ReturnUrl::parse(&url)?;
         url.is_shortened |= flag == "2";

@@ -37,7 +37,8 @@ impl Bucket {
 
     /// Stores an object, replacing any with this key. The object appears only once it is complete.
     pub async fn put(&self, key: &str, mut content: impl Read) -> Result<(), Error> {
-        let (path, mut part) = (path(key)?, read_part(&mut content)?);
+        let path = path(key)?;
+        let mut part = read_part(&mut content)?;
         if part.len() < PART_LEN {
             return self.store.put(&path, part.into()).await.map(drop).map_err(Error::of);
         }
@@ -62,7 +63,8 @@ impl Bucket {
 
     /// Writes an object to `output`.
     pub async fn get(&self, key: &str, mut output: impl Write) -> Result<(), Error> {
-        let (path, mut start) = (path(key)?, 0);
+        let path = path(key)?;
+        let mut start = 0;
         loop {
             let options = GetOptions::new().with_range(Some(start..start + PART_LEN as u64));
             let part = match self.store.get_opts(&path, options).await.map_err(Error::of) {
@@ -70,7 +72,9 @@ impl Bucket {
                 Err(Error::Server { status: 416, .. }) if start == 0 => return Ok(()),
                 part => part?,
             };
-            let (end, len, bytes) = (part.range.end, part.meta.size, part.bytes().await.map_err(Error::of)?);
+            let end = part.range.end;
+            let len = part.meta.size;
+            let bytes = part.bytes().await.map_err(Error::of)?;
             if start + bytes.len() as u64 != end {
                 return Err(Error::Protocol("it does not have the requested length"));
             }
@@ -101,7 +105,8 @@ impl Bucket {
     }
 
     async fn names(&self, prefix: &str, with_directories: bool) -> Result<Vec<String>, Error> {
-        let (mut names, mut page_token) = (Vec::new(), None);
+        let mut names = Vec::new();
+        let mut page_token = None;
         for _ in 0..PAGES_MAX {
             let options = PaginatedListOptions { delimiter: Some("/".into()), page_token, ..Default::default() };
             let page = self.store.list_paginated(Some(prefix), options).await.map_err(Error::of)?;

@@ -54,7 +54,8 @@ impl HttpService for Transport {
 impl Transport {
     async fn send(&self, request: HttpRequest, is_for_bucket: bool) -> Result<HttpResponse, Error> {
         let (http::request::Parts { method, uri, mut headers, .. }, body) = request.into_parts();
-        let (mut url, mut body) = (uri.to_string(), body.collect().await.map_err(std::io::Error::other)?.to_bytes());
+        let mut url = uri.to_string();
+        let mut body = body.collect().await.map_err(std::io::Error::other)?.to_bytes();
         // A web identity token can exceed the length of a URL, and does not belong into a proxy's log. STS also takes a form.
         if let Some(query) = uri.query().filter(|it| it.contains("WebIdentityToken=") && method == Method::POST) {
             url.truncate(url.len() - query.len() - 1);
@@ -86,7 +87,8 @@ impl Transport {
             });
         }
         let mut response = HttpResponse::new(answer.body.into());
-        (*response.status_mut(), *response.headers_mut()) = (status, answer.headers);
+        *response.status_mut() = status;
+        *response.headers_mut() = answer.headers;
         Ok(response)
     }
 }

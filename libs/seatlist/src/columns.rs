@@ -139,7 +139,8 @@ impl Column {
     }
 
     fn new(at: usize, title: &str) -> Self {
-        let (all, keyword) = (words(title), title_keyword(title));
+        let all = words(title);
+        let keyword = title_keyword(title);
         let has = |words: &str| all.iter().any(|word| is_in(word, words));
         let found =
             WORDS.iter().find_map(|&(field, good, weak)| match (is_in(&keyword, good), is_in(&keyword, weak)) {
@@ -180,13 +181,15 @@ impl Columns {
             column.has_marks =
                 !column.names_price() && !numbers.is_empty() && numbers.iter().all(|it| it == "0" || it == "1");
             if !numbers.is_empty() && column.is_titled(|word| is_in(word, FULL)) {
-                (column.field, column.score) = (Some(Field::Price), 3);
+                column.field = Some(Field::Price);
+                column.score = 3;
             }
         }
         columns.0.sort_by_key(|column| std::cmp::Reverse(column.score));
         // An area that contains blocks is a level. “Rang” means row in French, but level in German.
         let is_above = |column: &Column| {
-            let (best, own) = (column.field.and_then(|field| columns.at(field)), title_keyword(&column.title));
+            let best = column.field.and_then(|field| columns.at(field));
+            let own = title_keyword(&column.title);
             (column.field == Some(Field::Section) || own == "rang")
                 && best.is_some_and(|best| title_keyword(&best.title) != own)
         };

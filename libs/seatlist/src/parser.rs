@@ -168,7 +168,8 @@ impl SeatListParser {
             question.count +=
                 question.seats.iter().filter_map(|name| Some(*places.get(name)? as usize - 1)).sum::<usize>();
         }
-        let (mut seats, mut areas) = (Vec::new(), Vec::new());
+        let mut seats = Vec::new();
+        let mut areas = Vec::new();
         for (at, mut seat) in std::mem::take(&mut self.seats).into_iter().enumerate() {
             seat.flags |= flags[at];
             match self.areas.get(&at) {
@@ -180,7 +181,8 @@ impl SeatListParser {
             }
         }
         let plan = lay_out_with_areas(self.title.as_deref().unwrap_or("Seat list"), &seats, &areas);
-        let (prices, ticket_types) = (self.prices, self.ticket_types.finish());
+        let prices = self.prices;
+        let ticket_types = self.ticket_types.finish();
         SeatList { plan, prices, ticket_types, problems: self.problems, warnings: self.warnings, questions }
     }
 
@@ -286,7 +288,8 @@ impl SeatListParser {
         let [level, block] = [Field::Level, Field::Section].map(|field| self.text(line, field));
         let is_named = !level.is_empty() || !block.is_empty();
         if !level.is_empty() && level != self.level {
-            (self.level, self.block) = (level, String::new());
+            self.level = level;
+            self.block = String::new();
         }
         if !block.is_empty() && block != self.block {
             self.warn_unused_heading();
@@ -398,7 +401,9 @@ impl SeatListParser {
         for row in self.rows.clone() {
             self.check_spelling(line, Field::Row, &section, &row);
             for number in seats.numbers.iter().cloned() {
-                let (section, row, category) = (section.clone(), row.clone(), category.clone());
+                let section = section.clone();
+                let row = row.clone();
+                let category = category.clone();
                 self.add_seat(line, ListedSeat { section, row, number, category, flags });
             }
         }
@@ -433,7 +438,9 @@ impl SeatListParser {
                 && self.columns.reduced_price_columns().any(|it| it.at == at)
         };
         for (at, cell) in line.filled() {
-            let (title, text, seats) = (self.title_of(at), cell.text(), seats.clone());
+            let title = self.title_of(at);
+            let text = cell.text();
+            let seats = seats.clone();
             match self.columns.titled(at).map(|column| column.field) {
                 None => self.remarks.note_aside(&format!("column {title}"), &text, seats),
                 Some(None) if is_reduced_price(at, &text) => {}
@@ -549,8 +556,9 @@ fn infer_rows(seats: &mut [ListedSeat]) {
     let mut rows = names.iter().flatten().map(|(row, _)| row);
     if rows.next().is_some_and(|first| rows.any(|row| row != first)) {
         for (seat, name) in seats.iter_mut().zip(names) {
-            if let Some(name) = name {
-                (seat.row, seat.number) = name;
+            if let Some((row, number)) = name {
+                seat.row = row;
+                seat.number = number;
             }
         }
     }

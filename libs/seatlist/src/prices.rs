@@ -16,7 +16,8 @@ pub struct Price {
 
 impl fmt::Display for Price {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (whole, part) = (self.thousandths / 1_000, self.thousandths % 1_000);
+        let whole = self.thousandths / 1_000;
+        let part = self.thousandths % 1_000;
         if part % 10 == 0 {
             write!(f, "{whole}.{:02}", part / 10)?
         } else {
@@ -139,7 +140,8 @@ fn read(text: &str, known: Option<(&str, u32)>) -> Result<Price, PriceError> {
     }
     let is_digit = |letter: char| letter.is_ascii_digit();
     let (first, last) = text.find(is_digit).zip(text.rfind(is_digit)).ok_or(PriceError::Unclear)?;
-    let (number, mut currency) = (&text[first..=last], None);
+    let number = &text[first..=last];
+    let mut currency = None;
     // `35,-` has no cents.
     let behind = text[last + 1..].trim_start_matches([',', '.', ':', '-', '–', '—']);
     for sign in [&text[..first], behind].map(str::trim).into_iter().filter(|sign| !sign.is_empty()) {

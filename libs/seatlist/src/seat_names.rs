@@ -111,7 +111,8 @@ pub(crate) fn seats(text: &str) -> Result<Seats, String> {
 pub(crate) fn split_remark(text: &str) -> (&str, &str) {
     let end = text.rfind(|letter: char| letter.is_ascii_digit()).map_or(text.len(), |last| last + 1);
     let start = text[end..].find([' ', '(', '*', '♿']).map_or(text.len(), |at| end + at);
-    let (seats, remark) = (&text[..start], text[start..].trim());
+    let seats = &text[..start];
+    let remark = text[start..].trim();
     let has_parity = normalise(remark).split_whitespace().any(|word| parity(&format!(" {word}")).1.is_some());
     if !has_parity && (remark.starts_with('*') || is_mark(remark)) { (seats, remark) } else { (text, "") }
 }
@@ -134,7 +135,8 @@ pub(crate) fn is_standing(text: &str) -> bool {
 /// Extracts the standing capacity from a cell such as `3000 Stehplätze` or `Standing: 1,200`.
 pub(crate) fn standing_capacity(text: &str) -> Option<&str> {
     let is_digit = |letter: char| letter.is_ascii_digit();
-    let (first, last) = (text.find(is_digit)?, text.rfind(is_digit)?);
+    let first = text.find(is_digit)?;
+    let last = text.rfind(is_digit)?;
     let words = format!("{} {}", &text[..first], &text[last + 1..]);
     // “Stehplatz 12” is one place with a number.
     let is_one = first > 0 && normalise(&words).trim() == "stehplatz";
@@ -145,7 +147,8 @@ pub(crate) fn standing_capacity(text: &str) -> Option<&str> {
 fn expand_ellipsis(before: &[String], last: &str) -> Option<Vec<String>> {
     let number = |text: &str| text.parse::<u32>().ok().map(i64::from);
     let (latest, earlier) = before.split_last()?;
-    let (from, last) = (number(latest)?, number(last)?);
+    let from = number(latest)?;
+    let last = number(last)?;
     let step = earlier.last().map_or(Some((last - from).signum()), |earlier| Some(from - number(earlier)?))?;
     let steps = (last - from).checked_div(step).filter(|steps| (1..RANGE_MAX as i64).contains(steps))?;
     let width = if latest.starts_with('0') { latest.len() } else { 0 };
@@ -155,7 +158,8 @@ fn expand_ellipsis(before: &[String], last: &str) -> Option<Vec<String>> {
 /// Expands a letter range into two or more names: `A-F`, `AA-DD`, `BA-BD`.
 fn letters(text: &str) -> Option<Vec<String>> {
     let (first, last) = RANGE_SEPARATORS.iter().find_map(|mark| text.split_once(mark))?;
-    let (first, last) = (first.trim().as_bytes(), last.trim().as_bytes());
+    let first = first.trim().as_bytes();
+    let last = last.trim().as_bytes();
     let all = || first.iter().chain(last);
     let (from, to, before) = match (first, last) {
         _ if !all().all(u8::is_ascii_uppercase) && !all().all(u8::is_ascii_lowercase) || first == last => return None,
@@ -196,10 +200,12 @@ struct Range<'a> {
 fn range(text: &str) -> Option<Range<'_>> {
     let (text, parity) = parity(text);
     let (first, last) = RANGE_SEPARATORS.iter().find_map(|mark| text.split_once(mark))?;
-    let ((letters, first), (others, last)) = (split_prefix_and_number(first)?, split_prefix_and_number(last)?);
+    let (letters, first) = split_prefix_and_number(first)?;
+    let (others, last) = split_prefix_and_number(last)?;
     let width =
         [first, last].into_iter().filter(|digits| digits.starts_with('0')).map(str::len).max().unwrap_or(0).min(20);
-    let (first, last) = (first.parse().ok()?, last.parse().ok()?);
+    let first = first.parse().ok()?;
+    let last = last.parse().ok()?;
     let is_clear = letters == others && (parity.is_none() || first != last);
     is_clear.then_some(Range { letters, first, last, parity, width })
 }

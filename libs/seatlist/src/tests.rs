@@ -296,7 +296,8 @@ fn workbook(rows: &str, after: &str) -> Vec<u8> {
 fn row(number: u32, cells: &str) -> String {
     let cells = cells.split(' ').map(|cell| {
         let at = cell.find(['=', ':', '@']).unwrap();
-        let (place, value) = (&cell[..at], &cell[at + 1..]);
+        let place = &cell[..at];
+        let value = &cell[at + 1..];
         match cell.as_bytes()[at] {
             b'=' => format!(r#"<c r="{place}" t="inlineStr"><is><t>{value}</t></is></c>"#),
             b'@' if value.starts_with('=') => format!(r#"<c r="{place}"><f>{}</f><v></v></c>"#, &value[1..]),

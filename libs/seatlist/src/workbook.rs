@@ -34,7 +34,8 @@ fn check_size(file: &[u8]) -> Result<(), String> {
     if package.len() > FILES_MAX {
         return Err(format!("the workbook has more than {FILES_MAX} parts"));
     }
-    let (mut sheets, mut others) = (SHEETS_LEN_MAX, OTHERS_LEN_MAX);
+    let mut sheets = SHEETS_LEN_MAX;
+    let mut others = OTHERS_LEN_MAX;
     for number in 0..package.len() {
         let mut part = package.by_index(number).map_err(|error| format!("the workbook is broken: {error}"))?;
         let name = part.name().map(|name| name.to_lowercase()).unwrap_or_default();
@@ -78,7 +79,8 @@ fn lines(workbook: &mut Workbook<'_>, sheet: &str) -> Result<impl Iterator<Item 
     let merged = workbook.merge_cells_by_sheet_name(sheet).map_err(broken)?;
     let ends: BTreeMap<(u32, u32), u32> = merged.iter().map(|cells| (cells.start, cells.end.0)).collect();
     let mut cells = workbook.worksheet_cells_reader(sheet).map_err(broken)?;
-    let (mut next, mut is_over) = (None, false);
+    let mut next = None;
+    let mut is_over = false;
     // Maps each column to the last line and the value of its current merged cell.
     let mut held: BTreeMap<u32, (u32, Cell)> = BTreeMap::new();
     Ok(std::iter::from_fn(move || {

@@ -25,7 +25,8 @@ impl TraceParent {
     pub(crate) fn parse(header: &str) -> Option<Self> {
         let mut fields = header.split('-');
         let [version] = parse_hex(fields.next()?)?;
-        let (trace_id, span_id) = (parse_hex(fields.next()?)?, parse_hex(fields.next()?)?);
+        let trace_id = parse_hex(fields.next()?)?;
+        let span_id = parse_hex(fields.next()?)?;
         let [flags] = parse_hex(fields.next()?)?;
         // Later versions may append fields.
         let is_valid_version = version != 0xff && (version != 0 || fields.next().is_none());

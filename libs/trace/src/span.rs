@@ -175,7 +175,9 @@ impl Drop for Span {
 
 impl Tracer {
     fn start(&'static self, context: SpanContext, parent: Option<[u8; 8]>, name: &dyn Display, kind: SpanKind) -> Span {
-        let (name, start, attributes) = (name.to_string(), self.backend.now(), Vec::new());
+        let name = name.to_string();
+        let start = self.backend.now();
+        let attributes = Vec::new();
         let record = SpanRecord {
             context,
             parent,
@@ -197,9 +199,11 @@ impl Tracer {
 
     /// The caller's trace comes first, then the order's, then a new one.
     pub(crate) fn request(&'static self, name: &dyn Display, traceparent: Option<&str>, order: Option<&str>) -> Span {
-        let (caller, root) = (traceparent.and_then(TraceParent::parse), order.and_then(|it| self.order_root(it)));
+        let caller = traceparent.and_then(TraceParent::parse);
+        let root = order.and_then(|it| self.order_root(it));
         // The decision does not use the caller's trace id, which the caller could choose so that it is always sampled.
-        let (new_trace, is_trusted) = (self.sample_new_trace(), self.sampling.trusts_callers);
+        let new_trace = self.sample_new_trace();
+        let is_trusted = self.sampling.trusts_callers;
         let span = match (caller, root, new_trace) {
             (Some(TraceParent::Sampled(parent)), ..) if is_trusted || new_trace.is_some() => {
                 self.child_of(parent, name, SpanKind::Server).linked_to(root)

@@ -67,7 +67,8 @@ fn invalid_traceparent_is_ignored() {
 
 #[test]
 fn only_trusted_callers_decide_on_sampling() {
-    let (untrusting, trusting) = (tracer("a", 0.1, false).0, tracer("a", 0.1, true).0);
+    let untrusting = tracer("a", 0.1, false).0;
+    let trusting = tracer("a", 0.1, true).0;
     for traceparent in [None, Some(SAMPLED), Some(NOT_SAMPLED)] {
         assert!((60..140).contains(&sampled_of_1000_requests(untrusting, traceparent)), "{traceparent:?}");
     }
@@ -83,7 +84,8 @@ fn processes_of_one_cluster_agree_on_the_traces_of_orders() {
         let (tracer, _) = tracer(cluster, 0.1, false);
         (0..1_000).filter_map(|order| tracer.order_root(&order.to_string())).collect::<Vec<_>>()
     };
-    let (first, other) = (roots("a"), roots("b"));
+    let first = roots("a");
+    let other = roots("b");
     assert!((60..140).contains(&first.len()), "{}", first.len());
     assert_eq!(first, roots("a"));
     assert!(first.iter().all(|root| !other.contains(root)));

@@ -57,6 +57,8 @@ impl AttachedGroup {
 
     /// Drops all changes, because the store has the whole state up to `next_index`.
     pub(super) fn reset_to(&mut self, next_index: u64) {
-        (self.drained_next_index, self.gathered, self.waiting) = (next_index, None, None);
+        self.drained_next_index = next_index;
+        self.gathered = None;
+        self.waiting = None;
     }
 }

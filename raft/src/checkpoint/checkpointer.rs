@@ -182,7 +182,8 @@ impl Checkpointer {
     pub(super) async fn load(&mut self, group: GroupId) -> io::Result<Applied> {
         self.require_store()?;
         let slot = self.slot(group).await?;
-        let (number, expected) = (slot.number, slot.meta.clone());
+        let number = slot.number;
+        let expected = slot.meta.clone();
         self.load_slot(group, number, expected).await
     }
 
@@ -256,7 +257,8 @@ impl Checkpointer {
     /// Writes changes in one batch, together with the new log position.
     #[tracing::instrument(level = "debug", skip_all, fields(%group, rows = drained.rows.0.len()))]
     async fn write_drained(&mut self, group: GroupId, drained: DrainedChanges) -> io::Result<bool> {
-        let (store, owner) = (self.store.clone(), self.owner);
+        let store = self.store.clone();
+        let owner = self.owner;
         let slot = self.slot(group).await?;
         if drained.last == slot.meta.last && drained.rows.is_empty() {
             return Ok(false);

@@ -125,7 +125,8 @@ impl CheckpointMeta {
     }
 
     fn set_rows(&mut self, rows: RowDigest) {
-        (self.row_count, self.digest) = (rows.count, rows.sum);
+        self.row_count = rows.count;
+        self.digest = rows.sum;
     }
 
     pub(super) fn add(&mut self, key: &[u8], sealed: &[u8]) {

@@ -136,7 +136,8 @@ impl Checkpoints {
         let (fail, condition) = watch::channel(CheckpointerStatus::Running);
         let store = Arc::new(FailStopStore::new(store, fail.clone()));
         let (save, saved) = watch::channel(BTreeMap::new());
-        let (slots, attached) = (BTreeMap::new(), BTreeMap::new());
+        let slots = BTreeMap::new();
+        let attached = BTreeMap::new();
         let (dirt, pulse): (Arc<DirtyBytes>, Arc<CheckpointerProgress>) = Default::default();
         let page_bytes = Arc::new(AtomicUsize::new(PAGE_BYTES));
         let all_attached: Arc<AtomicBool> = Arc::default();

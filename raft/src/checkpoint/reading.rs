@@ -49,7 +49,8 @@ impl Reading {
     /// Returns the next rows, or none at the end. `InvalidData` means that the checkpoint is corrupt. An invalid row is
     /// detected immediately; missing or stale rows only at the end.
     pub async fn next_page(&mut self) -> io::Result<Vec<Row>> {
-        let (group, cursor) = (self.group, self.cursor.clone());
+        let group = self.group;
+        let cursor = self.cursor.clone();
         let (rows, cursor) =
             self.checkpoints.run_store_job(move |checkpointer| checkpointer.read_page(group, cursor).boxed()).await?;
         self.cursor = cursor;

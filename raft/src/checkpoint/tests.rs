@@ -295,7 +295,8 @@ async fn group_is_up_to_date_once_changes_are_taken() {
 
 #[tokio::test]
 async fn empty_snapshot_is_received() {
-    let (here, there) = (Fixture::new().await, Fixture::new().await);
+    let here = Fixture::new().await;
+    let there = Fixture::new().await;
     let reading = here.checkpoints.begin_read(GROUP).await.expect("the checkpoint is readable");
     let header = snapshot::header(GROUP, None, &CheckpointMeta::default());
     let (chunks, taken) = mpsc::channel(1);

@@ -40,7 +40,8 @@ impl Checkpointer {
 
     pub(super) async fn read_page(&mut self, group: GroupId, mut cursor: Cursor) -> io::Result<(Vec<Row>, Cursor)> {
         let current = self.slot(group).await?;
-        let (slot, written) = (current.number, current.durable.clone());
+        let slot = current.number;
+        let written = current.durable.clone();
         if !Arc::ptr_eq(&current.pin, &cursor.pin) {
             return Err(io::Error::other(format!(
                 "the checkpoint of {group} was replaced, or had to change, while it was read"
@@ -65,7 +66,8 @@ impl Checkpointer {
         if Arc::strong_count(&slot.reservation) > 1 {
             return Err(io::Error::other(format!("another snapshot of {group} is being received")));
         }
-        let (number, turn) = (1 - slot.number, slot.reservation.clone());
+        let number = 1 - slot.number;
+        let turn = slot.reservation.clone();
         self.store.clear(&namespace(group, number)).await?;
         if !self.has_room(group, 0).await? {
             return Err(no_space_error(group));

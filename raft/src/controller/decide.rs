@@ -82,7 +82,8 @@ pub(crate) struct Decision {
 pub(crate) fn decide(view: &View, may_place: bool) -> Decision {
     let mut decision = Decision::default();
     plan_placements(view, may_place, &mut decision);
-    let (mut moving, mut is_held_back) = (0, false);
+    let mut moving = 0;
+    let mut is_held_back = false;
     for (id, group) in &view.groups {
         if group.desired_voters.is_empty() {
             continue;
@@ -143,7 +144,8 @@ fn plan_placements(view: &View, may_place: bool, decision: &mut Decision) {
     if active.is_empty() {
         return;
     }
-    let (mut wanted, open) = (desired_voters(view), view.placement_candidates());
+    let mut wanted = desired_voters(view);
+    let open = view.placement_candidates();
     let mut changes = Voters::new();
     if may_place {
         for (id, group) in view.groups.iter().filter(|(_, group)| group.desired_voters.is_empty()) {
@@ -263,7 +265,8 @@ fn change_members(
     members: &BTreeSet<NodeId>,
     missing: Option<NodeId>,
 ) -> NextMove {
-    let (leader, seen) = (led.leader, led.membership);
+    let leader = led.leader;
+    let seen = led.membership;
     let step = |voters: BTreeSet<NodeId>| NextMove::Step(Step::SetVoters { group: id, leader, voters, seen });
     if led.is_joint {
         // Only finish the current change, and do not start another.

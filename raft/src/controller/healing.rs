@@ -19,7 +19,9 @@ pub(super) fn replace_dead_voters(view: &View, wanted: &Voters, moves_max: usize
     if !view.nodes.values().any(|node| node.is_dead) || !may_heal(view) {
         return changes;
     }
-    let (active, mut open, mut wanted) = (view.active(), view.placement_candidates(), wanted.clone());
+    let active = view.active();
+    let mut open = view.placement_candidates();
+    let mut wanted = wanted.clone();
     open.retain(|node| !view.nodes[node].is_low_on_memory);
     let is_moving = |group: &&ObservedGroup| {
         group.leader_view.as_ref().is_some_and(|led| led.voters != group.desired_voters)

@@ -167,7 +167,8 @@ impl Controller {
             return BUSY_INTERVAL;
         };
         let leading_since = *self.leading_since.get_or_insert_with(Instant::now);
-        let (mut view, now) = (self.observe(&directory).await, Instant::now());
+        let mut view = self.observe(&directory).await;
+        let now = Instant::now();
         if let Some(timeout) = self.settings.replace_dead_after {
             self.liveness.update(&mut view, now, timeout);
         }
@@ -334,7 +335,8 @@ impl Controller {
     }
 
     async fn finish_showtime(&self, directory: &Group, record: ShowtimeRecord) {
-        let (showtime, group) = (record.showtime, record.showtime.group());
+        let showtime = record.showtime;
+        let group = record.showtime.group();
         let query = DirectoryQuery::SeatMap { venue: record.venue, version: record.seat_map_version };
         let Some(DirectoryAnswer::SeatMap(Some(seat_map))) = query_local_directory(&directory.state, &query) else {
             tracing::error!(

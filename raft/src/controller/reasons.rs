@@ -31,8 +31,10 @@ fn explain_node_state(view: &View, id: NodeId) -> Option<String> {
 }
 
 fn explain_transfer(view: &View, id: GroupId, from: NodeId, to: NodeId) -> Option<String> {
-    let (group, burdens) = (view.groups.get(&id)?, leader_loads(view));
-    let (had, has) = (burdens.get(&from)?, burdens.get(&to)?);
+    let group = view.groups.get(&id)?;
+    let burdens = leader_loads(view);
+    let had = burdens.get(&from)?;
+    let has = burdens.get(&to)?;
     let leads_kept = || {
         view.groups.values().any(|it| it.is_reserved && it.leader_view.as_ref().is_some_and(|led| led.leader == from))
     };
@@ -53,7 +55,8 @@ fn explain_transfer(view: &View, id: GroupId, from: NodeId, to: NodeId) -> Optio
 
 fn explain_voter_change(view: &View, id: GroupId, voters: &BTreeSet<NodeId>) -> Option<(String, String)> {
     let before = &view.groups.get(&id)?.leader_view.as_ref()?.voters;
-    let (removed, added) = (before.difference(voters).next().copied(), voters.difference(before).next().copied());
+    let removed = before.difference(voters).next().copied();
+    let added = voters.difference(before).next().copied();
     let what = match (removed, added) {
         (Some(removed), Some(added)) => format!("{id} moves from node {removed} to node {added}"),
         (Some(removed), None) => format!("{id} leaves node {removed}"),

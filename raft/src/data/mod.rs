@@ -295,7 +295,8 @@ fn check_identity(path: &Path, text: &str, cluster: &str, node: NodeId) -> Resul
         let own = render_identity(parse_format(text).unwrap_or(FORMAT).clamp(FORMAT, FORMAT_MAX), cluster, node, 0);
         let (found, expected): (Vec<_>, Vec<_>) =
             text.lines().zip(own.lines()).take(3).filter(|(found, own)| found != own).unzip();
-        let (found, expected) = (found.join(", "), expected.join(", "));
+        let found = found.join(", ");
+        let expected = expected.join(", ");
         DataDirError::Foreign { path: path.into(), found, expected }
     };
     match parse_format(text) {
@@ -382,7 +383,8 @@ fn write_atomically(directory: &Path, name: &str, bytes: &[u8]) -> io::Result<()
 /// Fails if a directory without an identity contains more than an interrupted first start leaves behind, or if that
 /// cannot be checked.
 fn require_no_data(path: &Path) -> Result<(), DataDirError> {
-    let (wal_path, checkpoint_path) = (path.join("wal"), path.join("checkpoint"));
+    let wal_path = path.join("wal");
+    let checkpoint_path = path.join("checkpoint");
     let has_segments = has_segments(&wal_path).map_err(|source| DataDirError::Io { path: wal_path, source })?;
     let has_checkpoint = checkpoint_path.try_exists();
     if has_segments || has_checkpoint.map_err(|source| DataDirError::Io { path: checkpoint_path, source })? {
@@ -518,7 +520,8 @@ mod tests {
     #[test]
     fn a_directory_that_lost_its_identity_or_its_log_is_refused() {
         let dir = tempfile::tempdir().expect("a temporary directory");
-        let (path, identity) = (dir.path().join("node1"), dir.path().join("node1/identity"));
+        let path = dir.path().join("node1");
+        let identity = dir.path().join("node1/identity");
         drop(open(&path, "north", 1).expect("a new directory opens"));
         // Simulate a crash during the first start.
         std::fs::remove_file(&identity).expect("files can be removed");

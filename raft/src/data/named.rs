@@ -111,7 +111,8 @@ pub fn open(path: &Path, cluster: &str, name: &str, ids: &dyn IdSource) -> Resul
         let describe = |cluster: &str, name: &str| {
             if is_same_name { format!("cluster {cluster}") } else { format!("node {name} of cluster {cluster}") }
         };
-        let (found, expected) = (describe(found_cluster, found), describe(cluster, name));
+        let found = describe(found_cluster, found);
+        let expected = describe(cluster, name);
         return Err(DataDirError::Foreign { path: path.into(), found, expected });
     }
     if stored.is_none() {
@@ -138,7 +139,8 @@ impl EmptyDir {
             }
         }
 
-        let (path, incarnation) = (self.path.clone(), Drawn(self.incarnation));
+        let path = self.path.clone();
+        let incarnation = Drawn(self.incarnation);
         write_atomically(&path, NAME, name.as_bytes()).map_err(io_error(&path, NAME))?;
         enrolment.plan.as_ref().map_or_else(|| remove(&path, FOUNDERS), |plan| store_plan(&path, plan))?;
         drop(self);

@@ -47,7 +47,8 @@ pub fn verify(path: &Path, scratch: &Path, timeout: Duration) -> Result<Report, 
         let path = path.to_path_buf();
         move |source| VerifyError::Io { path, source }
     };
-    let (wal_path, checkpoint_path) = (path.join("wal"), path.join("checkpoint"));
+    let wal_path = path.join("wal");
+    let checkpoint_path = path.join("checkpoint");
     if !path.join("identity").exists() && !wal_path.exists() && !current_path(&checkpoint_path).exists() {
         return Err(VerifyError::NoData(path.into()));
     }

@@ -19,9 +19,11 @@ type Append = AppendEntriesRequest<TypeConfig>;
 /// Delays appends without entries, and drops those that another append follows in time. The first append is never
 /// delayed: it may be a heartbeat, or the search for the end of the follower's log.
 pub(super) fn coalesce(appends: impl Stream<Item = Append> + Unpin) -> impl Stream<Item = Append> {
-    let (mut appends, mut is_first) = (appends.fuse(), true);
+    let mut appends = appends.fuse();
+    let mut is_first = true;
     // Postponing a running timer is cheaper than starting one, so all notices share it.
-    let (mut notice, mut timer) = (None, None);
+    let mut notice = None;
+    let mut timer = None;
     futures::stream::poll_fn(move |context| {
         while let Poll::Ready(next) = appends.poll_next_unpin(context) {
             let Some(append) = next else { return Poll::Ready(notice.take()) };

@@ -65,7 +65,8 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn a_leader_that_never_called_does_not_count_as_recent() {
-        let (received, span) = (LeaderContact::new(), Duration::from_secs(1));
+        let received = LeaderContact::new();
+        let span = Duration::from_secs(1);
         assert!(!received.is_within(span));
         received.record();
         assert!(received.is_within(span));

@@ -112,7 +112,8 @@ impl RaftLogStorage<TypeConfig> for LogStore {
         I::IntoIter: OptionalSend,
     {
         let entries = entries.into_iter().map(|entry| (to_position(&entry.log_id), to_body(&entry))).collect();
-        let (begun, instruments) = (Instant::now(), self.instruments.clone());
+        let begun = Instant::now();
+        let instruments = self.instruments.clone();
         let on_flushed = move |result| {
             instruments.append.observe_duration(begun.elapsed());
             callback.io_completed(result);

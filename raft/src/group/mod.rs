@@ -135,8 +135,11 @@ impl Group {
     ) -> Arc<Self> {
         let proposals = Arc::new(ProposalQueue::new(shared.proposals));
         let queue = proposals.clone();
-        let (node, roster) = (shared.node, shared.roster.clone());
-        let (quiescence, received, removed) = (Quiescence::new(shared.timing), LeaderContact::new(), stop::channel());
+        let node = shared.node;
+        let roster = shared.roster.clone();
+        let quiescence = Quiescence::new(shared.timing);
+        let received = LeaderContact::new();
+        let removed = stop::channel();
         let forming = AtomicUsize::new(0);
         let caught_up = Mutex::default();
         let group = Arc::new(Self {
@@ -165,7 +168,8 @@ impl Group {
             instruments: shared.instruments.clone(),
             busy_groups: shared.busy_groups.clone(),
         };
-        let (proposer, ticker) = (run_proposer(weak.clone(), queue, stamps), run_ticker(weak, shared.clock.clone()));
+        let proposer = run_proposer(weak.clone(), queue, stamps);
+        let ticker = run_ticker(weak, shared.clock.clone());
         stop::supervise(shared.fail.clone(), format!("proposer of {id}"), Box::pin(proposer));
         stop::supervise(shared.fail.clone(), format!("ticker of {id}"), Box::pin(ticker));
         group
@@ -331,7 +335,8 @@ impl Group {
     /// Stops leading at once, and asks `successor` to take over. If that request is lost, the voters hold an election,
     /// because the heartbeats have ended.
     pub(crate) fn resign(&self, successor: NodeId) {
-        let (term, raft) = (self.raft_state().term, self.raft.clone());
+        let term = self.raft_state().term;
+        let raft = self.raft.clone();
         self.resigned_term.store(term, Ordering::Relaxed);
         self.quiescence.record_transfer(term);
         // An error means that the group has stopped.

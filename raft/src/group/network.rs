@@ -76,10 +76,14 @@ impl Peer {
             return Err(unreachable(format!("node {} does not answer probes", self.call.to)));
         }
         let sent = Arc::new(SendState::default());
-        let (group, to, peers) = (self.group, self.call.to, self.call.peers.clone());
+        let group = self.group;
+        let to = self.call.to;
+        let peers = self.call.peers.clone();
         // Clear any abort request left over from an earlier stream.
         peers.take_abort_request(group, to);
-        let (aborted, counted, mut last) = (sent.clone(), sent.clone(), LastSent::default());
+        let aborted = sent.clone();
+        let counted = sent.clone();
+        let mut last = LastSent::default();
         let input = input.take_while(move |request| {
             let is_over = last.is_stuck_with(request) || peers.take_abort_request(group, to);
             aborted.is_aborted.fetch_or(is_over, Ordering::Relaxed);
@@ -215,7 +219,8 @@ impl NetStreamAppend<TypeConfig> for Peer {
                     }
                 }
             };
-            let (to, limit) = (self.call.to, option.hard_ttl().max(self.call.peers.deadline));
+            let to = self.call.to;
+            let limit = option.hard_ttl().max(self.call.peers.deadline);
             let late = |_| unreachable(format!("node {to} has not answered a heartbeat within {limit:?}"));
             tokio::time::timeout(limit, answered).await.map_err(late)?
         })

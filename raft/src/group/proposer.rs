@@ -73,7 +73,9 @@ pub(super) async fn run_proposer(
     queue: Arc<ProposalQueue<Proposal>>,
     stamps: ProposerContext,
 ) {
-    let (group, queue, stamps) = (&group, &queue, &stamps);
+    let group = &group;
+    let queue = &queue;
+    let stamps = &stamps;
     let entries = futures::stream::unfold(None, move |crowd: Option<oneshot::Receiver<()>>| async move {
         if let Some(ended) = crowd {
             stamps.busy_groups.pace_entry(ended.map(drop), || queue.has_full_batch()).await;

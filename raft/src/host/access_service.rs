@@ -198,7 +198,8 @@ impl Access for AccessService {
         let reading = self.open_fresh_checkpoint(&group).await?;
         let header = snapshot::header(group.id, None, reading.meta());
         let (chunks, outbound) = mpsc::channel(2);
-        let (id, instruments) = (group.id, self.instruments.clone());
+        let id = group.id;
+        let instruments = self.instruments.clone();
         tokio::spawn(async move {
             let begun = Instant::now();
             let sent = snapshot::send(reading, header, &chunks).await;
@@ -226,7 +227,8 @@ impl Access for AccessService {
         let clock = self.clock_watch.skew_status();
         let (disk_free_bytes, disk_size_bytes) = self.wal.disk_space();
         let (measured, memory) = self.memory.own();
-        let (terms, now) = (self.peers.connector().terms(), self.clock_watch.reported_time(&*self.clock));
+        let terms = self.peers.connector().terms();
+        let now = self.clock_watch.reported_time(&*self.clock);
         let held = self.holds_level.then(|| self.directory_level());
         let ControllerStatus { obstacles, moves } = self.controller_status.borrow().clone();
         let mut response = Response::new(v1::StatusResponse {
@@ -284,13 +286,16 @@ impl AccessService {
         request: Request<T>,
         into_batches: fn(T) -> RequestBatches,
     ) -> Result<ReceiverStream<ResponseBatch>, Status> {
-        let (level, may_change_cluster) = (level_of(&request), self.guard.may_change_cluster(&request));
+        let level = level_of(&request);
+        let may_change_cluster = self.guard.may_change_cluster(&request);
         if level < self.directory_level() {
             self.admit(&request)?;
         }
-        let ((responses, outbound), requests) = (mpsc::channel(1), into_batches(request.into_inner()));
+        let (responses, outbound) = mpsc::channel(1);
+        let requests = into_batches(request.into_inner());
         let served = self.sessions.serve(level, may_change_cluster, requests, responses);
-        let (connected, stop) = (self.clients.connect(level), self.stop.clone());
+        let connected = self.clients.connect(level);
+        let stop = self.stop.clone();
         tokio::spawn(async move {
             let _connected = connected;
             stop.run_until_stopped(served).await;
@@ -314,7 +319,8 @@ impl AccessService {
     /// Records the calling process, and refuses it if it is too old. Releases that state their level log this refusal.
     /// For other callers, only individual requests fail.
     fn admit<T>(&self, request: &Request<T>) -> Result<(), Status> {
-        let (new_host, level) = (self.clients.record_process(request, self.program_level), level_of(request));
+        let new_host = self.clients.record_process(request, self.program_level);
+        let level = level_of(request);
         let Some(reason) = outdated_client_error(level, self.directory_level()) else { return Ok(()) };
         if let Some(host) = new_host {
             tracing::warn!(event = "outdated_client_refused", host, level, "refusing a process of an older release");
@@ -355,7 +361,8 @@ impl AccessService {
         let membership = stored.membership();
         let progress = group.state.progress();
         let leader = group.leader_in(&metrics);
-        let (now, leads) = (self.clock_watch.reported_time(&*self.clock), leader == Some(group.node));
+        let now = self.clock_watch.reported_time(&*self.clock);
+        let leads = leader == Some(group.node);
         let received = metrics.heartbeat.unwrap_or_default();
         let agreed_ago = group.quiescence.oldest_agreement_age(Instant::now());
         let follower = |(node, matched): (u64, Option<LogId>)| v1::Follower {

@@ -53,7 +53,8 @@ impl Clients {
     /// Records the caller of a request if it describes itself, or is older than this program. Returns its host if it had
     /// not called recently.
     pub(crate) fn record_process<T>(&self, request: &Request<T>, program_level: Level) -> Option<String> {
-        let (said, level) = (request.metadata().get(PROCESS_KEY).and_then(|it| it.to_str().ok()), level_of(request));
+        let said = request.metadata().get(PROCESS_KEY).and_then(|it| it.to_str().ok());
+        let level = level_of(request);
         let said = said.filter(|it| it.len() <= PROCESS_LEN_MAX).or((level < program_level).then_some(""))?;
         let host = request.remote_addr().map_or_else(|| "an unknown address".to_owned(), |from| from.ip().to_string());
         let mut processes = self.processes.lock().expect("no holder of this lock panics");
@@ -94,7 +95,8 @@ impl Clients {
     pub(crate) fn connect(self: &Arc<Self>, level: Level) -> ConnectionGuard {
         let mut seen = self.lock();
         let seen = seen.entry(level).or_insert(LevelClients { connected: 0, last: Instant::now() });
-        (seen.connected, seen.last) = (seen.connected + 1, Instant::now());
+        seen.connected = seen.connected + 1;
+        seen.last = Instant::now();
         ConnectionGuard { clients: self.clone(), level }
     }
 
@@ -115,7 +117,8 @@ pub(crate) struct ConnectionGuard {
 impl Drop for ConnectionGuard {
     fn drop(&mut self) {
         if let Some(seen) = self.clients.lock().get_mut(&self.level) {
-            (seen.connected, seen.last) = (seen.connected - 1, Instant::now());
+            seen.connected = seen.connected - 1;
+            seen.last = Instant::now();
         }
     }
 }
@@ -131,7 +134,8 @@ mod tests {
         let clients = Arc::new(Clients::new(GRACE_PERIOD, false));
         assert_eq!(clients.level(), None);
         let new = clients.connect(2);
-        let (old, same) = (clients.connect(1), clients.connect(1));
+        let old = clients.connect(1);
+        let same = clients.connect(1);
         assert_eq!(clients.level(), Some(1));
         drop(old);
         tokio::time::advance(GRACE_PERIOD).await;

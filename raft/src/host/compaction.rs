@@ -26,7 +26,8 @@ pub(crate) async fn run_memory_compaction(groups: Arc<Groups>, clock: Arc<dyn Cl
         sleep(ROUND_PAUSE).await;
         ticks.clear();
         for group in groups.all() {
-            let (now, state) = (clock.now(), Arc::clone(&group.state));
+            let now = clock.now();
+            let state = Arc::clone(&group.state);
             if group.is_leader() && state.has_expired(earlier(now, EVICTION_DELAY_MAX)) {
                 // This empty command advances log time, which evicts expired items. If it fails, the next round
                 // retries.
@@ -75,7 +76,8 @@ mod tests {
                 sleep(Duration::from_millis(20)).await;
             };
             // The node's own clock stamps the ticks, so the reply stays, and each round proposes another tick.
-            let (mut progress, before) = (group.state.watch(), group.state.progress().next_index);
+            let mut progress = group.state.watch();
+            let before = group.state.progress().next_index;
             tokio::select! {
                 () = run_memory_compaction(groups, Arc::new(NextYear), Duration::MAX) => {}
                 _ = progress.wait_for(|now| now.next_index >= before + 2) => {}

@@ -44,8 +44,11 @@ impl ConsensusService {
     fn check_caller_and_target<T>(&self, request: &Request<T>) -> Result<NodeId, Status> {
         let metadata = request.metadata();
         let value = |key: &str| metadata.get(key).and_then(|value| value.to_str().ok()).unwrap_or_default();
-        let (cluster, from, to) = (value(CLUSTER_KEY), value(FROM_KEY), value(TO_KEY));
-        let (own_cluster, own) = (&self.cluster, self.replicas.shared.node);
+        let cluster = value(CLUSTER_KEY);
+        let from = value(FROM_KEY);
+        let to = value(TO_KEY);
+        let own_cluster = &self.cluster;
+        let own = self.replicas.shared.node;
         if cluster != own_cluster || to != own.to_string() {
             return Err(Status::permission_denied(format!(
                 "this is node {own} of cluster {own_cluster:?}, but node {from:?} called node {to:?} of cluster \
@@ -147,7 +150,8 @@ impl Consensus for ConsensusService {
         request: Request<Streaming<v1::AppendRequest>>,
     ) -> Result<Response<Self::AppendStream>, Status> {
         self.check_caller_and_target(&request)?;
-        let (groups, roster) = (self.replicas.groups.clone(), self.replicas.shared.roster.clone());
+        let groups = self.replicas.groups.clone();
+        let roster = self.replicas.shared.roster.clone();
         let unsettled = self.replicas.vote_recovery.clone();
         let mut inbound = request.into_inner();
         // The group is named only in the first request. Do not wait for it before answering the call.
@@ -296,7 +300,8 @@ impl Consensus for ConsensusService {
     }
     async fn ping(&self, request: Request<v1::PingRequest>) -> Result<Response<v1::PingResponse>, Status> {
         let from = self.check_caller_and_target(&request)?;
-        let (shared, health) = (&self.replicas.shared, &self.replicas.peers.health);
+        let shared = &self.replicas.shared;
+        let health = &self.replicas.peers.health;
         health.record_report(from, NodeHealth::of(request.metadata()));
         let mut response = Response::new(v1::PingResponse { now: shared.clock_watch.reported_time(&*shared.clock).0 });
         health.own().attach(response.metadata_mut());

@@ -53,7 +53,8 @@ impl HealthMonitor {
     }
 
     pub(crate) async fn run(mut self) {
-        let (mut ticks, mut probes) = (tokio::time::interval(INTERVAL), JoinSet::new());
+        let mut ticks = tokio::time::interval(INTERVAL);
+        let mut probes = JoinSet::new();
         ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
         loop {
             ticks.tick().await;
@@ -68,9 +69,11 @@ impl HealthMonitor {
 
     fn check(&mut self) {
         let node = self.node.clone();
-        let (health, was_degraded) = (&node.peers.health, self.degraded_at.is_some());
+        let health = &node.peers.health;
+        let was_degraded = self.degraded_at.is_some();
         if health.has_suspects() || !self.groups.is_empty() {
-            let (reports, mut earlier) = (health.reports(), std::mem::take(&mut self.groups));
+            let reports = health.reports();
+            let mut earlier = std::mem::take(&mut self.groups);
             for group in node.groups.all() {
                 self.check_group(&group, &reports, earlier.remove(&group.id).unwrap_or_default());
             }
@@ -87,11 +90,15 @@ impl HealthMonitor {
             tracing::info!(event = "node_recovered", "this node is as fast as its peers again");
         }
         let cannot_lead = node.cannot_lead();
-        health.update_own(|own| (own.is_degraded, own.cannot_lead) = (is_degraded, cannot_lead));
+        health.update_own(|own| {
+            own.is_degraded = is_degraded;
+            own.cannot_lead = cannot_lead;
+        });
     }
 
     fn check_group(&mut self, group: &Group, reports: &HealthReports, mut found: Findings) {
-        let (voters, tolerated_ms) = (group.voters(), self.node.peers.health.tolerated_ms());
+        let voters = group.voters();
+        let tolerated_ms = self.node.peers.health.tolerated_ms();
         let better_than = |tolerated_ms| match voters.contains(&group.node) {
             true => reports.better_leaders(group.node, &voters, tolerated_ms),
             false => Vec::new(),

@@ -130,7 +130,8 @@ impl Heartbeats {
         let mut next = BTreeMap::new();
         let mut calls = Vec::new();
         for node in higher {
-            let (beats, last) = (beats.remove(&node).unwrap_or_default(), received.remove(&node));
+            let beats = beats.remove(&node).unwrap_or_default();
+            let last = received.remove(&node);
             if all || !beats.is_empty() || last.as_ref().is_some_and(|last| last.leads) {
                 calls.push(async move { Some((node, self.call(node, now, beats, last.unwrap_or_default()).await?)) });
             } else if let Some(last) = last {
@@ -184,11 +185,9 @@ impl Heartbeats {
             let agreed: &[u32] = if last.number == request.answer { &request.agreed } else { &[] };
             self.record_agreement(from, last.at, &last.groups, agreed);
         }
-        let (now, age, known) = (
-            self.clock_watch.reported_time(&*self.clock).0,
-            Some(self.peers.rollback_detector().own().into()),
-            self.peers.rollback_detector().recorded_age(from),
-        );
+        let now = self.clock_watch.reported_time(&*self.clock).0;
+        let age = Some(self.peers.rollback_detector().own().into());
+        let known = self.peers.rollback_detector().recorded_age(from);
         let memory = self.memory.own().1.into();
         if from > self.node {
             // This node has the lower id, so it sends heartbeats in its own calls, not in responses.

@@ -48,7 +48,8 @@ impl LogPins {
 
     /// Returns `false` if there are too many other archives.
     pub(crate) fn renew(&self, archive: u32, stored: LogPin) -> bool {
-        let (mut pins, now) = (self.live(), Instant::now());
+        let mut pins = self.live();
+        let now = Instant::now();
         let created_at = pins.remove(&archive).map_or(now, |pin| pin.created_at);
         pins.len() < ARCHIVES_MAX && pins.insert(archive, Pin { stored, created_at, renewed_at: now }).is_none()
     }

@@ -34,7 +34,8 @@ pub(crate) async fn run_log_retention(
     pins: Arc<LogPins>,
     mut stop: Stop,
 ) {
-    let (mut held, mut warned) = (Vec::new(), BTreeSet::new());
+    let mut held = Vec::new();
+    let mut warned = BTreeSet::new();
     loop {
         tokio::select! {
             () = tokio::time::sleep(PURGE_INTERVAL) => {}
@@ -144,7 +145,8 @@ pub(crate) async fn supervise_group(
     fail: watch::Sender<Option<String>>,
 ) {
     // The metrics change with every entry, so wait for snapshots instead. That channel closes when Raft ends.
-    let (metrics, mut snapshots) = (group.raft.metrics(), group.raft.watch_snapshot_progress());
+    let metrics = group.raft.metrics();
+    let mut snapshots = group.raft.watch_snapshot_progress();
     let mut asked = None;
     let mut is_gone = false;
     let reason = loop {

@@ -31,15 +31,18 @@ pub(crate) struct LogService {
 impl v1::log_service_server::LogService for LogService {
     async fn read_log(&self, request: Request<v1::ReadLogRequest>) -> Result<Response<v1::ReadLogResponse>, Status> {
         self.guard.require_operator(&request)?;
-        let (Replicas { groups, pins, shared, .. }, request) = (&self.replicas, request.into_inner());
+        let Replicas { groups, pins, shared, .. } = &self.replicas;
+        let request = request.into_inner();
         if request.ranges.len().max(request.pin.as_ref().map_or(0, |it| it.next_indexes.len()))
             > GROUPS_MAX as usize + 1
         {
             return Err(Status::invalid_argument("the request names too many groups"));
         }
-        let (directory, mut response) = (groups.get(GroupId::DIRECTORY)?.state.clone(), v1::ReadLogResponse::default());
-        (response.node, response.cluster, response.history) =
-            (shared.node, self.cluster.clone(), directory.progress().history);
+        let directory = groups.get(GroupId::DIRECTORY)?.state.clone();
+        let mut response = v1::ReadLogResponse::default();
+        response.node = shared.node;
+        response.cluster = self.cluster.clone();
+        response.history = directory.progress().history;
         if let Some(pin) = request.pin {
             if pin.history == response.history && !pins.renew(request.archive, pin) {
                 return Err(Status::resource_exhausted(format!(
@@ -52,7 +55,8 @@ impl v1::log_service_server::LogService for LogService {
         if request.ranges.is_empty() {
             response.replicas = groups.all().iter().map(|group| self.describe(group)).collect();
         }
-        let (deadline, mut room) = (Instant::now() + APPLY_TIMEOUT, RESPONSE_LEN);
+        let deadline = Instant::now() + APPLY_TIMEOUT;
+        let mut room = RESPONSE_LEN;
         for (range, left) in request.ranges.iter().zip((1..=request.ranges.len()).rev()) {
             if let (Ok(group), 1..) = (groups.get(GroupId(range.group)), room) {
                 let chunk = read_chunk(&group, range, room / left, deadline).await?;
@@ -69,7 +73,8 @@ impl v1::log_service_server::LogService for LogService {
 impl LogService {
     fn describe(&self, group: &Group) -> v1::ReplicaLog {
         let mut log = v1::ReplicaLog::default();
-        (log.group, log.unapplied_index) = (group.id.0, group.state.progress().next_index);
+        log.group = group.id.0;
+        log.unapplied_index = group.state.progress().next_index;
         log.first_index = group.log.purged().map_or(0, |purged| purged.index + 1);
         let next_index = group.log.last().map_or(0, |last| last.index + 1).max(log.unapplied_index);
         log.next_index = self.replicas.vote_recovery.may_campaign(group).then_some(next_index);
@@ -86,8 +91,10 @@ async fn read_chunk(
 ) -> std::io::Result<v1::LogChunk> {
     // After the deadline, the next poll gets the rest.
     let _ = timeout_at(deadline, group.state.watch().wait_for(|it| it.next_index >= range.wanted_index)).await;
-    let ((unapplied, checksum), mut chunk) = (group.state.checksum(), v1::LogChunk::default());
-    (chunk.group, chunk.next_index) = (range.group, range.first_index);
+    let (unapplied, checksum) = group.state.checksum();
+    let mut chunk = v1::LogChunk::default();
+    chunk.group = range.group;
+    chunk.next_index = range.first_index;
     // Only an applied entry is known to be committed.
     for (position, body) in group.log.read(range.first_index.min(unapplied), unapplied, len_max).await? {
         // After a purge, the log returns later entries.

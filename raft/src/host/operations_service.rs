@@ -29,8 +29,8 @@ impl Operations for OperationsService {
     async fn describe(&self, _: Request<v1::DescribeRequest>) -> Result<Response<v1::NodeDescription>, Status> {
         let mut description = self.description.clone();
         if let Some(clients) = &self.clients {
-            (description.clients_level, description.clients) =
-                (clients.level().unwrap_or_default(), clients.processes());
+            description.clients_level = clients.level().unwrap_or_default();
+            description.clients = clients.processes();
         }
         Ok(Response::new(description))
     }

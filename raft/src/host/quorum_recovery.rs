@@ -30,7 +30,8 @@ pub(super) fn is_last_replica(replicas: &Replicas, group: &Group) -> bool {
 /// cannot split, because removed nodes are refused by all others.
 pub(super) async fn continue_alone(replicas: Replicas, group: Arc<Group>) -> Result<(), String> {
     let change = async {
-        let (node, last) = (group.node, group.log.last());
+        let node = group.node;
+        let last = group.log.last();
         tracing::warn!(
             event = "planned_group_recovered",
             node,

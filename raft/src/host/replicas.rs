@@ -273,7 +273,8 @@ impl Replicas {
         let purged = self.wal.group(id).purged().map(|purged| purged.index);
         let fetched = self.peers.fetch_snapshot(id, peer, address, purged, &self.checkpoints).await;
         let received = fetched.map_err(|status| status.message().to_owned())?;
-        let (last, membership) = (received.meta.last_log_id, received.meta.last_membership);
+        let last = received.meta.last_log_id;
+        let membership = received.meta.last_membership;
         let installed = self.checkpoints.install(received.receiving, last, membership).await;
         installed.map_err(|error| error.to_string())
     }
@@ -512,7 +513,8 @@ mod tests {
     async fn a_lost_checkpoint_is_fetched_for_a_moved_group_while_the_log_has_entries() {
         let directory = tempfile::tempdir().expect("a temporary directory");
         let (node, _data) = start_single_node(directory.path()).await;
-        let (host, group) = (&node.replicas, GroupId(7));
+        let host = &node.replicas;
+        let group = GroupId(7);
         let log = host.wal.group(group);
         let at = |index| LogPosition { term: 6, node: 1, index };
         let entries = (0..6).map(|index| (at(index), EntryBody::Blank)).collect();

@@ -227,7 +227,8 @@ impl Reporter {
         let ((last_count, last_total), was_slow, doubts) = &mut self.disk;
         let new = u32::try_from(*count - *last_count).unwrap_or(u32::MAX);
         let mean = (*total - *last_total).checked_div(new).unwrap_or_default();
-        (*last_count, *last_total) = (*count, *total);
+        *last_count = *count;
+        *last_total = *total;
         let takes = mean.max(*under_way);
         if takes.is_zero() {
             // Nothing was written.
@@ -238,8 +239,10 @@ impl Reporter {
         if *doubts < SLOW_CHECKS {
             return None;
         }
-        (*was_slow, *doubts) = (is_slow, 0);
-        let (disk, sync_ms) = (name.clone(), u64::try_from(takes.as_millis()).unwrap_or(u64::MAX));
+        *was_slow = is_slow;
+        *doubts = 0;
+        let disk = name.clone();
+        let sync_ms = u64::try_from(takes.as_millis()).unwrap_or(u64::MAX);
         Some(if is_slow { Change::DiskSlow { disk, sync_ms } } else { Change::DiskFast { disk, sync_ms } })
     }
 
@@ -346,7 +349,8 @@ impl Reporter {
         }
         if !view.has_majority() {
             // The missing majority was logged.
-            (self.leaderless, self.logged_leaderless) = (None, true);
+            self.leaderless = None;
+            self.logged_leaderless = true;
             return None;
         }
         let since = *self.leaderless.get_or_insert(now);

@@ -58,7 +58,8 @@ impl StepDown {
 
     /// While this node cannot serve, transfers the leadership of every group to a voter that can, if there is one.
     pub(crate) async fn run(self: Arc<Self>) {
-        let (mut full, mut verdict) = (self.wal.watch_full(), self.clock_watch.subscribe());
+        let mut full = self.wal.watch_full();
+        let mut verdict = self.clock_watch.subscribe();
         loop {
             // An error means that the log or the clock monitor was dropped, so the node has stopped.
             let gone = tokio::select! {

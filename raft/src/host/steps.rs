@@ -107,7 +107,8 @@ pub(crate) async fn execute(replicas: &Replicas, id: GroupId, step: Step) -> Res
         }
         Step::TransferTo(node) => transfer_if_ready(&replicas.peers, &*find()?, node).await,
         Step::Drop(request) => {
-            let (replicas, seen) = (replicas.clone(), parse_expected_membership(request.seen)?);
+            let replicas = replicas.clone();
+            let seen = parse_expected_membership(request.seen)?;
             // Use a separate task, so that the removal completes even if the caller disconnects.
             let removed =
                 tokio::spawn(async move { replicas.remove_replica(id, seen, request.directory_applied).await });
@@ -257,7 +258,9 @@ mod tests {
     async fn replica_that_only_voted_forms_a_planned_group_and_keeps_its_term() {
         let directory = tempfile::tempdir().expect("a temporary directory");
         let (node, _data) = start_single_node(directory.path()).await;
-        let (replicas, id, timeout) = (&node.replicas, GroupId(7), Some(Duration::from_secs(60)));
+        let replicas = &node.replicas;
+        let id = GroupId(7);
+        let timeout = Some(Duration::from_secs(60));
         let vote = Ballot { term: 9, node: 2, committed: false };
         replicas.wal.group(id).save_vote(vote).await.expect("the disk is good");
         replicas.start_replica(id).await.expect("an empty replica starts");
@@ -301,7 +304,8 @@ mod tests {
         form(0).await.expect("a matching step succeeds");
 
         let add = |seen: LogId| {
-            let (node_id, address) = (2, "127.0.0.1:1".to_owned());
+            let node_id = 2;
+            let address = "127.0.0.1:1".to_owned();
             let seen = Some(convert::log_id_to_proto(&seen));
             execute(
                 &node.replicas,

@@ -84,7 +84,8 @@ impl Applicant {
     fn enrol_boxed(self, incoming: Incoming) -> BoxFuture<'static, Enrolment> {
         Box::pin(async move {
             let own = describe(&self.config, &self.name, self.incarnation);
-            let ((plans, mut planned), (stop, stopped)) = (mpsc::channel(1), oneshot::channel());
+            let (plans, mut planned) = mpsc::channel(1);
+            let (stop, stopped) = oneshot::channel();
             let guard = CertificateGuard::new(self.config.tls.as_ref());
             let operations = OperationsService { description: own.clone(), guard, clients: None, plans: Some(plans) };
             let mut server = tokio::spawn(serve(operations, self.config.clone(), incoming, stopped));
@@ -104,7 +105,9 @@ impl Applicant {
     /// Waits until a seed has a plan that names this node, or the seeds' cluster admits it.
     async fn follow_seeds(&self, own: &v1::NodeDescription) -> Enrolment {
         let admin_of = |seeds| Admin::new(GrpcCluster::new(seeds, self.connector.clone()), self.ids.clone());
-        let (admin, seeds, mut logged) = (admin_of(Vec::new()), own.seeds.iter().cloned().collect(), String::new());
+        let admin = admin_of(Vec::new());
+        let seeds = own.seeds.iter().cloned().collect();
+        let mut logged = String::new();
         let mut heard_at = tokio::time::Instant::now();
         loop {
             let found = admin.describe(&seeds).await;

@@ -124,7 +124,8 @@ impl NodeMetrics {
     pub fn not_caught_up(&self) -> Option<String> {
         let low_memory = || {
             let (measured, state) = self.sources.memory.measure();
-            let (used, limit) = (measured.used_bytes >> 20, measured.limit_bytes >> 20);
+            let used = measured.used_bytes >> 20;
+            let limit = measured.limit_bytes >> 20;
             (state >= MemoryState::Short)
                 .then(|| format!("the node uses {used} of {limit} MiB of memory: raise its limit"))
         };
@@ -396,8 +397,9 @@ impl MetricSources {
         if let Some(reason) = directory.staleness(STALENESS_MAX) {
             return Some(reason);
         }
-        let (own, desired, names) =
-            (directory.node, read_desired_placement(&directory.state), read_node_names(&directory.state));
+        let own = directory.node;
+        let desired = read_desired_placement(&directory.state);
+        let names = read_node_names(&directory.state);
         if desired.placements.is_empty() || desired.nodes.iter().all(|it| it.node.0 != own) {
             return Some("the cluster has not placed its groups, or registered this node, yet".to_owned());
         }

@@ -84,7 +84,8 @@ pub(super) async fn keep_name(
     peers: Arc<Peers>,
     cluster: Arc<GrpcCluster>,
 ) {
-    let (roster, id) = (peers.roster(), peers.roster().own_id());
+    let roster = peers.roster();
+    let id = peers.roster().own_id();
     let request =
         RegisterNamedNode { node: NodeNumber(id), name: name.clone(), address, incarnation: roster.incarnation() };
     let envelope = Envelope { request: None, command: DirectoryCommand::RegisterNamedNode(request) };
@@ -136,7 +137,8 @@ async fn is_same_cluster(cluster: &GrpcCluster, config: &NodeConfig, foreign: &m
         Err(_) => return false,
     };
     if foreign.as_ref() != Some(&theirs) {
-        let (node, ours) = (config.id, &config.cluster);
+        let node = config.id;
+        let ours = &config.cluster;
         tracing::error!(
             event = "foreign_cluster_refused",
             node,

@@ -85,7 +85,9 @@ async fn panic_in_a_proposer_ends_the_node() {
     }
     let shared = Shared { clock: Arc::new(BrokenClock), ..node.replicas.shared.clone() };
     let healthy = node.replicas.groups.get(GroupId::DIRECTORY).expect("every node hosts the directory");
-    let (raft, state, log) = (healthy.raft.clone(), healthy.state.clone(), healthy.log.clone());
+    let raft = healthy.raft.clone();
+    let state = healthy.state.clone();
+    let log = healthy.log.clone();
     let broken = crate::group::Group::start(healthy.id, raft, state, log, Default::default(), &shared);
     let proposing = async {
         loop {
@@ -105,10 +107,12 @@ async fn panic_in_a_proposer_ends_the_node() {
 async fn a_restart_finishes_an_interrupted_removal() {
     let directory = tempfile::tempdir().expect("a temporary directory");
     let (node, data) = start_single_node(directory.path()).await;
-    let (removed, damaged) = (GroupId(7), GroupId(8));
+    let removed = GroupId(7);
+    let damaged = GroupId(8);
     let at = |index| LogPosition { term: 1, node: 1, index };
     for (group, committed) in [(removed, None), (damaged, Some(at(5)))] {
-        let (log, checkpoints) = (node.replicas.wal.group(group), &node.replicas.checkpoints);
+        let log = node.replicas.wal.group(group);
+        let checkpoints = &node.replicas.checkpoints;
         let state = Arc::new(GroupState::open(group, checkpoints).await.expect("an empty state opens"));
         checkpoints.attach(state.clone(), log.clone()).await.expect("the disk is good");
         log.append(vec![(at(0), EntryBody::Blank)], Box::new(|_| {})).await.expect("the log takes entries");

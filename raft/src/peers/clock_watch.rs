@@ -144,7 +144,8 @@ fn drift_ms(wall_time: Timestamp, at: Instant, now: Timestamp) -> i64 {
 
 impl ClockWatch {
     pub(crate) fn new() -> Self {
-        let (state, verdict) = (Mutex::default(), watch::Sender::new(SkewStatus::default()));
+        let state = Mutex::default();
+        let verdict = watch::Sender::new(SkewStatus::default());
         Self { state, skew_status: verdict, stepped: Notify::new() }
     }
 
@@ -207,7 +208,8 @@ impl ClockWatch {
 
     /// The nodes without a recent sample.
     fn nodes_to_poll(&self, nodes: impl Iterator<Item = NodeId>) -> Vec<NodeId> {
-        let (state, now) = (self.lock(), Instant::now());
+        let state = self.lock();
+        let now = Instant::now();
         let is_fresh =
             |node: &NodeId| state.samples.get(node).is_some_and(|(_, at)| now.duration_since(*at) < INTERVAL);
         nodes.filter(|node| !is_fresh(node)).collect()
@@ -394,7 +396,8 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn stepped_clock_is_unusable_until_rechecked() {
-        let (watch, clock) = (ClockWatch::new(), FakeClock(Instant::now(), AtomicI64::new(0)));
+        let watch = ClockWatch::new();
+        let clock = FakeClock(Instant::now(), AtomicI64::new(0));
         assert_eq!(watch.log_timestamp(&clock), Err(ClockError::Unchecked));
         assert!(!run_check(&watch, &clock, false), "there are no samples");
         watch.record_sample(2, Some(0));
@@ -425,7 +428,8 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn unsampled_clock_is_trusted_only_when_alone() {
-        let (watch, clock) = (ClockWatch::new(), FakeClock(Instant::now(), AtomicI64::new(0)));
+        let watch = ClockWatch::new();
+        let clock = FakeClock(Instant::now(), AtomicI64::new(0));
         tokio::time::advance(1_000 * SAMPLE_AGE_MAX).await;
         assert!(!run_check(&watch, &clock, false) && watch.log_timestamp(&clock).is_err());
         let alone = ClockWatch::new();
@@ -438,7 +442,8 @@ mod tests {
     async fn slow_sample_counts_with_a_wider_tolerance() {
         for (ahead, counted) in [(250, 0), (700, 400), (-3_600_000, -3_599_700)] {
             let clock = FakeClock(Instant::now(), AtomicI64::new(10_000_000));
-            let (probe, halfway) = (OffsetProbe::begin(&clock), clock.now().0 + 500);
+            let probe = OffsetProbe::begin(&clock);
+            let halfway = clock.now().0 + 500;
             tokio::time::advance(Duration::from_secs(1)).await;
             assert_eq!(probe.end(&clock, halfway.saturating_add_signed(ahead)), Some(counted));
         }
@@ -446,7 +451,8 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn a_clock_that_is_off_stays_distrusted_while_there_are_no_samples() {
-        let (watch, clock) = (ClockWatch::new(), FakeClock(Instant::now(), AtomicI64::new(0)));
+        let watch = ClockWatch::new();
+        let clock = FakeClock(Instant::now(), AtomicI64::new(0));
         watch.record_sample(2, Some(-600));
         assert!(run_check(&watch, &clock, false) && watch.skew_status().is_skewed);
         tokio::time::advance(SAMPLE_AGE_MAX).await;
@@ -475,7 +481,8 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn jumped_clock_is_trusted_once_reverted_or_confirmed() {
         for leap in [7_200_000, -600_000] {
-            let (watch, clock) = (ClockWatch::new(), FakeClock(Instant::now(), AtomicI64::new(0)));
+            let watch = ClockWatch::new();
+            let clock = FakeClock(Instant::now(), AtomicI64::new(0));
             let set = |step: i64, other_ahead: Option<i64>| {
                 clock.1.store(step, Ordering::SeqCst);
                 watch.lock().reset_samples();

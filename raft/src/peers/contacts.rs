@@ -53,7 +53,8 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn node_becomes_unreachable_after_timeout_with_reason() {
-        let (contacts, span) = (Contacts::default(), Duration::from_secs(3));
+        let contacts = Contacts::default();
+        let span = Duration::from_secs(3);
         assert_eq!(contacts.unreachable_reason(2, span), Some(Unreached::Silent));
         contacts.record_contact(2);
         contacts.record_failure(2, Unreached::Refused);

@@ -90,10 +90,13 @@ impl PeerHealth {
 
     /// This node's report.
     pub(crate) fn own(&self) -> NodeHealth {
-        let (syncs, state) = (self.wal.instruments().sync_times(), self.state());
+        let syncs = self.wal.instruments().sync_times();
+        let state = self.state();
         let mut own = state.own.clone();
-        (own.sync_ms, own.sync_max_ms) = (millis(syncs.sustained()), millis(syncs.longest()));
-        (own.heartbeat_ms, own.election_timeout_ms) = (millis(self.timing.heartbeat), millis(self.timing.election_max));
+        own.sync_ms = millis(syncs.sustained());
+        own.sync_max_ms = millis(syncs.longest());
+        own.heartbeat_ms = millis(self.timing.heartbeat);
+        own.election_timeout_ms = millis(self.timing.election_max);
         own.round_trips_ms =
             state.links.iter().filter_map(|(node, link)| Some((*node, link.round_trip_ms()?))).collect();
         own
@@ -101,7 +104,8 @@ impl PeerHealth {
 
     /// This node's report, and the recent ones of its peers.
     pub(crate) fn reports(&self) -> HealthReports {
-        let (mut reports, age_max) = (HealthReports::default(), REPORT_INTERVAL + 2 * self.probe_timeout());
+        let mut reports = HealthReports::default();
+        let age_max = REPORT_INTERVAL + 2 * self.probe_timeout();
         reports.nodes.insert(self.node, self.own());
         for (node, link) in &self.state().links {
             if let Some((Some(report), at)) = &link.report

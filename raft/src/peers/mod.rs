@@ -100,11 +100,14 @@ impl Peers {
         connector: Arc<dyn Connector>,
         health: PeerHealth,
     ) -> Result<Self, tonic::metadata::errors::InvalidMetadataValue> {
-        let (channels, instruments) = (Mutex::default(), Arc::default());
-        let (cluster, address) = (cluster.parse()?, address.parse()?);
+        let channels = Mutex::default();
+        let instruments = Arc::default();
+        let cluster = cluster.parse()?;
+        let address = address.parse()?;
         let name = roster.name(roster.own_id()).map(|name| name.parse()).transpose()?;
         let broken_off = Mutex::default();
-        let (program_level, contacts) = (LEVEL_MAX, Contacts::default());
+        let program_level = LEVEL_MAX;
+        let contacts = Contacts::default();
         Ok(Self {
             cluster,
             address,
@@ -188,7 +191,8 @@ impl Peers {
 
     /// Exchanges health reports with a node. Returns its time, in milliseconds since the Unix epoch.
     pub(crate) async fn ping(self: &Arc<Self>, node: NodeId, timeout: Duration) -> Result<u64, ProbeResult> {
-        let (call, begun) = (self.call(node, String::new()), Instant::now());
+        let call = self.call(node, String::new());
+        let begun = Instant::now();
         let mut client = call.client(ConnectionKind::Appends).map_err(|_| ProbeResult::Failed)?;
         let mut request = call.request(v1::PingRequest {});
         self.health.own().attach(request.metadata_mut());

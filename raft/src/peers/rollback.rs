@@ -365,7 +365,9 @@ mod tests {
     async fn idle_node_keeps_writing_frames() {
         let directory = tempfile::tempdir().expect("a temporary directory");
         let (detector, _data) = open(directory.path(), 1).await;
-        let (detector, begun, (_running, stop)) = (Arc::new(detector), 1, crate::stop::channel());
+        let detector = Arc::new(detector);
+        let begun = 1;
+        let (_running, stop) = crate::stop::channel();
         assert_eq!(detector.wal.frames(), begun);
         tokio::spawn(detector.clone().write_idle_frames(stop));
         for _ in 0..10_000 {

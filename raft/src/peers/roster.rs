@@ -285,7 +285,8 @@ mod tests {
     #[test]
     fn name_is_pinned_to_its_id() {
         let roster = Roster::new(1, 10, &BTreeMap::new());
-        let (address, state) = ("b:1".to_owned(), NodeState::Active);
+        let address = "b:1".to_owned();
+        let state = NodeState::Active;
         roster.update(&[NodeRecord {
             node: vestibule_engine::NodeNumber(2),
             address,

@@ -36,7 +36,8 @@ pub(crate) async fn send(
     chunks: &mpsc::Sender<v1::SnapshotChunk>,
 ) -> Result<(), Status> {
     let mut header = Some(header);
-    let (mut taken_bytes, mut waited) = (0, Duration::ZERO);
+    let mut taken_bytes = 0;
+    let mut waited = Duration::ZERO;
     loop {
         let rows = reading.next_page().await.map_err(|error| Status::internal(error.to_string()))?;
         let is_last = rows.is_empty();
@@ -96,7 +97,8 @@ pub(crate) async fn receive(
     let meta = SnapshotMeta { last_log_id, last_membership: convert::membership_from_proto(&header.membership)? };
     let mut receiving = checkpoints.begin_receive(group).await.map_err(failed)?;
     loop {
-        let (row_count, digest) = (chunk.row_count, chunk.digest);
+        let row_count = chunk.row_count;
+        let digest = chunk.digest;
         let rows = chunk.rows.into_iter().map(|row| Row { key: row.key.into(), value: row.value.into() }).collect();
         receiving = checkpoints.put_page(receiving, rows).await.map_err(failed)?;
         if let Some(row_count) = row_count {

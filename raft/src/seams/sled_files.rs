@@ -191,7 +191,8 @@ fn numbered_files(directory: &Path, prefix: &str) -> io::Result<BTreeMap<u64, Pa
 
 /// Reads the locations of all leaves.
 fn read_metadata(directory: &Path) -> io::Result<Vec<Leaf>> {
-    let (mut snapshots, logs) = (numbered_files(directory, "snapshot_")?, numbered_files(directory, "log_")?);
+    let mut snapshots = numbered_files(directory, "snapshot_")?;
+    let logs = numbered_files(directory, "log_")?;
     let mut leaves = BTreeMap::new();
     let snapshot = snapshots.pop_last();
     if let Some((_, path)) = &snapshot {
@@ -222,7 +223,8 @@ fn read_metadata(directory: &Path) -> io::Result<Vec<Leaf>> {
 /// The body of the frame at the start of `bytes`, and the length of the whole frame.
 fn parse_frame(bytes: &[u8]) -> Option<(&[u8], usize)> {
     let head = bytes.first_chunk::<8>()?;
-    let [sum_low, sum_high] = [head[6], head[7]];
+    let sum_low = head[6];
+    let sum_high = head[7];
     if crc32fast::hash(&head[..6]).to_le_bytes()[..2] != [sum_low, sum_high] {
         return None;
     }
@@ -238,7 +240,9 @@ fn apply_metadata_frame(body: &[u8], leaves: &mut BTreeMap<u64, Leaf>) -> io::Re
     let decoded = zstd::stream::decode_all(body)?;
     let mut rest = &decoded[..];
     while !rest.is_empty() {
-        let [id, tree, place] = [read_number(&mut rest)?, read_number(&mut rest)?, read_number(&mut rest)?];
+        let id = read_number(&mut rest)?;
+        let tree = read_number(&mut rest)?;
+        let place = read_number(&mut rest)?;
         let first_key = read_bytes(&mut rest)?;
         let [size, slot @ ..] = place.to_be_bytes();
         let slot = slot.into_iter().fold(0, |slot, byte| slot << 8 | u64::from(byte));
@@ -345,7 +349,8 @@ mod tests {
 
         // Corrupt bytes throughout sled's files, including the leaves that hold tree names, where corruption would make
         // sled hang.
-        let (mut seen, mut unused) = (0, 0);
+        let mut seen = 0;
+        let mut unused = 0;
         for file in files(&directory) {
             let bytes = std::fs::read(&file).expect("the file can be read");
             let used: Vec<usize> = (0..bytes.len()).filter(|at| bytes[*at] != 0).collect();
@@ -373,7 +378,8 @@ mod tests {
     #[test]
     fn a_kill_while_sled_opens_loses_nothing() {
         let root = tempfile::tempdir().expect("a temporary directory");
-        let (first, killed) = (root.path().join("first"), root.path().join("killed"));
+        let first = root.path().join("first");
+        let killed = root.path().join("killed");
         fill(&first, 1);
         let rows = |store: &SledStore| {
             store.scan("g0.0", None, usize::MAX).now_or_never().expect("sled blocks").expect("the rows can be read")

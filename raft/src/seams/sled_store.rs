@@ -231,7 +231,8 @@ impl SledStore {
         let mut database = self.lock();
         // sled creates files by path, so it must be closed before the directories are renamed.
         *database = Database::new(None);
-        let (new, old) = (with_suffix(&self.directory, NEW_SUFFIX), with_suffix(&self.directory, OLD_SUFFIX));
+        let new = with_suffix(&self.directory, NEW_SUFFIX);
+        let old = with_suffix(&self.directory, OLD_SUFFIX);
         remove(&old)?;
         std::fs::rename(&self.directory, &old)?;
         std::fs::rename(&new, &self.directory)?;
@@ -282,7 +283,8 @@ fn finish_replacement(directory: &Path) -> io::Result<()> {
 /// The directory that holds the database now. It has another name after a crash between the two renames of a
 /// replacement.
 pub(crate) fn current_path(directory: &Path) -> PathBuf {
-    let (new, old) = (with_suffix(directory, NEW_SUFFIX), with_suffix(directory, OLD_SUFFIX));
+    let new = with_suffix(directory, NEW_SUFFIX);
+    let old = with_suffix(directory, OLD_SUFFIX);
     match (directory.exists(), old.exists(), new.exists()) {
         (false, true, true) => new,
         (false, true, false) => old,

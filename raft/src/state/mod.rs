@@ -102,7 +102,8 @@ impl DirtyBytes {
     }
 
     fn add(&self, bytes: u64) {
-        let (before, max) = (self.bytes.fetch_add(bytes, Ordering::Relaxed), self.bytes_max.load(Ordering::Relaxed));
+        let before = self.bytes.fetch_add(bytes, Ordering::Relaxed);
+        let max = self.bytes_max.load(Ordering::Relaxed);
         // Notify only once. If the changes cannot be written now, the next periodic checkpoint includes them.
         if before < max && before.saturating_add(bytes) >= max {
             self.due.notify_one();
@@ -179,7 +180,8 @@ impl DrainedChanges {
     /// Adds later changes.
     pub(crate) fn merge(&mut self, later: Self) {
         self.rows.merge(later.rows);
-        (self.last, self.membership) = (later.last, later.membership);
+        self.last = later.last;
+        self.membership = later.membership;
     }
 }
 
@@ -421,7 +423,8 @@ impl GroupState {
     }
 
     pub(crate) fn replace(&self, mut new: Applied) {
-        let (progress, log_time) = (new.progress(), new.machine.now());
+        let progress = new.progress();
+        let log_time = new.machine.now();
         let mut applied = self.write();
         new.machine.follow_up_to(applied.machine.program_level());
         *applied = new;

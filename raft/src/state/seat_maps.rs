@@ -66,7 +66,8 @@ mod tests {
         };
 
         // Each group holds one reference to the map, plus one per showtime.
-        let (first, second) = (with_two_dates(GroupId(1)), with_two_dates(GroupId(2)));
+        let first = with_two_dates(GroupId(1));
+        let second = with_two_dates(GroupId(2));
         assert_eq!(users(), 6);
         let restarted = machine::load(GroupId(2), second.rows().into_iter()).expect("the machine loads its own rows");
         assert_eq!((users(), restarted.digest()), (9, second.digest()));

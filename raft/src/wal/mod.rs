@@ -471,7 +471,8 @@ impl WalGroup {
                 Some(item) if item.on_flushed.is_none() => item.bodies = bodies,
                 _ => {
                     let bytes = record::record_len(1);
-                    let (group, is_whole) = (self.group, false);
+                    let group = self.group;
+                    let is_whole = false;
                     queue.push_back(PendingWrite {
                         group,
                         bodies,
@@ -491,7 +492,8 @@ impl WalGroup {
         let bytes: usize = entries.iter().map(|(_, body)| record::record_len(body.bytes().len())).sum();
         let entry_len_max = self.shared.config.entry_len_max();
         if let Some((position, body)) = entries.iter().find(|(_, body)| body.bytes().len() > entry_len_max) {
-            let (index, len) = (position.index, body.bytes().len());
+            let index = position.index;
+            let len = body.bytes().len();
             return Err(io::Error::other(format!("entry {index} has {len} bytes, more than {entry_len_max}")));
         }
         let want = u32::try_from(bytes.min(self.shared.config.queue_bytes_max)).unwrap_or(u32::MAX);
@@ -510,8 +512,10 @@ impl WalGroup {
                 })?;
                 bodies.push(RecordBody::Entry(position, body));
             }
-            let (group, is_whole) = (self.group, false);
-            let (on_flushed, space) = (Some(on_flushed), Some(space));
+            let group = self.group;
+            let is_whole = false;
+            let on_flushed = Some(on_flushed);
+            let space = Some(space);
             self.enqueue(PendingWrite { group, bodies, bytes, is_atomic: is_whole, on_flushed, space })?;
         }
         self.shared.record_appended_bytes(bytes);
@@ -634,7 +638,8 @@ impl WalGroup {
         self.shared.check_open()?;
         let bytes = bodies.iter().map(|body| record::record_len(record::payload_len(body))).sum();
         let (on_flushed, flushed) = flush_callback();
-        let (group, is_whole) = (self.group, false);
+        let group = self.group;
+        let is_whole = false;
         self.enqueue(PendingWrite {
             group,
             bodies,

@@ -60,7 +60,9 @@ impl WalGroup {
             let entries = entries.into_iter().map(|(position, body)| RecordBody::Entry(position, body));
             let bodies = [RecordBody::Truncate(log.purged)].into_iter().chain(entries).collect();
             let (on_flushed, flushed) = flush_callback();
-            let (group, on_flushed, space) = (self.group, Some(on_flushed), Some(space));
+            let group = self.group;
+            let on_flushed = Some(on_flushed);
+            let space = Some(space);
             self.enqueue(PendingWrite { group, bodies, bytes, is_atomic: true, on_flushed, space })?;
             flushed
         };
@@ -98,7 +100,8 @@ mod tests {
 
     /// Writes several segments, the first of which is pinned by one group's unpurged entries.
     async fn fill_with_pinned_segment(wal: &Wal) {
-        let (log, busy) = (wal.group(GROUP), wal.group(BUSY));
+        let log = wal.group(GROUP);
+        let busy = wal.group(BUSY);
         append(&log, 0..4, 700).await;
         log.save_vote(Ballot { term: 9, node: 2, committed: true }).await.expect("votes are saved");
         log.save_committed(Some(at(2))).expect("commit points are noted");
@@ -118,7 +121,9 @@ mod tests {
         assert!(segments > 4 && holders == [GROUP], "{segments} {holders:?}");
         assert!(wal.is_mostly_purged());
         let log = wal.group(GROUP);
-        let (before, vote, committed) = (read_all(&log).await, log.vote(), log.committed());
+        let before = read_all(&log).await;
+        let vote = log.vote();
+        let committed = log.committed();
         assert_eq!(log.move_up().await.expect("the disk works"), MovedUp::Done);
         append(&wal.group(BUSY), 400..401, 10).await;
         assert!(wal.oldest_segment_holders().0 <= 2, "{:?}", wal.oldest_segment_holders());
@@ -166,8 +171,10 @@ mod tests {
         fill_with_pinned_segment(&wal).await;
         let before = read_all(&wal.group(GROUP)).await;
         let files = segment_files(dir.path());
-        let (last, number) = (files.last().expect("there are segments"), files.len() as u64);
-        let (bytes, end) = (std::fs::read(last).expect("the file can be read"), end_of_frames(last, number));
+        let last = files.last().expect("there are segments");
+        let number = files.len() as u64;
+        let bytes = std::fs::read(last).expect("the file can be read");
+        let end = end_of_frames(last, number);
         let dir_before = crash_image(dir.path());
         assert_eq!(wal.group(GROUP).move_up().await.expect("the disk works"), MovedUp::Done);
         let written = std::fs::read(last).expect("the file can be read");
@@ -201,7 +208,9 @@ mod tests {
     async fn oversized_log_relocates_entries_that_pin_segments() {
         let directory = tempfile::tempdir().expect("a temporary directory");
         let (node, _data) = start_single_node_with(directory.path(), |config| {
-            (config.wal.segment_len, config.wal.ballast_len, config.segments_max) = (64 << 10, 64 << 10, 1);
+            config.wal.segment_len = 64 << 10;
+            config.wal.ballast_len = 64 << 10;
+            config.segments_max = 1;
         })
         .await;
         let wal = &node.replicas.wal;

@@ -66,7 +66,8 @@ fn decode(owner: Owner, slot: &[u8]) -> Result<(u64, PeerPositions), BadStamp> {
 
 /// Returns the newest valid slot with its generation, and the errors of any invalid slots.
 pub(super) fn newest_valid_slot(owner: Owner, bytes: &[u8]) -> (Option<(u64, PeerPositions)>, Vec<BadStamp>) {
-    let (mut good, mut bad) = (Vec::new(), Vec::new());
+    let mut good = Vec::new();
+    let mut bad = Vec::new();
     for slot in bytes.chunks(SLOT_LEN as usize) {
         match decode(owner, slot) {
             Ok(found) => good.push(found),
@@ -184,14 +185,15 @@ mod tests {
     #[test]
     fn newest_valid_slot_wins() {
         let sighting = |frames| PeerPosition { incarnation: 1 << 90 | 7, run: 5, frames };
-        let (older, newer) =
-            (PeerPositions::from([(1, sighting(10))]), PeerPositions::from([(1, sighting(11)), (3, sighting(4))]));
+        let older = PeerPositions::from([(1, sighting(10))]);
+        let newer = PeerPositions::from([(1, sighting(11)), (3, sighting(4))]);
         let mut bytes = vec![0; 2 * SLOT_LEN as usize];
         assert_eq!(newest_valid_slot(OWNER, &bytes), (None, Vec::new()), "nothing was written yet");
         let first = encode(OWNER, 2, &older);
         bytes[..first.len()].copy_from_slice(&first);
         assert_eq!(newest_valid_slot(OWNER, &bytes).0, Some((2, older.clone())));
-        let (second, at) = (encode(OWNER, 3, &newer), SLOT_LEN as usize);
+        let second = encode(OWNER, 3, &newer);
+        let at = SLOT_LEN as usize;
         bytes[at..at + second.len()].copy_from_slice(&second);
         assert_eq!(newest_valid_slot(OWNER, &bytes).0, Some((3, newer)));
         bytes[at + 60] ^= 1;

@@ -297,7 +297,8 @@ impl Reader<'_> {
                 self.added_bytes += body.bytes().len();
                 // Copy the entry: a slice would keep the whole segment in memory.
                 log.append_recovered(self.report.records, position, body.copied(), place).map_err(|due| {
-                    let (index, group) = (position.index, record.group);
+                    let index = position.index;
+                    let group = record.group;
                     Unreadable::Damaged(format!("found entry {index}, expected entry {due} of {group}"))
                 })?;
                 drop(log);
@@ -307,7 +308,10 @@ impl Reader<'_> {
                     resident::evict(&self.groups.values().cloned().collect::<Vec<_>>(), budget);
                 }
             }
-            RecordBody::Vote(ballot) => (log.vote, log.durable_vote) = (Some(ballot), Some(ballot)),
+            RecordBody::Vote(ballot) => {
+                log.vote = Some(ballot);
+                log.durable_vote = Some(ballot);
+            }
             RecordBody::Committed(position) => log.committed = position,
             RecordBody::Truncate(position) => log.truncate(position),
             RecordBody::Purge(position) => log.purge(position),

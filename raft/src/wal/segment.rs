@@ -86,7 +86,8 @@ pub(crate) async fn create_segment(disk: &dyn Disk, number: u64, owner: Owner, l
 
 /// Removes a segment from the log. Its file is recycled if there is no spare file or `has_ample_space` is set.
 pub(crate) async fn drop_segment(disk: &dyn Disk, number: u64, has_ample_space: bool) -> io::Result<()> {
-    let (name, names) = (segment_name(number), disk.list().await?);
+    let name = segment_name(number);
+    let names = disk.list().await?;
     if !names.iter().any(|name| name == SPARE_NAME) {
         disk.rename(&name, SPARE_NAME).await
     } else if has_ample_space && names.iter().filter(|name| name.ends_with(RECYCLED_SUFFIX)).count() < RECYCLED_MAX {

@@ -100,7 +100,8 @@ async fn entries_round_trip_across_segments() {
     let dir = tempfile::tempdir().expect("a temporary directory");
     let (wal, report) = open(dir.path()).await.expect("an empty directory is a log");
     assert_eq!(report, RecoveryReport::default());
-    let (log, other) = (wal.group(GROUP), wal.group(GroupId(4)));
+    let log = wal.group(GROUP);
+    let other = wal.group(GroupId(4));
     for start in (0..400).step_by(10) {
         append(&log, start..start + 10, 700).await;
         append(&other, start / 10..start / 10 + 1, 30).await;
@@ -361,7 +362,9 @@ async fn dropped_segments_are_recycled() {
     let (wal, _) = open(dir.path()).await.expect("the log opens");
     let log = wal.group(GROUP);
     // Keep the files open so that their inode numbers are not reused.
-    let (mut files, mut next, mut counts) = (BTreeMap::new(), 0, Vec::new());
+    let mut files = BTreeMap::new();
+    let mut next = 0;
+    let mut counts = Vec::new();
     for _ in 0..3 {
         while segment_files(dir.path()).len() < 5 {
             let deadline = std::time::Instant::now() + std::time::Duration::from_secs(20);

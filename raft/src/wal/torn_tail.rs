@@ -38,7 +38,8 @@ async fn clear_marker(disk: &dyn Disk) -> io::Result<()> {
 
 /// Removes the marker once all groups have recovered, unless the log is closed first.
 pub(super) async fn clear_marker_when_recovered(shared: Arc<Shared>) {
-    let (mut is_cut, mut stopping) = (shared.has_torn_tail.subscribe(), shared.stopping.subscribe());
+    let mut is_cut = shared.has_torn_tail.subscribe();
+    let mut stopping = shared.stopping.subscribe();
     let is_settled = async { is_cut.wait_for(|is_cut| !is_cut).await.is_ok() };
     let is_stopped = async { stopping.wait_for(|stopping| *stopping).await.is_err() };
     let is_settled = tokio::select! {

@@ -267,7 +267,8 @@ impl LogVerifier<'_> {
         if end > bytes.len() {
             return Err("a frame is longer than its segment".to_owned());
         }
-        let (mut records, mut links) = (Vec::new(), BTreeMap::new());
+        let mut records = Vec::new();
+        let mut links = BTreeMap::new();
         let mut at = start;
         for _ in 0..header.record_count {
             let (record, len, link) = record::decode_record(&bytes.slice(at..end)).map_err(|malformed| malformed.0)?;
@@ -321,7 +322,8 @@ impl LogVerifier<'_> {
                 RecordBody::Purge(_) | RecordBody::Vote(_) => (None, None),
             };
             if !is_linked {
-                (known.link, known.next_index) = (None, None);
+                known.link = None;
+                known.next_index = None;
                 self.report_damage(at, Some(record.group), index, "the record breaks the hash chain");
             }
             if let (Some(index), Some(due)) = (index, due_index)
@@ -386,7 +388,8 @@ mod tests {
     async fn stale_record_is_damage_unless_its_frame_may_be_torn() {
         let Sample { crashed, closed, starts } = sample().await;
         for (log, frame, is_damaged) in [(&crashed, 2, false), (&crashed, 1, true), (&closed, 2, true)] {
-            let (first, stale) = (starts[0] + FRAME_HEADER_LEN..starts[1], starts[frame] + FRAME_HEADER_LEN);
+            let first = starts[0] + FRAME_HEADER_LEN..starts[1];
+            let stale = starts[frame] + FRAME_HEADER_LEN;
             let report = verify_changed(log, is_damaged, |bytes| bytes.copy_within(first.clone(), stale)).await;
             let place = if is_damaged { (stale, Some(GROUP)) } else { (starts[frame], None) };
             for finding in &report.findings {

@@ -118,7 +118,8 @@ impl<T: Waiting> ProposalQueue<T> {
         self.lanes.change(|lanes| {
             lanes.is_closed = true;
             lanes.turns.clear();
-            (lanes.len, lanes.bytes) = (0, 0);
+            lanes.len = 0;
+            lanes.bytes = 0;
             std::mem::take(&mut lanes.lanes).into_values().flat_map(|lane| lane.waiting).collect()
         })
     }

@@ -125,7 +125,9 @@ fn flipped_bytes_are_never_served() {
     assert_eq!(load(root.path().join("untouched")), Ok(last));
 
     let used = nonzero_byte_offsets(&whole);
-    let (mut refused, mut older, mut exact) = (0, 0, 0);
+    let mut refused = 0;
+    let mut older = 0;
+    let mut exact = 0;
     let mut seed = 0x5eed_u64;
     for flip in 0..FLIPS {
         seed = seed.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);

@@ -91,7 +91,8 @@ async fn cluster_survives_node_failure_and_full_restart() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn full_queue_rejects_immediately_without_effect() {
     let world = TestCluster::with_config(3, |config| {
-        (config.proposals.len_max, config.proposals.batch_len_max) = (4, 2);
+        config.proposals.len_max = 4;
+        config.proposals.batch_len_max = 2;
     })
     .await;
     let cluster = world.client_with_all_seeds();

@@ -159,7 +159,8 @@ async fn late_reader_resyncs_from_state_without_gaps() {
 
     let mut from = 1;
     let mut times_late = 0;
-    let (mut known, mut read) = (BTreeSet::new(), Vec::<EventRecord>::new());
+    let mut known = BTreeSet::new();
+    let mut read = Vec::<EventRecord>::new();
     let mut more = None;
     let deadline = Instant::now() + TIMEOUT;
     while known.len() < ORGANISATION_COUNT {

@@ -32,7 +32,8 @@ async fn a_client_that_does_not_reach_the_leader_goes_through_another_node() {
     for request in 1..=20 {
         assert!(create_organisation(&*client, request).await.result.is_ok());
         let query = DirectoryQuery::Organisations;
-        let (asked, timeout) = (Consistency::Linearizable, Duration::from_secs(5));
+        let asked = Consistency::Linearizable;
+        let timeout = Duration::from_secs(5);
         let answer = (&*client as &dyn Cluster).query::<Directory>(GroupId::DIRECTORY, &query, asked, timeout);
         answer.await.expect("the leader answers through another node");
     }

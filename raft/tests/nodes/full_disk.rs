@@ -9,7 +9,8 @@ use vestibule_engine::GroupId;
 #[ignore = "long: just long"]
 async fn long_a_follower_without_room_for_its_log_waits_for_room() {
     let world = TestCluster::with_config(3, |config| {
-        (config.wal.segment_len, config.wal.ballast_len) = (16 << 10, 32 << 10);
+        config.wal.segment_len = 16 << 10;
+        config.wal.ballast_len = 32 << 10;
     })
     .await;
     let cluster = world.client_with_all_seeds();

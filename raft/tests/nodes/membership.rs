@@ -140,7 +140,8 @@ async fn only_one_of_two_concurrent_drains_succeeds() {
     assert!(create_organisation(&*cluster, 1).await.result.is_ok());
 
     // Either node may be drained, but not both.
-    let (first, second) = (world.admin(), world.admin());
+    let first = world.admin();
+    let second = world.admin();
     let (first, second) = tokio::join!(first.drain(1, false), second.drain(2, false));
     let drained = match (&first, &second) {
         (Ok(_), Err(AdminError::TooFewNodes { node: 2, left: 2 })) => 1,
@@ -395,7 +396,8 @@ async fn a_showtime_whose_gateway_died_is_finished() {
     })
     .await;
     // Its group has the setting too.
-    let (of, asked) = (showtime.showtime, ShardQuery::AccessibleHours(showtime.showtime));
+    let of = showtime.showtime;
+    let asked = ShardQuery::AccessibleHours(showtime.showtime);
     let cluster: &dyn Cluster = &*cluster;
     let hours = cluster.query::<Shard>(of.group(), &asked, Consistency::Linearizable, TIMEOUT).await;
     assert_eq!(hours.expect("an answer").0, ShardAnswer::AccessibleHours(Some(48)));
@@ -434,7 +436,8 @@ async fn simultaneous_clock_jumps_do_not_advance_log_time() {
 async fn planned_groups_that_lose_their_nodes_do_not_block_growth() {
     use vestibule_engine::{Directory, DirectoryCommand, Envelope, NodeNumber, PlanGroups, SetPlacement};
     let mut world = TestCluster::with_nodes(3).await;
-    let (admin, client) = (world.admin(), world.client_with_all_seeds());
+    let admin = world.admin();
+    let client = world.client_with_all_seeds();
     let are_placed = || async { (admin.placements().await.ok()?.len() > GROUPS as usize).then_some(()) };
     eventually("the first groups are placed on the founders", are_placed).await;
     for id in 4..=6 {
@@ -458,7 +461,8 @@ async fn planned_groups_that_lose_their_nodes_do_not_block_growth() {
         replied.expect("a reply").0.result.is_ok()
     };
     let place = |group, voters: [u64; 3]| {
-        let (group, voters) = (GroupId(group), voters.map(NodeNumber).into());
+        let group = GroupId(group);
+        let voters = voters.map(NodeNumber).into();
         DirectoryCommand::SetPlacement(SetPlacement { group, voters, expected_version: Some(0) })
     };
     let mut count = GROUPS + 2;
@@ -479,7 +483,8 @@ async fn planned_groups_that_lose_their_nodes_do_not_block_growth() {
         admin.remove_node(id, false).await.expect("the node is being removed");
     }
     eventually("all groups get showtimes, on the remaining nodes", || async {
-        let (overview, plan) = (admin.overview().await, admin.group_plan().await.ok()?);
+        let overview = admin.overview().await;
+        let plan = admin.group_plan().await.ok()?;
         (plan.count == count && overview.present().len() == 3 && overview.differences().is_empty()).then_some(())
     })
     .await;

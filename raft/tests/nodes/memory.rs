@@ -118,7 +118,8 @@ async fn low_memory_node_blocks_growth_but_not_sales() {
 
     let mut requests = 10..;
     let refused = eventually("a venue is refused", || {
-        let (cluster, request) = (cluster.clone(), requests.next().expect("the range is unbounded"));
+        let cluster = cluster.clone();
+        let request = requests.next().expect("the range is unbounded");
         async move {
             let begun = Instant::now();
             let refused = propose_to_directory(&cluster, request, venue()).await.err()?;
@@ -134,7 +135,8 @@ async fn low_memory_node_blocks_growth_but_not_sales() {
     assert!(propose_to_directory(&cluster, 5, small).await.is_ok_and(|reply| reply.result.is_ok()));
 
     // Queue joins are the last to be rejected.
-    let (showtime, shard) = (accepted.showtime, accepted.showtime.group());
+    let showtime = accepted.showtime;
+    let shard = accepted.showtime.group();
     let open = Envelope { request: None, command: ShardCommand::OpenQueue(OpenQueue { showtime }) };
     let opened = (&*cluster as &dyn Cluster).propose::<Shard>(shard, &open, TIMEOUT).await;
     assert!(opened.is_ok_and(|(reply, _)| reply.result.is_ok()));
@@ -142,7 +144,8 @@ async fn low_memory_node_blocks_growth_but_not_sales() {
     world.memories[&short].0.store(95, Ordering::SeqCst);
     let mut buyers = 2..;
     let refused = eventually("new buyers are refused a place in the line", || {
-        let (cluster, buyer) = (cluster.clone(), buyers.next().expect("the range is unbounded"));
+        let cluster = cluster.clone();
+        let buyer = buyers.next().expect("the range is unbounded");
         async move { join(&cluster, showtime, buyer).await.err() }
     });
     assert!(matches!(refused.await, ProposeError::ShortOfMemory(_)));
@@ -152,7 +155,8 @@ async fn low_memory_node_blocks_growth_but_not_sales() {
     // The node has got more memory.
     world.memories[&short].0.store(20, Ordering::SeqCst);
     let late = eventually("a venue is accepted", || {
-        let (cluster, request) = (cluster.clone(), requests.next().expect("the range is unbounded"));
+        let cluster = cluster.clone();
+        let request = requests.next().expect("the range is unbounded");
         async move { propose_to_directory(&cluster, request, venue()).await.ok() }
     });
     assert!(late.await.result.is_ok());

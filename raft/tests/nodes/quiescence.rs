@@ -53,7 +53,8 @@ async fn groups_quiesce_wake_for_a_command_and_outlive_their_leaders() {
     eventually("all groups are quiescent on all nodes again", || async { all_quiescent(&world) }).await;
     // A read wakes the group in the same way.
     let cluster_of_all: &dyn Cluster = &*cluster;
-    let (question, now) = (DirectoryQuery::Groups, Consistency::Linearizable);
+    let question = DirectoryQuery::Groups;
+    let now = Consistency::Linearizable;
     let groups = cluster_of_all.query::<Directory>(GroupId::DIRECTORY, &question, now, TIMEOUT);
     groups.await.expect("an answer comes");
     assert_eq!(metric_values(&world, "group_term"), terms);

@@ -21,7 +21,8 @@ async fn cluster_with_rolled_back_node(organisations: std::ops::Range<u128>) -> 
         (applied_next_index(&world, 3) >= applied_next_index(&world, 1)).then_some(())
     })
     .await;
-    let (directory, earlier) = (world.directory_of(3), world.root.path().join("earlier"));
+    let directory = world.directory_of(3);
+    let earlier = world.root.path().join("earlier");
     world.stop(3).await;
     copy(&directory, &earlier);
     world.restart(3).await;

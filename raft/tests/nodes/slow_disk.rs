@@ -65,7 +65,8 @@ async fn long_a_slow_disk_on_one_follower_does_not_slow_commits() {
         slow_down(followers[0], Duration::ZERO);
     }
     let (leader, followers, with_one) = undisturbed.expect("the slow node disturbed the others every time");
-    let (slow, other) = (followers[0], followers[1]);
+    let slow = followers[0];
+    let other = followers[1];
     // The slow node still catches up in the end.
     wait_until_caught_up(&world, slow, leader).await;
     // To prove that the delay works: with two slow followers there is no fast majority.
@@ -91,7 +92,8 @@ fn directory_metric(node: &Node, name: &str) -> u64 {
 fn start_load(world: &TestCluster, first: u128) -> (Arc<AtomicBool>, Vec<tokio::task::JoinHandle<()>>) {
     let is_over = Arc::<AtomicBool>::default();
     let askers = (0..CLIENTS).map(|asker| {
-        let (cluster, is_over) = (world.client_with_all_seeds(), is_over.clone());
+        let cluster = world.client_with_all_seeds();
+        let is_over = is_over.clone();
         tokio::spawn(async move {
             let mut request = first + asker;
             while !is_over.load(Ordering::Relaxed) {
@@ -152,7 +154,8 @@ async fn long_the_leaders_log_does_not_grow_for_a_follower_that_cannot_keep_up()
     const SEGMENTS_MAX: u64 = 16;
     let world = TestCluster::with_config(3, |config| {
         // With slow syncs of one kilobyte each, the follower writes less than it is sent.
-        (config.wal.segment_len, config.wal.frame_bytes_max) = (SEGMENT_LEN, 1 << 10);
+        config.wal.segment_len = SEGMENT_LEN;
+        config.wal.frame_bytes_max = 1 << 10;
         config.segments_max = 1;
     })
     .await;

@@ -252,7 +252,8 @@ async fn log_ending_before_checkpoint_is_reported() {
         std::fs::write(file, bytes).expect("files can be written");
     }
     let report = verify_with_retry(&path).expect("verification runs");
-    let (end, next) = (report.log_ends[&GroupId::DIRECTORY], report.checkpoints[&GroupId::DIRECTORY]);
+    let end = report.log_ends[&GroupId::DIRECTORY];
+    let next = report.checkpoints[&GroupId::DIRECTORY];
     assert!(end < next, "{report:?}");
     let of_group = report.findings.iter().filter(|found| found.group == Some(GroupId::DIRECTORY));
     let reasons: Vec<_> = of_group.map(|found| &found.reason).collect();
@@ -290,7 +291,9 @@ async fn checkpoints_are_found_where_a_replacement_was_cut_short() {
     let whole = verify_with_retry(&path).expect("verification runs");
     assert!(whole.findings.is_empty() && whole.rows > 600, "{whole:?}");
 
-    let (there, old, new) = (path.join("checkpoint"), path.join("checkpoint.old"), path.join("checkpoint.new"));
+    let there = path.join("checkpoint");
+    let old = path.join("checkpoint.old");
+    let new = path.join("checkpoint.new");
     std::fs::rename(&there, &old).expect("directories can be renamed");
     assert_eq!(
         verify_with_retry(&path).expect("verification runs"),

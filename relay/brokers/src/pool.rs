@@ -81,7 +81,10 @@ impl<C: Client> Pool<C> {
         let sent = loop {
             let Some([first, rest @ ..]) = messages.get(*published..) else { break Ok(()) };
             match self.client.send(&mut link, first, rest).await {
-                Ok(count) => (*published, used_at) = (*published + count, Instant::now()),
+                Ok(count) => {
+                    *published = *published + count;
+                    used_at = Instant::now();
+                }
                 Err(failure) => break Err(failure),
             }
         };

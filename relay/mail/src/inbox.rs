@@ -143,7 +143,8 @@ impl Inbox {
         if self.server.security != Security::StartTls {
             client.read_response().await?;
         }
-        let (login, secret) = (&self.login, self.login.secret().await?);
+        let login = &self.login;
+        let secret = self.login.secret().await?;
         let session = match login.is_oauth() {
             true => client.authenticate("XOAUTH2", ImapXoauth2::new(&login.user, &secret)).await,
             false => client.login(&login.user, &secret).await,

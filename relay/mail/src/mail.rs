@@ -137,7 +137,8 @@ impl Mail {
     }
 
     fn body(&self, message_id: &str) -> io::Result<MimePart<'static>> {
-        let (mut markup, mut pictures) = (clean_lines(&self.html), Vec::new());
+        let mut markup = clean_lines(&self.html);
+        let mut pictures = Vec::new();
         for part in &self.inline {
             let name = &part.name;
             let id = if name.contains('@') { name.clone() } else { format!("{name}.{message_id}") };

@@ -107,7 +107,8 @@ async fn user_input_cannot_inject_headers_or_recipients() {
         for field in [&mut mail.subject, &mut mail.from_name, &mut mail.text, &mut mail.attachments[0].name] {
             *field = text.to_owned();
         }
-        (mail.to_name, mail.reply_to) = (Some(text.to_owned()), Some(text.to_owned()));
+        mail.to_name = Some(text.to_owned());
+        mail.reply_to = Some(text.to_owned());
         smtp.send(&mail).await.unwrap();
 
         let got = server.mails().pop().unwrap();
@@ -144,7 +145,8 @@ async fn smtp_rejections_are_classified() {
 async fn tls_needs_a_trusted_server_and_the_right_password() {
     let (certificate, key, file) = certificate();
     let Some(server) = SmtpServer::start_secured(&certificate, &key).await else { return };
-    let (mail, trust) = (mail("jörg@mail.example"), format!("ca_file = {:?}", file.path()));
+    let mail = mail("jörg@mail.example");
+    let trust = format!("ca_file = {:?}", file.path());
     for (port, security) in [(server.port(), "starttls"), (server.tls_port(), "tls")] {
         let send = async |password: &str, trust: &str| {
             let more = format!("security = '{security}'\nuser = '{}'\npassword = '{password}'\n{trust}", server.user());
@@ -185,7 +187,8 @@ fn settings_are_checked_before_anything_is_sent() {
 #[tokio::test]
 async fn server_failures_are_retryable() {
     let server = FakeSmtp::start().await;
-    let (smtp, mail) = (smtp(server.port(), PLAIN), mail("ann@mail.example"));
+    let smtp = smtp(server.port(), PLAIN);
+    let mail = mail("ann@mail.example");
     for trouble in [Trouble::Killed, Trouble::Full, Trouble::Wrong, Trouble::Wrong, Trouble::Wrong] {
         smtp.send(&mail).await.unwrap();
         server.trouble(Some(trouble));
@@ -204,7 +207,8 @@ async fn server_failures_are_retryable() {
 async fn reply_to_the_message_may_take_minutes() {
     use tokio::io::{AsyncBufReadExt, AsyncWriteExt, BufReader};
     let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
-    let (smtp, mail) = (smtp(listener.local_addr().unwrap().port(), PLAIN), mail("ann@mail.example"));
+    let smtp = smtp(listener.local_addr().unwrap().port(), PLAIN);
+    let mail = mail("ann@mail.example");
     let server = async {
         let mut lines = BufReader::new(listener.accept().await.unwrap().0).lines();
         for reply in ["220 Hello", "250 EHLO", "250 MAIL", "250 RCPT", "354 DATA"] {
@@ -223,7 +227,8 @@ async fn reply_to_the_message_may_take_minutes() {
 #[tokio::test]
 async fn closed_idle_connection_is_replaced() {
     let server = FakeSmtp::start().await;
-    let (smtp, mail) = (smtp(server.port(), PLAIN), mail("ann@mail.example"));
+    let smtp = smtp(server.port(), PLAIN);
+    let mail = mail("ann@mail.example");
     smtp.send(&mail).await.unwrap();
     assert!(server.is_connected());
     server.trouble(Some(Trouble::Killed));
@@ -241,7 +246,8 @@ async fn closed_idle_connection_is_replaced() {
 #[tokio::test]
 async fn reply_to_cancelled_send_is_not_reused() {
     let server = FakeSmtp::start().await;
-    let (smtp, first) = (smtp(server.port(), PLAIN), mail("ann@mail.example"));
+    let smtp = smtp(server.port(), PLAIN);
+    let first = mail("ann@mail.example");
     smtp.send(&first).await.unwrap();
     server.trouble(Some(Trouble::Slow));
     tokio::time::timeout(Duration::from_millis(50), smtp.send(&first)).await.unwrap_err();

@@ -160,8 +160,8 @@ impl Backlog {
         let state = self.lanes.get_mut(&lane)?;
         let is_live = state.failure.is_none();
         receiver.jobs += 1;
-        (state.due, state.job) =
-            (None, Some(if is_live { InFlight::Live } else { InFlight::Parked { has_more: false } }));
+        state.due = None;
+        state.job = Some(if is_live { InFlight::Live } else { InFlight::Parked { has_more: false } });
         let messages = state.waiting.iter().take(JOB_LEN_MAX).map(|(message, _)| message.clone());
         Some(Job {
             lane,
@@ -259,7 +259,9 @@ impl Backlog {
     pub(super) fn finish_drained(&mut self, lane: Lane, now: Instant) {
         if let Some(state) = self.lanes.get_mut(&lane).filter(|it| it.job == Some(InFlight::Parked { has_more: false }))
         {
-            (state.failure, state.failing, state.has_failed_retry) = (None, None, false);
+            state.failure = None;
+            state.failing = None;
+            state.has_failed_retry = false;
             self.to_park.remove(&lane);
         }
         self.finish_job(lane, Some(now));
@@ -277,14 +279,17 @@ impl Backlog {
 
     /// Returns the messages to park with one command. They stay buffered until [`Self::remove_completed`] is called.
     pub(super) fn begin_parking(&mut self) -> Vec<ParkDelivery> {
-        let (mut all, mut count, mut len) = (Vec::new(), 0, 0);
+        let mut all = Vec::new();
+        let mut count = 0;
+        let mut len = 0;
         for lane in &self.to_park {
             let Some(state) = self.lanes.get_mut(lane).filter(|state| state.job != Some(InFlight::Live)) else {
                 continue;
             };
             let fitting = state.waiting.iter().map(|(message, _)| message).take_while(|message| {
                 let fits = count < MESSAGES_PER_COMMAND_MAX && len < COMMAND_LEN;
-                (count, len) = (count + 1, len + vestibule_engine::codec::encode(message).len());
+                count = count + 1;
+                len = len + vestibule_engine::codec::encode(message).len();
                 fits
             });
             let messages: Vec<OutboxMessage> = fitting.cloned().collect();

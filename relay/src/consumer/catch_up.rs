@@ -25,7 +25,8 @@ const TRANSFER_PARTS: u64 = 1 << 62;
 pub(super) async fn catch_up(target: &GroupSink, gap: Gap, out: &Sender<ReadBatch>) -> Result<(), CallError> {
     // Offers come first, because they expire.
     catch_up_on_offers(target, gap, out).await?;
-    let (cluster, group) = (&target.context.cluster, target.group);
+    let cluster = &target.context.cluster;
+    let group = target.group;
     let request =
         async |query| Ok::<_, CallError>(cluster.ask_shard(group, &query, Consistency::Linearizable).await?.0);
     let ShardAnswer::Showtimes(showtimes) = request(ShardQuery::Showtimes).await? else {
@@ -39,7 +40,8 @@ pub(super) async fn catch_up(target: &GroupSink, gap: Gap, out: &Sender<ReadBatc
         let cancellation = cluster.showtime_terms(id, Consistency::Linearizable).await?.and_then(|it| it.cancellation);
         let filter =
             OrderFilter { organisation: view.organisation, showtime: Some(id), limit: 200, ..OrderFilter::default() };
-        let (with_transfers, mut before) = (cluster.orders_with_transfers(id).await?, None);
+        let with_transfers = cluster.orders_with_transfers(id).await?;
+        let mut before = None;
         loop {
             let (orders, next) = cluster.orders(group, OrderFilter { before, ..filter.clone() }).await?;
             let mut missed = MissedEvents::new(target, gap, id);
@@ -64,7 +66,8 @@ pub(super) async fn catch_up(target: &GroupSink, gap: Gap, out: &Sender<ReadBatc
 }
 
 async fn catch_up_on_offers(target: &GroupSink, gap: Gap, out: &Sender<ReadBatch>) -> Result<(), CallError> {
-    let (cluster, group) = (&target.context.cluster, target.group);
+    let cluster = &target.context.cluster;
+    let group = target.group;
     let mut after = None;
     loop {
         let page = cluster.waitlist_offers(group, after).await?;
@@ -103,7 +106,8 @@ impl<'a> MissedEvents<'a> {
     /// Routes an event if it happened during the gap. `part` maps the deliverer's part number to a unique one.
     async fn add(&mut self, event: Option<(Timestamp, Event)>, part: impl Fn(u64) -> u64) {
         let Some((at, event)) = event.filter(|(at, _)| (self.gap.from..=self.gap.to).contains(at)) else { return };
-        let (sequence, showtime) = (self.gap.sequence, Some(self.showtime));
+        let sequence = self.gap.sequence;
+        let showtime = Some(self.showtime);
         let record = EventRecord { sequence, at, showtime, event, chain: [0; 32] };
         for (lane, routed) in route(self.target, &record).await {
             self.read.messages.push((lane, OutboxMessage { record: record.clone(), part: part(routed) }));
@@ -151,7 +155,10 @@ fn synthesise_events(
     view: &OrderView,
     cancellation: Option<&Cancellation>,
 ) -> [Option<(Timestamp, Event)>; PARTS as usize] {
-    let (order, user, places, total) = (view.order, view.user, view.places.clone(), view.total);
+    let order = view.order;
+    let user = view.user;
+    let places = view.places.clone();
+    let total = view.total;
     let mut succeeded = view.payments.iter().filter(|payment| payment.outcome == PaymentOutcome::Succeeded);
     let paid = succeeded.clone().rfind(|payment| !payment.refund);
     let refund = succeeded.rfind(|payment| payment.refund);

@@ -106,7 +106,8 @@ mod tests {
 
     #[test]
     fn delivery_under_an_earlier_lease_counts_for_the_rest_of_its_hour() {
-        let (start, minute) = (Instant::now(), Duration::from_secs(60));
+        let start = Instant::now();
+        let minute = Duration::from_secs(60);
         let mut overflow = Overflow::new(start);
         overflow.note_delivery(1, 50 * minute, start);
         overflow.note_delivery(2, 70 * minute, start);

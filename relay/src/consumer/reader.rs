@@ -35,7 +35,8 @@ pub(super) async fn read(target: GroupSink, gap: Option<Gap>, acknowledged: Sequ
     while out.send(ReadBatch { through: Some(next - 1), ..ReadBatch::default() }).await.is_ok() {
         let mut chunks = target.context.cluster.watch(target.group, next).ready_chunks(CHUNK_LEN);
         while let Ok(chunk) = timeout(WATCH_IDLE_TIMEOUT, chunks.next()).await {
-            let (mut read, mut is_broken) = (ReadBatch::default(), chunk.is_none());
+            let mut read = ReadBatch::default();
+            let mut is_broken = chunk.is_none();
             for item in chunk.into_iter().flatten() {
                 match item {
                     Ok(record) => {

@@ -56,7 +56,9 @@ pub(super) async fn send(target: GroupSink, lease_state: Arc<LeaseState>, job: J
 
 async fn work(target: &GroupSink, lease_state: &LeaseState, job: Job) -> JobReport {
     let Job { lane, messages, has_failed_retry, abandoned } = job;
-    let (context, deliverer, options) = (&target.context, &target.deliverer, target.deliverer.manner());
+    let context = &target.context;
+    let deliverer = &target.deliverer;
+    let options = target.deliverer.manner();
     let mut report = JobReport {
         lane,
         parked: None,
@@ -116,7 +118,8 @@ async fn work(target: &GroupSink, lease_state: &LeaseState, job: Job) -> JobRepo
             // Without `parked`, the worker does not take the lane for empty.
             Err(paused) => return JobReport { parked: None, paused, ..report },
         };
-        let (at, called_at) = (context.clock.now(), Instant::now());
+        let at = context.clock.now();
+        let called_at = Instant::now();
         let spans = spans::start(deliverer.sink(), batch);
         let sent = deliverer.send(target.group, lane, batch).await;
         drop(permit);
@@ -133,7 +136,8 @@ async fn work(target: &GroupSink, lease_state: &LeaseState, job: Job) -> JobRepo
             let took = u32::try_from(called_at.elapsed().as_millis()).unwrap_or(u32::MAX);
             let tried = batch.iter().take(count + 1).enumerate().filter(|_| options.is_shared);
             report.attempts.extend(tried.map(|(index, Delivery { parcel: message, .. })| {
-                let (receiver, is_delivered) = (lane.receiver, index < arrived);
+                let receiver = lane.receiver;
+                let is_delivered = index < arrived;
                 DeliveryAttempt {
                     receiver,
                     parcel: message.clone(),
@@ -145,7 +149,8 @@ async fn work(target: &GroupSink, lease_state: &LeaseState, job: Job) -> JobRepo
             }));
         }
         if let Sent::Until(_, failure) = sent {
-            (report.failure, report.failed) = (Some(failure), Some(batch[count].parcel.clone()));
+            report.failure = Some(failure);
+            report.failed = Some(batch[count].parcel.clone());
         }
         if report.failure.is_some() || begun.elapsed() >= JOB_TIME {
             break;

@@ -24,7 +24,8 @@ const STARTUP_GRACE: Duration = Duration::from_secs(30);
 
 /// Serves a sink until the relay stops.
 pub(crate) async fn serve_sink(target: GroupSink) {
-    let (mut is_logged, begun) = (false, Instant::now());
+    let mut is_logged = false;
+    let begun = Instant::now();
     loop {
         let taken = tokio::select! {
             biased;
@@ -94,7 +95,8 @@ async fn acquire_lease(target: &GroupSink) -> Result<SinkWorker, CallError> {
 }
 
 async fn lease(target: &GroupSink, length: Duration) -> Result<Option<SinkWorker>, CallError> {
-    let (owner, asked_at) = (target.context.ids.draw(), Instant::now());
+    let owner = target.context.ids.draw();
+    let asked_at = Instant::now();
     let request = LeaseSink { sink: target.sink(), owner, seconds: length.as_secs() as u32 };
     Ok(
         match target

@@ -109,7 +109,8 @@ impl SinkWorker {
 
     /// Works until there is nothing to do, the relay stops, or the lease is lost.
     pub(super) async fn run(mut self) -> Result<(), CallError> {
-        let (target, concurrency) = (self.target.clone(), self.target.deliverer.manner().at_once);
+        let target = self.target.clone();
+        let concurrency = self.target.deliverer.manner().at_once;
         self.read_parked().await?;
         let (out, mut reads) = mpsc::channel(4);
         self.background_tasks.spawn(read(target.clone(), self.gap, self.acknowledged, out));
@@ -208,8 +209,9 @@ impl SinkWorker {
 
     fn handle_report(&mut self, report: JobReport) {
         let JobReport { lane, parked, delivered, failure, failed, paused, attempts: tries } = report;
-        let (now, context, options) =
-            (Instant::now(), Arc::clone(&self.target.context), self.target.deliverer.manner());
+        let now = Instant::now();
+        let context = Arc::clone(&self.target.context);
+        let options = self.target.deliverer.manner();
         self.backlog.release_slot(lane);
         self.attempts.extend(tries);
         self.attempts.drain(..self.attempts.len().saturating_sub(ATTEMPTS_MAX));
@@ -289,7 +291,8 @@ impl SinkWorker {
         if self.backlog.is_parked(lane) {
             return self.backlog.finish_job(lane, Some(*until));
         }
-        let (now, park_after) = (Instant::now(), self.target.context.park_after);
+        let now = Instant::now();
+        let park_after = self.target.context.park_after;
         let blocks_others =
             self.target.deliverer.manner().is_shared && self.backlog.blocks_others(lane, now, park_after);
         let (failing_for, _) = self.backlog.count_failure(lane, now);
@@ -303,7 +306,8 @@ impl SinkWorker {
     /// Tells the deliverer about a failed message that will be retried from the dead-letter queue.
     fn note_parked(&mut self, lane: Lane, failed: Option<&OutboxMessage>, retry: &DeliveryFailure) {
         let Some(message) = failed.filter(|_| retry.next_at.is_some()).cloned() else { return };
-        let (target, why) = (self.target.clone(), retry.why.clone());
+        let target = self.target.clone();
+        let why = retry.why.clone();
         while self.background_tasks.try_join_next().is_some() {}
         self.background_tasks
             .spawn(async move { target.deliverer.note_parked(target.group, lane, &message, &why).await });
@@ -319,7 +323,9 @@ impl SinkWorker {
     ) -> Option<OutboxMessageId> {
         let is_skipped = retry.next_at.is_none() && self.target.deliverer.skips_abandoned();
         let (message, aside) = failed.zip(abandoned_lane(lane)).filter(|_| is_skipped)?;
-        let (id, target, why) = (message.id(), self.target.clone(), retry.why.clone());
+        let id = message.id();
+        let target = self.target.clone();
+        let why = retry.why.clone();
         self.backlog.park(aside, retry.clone(), None);
         self.backlog.add(aside, message.clone(), Instant::now());
         while self.background_tasks.try_join_next().is_some() {}
@@ -332,7 +338,9 @@ impl SinkWorker {
     fn schedule_retry(&mut self, lane: Lane, failure: &Failure, failures: u32) -> DeliveryFailure {
         let pause = (self.target.deliverer.manner().pause)(failures).filter(|_| matches!(failure, Failure::Later(_)));
         if pause.is_none() {
-            let (group, sink, why) = (self.target.group, self.target.deliverer.sink(), redact_response(failure.why()));
+            let group = self.target.group;
+            let sink = self.target.deliverer.sink();
+            let why = redact_response(failure.why());
             tracing::warn!(
                 event = "delivery_abandoned",
                 %group,
@@ -418,7 +426,9 @@ impl SinkWorker {
 
     fn handle_park_result(&mut self, lane: Lane, count: usize, has_room: bool) {
         let target = self.target.clone();
-        let (metrics, group, sink) = (&target.context.metrics, target.group, target.deliverer.sink());
+        let metrics = &target.context.metrics;
+        let group = target.group;
+        let sink = target.deliverer.sink();
         if has_room {
             metrics.parked(sink, count);
         } else if target.deliverer.manner().is_shared && self.overflow.is_healthy(lane.receiver, Instant::now()) {
@@ -446,7 +456,8 @@ impl SinkWorker {
     }
 
     async fn acknowledge(&mut self, lease: Duration) -> Result<(), CallError> {
-        let (mut count, mut len) = (0, 0);
+        let mut count = 0;
+        let mut len = 0;
         let progress = self.progress.iter().take_while(|progress| {
             count += progress.delivered.len().max(1);
             count <= MESSAGES_PER_COMMAND_MAX
@@ -460,9 +471,13 @@ impl SinkWorker {
         let tries: Vec<_> = tries.cloned().collect();
         // The delivery log is best effort. Resending these attempts could log them twice.
         self.attempts.drain(..tries.len());
-        let (requested_at, sequence, closes_gap, reported) =
-            (Instant::now(), self.done_through(), self.closes_gap(), progress.len());
-        let (sink, owner, seconds) = (self.target.sink(), self.owner, lease.as_secs() as u32);
+        let requested_at = Instant::now();
+        let sequence = self.done_through();
+        let closes_gap = self.closes_gap();
+        let reported = progress.len();
+        let sink = self.target.sink();
+        let owner = self.owner;
+        let seconds = lease.as_secs() as u32;
         let request = AcknowledgeLeased { sink, owner, seconds, sequence, closes_gap, progress, tries };
         match self.submit(ShardCommand::AcknowledgeLeased(request)).await {
             // A lapsed sink cannot release its lease, so let it expire.
@@ -470,7 +485,8 @@ impl SinkWorker {
             result => result?,
         };
 
-        (self.acknowledged, self.renewed_at) = (sequence, requested_at);
+        self.acknowledged = sequence;
+        self.renewed_at = requested_at;
         *self.lease_state.until.lock() = requested_at + lease.saturating_sub(CLOCK_DRIFT_MARGIN);
         self.gap = self.gap.filter(|_| !closes_gap);
         for LaneProgress { lane, setback: retry, .. } in self.progress.drain(..reported) {
@@ -482,7 +498,9 @@ impl SinkWorker {
 
     /// Reads which lanes are parked, and when each is due.
     async fn read_parked(&mut self) -> Result<(), CallError> {
-        let (context, mut missing, mut after) = (&self.target.context, self.backlog.parked_lanes(), None);
+        let context = &self.target.context;
+        let mut missing = self.backlog.parked_lanes();
+        let mut after = None;
         loop {
             let filter =
                 LaneFilter { sink: self.target.sink(), lanes: Lanes::All, after, limit: PARKED_PER_ANSWER_MAX };

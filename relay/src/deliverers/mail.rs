@@ -66,7 +66,8 @@ impl MailDeliverer {
             (Stream::Accounts, Priority::Low, INVITED_PER_HOUR),
         ]
         .map(|(stream, priority, per_hour)| {
-            let (composer, transport) = (Arc::clone(composer), transport.clone());
+            let composer = Arc::clone(composer);
+            let transport = transport.clone();
             Arc::new(Self {
                 stream,
                 composer,
@@ -122,7 +123,8 @@ impl MailDeliverer {
 
     /// Composes the email from the current state. Returns `None` if it is no longer needed.
     async fn compose(&self, group: GroupId, lane: Lane, delivery: &Delivery) -> Result<Option<Email>, Failure> {
-        let (record, id) = (&delivery.parcel.record, &delivery.id);
+        let record = &delivery.parcel.record;
+        let id = &delivery.id;
         if let Some(transfer) = pass_transfers::transfer_of(&record.event) {
             return pass_transfers::compose(&self.composer, &self.unconfirmed, transfer, delivery).await;
         }
@@ -196,7 +198,9 @@ impl MailDeliverer {
                 return Ok(Sent::All(String::new()));
             }
         };
-        let (order, to, id) = (email.order.as_ref().map(|it| it.0), email.to.clone(), delivery.id.clone());
+        let order = email.order.as_ref().map(|it| it.0);
+        let to = email.to.clone();
+        let id = delivery.id.clone();
         let tag = self.composer.bounce_tag(&email).await;
         let own_tag = tag.clone();
         let make = async {
@@ -251,7 +255,8 @@ fn build_mail(id: String, tag: Option<String>, email: Email) -> Result<OutgoingM
         written_at,
         ..
     } = email;
-    let (date_secs, language) = (written_at.0 / 1_000, language.code().to_owned());
+    let date_secs = written_at.0 / 1_000;
+    let language = language.code().to_owned();
     let mut outgoing = OutgoingMail::from(Mail {
         id,
         tag,

@@ -102,7 +102,8 @@ impl TextDeliverer {
         if let Some(pointer) = settings.success.keys().find(|pointer| !pointer.starts_with('/')) {
             return Err(format!("success: expected a JSON pointer such as /status, not {pointer}"));
         }
-        let (mut unknown, mut has_recipient) = (None, false);
+        let mut unknown = None;
+        let mut has_recipient = false;
         map_strings(&settings.body.clone().into(), &mut |text| {
             unknown = unknown.take().or(unknown_placeholder(text, &PLACEHOLDERS));
             has_recipient |= text.contains("{to}");

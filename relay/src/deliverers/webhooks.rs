@@ -90,8 +90,9 @@ impl WebhookDeliverer {
         lane: Lane,
         Delivery { id, parcel: message }: &Delivery,
     ) -> Result<Sent, Failure> {
-        let (reader, record, trial) =
-            (self.composer.reader(), &message.record, test_webhook_target(&message.record.event));
+        let reader = self.composer.reader();
+        let record = &message.record;
+        let trial = test_webhook_target(&message.record.event);
         let (organisation, body) = match (trial, record.showtime) {
             (Some((organisation, endpoint)), _) => {
                 let data = serde_json::json!({ "endpointId": endpoint_name(endpoint) });
@@ -167,7 +168,8 @@ impl WebhookDeliverer {
 
     /// Whether the endpoint's delivery log has a success from within the retry period.
     async fn has_delivered_recently(&self, group: GroupId, endpoint: u64) -> bool {
-        let (period, now) = (Millis::from_secs(60 * BACKOFF_MINUTES.iter().sum::<u64>()), self.composer.now());
+        let period = Millis::from_secs(60 * BACKOFF_MINUTES.iter().sum::<u64>());
+        let now = self.composer.now();
         let log = self.composer.cluster().tries(group, sinks::WEBHOOKS, endpoint).await;
         log.is_ok_and(|log| log.iter().any(|attempt| attempt.is_delivered && attempt.at + period > now))
     }
@@ -180,8 +182,8 @@ impl WebhookDeliverer {
         id: u64,
         why: DisabledReason,
     ) -> Result<(), CallError> {
-        let (cluster, found) =
-            (self.composer.cluster(), self.composer.reader().organisation_uncached(organisation).await?);
+        let cluster = self.composer.cluster();
+        let found = self.composer.reader().organisation_uncached(organisation).await?;
         let Some(endpoint) = found.endpoint(id).filter(|endpoint| endpoint.off.is_none()) else { return Ok(()) };
         let mut endpoint = endpoint.clone();
         endpoint.switch(Some(why), self.composer.now());
@@ -205,7 +207,8 @@ impl Deliverer for WebhookDeliverer {
 
     fn route<'a>(&'a self, record: &'a EventRecord) -> BoxFuture<'a, Result<Vec<(Lane, u64)>, CallError>> {
         Box::pin(async move {
-            let (reader, kind) = (self.composer.reader(), record.event.kind());
+            let reader = self.composer.reader();
+            let kind = record.event.kind();
             let lane = |receiver| (Lane { receiver, showtime: record.showtime, key: 0 }, 0);
             let Some(showtime) = record.showtime.filter(|_| published_event_types().any(|it| it == kind)) else {
                 return Ok(test_webhook_target(&record.event)

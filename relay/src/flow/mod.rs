@@ -121,7 +121,8 @@ impl State {
 
 impl Destination {
     pub(crate) fn new(limits: Limits) -> Self {
-        let (breaker, rate) = (Breaker::new(), Rate::default());
+        let breaker = Breaker::new();
+        let rate = Rate::default();
         let state = State { limits, breaker, rate, active: [0; 4], queue: BTreeMap::new(), arrivals: 0 };
         Self { state: Arc::new(Mutex::new(state)), priority: Priority::Normal }
     }
@@ -166,7 +167,8 @@ impl Destination {
     }
 
     fn admit(&self, position: Position, lane: Lane, count: usize) -> Admission {
-        let (mut guard, now) = (self.state.lock(), Instant::now());
+        let mut guard = self.state.lock();
+        let now = Instant::now();
         let state = &mut *guard;
         if let Some(paused) = state.breaker.paused(lane, now) {
             return Admission::Paused(paused);
@@ -190,7 +192,8 @@ impl Destination {
     /// Records the result of a call that carried `count` messages. A permit that made no call records nothing, and does
     /// not count against the rate.
     pub(crate) fn record(&self, lane: Lane, count: usize, feedback: &Feedback) {
-        let (mut guard, now) = (self.state.lock(), Instant::now());
+        let mut guard = self.state.lock();
+        let now = Instant::now();
         let state = &mut *guard;
         state.rate.record(&state.limits, count, now);
         // Only the first throttled call of a pause shows that the rate was too high. A lane that keeps failing may be

@@ -46,7 +46,9 @@ async fn send_all(destination: &Destination, count: u64, call: impl AsyncFn(u64)
 
 /// Sends 2,000 messages to a server that accepts 14 in any second. Returns how many calls it throttled, and the time.
 async fn send_to_limited_server(limits: Limits) -> (u32, Duration) {
-    let (accepted, refused, start) = (RefCell::new(Vec::<Instant>::new()), Cell::new(0), Instant::now());
+    let accepted = RefCell::new(Vec::<Instant>::new());
+    let refused = Cell::new(0);
+    let start = Instant::now();
     let call = async |key: u64| {
         sleep(Duration::from_millis(key * 37 % 120)).await;
         if accepted.borrow().iter().nth_back(13).is_some_and(|at| at.elapsed() < SECOND) {
@@ -83,7 +85,8 @@ async fn time_to_send(destination: &Destination, count: u64) -> Duration {
 
 #[tokio::test(start_paused = true)]
 async fn throttling_that_is_independent_of_the_rate_does_not_minimise_it() {
-    let (calls, start) = (Cell::new(0_u32), Instant::now());
+    let calls = Cell::new(0_u32);
+    let start = Instant::now();
     let call = async |_| {
         calls.set(calls.get() + 1);
         if calls.get().is_multiple_of(15) { throttled(None) } else { Feedback::Responded }
@@ -118,7 +121,8 @@ async fn lane_that_is_throttled_repeatedly_slows_the_others_only_once() {
 #[tokio::test(start_paused = true)]
 async fn new_lane_overtakes_failing_ones_and_ends_a_doubtful_outage() {
     for arrival in [SECOND * 3 / 2, SECOND * 61 / 2] {
-        let (destination, start) = (Destination::new(Limits::of_connections(16)), Instant::now());
+        let destination = Destination::new(Limits::of_connections(16));
+        let start = Instant::now();
         let failing = send_all(&destination, 5, async |_| {
             sleep(SECOND / 100).await;
             if start.elapsed() < 60 * SECOND { Feedback::Failed { why: String::new() } } else { Feedback::Responded }
@@ -136,7 +140,8 @@ async fn new_lane_overtakes_failing_ones_and_ends_a_doubtful_outage() {
 
 #[tokio::test(start_paused = true)]
 async fn new_lanes_probe_once_a_second_until_the_outage_is_certain() {
-    let (destination, failed) = (Destination::new(Limits::of_connections(16)), Feedback::Failed { why: String::new() });
+    let destination = Destination::new(Limits::of_connections(16));
+    let failed = Feedback::Failed { why: String::new() };
     (0..5).for_each(|key| destination.record(lane(key), 1, &failed));
     let start = Instant::now();
     for key in 5..20 {
@@ -149,8 +154,9 @@ async fn new_lanes_probe_once_a_second_until_the_outage_is_certain() {
 
 #[tokio::test(start_paused = true)]
 async fn unavailable_destination_gets_one_probe_at_a_time() {
-    let (destination, calls, start) =
-        (Destination::new(Limits::of_connections(16)), RefCell::new(Vec::new()), Instant::now());
+    let destination = Destination::new(Limits::of_connections(16));
+    let calls = RefCell::new(Vec::new());
+    let start = Instant::now();
     let call = async |_| {
         calls.borrow_mut().push(start.elapsed().as_secs());
         sleep(SECOND / 100).await;
@@ -168,7 +174,8 @@ async fn unavailable_destination_gets_one_probe_at_a_time() {
 
 #[tokio::test(start_paused = true)]
 async fn one_failing_lane_does_not_pause_the_destination() {
-    let (destination, failed) = (Destination::new(Limits::of_connections(1)), Feedback::Failed { why: String::new() });
+    let destination = Destination::new(Limits::of_connections(1));
+    let failed = Feedback::Failed { why: String::new() };
     (0..20).for_each(|_| destination.record(lane(0), 1, &failed));
     assert!(destination.acquire(lane(9), 1).now_or_never().is_some());
     (1..5).for_each(|key| destination.record(lane(key), 1, &failed));
@@ -177,7 +184,8 @@ async fn one_failing_lane_does_not_pause_the_destination() {
 
 #[tokio::test(start_paused = true)]
 async fn retry_after_pauses_all_lanes_despite_a_late_success() {
-    let (destination, start) = (Destination::new(Limits::of_connections(4)), Instant::now());
+    let destination = Destination::new(Limits::of_connections(4));
+    let start = Instant::now();
     destination.record(lane(0), 1, &throttled(Some(120 * SECOND)));
     destination.record(lane(3), 1, &Feedback::Failed { why: String::new() });
     destination.record(lane(1), 1, &Feedback::Responded);
@@ -186,7 +194,8 @@ async fn retry_after_pauses_all_lanes_despite_a_late_success() {
 
 #[tokio::test(start_paused = true)]
 async fn higher_priorities_overtake_waiting_sends() {
-    let (destination, sent) = (Destination::new(Limits::of_connections(1)), RefCell::new(Vec::new()));
+    let destination = Destination::new(Limits::of_connections(1));
+    let sent = RefCell::new(Vec::new());
     let send = async |priority| {
         let _permit = destination.with_priority(priority).acquire(lane(0), 1).await.unwrap();
         sent.borrow_mut().push(priority);

@@ -55,7 +55,8 @@ fn run_tests(words: &str) -> io::Result<bool> {
     // Treat a run that takes much longer than the unmutated one as hung.
     let timeout = 3 * begun.elapsed() + Duration::from_secs(60);
     println!("| Planted | Noticed by | Seconds |\n|---|---|---|");
-    let (mut noticed, mut unnoticed) = (0, 0);
+    let mut noticed = 0;
+    let mut unnoticed = 0;
     for Bug { name, .. } in bugs().iter().filter(|bug| bug.watcher == Watcher::Tests && bug.name.contains(words)) {
         let begun = Instant::now();
         let by = match copy.test_with_bug(tests, name, timeout)? {

@@ -66,7 +66,8 @@ fn write_mutated(
         let _ = write!(bent, "{open}if ::vestibule_planted::is({bug:?}) {{{} }} else {{ ", edit.new);
         write_mutated(text, range.clone(), inner, bent)?;
         let _ = write!(bent, " }}{close}");
-        (at, cuts) = (range.end, behind);
+        at = range.end;
+        cuts = behind;
     }
     *bent += &text[at..part.end];
     Ok(())
@@ -126,8 +127,9 @@ mod tests {
 
     #[test]
     fn snippets_are_switched_and_may_nest() {
-        let (whole, part, call) =
-            (edit(None, " mistaken\n+1", " 0"), edit(None, " mistaken", " 7"), edit(Some("fn two"), " go();", ""));
+        let whole = edit(None, " mistaken\n+1", " 0");
+        let part = edit(None, " mistaken", " 7");
+        let call = edit(Some("fn two"), " go();", "");
         let bent = mutate(TEXT, &[("part", &part), ("call", &call), ("whole", &whole)]).expect("all are there once");
         let expected = TEXT
             .replace(
@@ -145,7 +147,8 @@ mod tests {
         assert_eq!(refused(&[("a", &edit(None, " go();", ""))]), "a: `go();` is there 2 times");
         assert_eq!(refused(&[("a", &edit(None, " stop()", ""))]), "a: `stop()` is not there");
         assert_eq!(refused(&[("a", &edit(Some("fn three"), " go()", ""))]), "a: `go()` (fn three) is not there");
-        let (left, right) = (edit(None, " mistaken + 1", ""), edit(None, " 1; go()", ""));
+        let left = edit(None, " mistaken + 1", "");
+        let right = edit(None, " 1; go()", "");
         assert_eq!(refused(&[("a", &left), ("b", &right)]), "a: its piece overlaps that of b");
     }
 }

@@ -45,7 +45,8 @@ pub(super) async fn at_rest(staff: &Staff<'_>) -> Outcome<()> {
     if behind != json!([]) {
         return Err(format!("{behind} lack the tax terms").into());
     }
-    let (sales, mut performances) = (staff.sales().await?, BTreeMap::new());
+    let sales = staff.sales().await?;
+    let mut performances = BTreeMap::new();
     for record in &sales {
         let mut last = record.showtime;
         while let DirectoryAnswer::Succession { successor: Some(next), .. } =
@@ -90,7 +91,9 @@ async fn check_sale(staff: &Staff<'_>, record: &ShowtimeRecord, last: &ShowtimeR
 
 /// Shows every ticket at the door of its performance, including those that a restore has lost.
 async fn check_tickets(staff: &Staff<'_>, performances: &BTreeMap<ShowtimeId, ShowtimeId>) -> Outcome<()> {
-    let (tickets, mut orders, mut seats) = (staff.tickets.borrow().clone(), BTreeSet::new(), BTreeMap::new());
+    let tickets = staff.tickets.borrow().clone();
+    let mut orders = BTreeSet::new();
+    let mut seats = BTreeMap::new();
     for ticket in &tickets {
         if !orders.insert(&ticket.order) {
             return Err(format!("{} was issued twice", ticket.order).into());

@@ -112,7 +112,8 @@ impl Office {
     }
 
     async fn run_gateway(&self) -> Outcome<()> {
-        let (clock, ids) = (Arc::new(SimClock::new(self.trace.clone())), Arc::new(SimIds::new(self.dice())));
+        let clock = Arc::new(SimClock::new(self.trace.clone()));
+        let ids = Arc::new(SimIds::new(self.dice()));
         let gateway = Gateway::new(self.config.clone(), self.connect(), clock, ids);
         let sign_in = async {
             while self.token.borrow().is_none() {

@@ -68,7 +68,8 @@ impl<'a> Staff<'a> {
     /// Waits for the cluster, puts a show on sale, and sells a ticket.
     pub(super) async fn new(office: &'a Office) -> Outcome<Self> {
         let (event, dates, request_time, tickets) = Default::default();
-        let (cluster, dice) = (office.connect(), RefCell::new(office.dice()));
+        let cluster = office.connect();
+        let dice = RefCell::new(office.dice());
         let mut staff = Self { office, cluster, dice, event, venue: Value::Null, dates, request_time, tickets };
         staff.reconnect().await?;
         staff.venue = staff.require("/venues", venue()).await?["venueId"].take();
@@ -169,8 +170,8 @@ impl<'a> Staff<'a> {
             ("idempotency-key", self.below(u64::MAX).to_string()),
             ("content-type", "application/json".to_owned()),
         ];
-        let (request, gateway) =
-            (Request { method, path: format!("/api/v1{path}"), headers, body }, GATEWAYS[self.below(2) as usize]);
+        let request = Request { method, path: format!("/api/v1{path}"), headers, body };
+        let gateway = GATEWAYS[self.below(2) as usize];
         let timeout = if let Fault::HangUp(after) | Fault::GatewayDies(after) = fault { after } else { TIMEOUT };
         let response = request.fetch_within(gateway, timeout, trace).await;
         to_bounce.borrow_mut().extend(matches!(fault, Fault::GatewayDies(_)).then_some(gateway));
@@ -270,7 +271,8 @@ impl<'a> Staff<'a> {
     }
 
     async fn scan(&self) {
-        let (ticket, action) = (self.any_ticket(), if self.below(3) == 0 { "out" } else { "in" });
+        let ticket = self.any_ticket();
+        let action = if self.below(3) == 0 { "out" } else { "in" };
         self.send(
             &format!("/showtimes/{}/checkins", ticket.showtime),
             self.scan_of(&ticket, action),

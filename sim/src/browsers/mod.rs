@@ -33,7 +33,9 @@ pub(crate) async fn run(site: Site, count: usize) -> HostResult {
     let catalogue = site.catalogue().await;
     let buyers = (1..=count).map(|number| {
         let name = format!("visitor-9{number}");
-        let (tab, dice, email) = (Tab::new(&site, name.clone()), site.dice(&name), format!("{name}@example.org"));
+        let tab = Tab::new(&site, name.clone());
+        let dice = site.dice(&name);
+        let email = format!("{name}@example.org");
         Buyer { site: &site, catalogue: &catalogue, tab, dice, email, is_registered: false, signed_out: None }.run()
     });
     let (checked, ()) = tokio::join!(try_join_all(buyers), lease_mail_sinks(&site));

@@ -61,7 +61,9 @@ impl<'a> Tab<'a> {
         body: String,
         dice: &mut Dice,
     ) -> Result<Page, Stop> {
-        let (mut request, mut attempts, mut redirects) = (Request { method, path, headers: Vec::new(), body }, 0, 0);
+        let mut request = Request { method, path, headers: Vec::new(), body };
+        let mut attempts = 0;
+        let mut redirects = 0;
         while attempts < ATTEMPTS_MAX {
             request.headers = self.headers();
             let response = request.fetch(1 + dice.index(self.site.options.gateways), &self.site.trace).await;

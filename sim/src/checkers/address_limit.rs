@@ -73,7 +73,8 @@ mod tests {
             let user = UserId(number.into());
             observations.extend([stage.hold(user, &[SeatId(number)]), stage.place(user, number.into())]);
         }
-        let (order, refusal) = (HttpAction::Order(HoldId::new(stage.group(), 2)), "address_limit".to_owned());
+        let order = HttpAction::Order(HoldId::new(stage.group(), 2));
+        let refusal = "address_limit".to_owned();
         observations.push(visited(&[(None, order, Said::Refused(422, refusal))]));
         AddressLimit::default().observe(&joined(observations))
     }

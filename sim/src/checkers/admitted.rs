@@ -135,7 +135,8 @@ mod tests {
         };
         let claim = |user: u128| claim_until(user, 1_000);
         let hold = |user: u128, made_at: u64| {
-            let (hold, expires_at) = (HoldId::new(GroupId(1), 1), Timestamp(made_at + TTL));
+            let hold = HoldId::new(GroupId(1), 1);
+            let expires_at = Timestamp(made_at + TTL);
             let seen = HoldSeen { hold, showtime: SHOWTIME, seats: vec![SeatId(1)], total: 1, expires_at };
             (Some(UserId(user)), HttpAction::Hold(SHOWTIME, String::new()), Said::Hold(seen))
         };

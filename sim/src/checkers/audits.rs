@@ -28,7 +28,8 @@ impl Checker for Audits {
             let life = observation.nodes.get(&entry.node).map_or(0, |node| node.life);
             let (seen, count) = self.since.entry(key).or_insert((life, EVERY));
             if *seen != life {
-                (*seen, *count) = (life, EVERY);
+                *seen = life;
+                *count = EVERY;
             }
             *count += 1;
             if *count >= EVERY

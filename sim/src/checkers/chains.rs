@@ -73,7 +73,8 @@ impl Checker for Chains {
             let life = observation.nodes.get(&node).map_or(0, |node| node.life);
             let (seen, read) = self.read.entry((node, group)).or_insert((life, 0));
             if *seen != life {
-                (*seen, *read) = (life, 0);
+                *seen = life;
+                *read = 0;
             }
             if replica.last_sequence() == *read {
                 continue;
@@ -155,7 +156,9 @@ mod tests {
         let (stage, observation) = played();
         let events: Vec<_> = observation.played.iter().flat_map(|played| played.events().cloned()).collect();
         let sent = |record: &EventRecord| {
-            let (group, next, record) = (stage.group(), record.sequence, record.clone());
+            let group = stage.group();
+            let next = record.sequence;
+            let record = record.clone();
             Observation { sent: vec![Sent { group, next, record }], ..Observation::default() }
         };
         let mut early = Chains::default();

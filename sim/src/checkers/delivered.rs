@@ -56,7 +56,8 @@ impl Group {
 
     fn take(&mut self, arrival: &Arrival) -> Result<(), String> {
         let Arrival { lane, id, parcel: message, .. } = arrival;
-        let (sequence, receiver) = (message.record.sequence, lane.receiver);
+        let sequence = message.record.sequence;
+        let receiver = lane.receiver;
         if let Some(first) = self.first.get(&(*lane, message.id())) {
             let is_same = match message.part {
                 0 => first.parcel == *message,
@@ -94,7 +95,8 @@ impl Group {
         }
         let is_owed = |sequence| self.acknowledged.is_some() && !self.missed.iter().any(|it| it.contains(&sequence));
         for record in self.log.values().filter(|record| is_owed(record.sequence)) {
-            let (sequence, kind) = (record.sequence, record.event.kind());
+            let sequence = record.sequence;
+            let kind = record.event.kind();
             if let Some(lane) = lanes_of(record).find(|lane| !self.first.contains_key(&(*lane, (sequence, 0)))) {
                 return Err(format!("event {sequence} ({kind}) has never reached receiver {}", lane.receiver));
             }
@@ -115,7 +117,8 @@ impl Checker for Delivered {
             played.commands.iter().for_each(|reported| group.follow(reported));
         }
         for arrival in &observation.arrivals {
-            let (group, meant) = (arrival.group, (arrival.group, arrival.parcel.id()));
+            let group = arrival.group;
+            let meant = (arrival.group, arrival.parcel.id());
             if let Some(other) = self.ids.insert(arrival.id.clone(), meant).filter(|other| *other != meant) {
                 return Err(format!("two events have the id {}: {other:?} and {meant:?}", arrival.id));
             }
@@ -146,8 +149,9 @@ mod tests {
         let mut arrivals = Vec::new();
         for record in observations.iter().flat_map(|observation| &observation.played).flat_map(|played| played.events())
         {
-            let (group, id, message) =
-                (stage.group(), record.sequence.to_string(), OutboxMessage { record: record.clone(), part: 0 });
+            let group = stage.group();
+            let id = record.sequence.to_string();
+            let message = OutboxMessage { record: record.clone(), part: 0 };
             arrivals.extend(lanes_of(record).map(|lane| Arrival {
                 group,
                 lane,
@@ -177,6 +181,9 @@ mod tests {
         is_noticed("redelivery differs", |all| all.push(Arrival { id: "another".to_owned(), ..all[0].clone() }));
         is_noticed("two events", |all| all[1].id = all[0].id.clone());
         is_noticed("matches no subscribed event", |all| all[0].parcel.record.at.0 += 1);
-        is_noticed("matches no subscribed event", |all| (all[0].parcel.part, all[0].id) = (4, "a stand-in".to_owned()));
+        is_noticed("matches no subscribed event", |all| {
+            all[0].parcel.part = 4;
+            all[0].id = "a stand-in".to_owned();
+        });
     }
 }

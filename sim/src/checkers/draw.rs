@@ -62,7 +62,9 @@ fn tree_hash(leaves: &[Hash]) -> Hash {
 
 /// Verification of an inclusion proof by RFC 9162, section 2.1.3.2.
 fn verifies(leaf: &Hash, index: u64, count: u64, path: &[Hash], root: &Hash) -> bool {
-    let (mut node, mut last, mut hash) = (index, count.wrapping_sub(1), *leaf);
+    let mut node = index;
+    let mut last = count.wrapping_sub(1);
+    let mut hash = *leaf;
     if index >= count {
         return false;
     }
@@ -73,12 +75,14 @@ fn verifies(leaf: &Hash, index: u64, count: u64, path: &[Hash], root: &Hash) -> 
         if node & 1 == 1 || node == last {
             hash = sha256(&[&[1], other, &hash]);
             while node & 1 == 0 && node != 0 {
-                (node, last) = (node >> 1, last >> 1);
+                node = node >> 1;
+                last = last >> 1;
             }
         } else {
             hash = sha256(&[&[1], &hash, other]);
         }
-        (node, last) = (node >> 1, last >> 1);
+        node = node >> 1;
+        last = last >> 1;
     }
     last == 0 && hash == *root
 }
@@ -224,7 +228,8 @@ fn check_bundle(line: &mut QueueDraw, bundle: &DrawBundle) -> Result<(), String>
     }
     // Without a planned beacon, every user who joined is an entrant. With one, only users who joined before its
     // scheduled time are.
-    let (count, joined) = (bundle.entrants, line.joined.len() as u64);
+    let count = bundle.entrants;
+    let joined = line.joined.len() as u64;
     if bundle.beacon.is_none() && count != joined {
         return Err(format!("the entrant count is {count}, but {joined} users had joined"));
     }
@@ -358,7 +363,8 @@ mod tests {
     /// Eleven users enter a draw, and two more join while it waits for public randomness.
     fn awaited() -> Observation {
         let beacon = Some(BeaconPlan { source: "a public beacon".to_owned(), round: 7 });
-        let (prequeue_at, opens_at) = (Some(Timestamp(1)), Some(Timestamp(1_000_000)));
+        let prequeue_at = Some(Timestamp(1));
+        let opens_at = Some(Timestamp(1_000_000));
         let mut stage = Stage::new(Sale { method: Method::Draw, prequeue_at, opens_at, beacon, ..Sale::default() });
         let showtime = stage.showtime();
         let raise = ShardCommand::RaiseLevel(RaiseLevel { to: 2, history: 1 });
@@ -451,7 +457,8 @@ mod tests {
     #[test]
     fn detects_wrong_draw_from_gateway() {
         let (stage, observation) = drawn();
-        let (showtime, replica) = (stage.showtime(), stage.replicas(&[1]).remove(&(1, stage.group())).expect("node 1"));
+        let showtime = stage.showtime();
+        let replica = stage.replicas(&[1]).remove(&(1, stage.group())).expect("node 1");
         let query = ShardQuery::Receipt { showtime, number: TicketNumber(5) };
         let Ok(ShardAnswer::Receipt(Some(receipt))) = replica.ask(&query) else { unreachable!("it has one") };
         let Ok(ShardAnswer::Draw(Some(draw))) = replica.ask(&ShardQuery::Draw(showtime)) else {

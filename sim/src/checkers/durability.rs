@@ -447,7 +447,9 @@ mod tests {
     fn detects_lost_organiser_changes() {
         let mut stage = Stage::without_queue();
         let mut checker = Durability::default();
-        let (showtime, seats, reason) = (stage.showtime(), vec![SeatId(4)], "camera".to_owned());
+        let showtime = stage.showtime();
+        let seats = vec![SeatId(4)];
+        let reason = "camera".to_owned();
         let before = stage.open();
         checker.observe(&before).expect("the unmodified history is valid");
         let request = |stage: &Stage, query: &ShardQuery| {

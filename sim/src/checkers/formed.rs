@@ -82,7 +82,8 @@ mod tests {
 
     #[test]
     fn detects_group_activated_before_it_is_formed() {
-        let (mut stage, mut checker) = (Stage::without_queue(), Formed::default());
+        let mut stage = Stage::without_queue();
+        let mut checker = Formed::default();
         checker.observe(&counted(&mut stage, 2)).expect("the initial groups may form later");
         checker.observe(&counted(&mut stage, 3)).expect_err("an unformed group must not be counted");
         let mut raised = stage.run(ShardCommand::RaiseLevel(RaiseLevel { to: LEVEL_MAX, history: 1 }));

@@ -332,7 +332,8 @@ impl Inventory {
                 let is_free = |hold: &Hold| hold.places == *places && hold.order.is_none();
                 let hold = self.holds.iter_mut().find(|(id, hold)| is_wanted(**id, hold) && is_free(hold));
                 let (&id, hold) = hold.ok_or("the order matches no available hold")?;
-                (hold.order, hold.expires_at) = (Some(*order), *pay_by);
+                hold.order = Some(*order);
+                hold.expires_at = *pay_by;
                 self.orders.insert(*order, Order { user: *user, stage: Stage::Pending(id), is_final: false });
             }
             Event::TransferAwaited { order, hold, pay_by } => {
@@ -366,7 +367,8 @@ impl Inventory {
                         known.stage
                     ));
                 }
-                (known.stage, known.is_final) = (Stage::Ended, is_final);
+                known.stage = Stage::Ended;
+                known.is_final = is_final;
             }
             Event::SeatsPurchased { order, places } => self.sell(record.at, showtime, *order, places)?,
             Event::ShowtimeCanceled { .. } => {
@@ -378,7 +380,8 @@ impl Inventory {
                 let area = area.ok_or_else(|| {
                     format!("the resized area is unknown or too small for its held, sold and blocked places: {size:?}")
                 })?;
-                (area.capacity, area.blocked) = (size.capacity - size.kept_back, size.kept_back);
+                area.capacity = size.capacity - size.kept_back;
+                area.blocked = size.kept_back;
             }
             Event::SeatsBlocked { seats, .. } => {
                 let places = Places { seats: seats.clone().into(), areas: Vec::new() };
@@ -502,7 +505,8 @@ mod tests {
         let mut observations = vec![stage.open(), stage.hold(ANN, &[SeatId(4)]), stage.hold(BOB, &[SeatId(5)])];
         observations.push(stage.place(ANN, 1));
         observations.push(stage.pay(1, 1, 2_500));
-        let (order, reason) = (OrderId::new(group, 1), String::new());
+        let order = OrderId::new(group, 1);
+        let reason = String::new();
         observations.push(stage.run(ShardCommand::RefundOrder(RefundOrder { order, seats: None, reason })));
         let hold = HoldId::new(group, 2);
         observations.push(stage.run(ShardCommand::ReleaseHold(ReleaseHold { hold, user: BOB })));
@@ -563,7 +567,8 @@ mod tests {
         let mut observations = vec![stage.open(), stage.hold_area(ANN, gallery, 3), stage.hold_area(BOB, gallery, 2)];
         observations.push(stage.place(ANN, 1));
         observations.push(stage.pay(1, 1, 3 * 2_700));
-        let (order, reason) = (OrderId::new(group, 1), String::new());
+        let order = OrderId::new(group, 1);
+        let reason = String::new();
         observations.push(stage.run(ShardCommand::RefundOrder(RefundOrder { order, seats: None, reason })));
         observations.push(stage.hold_area(ANN, gallery, 1));
         let observation = joined(observations);
@@ -581,7 +586,8 @@ mod tests {
             checker.observe(&observation)?;
             checker.finish(&last)
         };
-        let (held, released) = ("inventory.hold.created", "inventory.seats.released");
+        let held = "inventory.hold.created";
+        let released = "inventory.seats.released";
         check(held, 3).expect("the unmodified history is valid");
         let full = check(held, 5).expect_err("5 places must not fit: Bob has 2 of 6");
         assert!(full.contains("places of area 1"), "{full}");

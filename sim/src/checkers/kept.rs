@@ -196,7 +196,8 @@ mod tests {
     const BOB: UserId = UserId(8);
 
     fn seen(stage: &Stage, number: u64) -> HoldSeen {
-        let (hold, showtime) = (HoldId::new(stage.group(), number), stage.showtime());
+        let hold = HoldId::new(stage.group(), number);
+        let showtime = stage.showtime();
         HoldSeen { hold, showtime, seats: vec![SeatId(4)], total: 2_500, expires_at: Timestamp(9) }
     }
 
@@ -238,8 +239,10 @@ mod tests {
         let mut stage = Stage::without_queue();
         let mut observations = vec![stage.open(), stage.hold(ANN, &[SeatId(4)]), stage.place(ANN, 1)];
         observations.push(stage.pay(1, 44, 2_500));
-        let (order, hold) = (OrderId::new(stage.group(), 1), HoldId::new(stage.group(), 1));
-        let (showtime, seats) = (stage.showtime(), vec![SeatId(4)]);
+        let order = OrderId::new(stage.group(), 1);
+        let hold = HoldId::new(stage.group(), 1);
+        let showtime = stage.showtime();
+        let seats = vec![SeatId(4)];
         let paid = OrderSeen { order, hold, showtime, state: Seen::Completed, seats, total: 2_500 };
         let reported = |payment, status, order: &OrderSeen| {
             let action = HttpAction::Pay(order.order, "tok_ok".to_owned());

@@ -83,8 +83,12 @@ fn burst(sale: &Sale) -> u64 {
 
 impl QueueModel {
     fn new(sale: Sale, at: Timestamp) -> Self {
-        let (tickets, calls, reports) = (Vec::new(), Vec::new(), Reports::default());
-        let (state, draw, still_since) = (QueueState::Scheduled, None, None);
+        let tickets = Vec::new();
+        let calls = Vec::new();
+        let reports = Reports::default();
+        let state = QueueState::Scheduled;
+        let draw = None;
+        let still_since = None;
         Self {
             sale,
             state,
@@ -185,7 +189,9 @@ impl QueueModel {
         }
         for &number in tickets {
             let ticket = self.ticket(number)?;
-            (ticket.state, ticket.until, ticket.is_back) = (TicketState::Called, claim_by, false);
+            ticket.state = TicketState::Called;
+            ticket.until = claim_by;
+            ticket.is_back = false;
             ticket.record_activity(at, level >= LEVEL_OF_PRESENCE);
         }
         self.stalled_since = None;
@@ -263,7 +269,10 @@ impl QueueModel {
                     QueueState::Prequeue => TicketState::Prequeue,
                     QueueState::Open | QueueState::Paused => TicketState::Waiting,
                 };
-                let (until, has_missed, is_back, received) = (Timestamp(0), false, false, BuyerActivity::default());
+                let until = Timestamp(0);
+                let has_missed = false;
+                let is_back = false;
+                let received = BuyerActivity::default();
                 self.tickets.push(Ticket { user: *user, state, until, has_missed, is_back, heard: received });
             }
             Event::QueueLeft { ticket } => {
@@ -374,7 +383,8 @@ impl Lines {
             return Ok(());
         }
         for id in self.lines.keys().copied().filter(|id| id.group() == group).collect::<Vec<_>>() {
-            let (free, holders) = (self.free(id), self.holders(id));
+            let free = self.free(id);
+            let holders = self.holders(id);
             let line = self.lines.get_mut(&id).ok_or("the showtime is unknown")?;
             line.record_sold_out(free);
             line.check_progress(now, free, &holders).map_err(|what| format!("{id}: {what}"))?;
@@ -430,7 +440,8 @@ impl Lines {
             }
         }
         let Some(showtime) = record.showtime else { return Ok(()) };
-        let (level, free) = (self.stock.level(group), self.free(showtime));
+        let level = self.stock.level(group);
+        let free = self.free(showtime);
         let is_call = matches!(record.event, Event::QueueAdmitted { .. } | Event::QueueRecalled { .. });
         let holders = if is_call { self.holders(showtime) } else { BTreeSet::new() };
         let Some(line) = self.lines.get_mut(&showtime) else { return Ok(()) };
@@ -455,7 +466,8 @@ impl Lines {
                         (self.lines.get_mut(&request.showtime), &reported.reply.result)
                     {
                         line.accrue_allowance(record.at);
-                        (line.sale, line.stalled_since) = ((**sale).clone(), None);
+                        line.sale = (**sale).clone();
+                        line.stalled_since = None;
                     }
                 }
                 (command, Event::SeatsHeld { hold, user, .. }) => {
@@ -534,7 +546,8 @@ impl Checker for Lines {
                 let ShardAnswer::Showtime(Some(view)) = replica.ask(&ShardQuery::Showtime(showtime))? else {
                     return Err(said("the showtime is missing".to_owned()));
                 };
-                let (joined, there) = (line.tickets.len() as u64, (view.state, view.cursor, view.joined));
+                let joined = line.tickets.len() as u64;
+                let there = (view.state, view.cursor, view.joined);
                 if there != (line.state, line.cursor, joined) {
                     return Err(said(format!(
                         "the queue's (state, cursor, joined) is {there:?}, expected {:?}",

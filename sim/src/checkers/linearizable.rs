@@ -208,15 +208,18 @@ impl Linearizable {
             let first = first.map_or(number, |(&first, _)| first);
             let (_, first_called, answer) = self.calls.entry(first).or_insert((call, called, None));
             let (_, first_returned) = answer.get_or_insert((reply, returned));
-            (*first_called, *first_returned) = (called.min(*first_called), returned.min(*first_returned));
+            *first_called = called.min(*first_called);
+            *first_returned = returned.min(*first_returned);
         }
     }
 
     /// The holds reported to clients, and the hold behind each order.
     fn holds(&self) -> (BTreeMap<HoldId, Hold>, BTreeMap<OrderId, HoldId>) {
-        let (mut holds, mut orders) = (BTreeMap::new(), BTreeMap::new());
+        let mut holds = BTreeMap::new();
+        let mut orders = BTreeMap::new();
         let mut learn = |id, showtime, user, seats: &[SeatId], until| {
-            let (seats, over_from) = (seats.iter().copied(), self.history_index_at(until));
+            let seats = seats.iter().copied();
+            let over_from = self.history_index_at(until);
             let fresh =
                 Hold { showtime, user, seats: BTreeSet::new(), over_from, is_granted: false, is_changed: false };
             let hold: &mut Hold = holds.entry(id).or_insert(fresh);
@@ -377,7 +380,8 @@ impl Linearizable {
                 }
                 (ShardCommand::ChangeHold(request), _) if is_done => {
                     let Some(hold) = holds.get(&request.hold) else { continue };
-                    let (mut has, mut back) = (BTreeSet::new(), BTreeSet::new());
+                    let mut has = BTreeSet::new();
+                    let mut back = BTreeSet::new();
                     if let Some(SeatChoice::Named(seats)) = &request.remove {
                         back.extend(seats.iter().copied());
                     }

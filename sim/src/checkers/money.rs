@@ -83,12 +83,15 @@ impl MoneyAtRest {
 
     /// Prices an exchange. The balance then shows whether exactly the difference was paid or became due.
     fn exchange(&mut self, request: &ExchangeSeats, added: &[LineId], difference: Money) -> Result<(), String> {
-        let (id, places) = (request.exchange.order, added.iter().copied().collect());
+        let id = request.exchange.order;
+        let places = added.iter().copied().collect();
         let old = self.lines(id, &request.exchange.spots)?;
         let selection = TicketSelection { types: request.exchange.types.clone(), promo_code: None };
         let mut new = self.prices.quote(request.exchange.hold, &places, &selection, true)?.lines;
-        let (listed, inherited) = (total_of(&new), old.values().map(|line| line.discount).sum::<i64>());
-        let (order, reprices) = (self.order(id)?, self.repricing.contains(&id.group()));
+        let listed = total_of(&new);
+        let inherited = old.values().map(|line| line.discount).sum::<i64>();
+        let order = self.order(id)?;
+        let reprices = self.repricing.contains(&id.group());
         match reprices {
             true => order.rule.apply(&self.prices, order.showtime, &old, &mut new),
             false => spread(&mut new, inherited.min(listed)),
@@ -98,7 +101,8 @@ impl MoneyAtRest {
             spread(&mut new, listed - total_of(&old));
         }
         let account = self.account(id, difference.currency)?;
-        let (kept, change) = (account.sold - account.spared, total_of(&new) - total_of(&old));
+        let kept = account.sold - account.spared;
+        let change = total_of(&new) - total_of(&old);
         if difference.amount != change.max(-kept) {
             return Err(format!("{id} exchanged {old:?} for {new:?}, but the difference is {}", difference.amount));
         }
@@ -203,7 +207,8 @@ impl MoneyAtRest {
                     is_old: !self.repricing.contains(&order.group()),
                     shares: lines.iter().map(|(id, line)| (*id, line.discount)).collect(),
                 };
-                let (currency, accounts) = (total.currency, BTreeMap::new());
+                let currency = total.currency;
+                let accounts = BTreeMap::new();
                 let fresh = Order {
                     showtime,
                     prices,
@@ -341,7 +346,9 @@ impl Checker for MoneyAtRest {
                     true => self.price(id, &view.places)?,
                     false => self.check_lines(id, &**replica).map_err(|what| format!("node {node}: {what}"))?,
                 };
-                let (captured, due, refunded) = (view.captured.amount, view.refund_due.amount, view.refunded.amount);
+                let captured = view.captured.amount;
+                let due = view.refund_due.amount;
+                let refunded = view.refunded.amount;
                 let sold = if order.completed { sold } else { 0 };
                 let there = Account { captured, due, refunded, sold, spared: sold - (captured - due - refunded) };
                 if there != account {
@@ -381,9 +388,11 @@ mod tests {
             stage.pay(1, 2, 2_500),
             stage.pay(1, 3, 2_500),
         ]);
-        let (order, reason) = (OrderId::new(stage.group(), 1), String::new());
+        let order = OrderId::new(stage.group(), 1);
+        let reason = String::new();
         observations.push(stage.run(ShardCommand::RefundOrder(RefundOrder { order, seats: None, reason })));
-        let (refund, outcome) = (PaymentId(4), PaymentOutcome::Succeeded);
+        let refund = PaymentId(4);
+        let outcome = PaymentOutcome::Succeeded;
         let amount = Money { amount: 5_007 - left, ..super::super::stage::PRICE };
         observations.push(stage.run(ShardCommand::RecordRefund(RecordRefund { order, refund, outcome, amount })));
         let observation = joined(observations);
@@ -436,7 +445,8 @@ mod tests {
             placed.expect("an order was placed").amount = price;
             MoneyAtRest::default().observe(&observation)
         };
-        let (seat, places) = (4, 5);
+        let seat = 4;
+        let places = 5;
         check(seat, 2_500).expect("a floor seat costs the floor price");
         check(places, 2 * 2_700).expect("two gallery places cost twice the gallery price");
         let wrong = check(seat, 2_700).expect_err("a floor seat at the gallery price must fail");
@@ -471,7 +481,9 @@ mod tests {
         let (mut stage, observation) = sale(0);
         let mut checker = MoneyAtRest::default();
         checker.observe(&observation).expect("the unmodified history is valid");
-        let (order, refund, outcome) = (OrderId::new(stage.group(), 1), PaymentId(4), PaymentOutcome::Failed);
+        let order = OrderId::new(stage.group(), 1);
+        let refund = PaymentId(4);
+        let outcome = PaymentOutcome::Failed;
         let amount = Money { amount: 5_007, ..super::super::stage::PRICE };
         let request = RecordRefund { order, refund, outcome, amount };
         checker.observe(&stage.run(ShardCommand::RecordRefund(request.clone()))).expect("a refund may be due again");

@@ -78,8 +78,11 @@ mod tests {
 
     fn seen(life: u64, term: u64, committed: u64, applied: u64, promised: Option<Ballot>) -> Observation {
         let position = |index| Some(LogPosition { term, node: 1, index });
-        let (committed, applied) = (position(committed), position(applied));
-        let (voters, quorums, matched) = ([1].into(), Vec::new(), BTreeMap::new());
+        let committed = position(committed);
+        let applied = position(applied);
+        let voters = [1].into();
+        let quorums = Vec::new();
+        let matched = BTreeMap::new();
         let view = GroupView { term, is_leader: false, committed, applied, voters, quorums, promised, matched };
         let now = NodeObservation { life, groups: [(GroupId(1), view)].into(), ..NodeObservation::default() };
         Observation { nodes: [(1, now)].into(), ..Observation::default() }

@@ -118,7 +118,8 @@ mod tests {
     const SHOWTIME: ShowtimeId = ShowtimeId::new(GroupId(1), 1);
 
     fn held(number: u64) -> Said {
-        let (hold, showtime) = (HoldId::new(GroupId(1), number), SHOWTIME);
+        let hold = HoldId::new(GroupId(1), number);
+        let showtime = SHOWTIME;
         Said::Hold(HoldSeen { hold, showtime, seats: vec![SeatId(4)], total: 1, expires_at: Timestamp(5) })
     }
 
@@ -129,7 +130,8 @@ mod tests {
     fn check(asked: &[(u128, &str, &str, Said)]) -> Result<(), String> {
         let mut observation = Observation::default();
         for (number, (user, key, wish, said)) in asked.iter().enumerate() {
-            let (user, key) = (Some(UserId(*user)), Some((*key).to_owned()));
+            let user = Some(UserId(*user));
+            let key = Some((*key).to_owned());
             let action = HttpAction::Hold(SHOWTIME, (*wish).to_owned());
             observation
                 .visits
@@ -153,7 +155,8 @@ mod tests {
     /// Whether a request first sent at `since` may get a different response at `at`, given five minutes of retention
     /// and a log time lag of one minute.
     fn may_be_evicted(since: u64, at: u64) -> bool {
-        let (since, at) = (Duration::from_secs(since), Duration::from_secs(at));
+        let since = Duration::from_secs(since);
+        let at = Duration::from_secs(at);
         let mut checker = OneAnswer {
             age_max: Some(Duration::from_mins(5)),
             lag_max: Duration::from_mins(1),

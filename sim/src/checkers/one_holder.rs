@@ -69,8 +69,11 @@ impl OneHolder {
     fn end(&mut self, action: &HttpAction, user: Option<UserId>, called: Duration, said: &Said, at: Duration) {
         match (action, said) {
             (HttpAction::Hold(..), Said::Hold(hold)) => {
-                let (hold, id) = (hold.clone(), hold.hold);
-                let (open_from, sold_from, refunded_from) = (None, None, None);
+                let id = hold.hold;
+                let hold = hold.clone();
+                let open_from = None;
+                let sold_from = None;
+                let refunded_from = None;
                 let claim = Claim { hold, user, called, heard: at, open_from, sold_from, refunded_from };
                 self.claims.entry(id).or_insert(claim);
             }
@@ -178,13 +181,16 @@ mod tests {
 
     /// The user holds seat 4 since log time `made_at`.
     fn held(user: u128, number: u64, made_at: u64) -> (Option<UserId>, HttpAction, Said) {
-        let (hold, expires_at) = (HoldId::new(GROUP, number), Timestamp(made_at + TTL));
+        let hold = HoldId::new(GROUP, number);
+        let expires_at = Timestamp(made_at + TTL);
         let seen = HoldSeen { hold, showtime: SHOWTIME, seats: vec![SeatId(4)], total: 1, expires_at };
         (Some(UserId(user)), HttpAction::Hold(SHOWTIME, String::new()), Said::Hold(seen))
     }
 
     fn paid() -> (Option<UserId>, HttpAction, Said) {
-        let (hold, state, seats) = (HoldId::new(GROUP, 1), OrderState::Completed, vec![SeatId(4)]);
+        let hold = HoldId::new(GROUP, 1);
+        let state = OrderState::Completed;
+        let seats = vec![SeatId(4)];
         let order = OrderSeen { order: ORDER, hold, showtime: SHOWTIME, state, seats, total: 1 };
         let said = Said::Payment(PaymentId(1), PaymentStatus::Succeeded, order);
         (Some(UserId(1)), HttpAction::Pay(ORDER, String::new()), said)
@@ -212,7 +218,8 @@ mod tests {
 
     #[test]
     fn detects_hold_on_sold_seat() {
-        let (order, refund) = (asked(HttpAction::Order(HoldId::new(GROUP, 1))), asked(HttpAction::Refund(ORDER)));
+        let order = asked(HttpAction::Order(HoldId::new(GROUP, 1)));
+        let refund = asked(HttpAction::Refund(ORDER));
         check(&[held(1, 1, 0), order.clone(), held(2, 2, TTL * 9)]).expect("the order may have ended");
         check(&[held(1, 1, 0), order.clone(), paid(), held(2, 2, TTL * 9)]).expect_err("a sold seat must stay sold");
         check(&[held(1, 1, 0), order, paid(), refund, held(2, 2, TTL * 9)]).expect("a refund may free the seat");

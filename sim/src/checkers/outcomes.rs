@@ -81,7 +81,8 @@ impl Outcomes {
         let Some(request) = reported.request else { return Ok(()) };
         let memory = self.memories.entry(group).or_default();
         memory.count += 1;
-        let (at, number) = (memory.now, memory.count);
+        let at = memory.now;
+        let number = memory.count;
         let said = || First { ask: reported.ask.clone(), result: reported.reply.result.clone(), at, number };
         let Some(First { ask, result, at, number }) = self.first.get(&(group, request)) else {
             self.first.insert((group, request), said());
@@ -260,8 +261,8 @@ mod tests {
         let Happening::Called(call) = observation.happenings[0].clone() else { unreachable!("a call begins first") };
         let called = |number| Happening::Called(Arc::new(Call { number, ..(*call).clone() }));
         let refused = |number| {
-            let (call, answer) =
-                (Arc::new(Call { number, ..(*call).clone() }), Answer::NotDone("no leader".to_owned()));
+            let call = Arc::new(Call { number, ..(*call).clone() });
+            let answer = Answer::NotDone("no leader".to_owned());
             Happening::Answered { call, answer, at: observation.at }
         };
         let done = Observation { happenings: Vec::new(), ..observation.clone() };

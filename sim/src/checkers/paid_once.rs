@@ -98,7 +98,8 @@ mod tests {
 
     #[test]
     fn a_second_charge_is_noticed() {
-        let (ok, no) = (PaymentOutcome::Succeeded, PaymentOutcome::Failed);
+        let ok = PaymentOutcome::Succeeded;
+        let no = PaymentOutcome::Failed;
         check(true, &[(1, no), (2, ok), (2, ok)]).expect("a declined charge and a retry are not a double charge");
         check(true, &[(1, ok), (2, ok)]).expect_err("a double charge must fail");
         check(false, &[(1, ok), (2, ok)]).expect("level 1 allows a double charge");

@@ -62,7 +62,10 @@ impl Pass {
             ScanAction::In if self.is_void => return Err("a refunded pass was admitted"),
             ScanAction::In if self.is_inside && !self.is_reordered() => return Err("a second person was admitted"),
             ScanAction::In if !self.nonces.insert(scan.nonce) => return Err("a repeated scan was recorded again"),
-            ScanAction::In => (self.check_ins, self.latest_nonce) = (self.check_ins + 1, scan.nonce),
+            ScanAction::In => {
+                self.check_ins = self.check_ins + 1;
+                self.latest_nonce = scan.nonce;
+            }
             _ if !self.is_inside => return Err("a check-in that does not exist was ended"),
             ScanAction::Undo(_) => {
                 self.check_ins -= 1;
@@ -137,15 +140,16 @@ impl Passes {
                 self.passes.entry((*order, *line_id)).or_default().conflicts.insert(scan.nonce);
             }
             &Event::PassTransferChanged { order, spot: line_id, state, .. } => {
-                let (pass, is_sent) =
-                    (self.passes.entry((order, line_id)).or_default(), state == PassTransferState::Pending);
+                let pass = self.passes.entry((order, line_id)).or_default();
+                let is_sent = state == PassTransferState::Pending;
                 if is_sent == pass.is_pending {
                     return Err("a pass was sent twice at once, or its transfer ended twice");
                 }
                 if is_sent && (pass.check_ins > 0 && !pass.is_reordered() || pass.is_void) {
                     return Err("a used or refunded pass was transferred");
                 }
-                (pass.is_pending, pass.renewals) = (is_sent, pass.renewals + u16::from(is_sent));
+                pass.is_pending = is_sent;
+                pass.renewals = pass.renewals + u16::from(is_sent);
                 pass.is_given_away |= state == PassTransferState::Accepted;
             }
             Event::PassesReturned { order, spots: line_ids, .. }
@@ -235,7 +239,8 @@ mod tests {
     #[test]
     fn overlooked_transfers_scans_and_returns_are_noticed() {
         let transferred = after_sale(|_, order| {
-            let (email, language) = ("bob@example.org".into(), LanguageCode::USUAL);
+            let email = "bob@example.org".into();
+            let language = LanguageCode::USUAL;
             vec![
                 ShardCommand::TransferPass(TransferPass {
                     order,

@@ -37,13 +37,15 @@ pub(super) fn discount_on(effect: PromoEffect, price: i64) -> i64 {
 pub(super) fn spread(lines: &mut Lines, discount: i64) {
     let is_free = lines.values().all(|line| line.price + line.discount == 0);
     let weights: Vec<i64> = lines.values().map(|line| if is_free { 1 } else { line.price + line.discount }).collect();
-    let (sum, amount) = (weights.iter().sum::<i64>(), discount.abs());
+    let sum = weights.iter().sum::<i64>();
+    let amount = discount.abs();
     let rest = amount - weights.iter().map(|weight| weight * amount / sum).sum::<i64>();
     let rank = |index: usize| (Reverse(weights[index] * amount % sum), index);
     for (index, line) in lines.values_mut().enumerate() {
         let ahead = (0..weights.len()).filter(|&other| rank(other) < rank(index)).count() as i64;
         let share = discount.signum() * (weights[index] * amount / sum + i64::from(ahead < rest));
-        (line.price, line.discount) = (line.price + line.discount - share, share.max(0));
+        line.price = line.price + line.discount - share;
+        line.discount = share.max(0);
     }
 }
 
@@ -124,7 +126,8 @@ impl PriceList {
                 self.offers.entry(request.showtime).and_modify(|offer| offer.types.clone_from(&request.types));
             }
             Some(ShardCommand::PutPromoCode(request)) => {
-                let (code, promo) = (request.promo.code.clone(), request.promo.clone());
+                let code = request.promo.code.clone();
+                let promo = request.promo.clone();
                 self.offers.entry(request.showtime).and_modify(|offer| _ = offer.codes.insert(code, promo));
             }
             _ => {}
@@ -194,7 +197,8 @@ impl PriceList {
         is_counter: bool,
     ) -> Result<Quote, String> {
         let (showtime, prices) = self.holds.get(&hold).ok_or_else(|| format!("{hold} is unknown"))?;
-        let (offer, mut lines) = (self.offer(*showtime)?, Lines::new());
+        let offer = self.offer(*showtime)?;
+        let mut lines = Lines::new();
         let promo = selection.promo_code.as_deref().map(|code| self.code(*showtime, code).ok_or("the code is unknown"));
         let promo = promo.transpose()?;
         let effect = promo.map(|promo| promo.effect);
@@ -212,7 +216,8 @@ impl PriceList {
             let price = allowed.and_then(|it| it.prices[offer.category(line_id)]);
             let (line, price) =
                 lines.get_mut(&line_id).zip(price).ok_or_else(|| format!("{id:?} is not allowed for {line_id:?}"))?;
-            (line.ticket_type, line.price) = (id, price);
+            line.ticket_type = id;
+            line.price = price;
         }
         let discount = effect.map_or(0, |effect| discount_on(effect, total_of(&lines)));
         spread(&mut lines, discount);

@@ -301,8 +301,12 @@ mod tests {
 
     /// A snapshot in which an HTTP client receives this payment status.
     fn told(stage: &Stage, payment: u64, status: PaymentStatus) -> Observation {
-        let (order, hold) = (OrderId::new(stage.group(), 1), HoldId::new(stage.group(), 1));
-        let (showtime, seats, state, total) = (stage.showtime(), vec![SeatId(4)], Seen::Completed, 2_500);
+        let order = OrderId::new(stage.group(), 1);
+        let hold = HoldId::new(stage.group(), 1);
+        let showtime = stage.showtime();
+        let seats = vec![SeatId(4)];
+        let state = Seen::Completed;
+        let total = 2_500;
         let seen = OrderSeen { order, hold, showtime, state, seats, total };
         let said = Said::Payment(PaymentId(payment), status, seen);
         visited(&[(Some(ANN), HttpAction::Pay(order, "tok_ok".to_owned()), said)])
@@ -325,8 +329,10 @@ mod tests {
     }
 
     fn returned(stage: &Stage, refund: u64, amount: i64) -> Observation {
-        let (order, amount) = (OrderId::new(stage.group(), 1), Money { amount, ..PRICE });
-        let (refund, outcome) = (PaymentId(refund), PaymentOutcome::Succeeded);
+        let order = OrderId::new(stage.group(), 1);
+        let amount = Money { amount, ..PRICE };
+        let refund = PaymentId(refund);
+        let outcome = PaymentOutcome::Succeeded;
         let returned = visits::Event::Refunded(Refunded { refund, order, of: None, amount, outcome });
         Observation { visits: vec![returned], ..Observation::default() }
     }
@@ -337,7 +343,9 @@ mod tests {
     }
 
     fn record_refund(stage: &mut Stage, amount: i64) -> Observation {
-        let (order, refund, amount) = (OrderId::new(stage.group(), 1), PaymentId(99), Money { amount, ..PRICE });
+        let order = OrderId::new(stage.group(), 1);
+        let refund = PaymentId(99);
+        let amount = Money { amount, ..PRICE };
         let outcome = PaymentOutcome::Succeeded;
         stage.run(ShardCommand::RecordRefund(RecordRefund { order, refund, outcome, amount }))
     }
@@ -494,7 +502,8 @@ mod tests {
         let lost = StubReplica { answer: Some(ShardAnswer::Order(None)), ..StubReplica::default() };
         last.replicas.insert((1, stage.group()), Rc::new(lost));
         checker.finish(&last).expect_err("a lost order must fail");
-        let (order, reason) = (OrderId::new(stage.group(), 1), String::new());
+        let order = OrderId::new(stage.group(), 1);
+        let reason = String::new();
         observations.push(stage.run(ShardCommand::RefundOrder(RefundOrder { order, seats: None, reason })));
         check(&stage, &observations).expect_err("the charge must be refunded");
         observations.push(refund(&mut stage, 2_500));

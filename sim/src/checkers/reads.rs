@@ -191,7 +191,8 @@ mod tests {
         let mut stage = Stage::without_queue();
         let read = |consistency, index| {
             let request = Ask::Read(ShardQuery::Showtimes, consistency);
-            let (at, by) = (Duration::ZERO, String::new());
+            let at = Duration::ZERO;
+            let by = String::new();
             let call = Call { number: 99, by, group: GroupId(1), request: RequestId(0), ask: request, at };
             let call = Arc::new(call);
             let answer = Answer::Read(Box::new(ShardAnswer::Showtimes(Vec::new())), Position { term: 1, index });
@@ -228,7 +229,9 @@ mod tests {
         checker.observe(&stage.hold(UserId(7), &[SeatId(4)])).expect("the unmodified history is valid");
         let mut read = |index: u64| {
             let request = Ask::Read(query.clone(), Consistency::AppliedMin(0));
-            let (at, by, group) = (Duration::ZERO, String::new(), GroupId(1));
+            let at = Duration::ZERO;
+            let by = String::new();
+            let group = GroupId(1);
             let call = Arc::new(Call { number: 99, by, group, request: RequestId(0), ask: request, at });
             let answer = Answer::Read(Box::new(before.clone()), Position { term: 1, index });
             let happenings = vec![Happening::Called(call.clone()), Happening::Answered { call, answer, at }];
@@ -240,7 +243,8 @@ mod tests {
     }
     #[test]
     fn detects_wrong_directory_read() {
-        let (group, by) = (GroupId::DIRECTORY, UserId(1));
+        let group = GroupId::DIRECTORY;
+        let by = UserId(1);
         let command = DirectoryCommand::CreateOrganisation(CreateOrganisation { by, name: "The House".to_owned() });
         let envelope = Envelope { request: Some(RequestId(1)), command };
         let batch = Batch::new(Timestamp(1), &[codec::encode(&envelope).into()]);
@@ -258,7 +262,8 @@ mod tests {
         let after = directory.query(&query);
         let read = |answer: &DirectoryAnswer| {
             let mut checker = Reads::default();
-            let (at, by) = (Duration::ZERO, String::new());
+            let at = Duration::ZERO;
+            let by = String::new();
             let request = Ask::LookUp(query.clone(), Consistency::AppliedMin(0));
             let call = Arc::new(Call { number: 99, by, group, request: RequestId(0), ask: request, at });
             let answer = Answer::LookUp(Box::new(answer.clone()), Position { term: 1, index: 1 });

@@ -39,7 +39,8 @@ pub(crate) fn stored(replica: &dyn Replica, group: GroupId) -> Result<Vec<(Order
 pub(crate) fn check_series<'a>(receipts: impl Iterator<Item = &'a TaxReceipt>) -> Result<(), String> {
     let mut receipts: Vec<_> = receipts.collect();
     receipts.sort_by_key(|it| (it.showtime, it.series, it.at, it.sequence));
-    let (mut counts, mut numbers) = (BTreeMap::<_, u64>::new(), BTreeSet::new());
+    let mut counts = BTreeMap::<_, u64>::new();
+    let mut numbers = BTreeSet::new();
     for it in receipts {
         let count = counts.entry((it.showtime, it.series)).or_default();
         *count += 1;
@@ -66,10 +67,12 @@ pub(crate) fn check_documents(order: &OrderView, documents: &OrderReceipts, is_o
             });
         for total in &receipt.taxes {
             let (gross, tax) = balance.entry(total.rate).or_default();
-            (*gross, *tax) = (*gross + total.gross, *tax + total.tax);
+            *gross = *gross + total.gross;
+            *tax = *tax + total.tax;
             let lines = receipt.lines.iter().filter(|line| line.rate == total.rate);
             // The tax is within half a minor unit of gross × rate / (100 % + rate), and a tie is rounded up.
-            let (rate, whole) = (i64::from(total.rate.0), 100_000 + i64::from(total.rate.0));
+            let rate = i64::from(total.rate.0);
+            let whole = 100_000 + i64::from(total.rate.0);
             let is_rounded = (-whole..whole).contains(&(2 * (*gross * rate - *tax * whole)));
             are_right &= *gross >= 0 && is_rounded && lines.map(|line| line.gross).sum::<i64>() == total.gross;
         }
@@ -153,8 +156,8 @@ mod tests {
     /// An order with a receipt, and the credit note and the receipt of its exchange.
     fn order() -> (OrderView, OrderReceipts) {
         let (stage, observation) = Stage::box_office();
-        let (mut checker, last) =
-            (Receipts::default(), Observation { replicas: stage.replicas(&[1]), ..Observation::default() });
+        let mut checker = Receipts::default();
+        let last = Observation { replicas: stage.replicas(&[1]), ..Observation::default() };
         checker.observe(&observation).and_then(|()| checker.finish(&last)).expect("the unmodified history is valid");
         stored(&*last.replicas[&(1, stage.group())], stage.group()).expect("the replica answers").remove(0)
     }

@@ -74,7 +74,8 @@ mod tests {
             promised: None,
             matched: BTreeMap::new(),
         };
-        let (groups, last) = ([(GROUP, view)].into(), [(GROUP, at(last.0, last.1))].into());
+        let groups = [(GROUP, view)].into();
+        let last = [(GROUP, at(last.0, last.1))].into();
         let running = NodeObservation { groups, last, ..NodeObservation::default() };
         let removed = NodeObservation {
             last: end.map(|end| (GROUP, at(2, end))).into_iter().collect(),

@@ -185,7 +185,9 @@ mod tests {
         let check = |index| {
             let (mut checker, observation) = asked();
             let request = Ask::Read(ShardQuery::Showtimes, Consistency::AppliedMin(0));
-            let (at, by, group) = (Duration::ZERO, String::new(), observation.played[0].group);
+            let at = Duration::ZERO;
+            let by = String::new();
+            let group = observation.played[0].group;
             let call = Arc::new(Call { number: 99, by, group, request: RequestId(0), ask: request, at });
             let answer = Answer::Read(Box::new(ShardAnswer::Showtimes(Vec::new())), Position { term: 1, index });
             let happenings = vec![Happening::Called(call.clone()), Happening::Answered { call, answer, at }];
@@ -210,7 +212,8 @@ mod tests {
     #[test]
     fn detects_state_differing_from_replay() {
         let state = |observation: &Observation, digest| {
-            let (group, index) = (observation.played[0].group, observation.played[0].position.index);
+            let group = observation.played[0].group;
+            let index = observation.played[0].position.index;
             vec![StateDigest { node: 1, group, applied: LogPosition { term: 1, node: 1, index }, digest }]
         };
         let (mut checker, mut observation) = asked();

@@ -139,7 +139,8 @@ mod tests {
         for query in &unknown {
             assert!(!contains_record(&directory.query(query)), "{query:?}");
         }
-        let (email, name) = ("ann@example.org".to_owned(), "Ann".to_owned());
+        let email = "ann@example.org".to_owned();
+        let name = "Ann".to_owned();
         let command = DirectoryCommand::CreateUser(CreateUser { user, email, password_hash: String::new(), name });
         directory.apply(Timestamp(1), &[Envelope { request: Some(RequestId(1)), command }]);
         assert!(contains_record(&directory.query(&DirectoryQuery::User(user))));

@@ -62,7 +62,8 @@ impl Seats {
     fn claim(&mut self, showtime: ShowtimeId, seats: &[SeatId], claim: &Claim) -> Result<(), String> {
         for &seat in seats {
             let claims = self.claims.entry((showtime, seat)).or_default();
-            let (freed, ordered) = (&self.freed, &self.ordered);
+            let freed = &self.freed;
+            let ordered = &self.ordered;
             let is_open =
                 |claim: &Claim| freed.contains(&claim.hold) || !claim.is_of_order && ordered.contains(&claim.hold);
             let excluded = claims.iter().find_map(|other| {
@@ -254,7 +255,8 @@ mod tests {
     #[test]
     fn possibly_released_seat_has_no_owner() {
         let release = |hold| called(ShardCommand::ReleaseHold(ReleaseHold { hold, user: UserId(1) }));
-        let (own, other) = (HoldId::new(GROUP, 1), HoldId::new(GROUP, 9));
+        let own = HoldId::new(GROUP, 1);
+        let other = HoldId::new(GROUP, 9);
         check(vec![held(1, 1, 10, 0), release(own), held(2, 2, 12, 100)]).expect("the hold may be released");
         check(vec![held(1, 1, 10, 0), release(other), held(2, 2, 12, 100)]).expect_err("the release must match");
     }
@@ -302,7 +304,8 @@ mod tests {
 
     #[test]
     fn an_order_has_a_deadline_of_its_own() {
-        let (hold, user) = (HoldId::new(GROUP, 1), UserId(1));
+        let hold = HoldId::new(GROUP, 1);
+        let user = UserId(1);
         let place = called(ShardCommand::PlaceOrder(PlaceOrder { hold, user, email: String::new() }));
         check(vec![held(1, 1, 10, 0), place, held(2, 2, 12, 100)]).expect("the order may have ended already");
     }

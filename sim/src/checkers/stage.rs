@@ -58,7 +58,9 @@ impl Stage {
     /// them for two others.
     pub(super) fn box_office() -> (Self, Observation) {
         let mut stage = Self::without_queue();
-        let (showtime, clerk, customer) = (stage.showtime(), UserId(9), UserId::counter_customer(1));
+        let showtime = stage.showtime();
+        let clerk = UserId(9);
+        let customer = UserId::counter_customer(1);
         let hold = |seats: [u32; 2]| {
             let add = Some(SeatChoice::Named(seats.map(SeatId).to_vec()));
             ShardCommand::HoldAtCounter(Box::new(HoldAtCounter {
@@ -69,9 +71,12 @@ impl Stage {
                 channel: None,
             }))
         };
-        let (code, effect) = ("SPRING".to_owned(), PromoEffect::Amount(101));
+        let code = "SPRING".to_owned();
+        let effect = PromoEffect::Amount(101);
         let promo = PromoCode { code: code.clone(), effect, uses_max: Some(1), until: None };
-        let (seller, address, prefix) = ("The House".to_owned(), "Here".to_owned(), "TH".to_owned());
+        let seller = "The House".to_owned();
+        let address = "Here".to_owned();
+        let prefix = "TH".to_owned();
         let terms = TaxTerms { seller, address, tax_id: String::new(), prefix, rate: TaxRate(19_000) };
         let sale = SellAtCounter {
             hold: HoldId::new(GROUP, 1),
@@ -84,7 +89,8 @@ impl Stage {
             email: None,
             name: None,
         };
-        let (order, line_ids) = (OrderId::new(GROUP, 1), vec![LineId::seat(SeatId(4))]);
+        let order = OrderId::new(GROUP, 1);
+        let line_ids = vec![LineId::seat(SeatId(4))];
         let exchange = ExchangeSeats {
             exchange: Exchange { order, spots: line_ids, hold: HoldId::new(GROUP, 2), customer, types: Vec::new() },
             clerk,
@@ -144,7 +150,8 @@ impl Stage {
         let applied = vec![AppliedEntry { node: 1, group: GROUP, position, body }];
         let played = self.player.play(&applied).expect("the entry decodes");
         let reply = played[0].commands[0].reply.clone();
-        let (ask, request) = (Ask::Shard(Box::new(envelope.command)), envelope.request.unwrap_or(RequestId(0)));
+        let ask = Ask::Shard(Box::new(envelope.command));
+        let request = envelope.request.unwrap_or(RequestId(0));
         let number = usize::try_from(index).expect("a test's log index fits in usize");
         let at = Duration::from_millis(self.at).saturating_sub(crate::clock::EPOCH);
         let call = Arc::new(Call { number, by: String::new(), group: GROUP, request, ask, at });
@@ -161,7 +168,8 @@ impl Stage {
     pub(super) fn create(&mut self) -> Observation {
         let seat_map = Arc::new(layout(60));
         let prices = prices(&seat_map);
-        let (showtime, sale) = (self.showtime(), self.sale.clone());
+        let showtime = self.showtime();
+        let sale = self.sale.clone();
         let organisation = OrganisationId(1);
         self.run(ShardCommand::CreateShowtime(CreateShowtime {
             showtime,
@@ -182,13 +190,16 @@ impl Stage {
     }
 
     pub(super) fn join(&mut self, user: u128) -> Observation {
-        let (showtime, user) = (self.showtime(), UserId(user));
+        let showtime = self.showtime();
+        let user = UserId(user);
         self.run(ShardCommand::JoinQueue(JoinQueue { showtime, user }))
     }
 
     /// Claims admission with a queue ticket.
     pub(super) fn claim(&mut self, user: u128, ticket: u64) -> Observation {
-        let (showtime, user, ticket) = (self.showtime(), UserId(user), TicketNumber(ticket));
+        let showtime = self.showtime();
+        let user = UserId(user);
+        let ticket = TicketNumber(ticket);
         self.run(ShardCommand::ClaimAdmission(ClaimAdmission { showtime, user, ticket }))
     }
 
@@ -217,8 +228,10 @@ impl Stage {
     }
 
     pub(super) fn pay(&mut self, order: u64, payment: u64, amount: i64) -> Observation {
-        let (order, payment) = (OrderId::new(GROUP, order), PaymentId(payment));
-        let (outcome, amount) = (PaymentOutcome::Succeeded, Money { amount, ..PRICE });
+        let order = OrderId::new(GROUP, order);
+        let payment = PaymentId(payment);
+        let outcome = PaymentOutcome::Succeeded;
+        let amount = Money { amount, ..PRICE };
         self.run(ShardCommand::RecordPayment(RecordPayment { order, payment, outcome, amount }))
     }
 
@@ -254,7 +267,8 @@ pub(super) fn visited(visits: &[(Option<UserId>, HttpAction, Said)]) -> Observat
 
 /// An HTTP request with default values.
 pub(super) fn blank_visit() -> Visit {
-    let (by, action) = ("visitor-11".to_owned(), HttpAction::SeeHealth);
+    let by = "visitor-11".to_owned();
+    let action = HttpAction::SeeHealth;
     Visit { number: 0, by, user: None, key: None, through: None, deed: action, at: Duration::ZERO }
 }
 
@@ -262,7 +276,8 @@ pub(super) fn blank_visit() -> Visit {
 pub(super) fn visit_of(visit: Visit, said: Said) -> [Event; 2] {
     let began = Duration::from_millis(2 * visit.number as u64);
     let visit = Arc::new(Visit { at: began, ..visit });
-    let (through, at) = (visit.through, began + Duration::from_millis(1));
+    let through = visit.through;
+    let at = began + Duration::from_millis(1);
     [Event::Began(visit.clone()), Event::Ended { visit, said, through, at }]
 }
 

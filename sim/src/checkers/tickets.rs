@@ -64,7 +64,8 @@ impl Tickets {
     fn reopen(&mut self, showtime: Option<ShowtimeId>, sequence: Sequence, at: Duration) {
         let periods = showtime.and_then(|showtime| self.undone.get_mut(&showtime)).into_iter().flatten();
         for undone in periods.filter(|undone| undone.reopened_at.is_none()) {
-            (undone.events.end, undone.reopened_at) = (sequence, Some(at));
+            undone.events.end = sequence;
+            undone.reopened_at = Some(at);
         }
     }
 
@@ -214,7 +215,8 @@ mod tests {
         let Said::Ticket(mut other) = said else { unreachable!("it is a ticket") };
         other.number = 2;
         check(&[(user, action.clone(), Said::Ticket(other.clone()))]).expect_err("the ticket number must match");
-        (other.number, other.state) = (1, TicketState::Called);
+        other.number = 1;
+        other.state = TicketState::Called;
         check(&[(user, action, Said::Ticket(other))]).expect_err("a called ticket needs a position");
     }
 
@@ -224,7 +226,8 @@ mod tests {
         let mut observations =
             vec![stage.open(), stage.run(ShardCommand::AwaitOpening(AwaitOpening { showtime: SHOWTIME }))];
         observations.extend(is_reopened.then(|| stage.run(ShardCommand::OpenQueue(OpenQueue { showtime: SHOWTIME }))));
-        let (mut checker, observation) = (Tickets::default(), joined(observations));
+        let mut checker = Tickets::default();
+        let observation = joined(observations);
         checker.observe(&observation).expect("the log alone breaks no rule");
         let last = observation.played.iter().flat_map(|played| played.events()).last();
         (checker, last.expect("an opening emits an event").sequence)
@@ -275,7 +278,8 @@ mod tests {
             let mut observation = Observation::default();
             for (number, &(life, sequence, cursor)) in observations.iter().enumerate() {
                 let line = LineSeen { showtime: SHOWTIME, sequence, cursor, joined: 9, entrants: 0 };
-                let (through, action) = (Some((1, life)), HttpAction::SeeLine(SHOWTIME));
+                let through = Some((1, life));
+                let action = HttpAction::SeeLine(SHOWTIME);
                 observation
                     .visits
                     .extend(visit_of(Visit { number, through, deed: action, ..blank_visit() }, Said::Line(line)));

@@ -20,7 +20,8 @@ struct Entry {
 impl Entry {
     /// Whether every offer that satisfies `other` would also satisfy this entry.
     fn is_satisfied_by_offer_for(&self, other: &Self) -> bool {
-        let (one, other) = (&self.wish, &other.wish);
+        let one = &self.wish;
+        let other = &other.wish;
         one.showtime == other.showtime
             && one.category == other.category
             && one.together == other.together
@@ -43,7 +44,8 @@ impl Counter {
     }
 
     fn set_sale(&mut self, sale: &Sale) {
-        (self.per_hold_max, self.per_buyer_max) = (sale.seats_per_hold_max, sale.seats_per_buyer_max);
+        self.per_hold_max = sale.seats_per_hold_max;
+        self.per_buyer_max = sale.seats_per_buyer_max;
     }
 
     fn may_take(&self, user: UserId, quantity: u32) -> bool {
@@ -297,7 +299,8 @@ mod tests {
         check("waitlist.offered", |_| {}).expect("the unmodified history is valid");
         check("waitlist.offered", |event| {
             let Event::WaitlistOffered { entry, user, .. } = event else { return };
-            (*entry, *user) = (OfferId::new(entry.group(), 2), UserId(2));
+            *entry = OfferId::new(entry.group(), 2);
+            *user = UserId(2);
         })
         .expect_err("skipping the first entry must fail");
         check("waitlist.offered", |event| {
@@ -307,7 +310,8 @@ mod tests {
         .expect_err("an offer must have both requested seats");
         check("waitlist.offered", |event| {
             let Event::WaitlistOffered { entry, user, .. } = event else { return };
-            (*entry, *user) = (OfferId::new(entry.group(), 3), UserId(3));
+            *entry = OfferId::new(entry.group(), 3);
+            *user = UserId(3);
         })
         .expect_err("the entry had left the waitlist");
         check("waitlist.joined", |event| {
@@ -323,7 +327,8 @@ mod tests {
     fn buyer_over_seat_limit_may_be_skipped() {
         let sale = Sale { method: Method::Passthrough, waitlist: true, seats_per_buyer_max: 8, ..Sale::default() };
         let mut stage = Stage::new(sale);
-        let (showtime, group) = (stage.showtime(), stage.group());
+        let showtime = stage.showtime();
+        let group = stage.group();
         let release = |hold, user| ShardCommand::ReleaseHold(ReleaseHold { hold: HoldId::new(group, hold), user });
         let mut observations = vec![stage.open(), stage.fill_areas()];
         observations.push(stage.hold(ANN, &[SeatId(0)]));

@@ -33,7 +33,8 @@ pub(crate) fn main(args: &Args) -> ExitCode {
             (Ok(one), Ok(other)) => {
                 bad += 1;
                 say!("seed {seed}: the runs differ; they ended with {} and {}", one.status, other.status);
-                let (one, other): (Vec<&str>, Vec<&str>) = (one.trace.lines().collect(), other.trace.lines().collect());
+                let one: Vec<&str> = one.trace.lines().collect();
+                let other: Vec<&str> = other.trace.lines().collect();
                 let at = (0..one.len().max(other.len())).find(|at| one.get(*at) != other.get(*at)).unwrap_or(0);
                 say!("  {}", one.get(at).unwrap_or(&"(the end)"));
                 say!("  {}", other.get(at).unwrap_or(&"(the end)"));

@@ -87,7 +87,8 @@ struct TraceFormatter {
 
 impl TraceFormatter {
     fn show(&mut self, trace: &Trace, story: Option<&str>) -> Result<(), String> {
-        let (TraceIndex { lines, stories }, marks) = (TraceIndex::new(trace.lines()), trace.marks());
+        let TraceIndex { lines, stories } = TraceIndex::new(trace.lines());
+        let marks = trace.marks();
         let story = story.map(|id| stories.get(id).ok_or_else(|| format!("no order, hold or ticket is called {id}")));
         let story = story.transpose()?;
         if let Some(host) = self.hosts.iter().find(|host| !lines.iter().any(|line| line.host.starts_with(*host))) {

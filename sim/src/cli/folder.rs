@@ -123,7 +123,8 @@ impl Folder {
     pub(super) fn record_pass(&mut self, seed: u64, simulated_ms: u64) {
         self.records.streak.passed += 1;
         let commit = self.close(seed);
-        (commit.passed, commit.simulated_ms) = (commit.passed + 1, commit.simulated_ms + simulated_ms);
+        commit.passed = commit.passed + 1;
+        commit.simulated_ms = commit.simulated_ms + simulated_ms;
     }
 
     /// Records a failed seed. Without a failure signature, it cannot be shrunk.
@@ -137,8 +138,9 @@ impl Folder {
         self.close(seed).failed += 1;
         self.records.streak = Streak { commit: self.commit.clone(), passed: 0 };
         let todo = signature.iter().flat_map(|_| [PAGE, SMALLEST, SMALLEST_PAGE]).map(str::to_owned).collect();
-        let (signature, commit, failures) =
-            (signature.unwrap_or_default().to_owned(), self.commit.clone(), &mut self.records.failures);
+        let signature = signature.unwrap_or_default().to_owned();
+        let commit = self.commit.clone();
+        let failures = &mut self.records.failures;
         if failures.iter().filter(|failure| failure.commit == commit && failure.signature == signature).count()
             >= SAME_SIGNATURE_MAX
         {
@@ -147,7 +149,8 @@ impl Folder {
         let folder = format!("failures/{commit}-{seed}");
         fs::create_dir_all(self.path.join(&folder))?;
         fs::write(self.path.join(&folder).join(OUTPUT), output)?;
-        let (what, files) = (what.chars().take(MESSAGE_LEN_MAX).collect(), vec![OUTPUT.to_owned()]);
+        let what = what.chars().take(MESSAGE_LEN_MAX).collect();
+        let files = vec![OUTPUT.to_owned()];
         failures.push(Failure { seed, commit, when: time_of_day(), what, signature, folder, files, todo });
         if failures.len() > FAILURES_MAX {
             let Failure { commit, seed, .. } = failures.remove(0);
@@ -170,7 +173,8 @@ impl Folder {
             });
         }
         let commit = commits.last_mut().expect("the list has at least one commit");
-        (commit.first, commit.last) = (commit.first.min(seed), commit.last.max(seed));
+        commit.first = commit.first.min(seed);
+        commit.last = commit.last.max(seed);
         commit
     }
 

@@ -119,7 +119,8 @@ impl Simulation {
                 "tokio's random number generator cannot be seeded, so runs would not be reproducible: {how}"
             ));
         }
-        let (added, mut names) = (self.0.own.added(), BTreeSet::new());
+        let added = self.0.own.added();
+        let mut names = BTreeSet::new();
         let mut all = added.services.iter().chain(&added.workloads);
         if let Some(name) = all.find(|name| !is_name(name) || is_taken(name) || !names.insert(**name)) {
             return Err(format!("invalid host name `{name}`: expected one lower-case word that no other host uses"));

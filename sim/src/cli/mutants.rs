@@ -69,7 +69,8 @@ pub(crate) fn main(args: &Args) -> Result<ExitCode, String> {
     let search = Search { args, catches: Mutex::new(catches), baseline: Mutex::default() };
     let selected: Vec<Bug> =
         bugs().into_iter().filter(|bug| bug.watcher == Watcher::Simulator && bug.name.contains(&args.only)).collect();
-    let (todo, escaped) = (Mutex::new(selected.iter()), Mutex::new(Vec::new()));
+    let todo = Mutex::new(selected.iter());
+    let escaped = Mutex::new(Vec::new());
     let next = || lock(&todo).next();
     let work = || {
         std::iter::from_fn(next).try_for_each(|bug| {

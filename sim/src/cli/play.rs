@@ -90,7 +90,8 @@ impl Program {
 
     /// The run of a seed, or of a scenario if one is named.
     pub(super) fn choose(&self, which: &RunSelector) -> Result<Run, String> {
-        let (given, scenario) = (which.seed.or(which.named_seed), which.scenario.as_deref());
+        let given = which.seed.or(which.named_seed);
+        let scenario = which.scenario.as_deref();
         let in_it = |error| format!("{}: {error}", scenario.unwrap_or("the program's settings"));
         let seed = given.unwrap_or_default();
         let mut script = match scenario {
@@ -126,7 +127,8 @@ impl Program {
         run: Run,
         show: impl Fn(&Trace, Option<&str>) -> Result<(), String> + Send + Sync + 'static,
     ) -> Result<Option<Summary>, String> {
-        let (trace, plan) = (Trace::default(), run.plan.clone());
+        let trace = Trace::default();
+        let plan = run.plan.clone();
         tracing_subscriber::registry().with(Journal::new(trace.clone())).try_init().map_err(|error| {
             format!(
                 "the program must not install a tracing subscriber, because the simulator records the logs: {error}"

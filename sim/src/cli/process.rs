@@ -166,7 +166,8 @@ mod tests {
         let stat = std::fs::read_to_string("/proc/thread-self/stat").expect("the kernel has /proc");
         let processor = stat.split_whitespace().nth(38).expect("the 39th field is the current processor");
         let script = format!("exec taskset -c {processor} sh -c 'while :; do :; done'");
-        let (run, rival) = (shell(&script), shell(&script));
+        let run = shell(&script);
+        let rival = shell(&script);
         let real = || now() - run.since;
         while real() < run.elapsed() + Duration::from_secs(1) && real() < Duration::from_secs(30) {
             std::thread::sleep(PAUSE);

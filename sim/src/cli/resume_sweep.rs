@@ -35,7 +35,9 @@ pub(super) fn main(path: &Path, first: u64, bounds: &Bounds) -> io::Result<ExitC
     let mut folder = Folder::open(path, first, process::commit())?;
     folder.save()?;
     say!("the results are in {}", path.join("index.html").display());
-    let (mut jobs, mut begun, mut has_failed) = (Vec::<(Job, RunProcess)>::new(), 0, false);
+    let mut jobs = Vec::<(Job, RunProcess)>::new();
+    let mut begun = 0;
+    let mut has_failed = false;
     loop {
         while jobs.len() < bounds.jobs {
             // Analyse one failure at a time, so that other seeds keep running.
@@ -104,7 +106,9 @@ fn next_file(folder: &Folder, bounds: &Bounds) -> io::Result<Option<(u64, Comman
     let Some(failure) = folder.records.failures.iter().find(|failure| !failure.todo.is_empty()) else {
         return Ok(None);
     };
-    let (seed, path, file) = (failure.seed.to_string(), folder.path.join(&failure.folder), &*failure.todo[0]);
+    let seed = failure.seed.to_string();
+    let path = folder.path.join(&failure.folder);
+    let file = &*failure.todo[0];
     let minutes = bounds.shrink_minutes.to_string();
     let mut command = match file {
         PAGE => process::self_command(["explain", &seed, "--html"])?,

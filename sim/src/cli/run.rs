@@ -38,8 +38,10 @@ pub(super) fn main(args: &Args, program: Program) -> Result<ExitCode, String> {
     args.planting.apply()?;
     let run = program.choose(&args.which)?;
     run.announce();
-    let (trace_file, scenario_file) = (args.trace.clone(), args.as_scenario.clone());
-    let (script, lull) = (run.script.clone(), run.plan.lull);
+    let trace_file = args.trace.clone();
+    let scenario_file = args.as_scenario.clone();
+    let script = run.script.clone();
+    let lull = run.plan.lull;
     let summary = program.execute(run, move |trace, _| {
         let write = |path: &PathBuf, text: String| {
             std::fs::write(path, text).map_err(|error| format!("{}: {error}", path.display()))

@@ -83,7 +83,9 @@ impl<'a> Shrinker<'a> {
             }
         })?;
         eprintln!("{} fails with {}", run.name, fall.what);
-        let (script, plan, played) = (run.script.clone(), run.plan.clone(), BTreeSet::new());
+        let script = run.script.clone();
+        let plan = run.plan.clone();
+        let played = BTreeSet::new();
         let mut shrinking = Self { args, name: &run.name, added, folder, script, plan, fall, played, runs: 1 };
         let script = Script::parse(&std::fs::read_to_string(&written).map_err(|error| error.to_string())?)?;
         let written = Candidate { change: "written down".to_owned(), script };
@@ -94,7 +96,9 @@ impl<'a> Shrinker<'a> {
     /// Shrinks until no smaller candidate fails. Returns `false` if the deadline passes first.
     fn shrink_until(&mut self, deadline: Duration) -> io::Result<bool> {
         // A rejected change is retried only after all others have been tried.
-        let (mut refused, mut luck, mut has_shrunk) = (BTreeSet::new(), 0, false);
+        let mut refused = BTreeSet::new();
+        let mut luck = 0;
+        let mut has_shrunk = false;
         while luck <= self.args.tries {
             if now() >= deadline {
                 return Ok(false);
@@ -137,7 +141,8 @@ impl<'a> Shrinker<'a> {
                 one.wait(TIMEOUT).ok().and_then(|output| FailureReport::of(&String::from_utf8_lossy(&output.stdout)));
             if let Some(fall) = fall.filter(|fall| fall.signature == self.fall.signature) {
                 self.script = cut(script, &plan, fall.into_sale);
-                (self.plan, self.fall) = (self.script.plan(&self.added).map_err(io::Error::other)?, fall);
+                self.plan = self.script.plan(&self.added).map_err(io::Error::other)?;
+                self.fall = fall;
                 eprintln!("  {:<44} {change}", self.size());
                 self.keep()?;
                 taken = Some(index);
@@ -147,7 +152,8 @@ impl<'a> Shrinker<'a> {
     }
 
     fn size(&self) -> String {
-        let (options, steps) = (&self.plan.options, &self.script.steps);
+        let options = &self.plan.options;
+        let steps = &self.script.steps;
         let faults = steps.iter().filter(|step| step.sentence.meaning.is_fault()).count();
         let buyers = options.buyers * options.gateways + options.web.visitors * options.web.hosts + self.plan.browsers;
         format!("faults: {faults}, buyers: {buyers}, sale: {}", Span(self.plan.sale))

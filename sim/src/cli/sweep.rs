@@ -77,14 +77,16 @@ pub(super) fn main(args: &Args, program: &Program) -> Result<ExitCode, String> {
     let deadline = args.minutes.map(|minutes| now() + Duration::from_secs(60 * minutes));
     let timeout = Duration::from_secs(args.seed_seconds);
     if let Some(folder) = &args.into {
-        let (seeds, jobs) = (Some(args.seeds).filter(|_| !args.forever), args.jobs.max(1));
+        let seeds = Some(args.seeds).filter(|_| !args.forever);
+        let jobs = args.jobs.max(1);
         let bounds = resume_sweep::Bounds { seeds, deadline, jobs, timeout, shrink_minutes: args.shrink_minutes };
         return resume_sweep::main(folder, args.first, &bounds)
             .map_err(|error| format!("{}: {error}", folder.display()));
     }
     let run = args.scenario.as_deref().map(|name| program.choose(&RunSelector::scenario(name))).transpose()?;
     let scenario = args.scenario.iter().flat_map(|name| ["--scenario".to_owned(), name.clone()]);
-    let (mut listed, count) = (args.list.iter().copied(), if args.list.is_empty() { args.seeds } else { 0 });
+    let mut listed = args.list.iter().copied();
+    let count = if args.list.is_empty() { args.seeds } else { 0 };
     let mut seeds = args.first..args.first.saturating_add(count);
     let mut playing: Vec<(u64, RunProcess)> = Vec::new();
     let mut totals = Totals::new(count + args.list.len() as u64);
@@ -195,7 +197,9 @@ impl Totals {
         );
         let mut wrong = String::new();
         if !not_played.is_empty() {
-            let (first, last, count) = (not_played.start, not_played.end - 1, not_played.end - not_played.start);
+            let first = not_played.start;
+            let last = not_played.end - 1;
+            let count = not_played.end - not_played.start;
             say!("NOT RUN, because the time limit was reached: {count} seeds, {first} to {last}");
         }
         if self.played == 0 {

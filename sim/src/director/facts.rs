@@ -97,7 +97,8 @@ impl Facts {
                 ((seats > 0) == wanted, format!("seats sold to them: {seats}; their orders: {orders}"))
             }
             Fact::Charged(_) | Fact::HasMoneyBack => {
-                let (charges, back) = (amounts(&self.charges), amounts(&self.refunds).iter().sum::<i64>());
+                let charges = amounts(&self.charges);
+                let back = amounts(&self.refunds).iter().sum::<i64>();
                 let is_so = match meant {
                     Fact::Charged(times) => charges.len() as u64 == times,
                     _ => back > 0 && back == charges.iter().sum::<i64>(),
@@ -105,7 +106,8 @@ impl Facts {
                 (is_so, format!("the provider took {charges:?} cents and gave {back} back"))
             }
             Fact::SoldMin | Fact::SoldMax => {
-                let (sold, bound) = (self.sold.len() as i64, fact.amount.unwrap_or_default());
+                let sold = self.sold.len() as i64;
+                let bound = fact.amount.unwrap_or_default();
                 (if meant == Fact::SoldMin { sold >= bound } else { sold <= bound }, format!("{sold} seats are sold"))
             }
             Fact::OwnsSeats | Fact::SeatsSold(_) => {

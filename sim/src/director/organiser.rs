@@ -43,7 +43,9 @@ impl ScriptedOrganiser {
     pub(super) fn start(options: &Options, plant: &mut Plant, shop: &Shop) -> Self {
         let state = Rc::<RefCell<State>>::default();
         shop.web.expect_visitors(1);
-        let (shared, options, shop) = (state.clone(), options.clone(), shop.clone());
+        let shared = state.clone();
+        let options = options.clone();
+        let shop = shop.clone();
         plant.add_host(ORGANISER_HOST, false, move || run(shared.clone(), options.clone(), shop.clone()));
         Self(state)
     }
@@ -58,7 +60,8 @@ impl ScriptedOrganiser {
 }
 
 async fn run(state: Rc<RefCell<State>>, options: Options, shop: Shop) {
-    let (trace, catalogue) = (shop.history.trace(), shop.await_catalogue().await);
+    let trace = shop.history.trace();
+    let catalogue = shop.await_catalogue().await;
     let seeds = (1..=options.nodes).map(address).collect();
     let cluster = GrpcCluster::new(seeds, Arc::new(SimConnector::new(trace.clone())));
     let dice = Dice::new(options.seed, ORGANISER_HOST);
@@ -89,7 +92,8 @@ async fn perform(action: &Action, client: &Client, catalogue: &SaleCatalogue) ->
 }
 
 fn command(Action { act, sentence, order }: &Action, catalogue: &SaleCatalogue) -> Option<ShardCommand> {
-    let (showtime, reason) = (catalogue.showtimes[0], "a step of the scenario".to_owned());
+    let showtime = catalogue.showtimes[0];
+    let reason = "a step of the scenario".to_owned();
     let seats = sentence.seats.iter().filter_map(|name| find_seat(&catalogue.seat_map, name)).collect();
     Some(match act {
         OrganiserAct::Open => ShardCommand::OpenQueue(OpenQueue { showtime }),

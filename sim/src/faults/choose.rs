@@ -33,12 +33,14 @@ impl FaultRandomness {
 
 /// Resolves a fault to specific machines and values. `None` if no target is available.
 pub(super) fn choose(fault: &Sentence, luck: FaultRandomness, plant: &Plant) -> Option<Sentence> {
-    let (mut fault, kind) = (fault.clone(), luck.kind);
+    let mut fault = fault.clone();
+    let kind = luck.kind;
     let dice = &mut luck.of("machines");
     if kind == Kind::AdminTransfer {
         let groups: Vec<GroupId> = plant.groups().into_iter().collect();
         let group = fault.group.or_else(|| pick(&groups, dice))?;
-        (fault.group, fault.who) = (Some(group), fault.who.or(Some(Who::Follower(group))));
+        fault.group = Some(group);
+        fault.who = fault.who.or(Some(Who::Follower(group)));
     }
     if kind == Kind::Overload && fault.group.is_none() {
         let shards: Vec<GroupId> = plant.groups().into_iter().filter(|group| *group != GroupId::DIRECTORY).collect();
@@ -65,7 +67,8 @@ pub(super) fn choose(fault: &Sentence, luck: FaultRandomness, plant: &Plant) -> 
 
 /// The default targets of a fault.
 fn default_targets(fault: &Sentence, kind: Kind, plant: &Plant, dice: &mut Dice) -> (Option<Who>, Option<Who>) {
-    let (who, other) = (fault.who.clone(), fault.other.clone());
+    let who = fault.who.clone();
+    let other = fault.other.clone();
     let leader = if leaders(plant).is_empty() { Who::AnyNode } else { Who::AnyLeader };
     let named = |names: &[String], dice: &mut Dice| pick(names, dice).map(Who::Named);
     match kind {

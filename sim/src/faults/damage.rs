@@ -26,12 +26,14 @@ impl Faults {
         dice: &mut Dice,
         plant: &mut Plant,
     ) -> Option<String> {
-        let (kind, machine) = (fault.kind()?, plant.machines[&node].clone());
+        let kind = fault.kind()?;
+        let machine = plant.machines[&node].clone();
         if !self.may_damage(node, kind, plant) {
             return None;
         }
         if kind == Kind::OldCopy {
-            let (files, rows) = (machine.disk.durable_files(), machine.store.durable_rows());
+            let files = machine.disk.durable_files();
+            let rows = machine.store.durable_rows();
             let copy = OldCopy { node, frames: machine.node()?.frames(), files, rows };
             self.schedule_heal(dice.millis(OLD_COPY_AGE_MIN..=OLD_COPY_AGE_MAX), Heal::PutBack(Rc::new(copy)), plant);
             return Some(String::new());

@@ -83,8 +83,10 @@ impl Faults {
             Who::Others => plant.names().into_iter().filter(|host| !other.hosts().contains(host)).collect(),
             who => who.hosts(),
         };
-        let (ones, others) = (side(sides.0, sides.1), side(sides.1, sides.0));
-        let (span, amount) = (fault.span.unwrap_or_default(), fault.amount.unwrap_or_default().unsigned_abs());
+        let ones = side(sides.0, sides.1);
+        let others = side(sides.1, sides.0);
+        let span = fault.span.unwrap_or_default();
+        let amount = fault.amount.unwrap_or_default().unsigned_abs();
         for (one, other) in ones.iter().flat_map(|one| others.iter().map(move |other| (one.clone(), other.clone()))) {
             if matches!(kind, Kind::Partition | Kind::GatewayCut) {
                 self.begin(span, Effect::Cut { from: other.clone(), to: one.clone() }, plant);
@@ -107,8 +109,10 @@ impl Faults {
         dice: &mut Dice,
         plant: &mut Plant,
     ) -> Option<String> {
-        let (kind, machine) = (fault.kind()?, plant.machines[&node].clone());
-        let (span, amount) = (fault.span.unwrap_or_default(), fault.amount.unwrap_or_default());
+        let kind = fault.kind()?;
+        let machine = plant.machines[&node].clone();
+        let span = fault.span.unwrap_or_default();
+        let amount = fault.amount.unwrap_or_default();
         let delay = Duration::from_millis(amount.unsigned_abs());
         match kind {
             Kind::Kill | Kind::PowerCut | Kind::LongOutage | Kind::Stall if !plant.is_up(&host_name(node)) => {

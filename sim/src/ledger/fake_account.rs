@@ -118,7 +118,8 @@ impl ProviderLedger {
         };
         for (reference, paid) in account.fake.paid() {
             let currency = Currency::new(&paid.currency).expect("the fake accepts only currency codes");
-            let (payment, order) = (id(&paid.metadata["payment"]), id(&paid.metadata["order"]));
+            let payment = id(&paid.metadata["payment"]);
+            let order = id(&paid.metadata["order"]);
             let amount = Money { amount: paid.amount, currency };
             let charged = Charged { payment, order, amount, outcome: PaymentOutcome::Succeeded };
             if account.charged.insert(reference.clone()) {
@@ -139,7 +140,8 @@ impl ProviderLedger {
                     RefundFate::Fails => PaymentOutcome::Failed,
                 };
                 *inner.counts.entry(name[1]).or_default() += 1;
-                let (amount, refund) = (Money { amount: refund.amount, currency }, id(&refund.metadata["refund"]));
+                let amount = Money { amount: refund.amount, currency };
+                let refund = id(&refund.metadata["refund"]);
                 self.visits.note_refund(PROVIDER, Refunded { refund, order, of: Some(payment), amount, outcome });
             }
         }

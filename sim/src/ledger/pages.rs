@@ -48,7 +48,8 @@ impl ProviderLedger {
     /// Creates a payment page for this amount and returns its reference, or `None` on error. A known idempotency key
     /// replays its first response, even if that was an error.
     pub(crate) fn open_page(&self, begin: &BeginRequest, amount: Money, fails: bool) -> Option<String> {
-        let (mut inner, key) = (self.lock(), (begin.payment, begin.begun_at));
+        let mut inner = self.lock();
+        let key = (begin.payment, begin.begun_at);
         if let Some(known) = inner.page_keys.get(&key) {
             return known.clone();
         }
@@ -77,7 +78,8 @@ impl ProviderLedger {
         match choice {
             Choice::Now(outcome) => self.settle(&mut inner, reference, outcome),
             Choice::Later(outcome, after) => {
-                (page.status, page.bank) = (Status::Pending, Some((self.trace.now() + after, outcome)));
+                page.status = Status::Pending;
+                page.bank = Some((self.trace.now() + after, outcome));
                 inner.count("page-pending");
                 inner.page_webhooks.push(WebhookEvent { reference: reference.to_owned(), of_returns: false });
             }
@@ -128,8 +130,8 @@ impl ProviderLedger {
 
     fn settle(&self, inner: &mut Inner, reference: &str, outcome: PaymentOutcome) {
         let page = inner.pages.get_mut(reference).expect("the caller has already found the page");
-        let (charged, what) =
-            (Charged { outcome, ..page.charge }, if page.is_wrong { "page-wrong-sum" } else { "page-paid" });
+        let charged = Charged { outcome, ..page.charge };
+        let what = if page.is_wrong { "page-wrong-sum" } else { "page-paid" };
         page.status = match outcome {
             PaymentOutcome::Succeeded => Status::Paid { amount: charged.amount, charge: charge_of(reference) },
             PaymentOutcome::Failed => Status::Failed,

@@ -60,8 +60,10 @@ impl ProviderLedger {
         mut course: RefundPlan,
         keys_for: Duration,
     ) -> Option<Return> {
-        let (mut inner, now) = (self.lock(), self.trace.now());
-        let (page, order) = (repay.of.reference.clone(), repay.of.order);
+        let mut inner = self.lock();
+        let now = self.trace.now();
+        let page = repay.of.reference.clone();
+        let order = repay.of.order;
         let of = (!page.is_empty()).then_some(repay.of.id);
         let asked = Refunded { refund: repay.id, order, of, amount: repay.amount, outcome: PaymentOutcome::Succeeded };
         let is_known = |it: &Refund| it.asked.refund == repay.id && now - it.made_at < keys_for;

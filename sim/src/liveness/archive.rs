@@ -49,14 +49,20 @@ impl Bucket {
     }
 
     pub(super) fn replay(&self, (file, base): &(Vec<u8>, Verified), target: ReplayTarget<'_>) -> Outcome<Recovery> {
-        let (mut archive, mut out) = (Archive::new(base.history(), Cursor::new(Vec::new())), Vec::new());
+        let mut archive = Archive::new(base.history(), Cursor::new(Vec::new()));
+        let mut out = Vec::new();
         self.objects.borrow().iter().try_for_each(|object| archive.add(&object[..]).map(drop))?;
         let replayed = archive.replay(&file[..], base, target, &mut out)?;
-        let (mut reader, mut shards, mut group, mut rows) =
-            (BackupReader::open(&out[..])?, BTreeMap::new(), GroupId(0), Vec::new());
+        let mut reader = BackupReader::open(&out[..])?;
+        let mut shards = BTreeMap::new();
+        let mut group = GroupId(0);
+        let mut rows = Vec::new();
         while let Some(part) = reader.next_part()? {
             match part {
-                Part::Group(head) => (group, rows) = (head.group, Vec::new()),
+                Part::Group(head) => {
+                    group = head.group;
+                    rows = Vec::new();
+                }
                 Part::Rows(page) => rows.extend(page),
                 Part::End(_) if group == GroupId::DIRECTORY => {}
                 Part::End(_) => drop(shards.insert(group, Shard::load(group, rows.drain(..))?)),

@@ -129,7 +129,8 @@ impl Buyers {
 
     async fn order(&self, show: ShowtimeId) -> Result<Order, String> {
         let seat = *self.shows.borrow_mut().entry(show).and_modify(|count| *count += 1).or_insert(1);
-        let (token, seats) = (self.sign_in(0).await?, json!({"seats": [format!("Stalls-1-{seat}")]}));
+        let token = self.sign_in(0).await?;
+        let seats = json!({"seats": [format!("Stalls-1-{seat}")]});
         let hold = self.send(0, &format!("/showtimes/{show}/holds"), &token, seats).await?;
         let order = json!({"holdId": hold["holdId"], "email": format!("{seat}@buyer.example")});
         Ok(Order {
@@ -144,13 +145,15 @@ impl Buyers {
     }
 
     async fn buy(self: Rc<Self>, show: ShowtimeId) -> Outcome<()> {
-        let (trace, group) = (&self.cluster.trace, show.group());
+        let trace = &self.cluster.trace;
+        let group = show.group();
         let begun = trace.now();
         let result = match self.order(show).await {
             Ok(order) => self.pay(0, &order).await.map(|_| order),
             failed => failed,
         };
-        let (ended, outcome) = (trace.now(), result.as_ref().map_or_else(String::as_str, |_| "paid"));
+        let ended = trace.now();
+        let outcome = result.as_ref().map_or_else(String::as_str, |_| "paid");
         trace.note("live-buyers", format!("a purchase in {group} took {:?}: {outcome}", ended - begun));
         self.purchases.borrow_mut().push(Purchase { group, begun, ended, result });
         Ok(())

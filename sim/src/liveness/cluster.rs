@@ -70,9 +70,11 @@ impl Cluster {
         let mut dice = Dice::new(options.seed, "liveness machines");
         let count = *dice.pick(&[3, 3, 5]);
         let machine = |id| {
-            let (power, tally) = (Power::of_machine(), Tally::default());
+            let power = Power::of_machine();
+            let tally = Tally::default();
             let disk = SimDisk::of_machine(dice.number(), power.clone(), tally.clone());
-            let (store, clock) = (SimStore::of_machine(dice.number(), power, tally), SimClock::new(trace.clone()));
+            let store = SimStore::of_machine(dice.number(), power, tally);
+            let clock = SimClock::new(trace.clone());
             (id, Machine { disk, store, clock, has_log: Cell::new(false), node: RefCell::default() })
         };
         // These are the settings that `ctl status` recommends.
@@ -118,7 +120,8 @@ impl Cluster {
     ) {
         let cluster = self.clone();
         plant.add_host(name, false, move || {
-            let (running, cluster) = (software(cluster.clone()), cluster.clone());
+            let running = software(cluster.clone());
+            let cluster = cluster.clone();
             async move {
                 if let Err(error) = running.await {
                     cluster.error.borrow_mut().get_or_insert(error.to_string());
@@ -147,7 +150,8 @@ impl Cluster {
     async fn run_node(self: Rc<Self>, id: NodeId) -> Outcome<()> {
         let Machine { disk, store, clock, has_log, node } = &self.machines[&id];
         let mut config = NodeConfig { timing: self.timing, ..NodeConfig::new(id, "live", self.addresses(), GROUPS) };
-        (config.wal.segment_len, config.wal.ballast_len) = (1 << 20, 0);
+        config.wal.segment_len = 1 << 20;
+        config.wal.ballast_len = 0;
         let owner = Owner { cluster: 0x53, node: id, incarnation: id.into() };
         if !has_log.replace(true) {
             Wal::create(disk, owner).await?;
@@ -166,8 +170,9 @@ impl Cluster {
         options.calm = Duration::ZERO;
         if matches!(self.mode, Mode::Disaster(_)) {
             // Logs are purged every few seconds, and an upgrade does not wait long for old clients.
-            (config.snapshot_entries, options.version.level, options.version.client_memory) =
-                (20, self.level.get(), Duration::from_secs(1));
+            config.snapshot_entries = 20;
+            options.version.level = self.level.get();
+            options.version.client_memory = Duration::from_secs(1);
         }
         let started = Rc::new(Node::start_with(options, config, seams, incoming).await?);
         node.replace(Some(started.clone()));
@@ -176,7 +181,8 @@ impl Cluster {
 
     async fn run_gateway(self: Rc<Self>, index: usize) -> Outcome<()> {
         let nodes = self.connect();
-        let (clock, ids) = (Arc::new(self.gateway_clocks[index].clone()), Arc::new(SimIds::new(self.dice())));
+        let clock = Arc::new(self.gateway_clocks[index].clone());
+        let ids = Arc::new(SimIds::new(self.dice()));
         let gateway = Gateway::new(self.config.clone(), nodes, clock, ids);
         let sign_in = async {
             while index == 0 && self.token.borrow().is_none() {

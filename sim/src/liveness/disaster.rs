@@ -25,7 +25,8 @@ fn timestamp(elapsed: Duration) -> u64 {
 
 impl Run<'_> {
     pub(super) fn check_disaster(&mut self, kind: Disaster) -> Result<(), Failure> {
-        let (dice, bucket) = (&mut self.cluster.dice(), Bucket::new(self.cluster.clone()));
+        let dice = &mut self.cluster.dice();
+        let bucket = Bucket::new(self.cluster.clone());
         let nodes = Vec::from_iter(self.cluster.machines.keys().copied());
         for machine in self.cluster.machines.values() {
             machine.clock.set_skew(dice.within(0..=2 * SKEW_MAX_MS).cast_signed() - SKEW_MAX_MS.cast_signed());
@@ -125,7 +126,8 @@ impl Run<'_> {
         applied: &[Vec<(u64, [u8; 32])>],
         dice: &mut Dice,
     ) -> Outcome<()> {
-        let (backups, lost_at) = (bucket.backups.borrow(), self.plant.elapsed());
+        let backups = bucket.backups.borrow();
+        let lost_at = self.plant.elapsed();
         for (base, is_newest) in backups.iter().zip((0..backups.len()).rev().map(|later| later == 0)) {
             let latest = bucket.replay(base, ReplayTarget::Latest)?;
             let may_have_gap = kind == Disaster::LostEntries && !is_newest;
@@ -189,7 +191,8 @@ impl Run<'_> {
         let purchases = self.buyers.purchases.borrow();
         let paid: Vec<_> = purchases.iter().filter_map(|it| Some((it.result.as_ref().ok()?, expected(it)))).collect();
         for (order, expected) in &paid {
-            let (id, is_paid) = (order.id()?, recovery.is_paid(order.id()?));
+            let id = order.id()?;
+            let is_paid = recovery.is_paid(order.id()?);
             if *expected == Some(!is_paid) {
                 return Err(format!(
                     "{id} was paid {when}, but the replay {} it",

@@ -30,7 +30,8 @@ impl Run<'_> {
         let victim = self.cluster.leader(group).ok_or_else(|| Failure::Violation(format!("{group} has no leader")))?;
         let nodes: Vec<NodeId> = self.cluster.machines.keys().copied().collect();
         let hosts: Vec<String> = nodes.iter().map(|node| node_name(*node)).chain(GATEWAYS.map(str::to_owned)).collect();
-        let (name, delay_ms) = (node_name(victim), *dice.pick(DELAYS_MS));
+        let name = node_name(victim);
+        let delay_ms = *dice.pick(DELAYS_MS);
         let others = hosts.iter().filter(|other| **other != name);
         self.note(format!("{} of {name}, which leads {group}", fault.name()));
 
@@ -69,18 +70,20 @@ impl Run<'_> {
                     true => self.block(GATEWAYS[0], &name),
                     false => self.slow_link(GATEWAYS[0], &name, delay_ms),
                 }
-                (expected.deposed, expected.keeps_leaders) = (None, true);
+                expected.deposed = None;
+                expected.keeps_leaders = true;
             }
             LastingFault::SlowGateway => {
                 nodes.iter().for_each(|node| self.slow_link(GATEWAYS[1], &node_name(*node), 200));
                 self.buyers.stage.set(Stage::RacingPayments);
                 self.wait_until_idle()?;
-                (expected.deposed, expected.keeps_leaders) = (None, true);
+                expected.deposed = None;
+                expected.keeps_leaders = true;
             }
             LastingFault::SlowDisks | LastingFault::TunedDisks | LastingFault::TunedLinks => {
                 self.slow_everything(fault, victim, &nodes, &hosts)?;
-                (expected.deposed, expected.recovery_max) =
-                    (None, Duration::from_secs(if fault == LastingFault::TunedDisks { 30 } else { 20 }));
+                expected.deposed = None;
+                expected.recovery_max = Duration::from_secs(if fault == LastingFault::TunedDisks { 30 } else { 20 });
             }
         }
         Ok(expected)

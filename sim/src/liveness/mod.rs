@@ -143,7 +143,8 @@ impl Run<'_> {
         let result = Rc::new(RefCell::new(None));
         let shared = result.clone();
         self.cluster.add_host(self.plant, host, move |cluster| {
-            let (task, result) = (task.clone(), shared.clone());
+            let task = task.clone();
+            let result = shared.clone();
             async move { task(cluster).await.map(|value| drop(result.replace(Some(value)))) }
         });
         self.wait_until(host, |_| result.borrow().is_some())?;

@@ -12,7 +12,8 @@ const COMMIT_TIMEOUT: Duration = Duration::from_secs(30);
 
 impl Run<'_> {
     pub(super) fn check_ok_to_stop(&mut self) -> Result<(), Failure> {
-        let (mut dice, mut nodes) = (self.cluster.dice(), Vec::from_iter(self.cluster.machines.keys().copied()));
+        let mut dice = self.cluster.dice();
+        let mut nodes = Vec::from_iter(self.cluster.machines.keys().copied());
         let first = dice.index(nodes.len());
         nodes.rotate_left(first);
         if dice.percent(40) {

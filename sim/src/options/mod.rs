@@ -493,7 +493,8 @@ mod tests {
 
     #[test]
     fn unmet_expectations_are_reported() {
-        let (first, second) = (BTreeMap::from([(GroupId(1), 3)]), BTreeMap::from([(GroupId(1), 4)]));
+        let first = BTreeMap::from([(GroupId(1), 3)]);
+        let second = BTreeMap::from([(GroupId(1), 4)]);
         let none = Demands::default();
         assert_eq!(none.check(7, (0, 7), &first, &second), Ok(()));
         let answers = Demands { answers: true, ..none.clone() };

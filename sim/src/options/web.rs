@@ -31,7 +31,8 @@ pub struct WebOptions {
 impl WebOptions {
     /// Generates random options.
     pub fn draw(dice: &mut Dice) -> Self {
-        let (hosts, visitors) = (dice.within(1..=2) as usize, dice.within(2..=4) as usize);
+        let hosts = dice.within(1..=2) as usize;
+        let visitors = dice.within(2..=4) as usize;
         // Leave capacity for every visitor, even while abandoned attempts are still in flight.
         let places = hosts * visitors * 3;
         let gateway = GatewayConfig {
@@ -63,7 +64,8 @@ impl WebOptions {
             ..Settings::default()
         };
         let again = *dice.pick(&[5, 20, 40]);
-        let (away, skew_max_ms) = (Duration::from_secs(2), 2_000);
+        let away = Duration::from_secs(2);
+        let skew_max_ms = 2_000;
         Self { hosts, visitors, away, gateway, skew_max_ms, client, again, provider: ProviderOptions::draw(dice) }
     }
 }

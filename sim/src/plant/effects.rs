@@ -219,7 +219,10 @@ impl Plant {
 
     pub(super) fn apply_link(&mut self, one: &str, other: &str) {
         let link = pair(one, other);
-        let (mut cuts, mut is_held, mut loss, mut late) = (BTreeSet::new(), false, 0, None);
+        let mut cuts = BTreeSet::new();
+        let mut is_held = false;
+        let mut loss = 0;
+        let mut late = None;
         for effect in self.effects.values().filter(|effect| effect.link().as_ref() == Some(&link)) {
             match effect {
                 Effect::Cut { from, to } => drop(cuts.insert((from.clone(), to.clone()))),

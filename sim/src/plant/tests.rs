@@ -7,7 +7,8 @@ use crate::host::Ended;
 
 /// Simulates an exit of node 1 with this reason. Returns the violation, if any, and whether the node is restarted.
 fn ended(names_damage: bool, reason: &str, prepare: impl Fn(&Plant, &Machine)) -> (Option<String>, bool) {
-    let (options, trace) = (Options::of(3), Trace::default());
+    let options = Options::of(3);
+    let trace = Trace::default();
     let shop = Shop::new(History::new(trace.clone()));
     let mut plant = Plant::new(&options, &trace, &shop, 1);
     let machine = plant.machines[&1].clone();

@@ -74,17 +74,22 @@ enum Heal {
 impl Relays {
     /// Adds the relays to the network.
     pub(crate) fn new(options: &Options, plant: &mut Plant, history: &History) -> Self {
-        let (outside, trace) = (Arc::<Mutex<RelayEnvironment>>::default(), history.trace());
+        let outside = Arc::<Mutex<RelayEnvironment>>::default();
+        let trace = history.trace();
         for host in RELAYS.into_iter().take(options.relays) {
-            let (seed, nodes, lives) = (options.seed, options.nodes, Cell::new(0));
-            let (outside, history) = (outside.clone(), history.clone());
+            let seed = options.seed;
+            let nodes = options.nodes;
+            let lives = Cell::new(0);
+            let outside = outside.clone();
+            let history = history.clone();
             plant.add_host(host, true, move || {
                 let dice = Dice::new(seed, &format!("{host} in life {}", lives.replace(lives.get() + 1)));
                 run(host, nodes, dice, outside.clone(), history.clone())
             });
         }
         let (mishap_at, moods_until, heals, leased, arrived, counts) = Default::default();
-        let (count, dice) = (options.relays, Dice::new(options.seed, "relays"));
+        let count = options.relays;
+        let dice = Dice::new(options.seed, "relays");
         let turn = (options.seed / RELAYS_EVERY % RELAY_FAULTS.len() as u64) as usize;
         Self {
             count,
@@ -135,7 +140,8 @@ impl Relays {
 
     /// Injects the faults triggered in this step, and heals those that have expired.
     pub(crate) fn act(&mut self, plant: &mut Plant) {
-        let (now, mishaps) = (plant.elapsed(), std::mem::take(&mut lock(&self.outside).faults));
+        let now = plant.elapsed();
+        let mishaps = std::mem::take(&mut lock(&self.outside).faults);
         mishaps.into_iter().for_each(|(host, mishap)| self.inject(host, mishap, plant));
         for (_, heal) in self.heals.extract_if(.., |(due, _)| *due <= now) {
             match heal {
@@ -246,7 +252,8 @@ async fn run(host: &'static str, nodes: u64, mut dice: Dice, outside: Arc<Mutex<
         let clock = SimClock::new(trace.clone());
         clock.set_skew(dice.within(0..=1_000) as i64 - 500);
         let ids = SimIds::new(Dice::new(dice.number(), "ids"));
-        let (outside, luck) = (outside.clone(), Mutex::new(Dice::new(dice.number(), "courier")));
+        let outside = outside.clone();
+        let luck = Mutex::new(Dice::new(dice.number(), "courier"));
         let deliverer = Arc::new(SimDeliverer { host, outside, dice: luck, trace: trace.clone(), stop: Notify::new() });
         let relay = Relay::new(calls, Arc::new(clock), Arc::new(ids), vec![deliverer.clone()], PARK_AFTER);
         relay.run(deliverer.stop.notified()).await;

@@ -12,7 +12,8 @@ use vestibule_engine::{
 
 /// Returns the first number of the new series. `issued` holds every receipt of the lost cluster.
 pub(super) async fn check(cluster: &dyn Cluster, issued: &[TaxReceipt]) -> Outcome<String> {
-    let (mut receipts, mut paid) = (Vec::new(), None);
+    let mut receipts = Vec::new();
+    let mut paid = None;
     for group in issued.iter().map(|receipt| receipt.order.group()).collect::<BTreeSet<_>>() {
         let orders = orders_of(cluster, group).await?;
         check_sold(cluster, &orders).await?;
@@ -29,7 +30,8 @@ pub(super) async fn check(cluster: &dyn Cluster, issued: &[TaxReceipt]) -> Outco
         return Err(format!("the lost cluster never issued {receipt:?}").into());
     }
     let order = paid.ok_or("the backup has no paid order with a receipt, so the restore proves nothing")?;
-    let (id, part) = (order.order, OrderPart::Amount(Money { amount: 1, ..order.total }));
+    let id = order.order;
+    let part = OrderPart::Amount(Money { amount: 1, ..order.total });
     let refund = RefundPart { order: id, part, keeps_places: true, reason: "a restore".to_owned() };
     let envelope = Envelope { request: Some(RequestId(1)), command: ShardCommand::RefundPart(refund) };
     cluster.propose::<Shard>(id.group(), &envelope, TIMEOUT).await?.0.result?;
@@ -43,7 +45,8 @@ pub(super) async fn check(cluster: &dyn Cluster, issued: &[TaxReceipt]) -> Outco
 
 /// Checks that no seat is sold twice, and that each code counts its completed orders and keeps its limit.
 async fn check_sold(cluster: &dyn Cluster, orders: &[OrderView]) -> Outcome<()> {
-    let (mut seats, mut uses) = (BTreeSet::new(), BTreeMap::<_, u32>::new());
+    let mut seats = BTreeSet::new();
+    let mut uses = BTreeMap::<_, u32>::new();
     for order in orders.iter().filter(|order| order.state == OrderState::Completed) {
         if let Some(seat) = order.places.seats.iter().find(|&&seat| !seats.insert((order.showtime, seat))) {
             return Err(format!("seat {} of {} is sold twice", seat.0, order.showtime).into());

@@ -86,7 +86,8 @@ impl Script {
 
 /// Copies the expectations about the whole sale into the options.
 fn demand(plan: &mut Plan) {
-    let (demands, mut moments) = (&mut plan.options.demands, Vec::new());
+    let demands = &mut plan.options.demands;
+    let mut moments = Vec::new();
     for Step { sentence, .. } in &plan.steps {
         match sentence.meaning {
             Meaning::Demand(Demand::Answers) => demands.answers = true,

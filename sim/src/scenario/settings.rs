@@ -116,7 +116,8 @@ pub(crate) const SETTINGS: &[Setting] = &[
         plan.options.web.away = read_span(value)?
     }),
     setting!("showtimes", "1", "1 or 2; named buyers use the first", |plan, value| {
-        let (count, market) = (number(value, 1..=2)? as usize, &mut plan.options.market);
+        let count = number(value, 1..=2)? as usize;
+        let market = &mut plan.options.market;
         market.methods.resize(count, market.methods[0]);
         market.openings.resize(count, market.openings[0]);
         plan.options.showtimes = count;
@@ -171,7 +172,8 @@ pub(crate) const SETTINGS: &[Setting] = &[
             let moods = ["idle", "steady", "restless", "sells out"].map(|mood| (mood, mood));
             let mood = choice(value, &moods)?;
             plan.is_organiser_idle = mood == "idle";
-            (plan.options.market.is_steady, plan.options.market.sells_out) = (mood != "restless", mood == "sells out");
+            plan.options.market.is_steady = mood != "restless";
+            plan.options.market.sells_out = mood == "sells out";
         }
     ),
     setting!(
@@ -218,16 +220,22 @@ pub(crate) const SETTINGS: &[Setting] = &[
             options.heartbeat = Duration::from_millis(100);
             options.election = (Duration::from_millis(200), Duration::from_millis(350));
             options.latency = (Duration::ZERO, Duration::from_millis(2));
-            (options.snapshot_entries, options.tuning, options.retention) = (200, Tuning::default(), None);
+            options.snapshot_entries = 200;
+            options.tuning = Tuning::default();
+            options.retention = None;
         }
     ),
     setting!("timeouts", "usual", "gateways and HTTP clients get long timeouts and high limits", |plan, value| {
         choice(value, &[("usual", ())])?;
-        let (gateway, client) = (&mut plan.options.web.gateway, &mut plan.options.web.client);
+        let gateway = &mut plan.options.web.gateway;
+        let client = &mut plan.options.web.client;
         let seconds = Duration::from_secs;
-        (gateway.requests_max, gateway.write_patience) = (200, seconds(6));
-        (gateway.request_timeout, gateway.drain_timeout) = (seconds(8), seconds(10));
-        (client.attempt_timeout, client.call_timeout) = (seconds(10), seconds(12));
+        gateway.requests_max = 200;
+        gateway.write_patience = seconds(6);
+        gateway.request_timeout = seconds(8);
+        gateway.drain_timeout = seconds(10);
+        client.attempt_timeout = seconds(10);
+        client.call_timeout = seconds(12);
     }),
     setting!("relays", "0", "0 to 3, from `relay-a` on; they and their receivers fail by themselves", |plan, value| {
         plan.options.set_relays(number(value, 0..=3)? as usize)
@@ -313,16 +321,22 @@ const YES: &[(&str, bool)] = &[("yes", true), ("no", false)];
 /// The default plan of a scenario: a small cluster with no faults.
 pub(super) fn plain() -> Plan {
     let mut options = Options::of(0);
-    (options.spares, options.spares_join, options.faults) = (0, false, Mix::default());
-    (options.segment_len, options.resident_bytes) = (256 << 10, 1 << 20);
-    (options.checkpoint_interval, options.checkpoint_bytes) = (Duration::from_millis(200), 16 << 20);
+    options.spares = 0;
+    options.spares_join = false;
+    options.faults = Mix::default();
+    options.segment_len = 256 << 10;
+    options.resident_bytes = 1 << 20;
+    options.checkpoint_interval = Duration::from_millis(200);
+    options.checkpoint_bytes = 16 << 20;
     options.chaos = Duration::from_secs(5);
     options.market = Market { storm: false, best: 40, again: 5, ..options.market };
     let GatewayConfig { first_token_keys, heavy_work, .. } = options.web.gateway;
-    let (head_timeout, body_timeout) = (Duration::from_secs(2), Duration::from_secs(2));
+    let head_timeout = Duration::from_secs(2);
+    let body_timeout = Duration::from_secs(2);
     let usual = GatewayConfig { connections_max: 512, head_timeout, body_timeout, ..GatewayConfig::default() };
     options.web.gateway = GatewayConfig { first_token_keys, heavy_work, ..usual };
-    (options.web.client, options.web.again) = (Default::default(), 5);
+    options.web.client = Default::default();
+    options.web.again = 5;
     let mut plan = Plan::of(options);
     for setting in SETTINGS.iter().filter(|setting| !setting.plain.is_empty()) {
         (setting.apply)(&mut plan, setting.plain).expect("every default value is valid");

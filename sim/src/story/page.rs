@@ -75,12 +75,16 @@ struct Bar {
 pub(crate) fn render_run(heading: &Heading, trace: &Trace, failure: Option<&str>) -> Result<String, minijinja::Error> {
     let failure = failure.map(brief);
     let drawing = draw(trace, failure.as_deref());
-    let (seconds, events, faults) = (drawing.end as f64 / 1e3, drawing.lines.len(), drawing.faults.len());
+    let seconds = drawing.end as f64 / 1e3;
+    let events = drawing.lines.len();
+    let faults = drawing.faults.len();
     let elections = drawing.leads.len();
     // Escape `<` so that no text can close the enclosing element.
     let data = serde_json::to_string(&drawing).unwrap_or_default().replace('<', "\\u003c");
-    let (data, script) = (Value::from_safe_string(data), Value::from_safe_string(SCRIPT.to_owned()));
-    let (run, seconds) = (Value::from(minijinja::value::Serde(heading)), format!("{seconds:.1}"));
+    let data = Value::from_safe_string(data);
+    let script = Value::from_safe_string(SCRIPT.to_owned());
+    let run = Value::from(minijinja::value::Serde(heading));
+    let seconds = format!("{seconds:.1}");
     render("run", context! { run, failure, seconds, events, faults, elections, data, script })
 }
 
@@ -116,7 +120,8 @@ fn draw(trace: &Trace, failure: Option<&str>) -> TimelineData {
     let end = (0..telling.lines.len()).map(millis).max().unwrap_or_default();
     let mut drawing = TimelineData { end, ..TimelineData::default() };
     for (line, mark) in trace.marks() {
-        let (at, host) = (millis(line), &telling.lines[line].host);
+        let at = millis(line);
+        let host = &telling.lines[line].host;
         let bar = |to, hosts: &[String], text| Bar {
             from: at,
             to,
@@ -187,7 +192,8 @@ mod tests {
 
     #[test]
     fn intervals_are_rendered_as_bars() {
-        let (trace, hosts) = (Trace::default(), || vec!["node-1".to_owned()]);
+        let trace = Trace::default();
+        let hosts = || vec!["node-1".to_owned()];
         let marks = [
             ("node-1", Annotation::Leadership { group: GroupId(1), leads: true }),
             (
@@ -225,7 +231,8 @@ mod tests {
 
     #[test]
     fn failure_is_marked_when_it_was_found() {
-        let (trace, failure) = (Trace::default(), "Order(g1.4) is not paid");
+        let trace = Trace::default();
+        let failure = "Order(g1.4) is not paid";
         trace.set_now(Duration::from_secs(2));
         trace.note("g1", "event 9: OrderPlaced { order: Order(g1.4) }");
         trace.set_now(Duration::from_secs(7));
@@ -240,7 +247,8 @@ mod tests {
 
     #[test]
     fn text_is_escaped() {
-        let (trace, bad) = (Trace::default(), "</script><img src=x>");
+        let trace = Trace::default();
+        let bad = "</script><img src=x>";
         trace.note(bad, bad);
         let text = || bad.to_owned();
         let heading = Heading { name: text(), about: text(), options: text(), commit: "abc", replay: text() };

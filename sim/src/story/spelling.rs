@@ -69,9 +69,11 @@ fn as_numbers(text: &str) -> String {
 }
 
 fn shorten(text: &str) -> String {
-    let (mut out, mut rest) = (String::with_capacity(text.len()), text);
+    let mut out = String::with_capacity(text.len());
+    let mut rest = text;
     while let Some(at) = rest.find("Id(") {
-        let (before, tail) = (&rest[..at], &rest[at + 3..]);
+        let before = &rest[..at];
+        let tail = &rest[at + 3..];
         let len = tail.find(|c: char| !c.is_ascii_digit()).unwrap_or(tail.len());
         let id = tail[..len].parse::<u128>().ok().filter(|_| tail[len..].starts_with(')'));
         out.push_str(before);

@@ -244,7 +244,8 @@ impl Browser {
         let client = self.client(via);
         let id = vestibule_client::ShowtimeId(showtime.to_string());
         let read = |line: &vestibule_client::QueueStatus| {
-            let (sequence, cursor) = (line.sequence, line.cursor);
+            let sequence = line.sequence;
+            let cursor = line.cursor;
             let showtime = line.showtime_id.0.parse().ok()?;
             Some(Said::Line(LineSeen { showtime, sequence, cursor, joined: line.joined, entrants: line.entrants }))
         };
@@ -253,7 +254,8 @@ impl Browser {
 
     pub(super) fn read_ticket(&self, ticket: &vestibule_client::Ticket) -> ParsedResponse {
         let id: TicketId = ticket.ticket_id.0.parse().ok()?;
-        let (number, place) = (ticket.number, ticket.place);
+        let number = ticket.number;
+        let place = ticket.place;
         Some(Said::Ticket(TicketSeen { ticket: id, number, state: ticket.state, place }))
     }
 
@@ -261,7 +263,8 @@ impl Browser {
         let id: HoldId = hold.hold_id.0.parse().ok()?;
         let seats = self.read_seats(&hold.seats)?;
         let expires_at = Timestamp(u64::try_from(hold.expires_at.unix_timestamp_nanos() / 1_000_000).ok()?);
-        let (showtime, total) = (hold.showtime_id.0.parse().ok()?, hold.total.amount);
+        let showtime = hold.showtime_id.0.parse().ok()?;
+        let total = hold.total.amount;
         Some(Said::Hold(HoldSeen { hold: id, showtime, seats, total, expires_at }))
     }
 
@@ -309,7 +312,8 @@ impl Browser {
         ];
         let body = json!({"method": {"type": "card"}}).to_string();
         let request = Request { method: "POST", path: format!("/orders/{order}/payments"), headers, body };
-        let (gateway, mut page) = (self.random_gateway(), None);
+        let gateway = self.random_gateway();
+        let mut page = None;
         let read = |body: &Value| {
             let payment: vestibule_client::Payment = serde_json::from_value(body.clone()).ok()?;
             let Said::Payment(id, status, order) = self.read_payment(&payment)? else { return None };

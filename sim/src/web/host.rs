@@ -36,7 +36,8 @@ impl Host {
     /// Runs all clients of the machine until they have finished.
     pub async fn run(&self) {
         let catalogue = self.shop.await_catalogue().await;
-        let (options, shop) = (&self.options, &self.shop);
+        let options = &self.options;
+        let shop = &self.shop;
         let browser = |name: String| {
             let dice = Dice::new(options.seed, &name);
             Browser::new(name, options, shop, catalogue.clone(), &self.trace, dice)
@@ -65,7 +66,8 @@ impl Host {
                 let seeds = (1..=options.nodes).map(address).collect();
                 let cluster = GrpcCluster::new(seeds, Arc::new(SimConnector::new(self.trace.clone())));
                 let dice = |what: &str| Dice::new(options.seed, &format!("{what} of the provider"));
-                let (name, again) = (provider::NAME.to_owned(), options.market.again);
+                let name = provider::NAME.to_owned();
+                let again = options.market.again;
                 let client = Client::new(name, cluster, shop.history.clone(), dice("requests"), again);
                 webhook_sender::notify(
                     browser(provider::NAME.to_owned()),

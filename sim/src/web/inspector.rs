@@ -29,9 +29,10 @@ pub(super) async fn inspect(mut browser: Browser, shop: &Shop) {
     }
     if let Some(token) = shop.web.token() {
         loop {
-            let (path, headers) = ("/ledger".to_owned(), vec![("authorization", format!("Bearer {}", token.as_str()))]);
-            let (request, gateway) =
-                (Request { method: "GET", path, headers, body: String::new() }, browser.random_gateway());
+            let path = "/ledger".to_owned();
+            let headers = vec![("authorization", format!("Bearer {}", token.as_str()))];
+            let request = Request { method: "GET", path, headers, body: String::new() };
+            let gateway = browser.random_gateway();
             if !matches!(
                 browser.send(gateway, None, HttpAction::SeeLedger, request, read_ledger).await,
                 Said::Unknown(_)
@@ -47,7 +48,8 @@ pub(super) async fn inspect(mut browser: Browser, shop: &Shop) {
 fn read_ledger(ledger: &Value) -> Option<Said> {
     let mut sums = BTreeMap::new();
     for line in ledger["items"].as_array()? {
-        let (order, money) = (line["orderId"].as_str()?.parse().ok()?, &line["amount"]);
+        let order = line["orderId"].as_str()?.parse().ok()?;
+        let money = &line["amount"];
         *sums.entry((order, Currency::new(money["currency"].as_str()?)?)).or_default() += money["amount"].as_i64()?;
     }
     Some(Said::Ledger(sums))

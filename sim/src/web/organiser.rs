@@ -64,7 +64,8 @@ impl HttpOrganiser {
             0..=29 if options.market.is_steady => {}
             0..=29 => {
                 let (rate, active_max) = pick_admission_limits(&mut self.browser.dice, has_sold);
-                let (rate_per_minute, max_active) = (Some(rate), Some(active_max));
+                let rate_per_minute = Some(rate);
+                let max_active = Some(active_max);
                 let admission = AdmissionSettings { rate_per_minute, max_active, ..AdmissionSettings::default() };
                 let hold_max = options.hold_ttl.as_secs().max(1);
                 let hold_seconds = self.browser.dice.percent(30).then(|| self.browser.dice.within(1..=hold_max));
@@ -92,7 +93,8 @@ impl HttpOrganiser {
                 let all = self.browser.catalogue.seat_map.seat_count();
                 let chosen: Vec<SeatId> = (0..count).map(|_| SeatId(self.browser.dice.index(all) as u32)).collect();
                 let seats: Vec<String> = chosen.into_iter().map(|seat| self.browser.label(seat)).collect();
-                let (key, seats) = (&self.browser.client(GatewayChoice::Any).new_key(), &seats);
+                let key = &self.browser.client(GatewayChoice::Any).new_key();
+                let seats = &seats;
                 let request =
                     |client: Client<_>| async move { client.block_seats(token, id, seats, "sound desk", key).await };
                 self.send_request(showtime, "keep seats back", false, request).await;
@@ -106,8 +108,8 @@ impl HttpOrganiser {
                 if matches!(self.browser.web.books.fake(), Some((Service::Mollie, _))) && !self.refunded.insert(order) {
                     return;
                 }
-                let (key, order_id) =
-                    (self.browser.client(GatewayChoice::Any).new_key(), vestibule_client::OrderId(order.to_string()));
+                let key = self.browser.client(GatewayChoice::Any).new_key();
+                let order_id = vestibule_client::OrderId(order.to_string());
                 // Refund the whole order, one standing place (which the order may not have), or a small amount as
                 // compensation.
                 let part = match self.browser.dice.within(0..=2) {
@@ -119,7 +121,8 @@ impl HttpOrganiser {
                     _ => Some(RefundPart::Amount(Money { amount: 100, currency: "EUR".to_owned() })),
                 };
                 let client = self.browser.client(GatewayChoice::Any);
-                let (reason, key) = ("the singer is ill", &key);
+                let reason = "the singer is ill";
+                let key = &key;
                 let asked = async {
                     match &part {
                         Some(part) => client.refund_part(token, &order_id, part, false, reason, key).await,

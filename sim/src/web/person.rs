@@ -37,7 +37,8 @@ impl Person {
     /// Performs the queued actions until the run closes.
     pub(crate) async fn run(&self, name: &str, options: &Options, shop: &Shop, trace: &Trace) {
         let catalogue = shop.await_catalogue().await;
-        let (showtime, has_line) = (catalogue.showtimes[0], options.market.methods[0] != Method::Passthrough);
+        let showtime = catalogue.showtimes[0];
+        let has_line = options.market.methods[0] != Method::Passthrough;
         let mut browser = Browser::new(name.to_owned(), options, shop, catalogue, trace, Dice::new(options.seed, name));
         let access = loop {
             match browser.become_guest().await {
@@ -105,10 +106,12 @@ impl Buying<'_> {
         request: impl AsyncFn(&Http, &IdempotencyKey) -> Result<T, Error>,
         read: impl Fn(&Browser, &T) -> Option<Said>,
     ) -> Result<(Said, T), String> {
-        let (browser, client) = (&self.browser, self.browser.client(GatewayChoice::Any));
+        let browser = &self.browser;
+        let client = self.browser.client(GatewayChoice::Any);
         let key = client.new_key();
         loop {
-            let (noted, asked) = (is_keyed.then_some(&key), request(&client, &key));
+            let noted = is_keyed.then_some(&key);
+            let asked = request(&client, &key);
             match browser
                 .record_call(GatewayChoice::Any, noted, action.clone(), asked, |answer| read(browser, answer))
                 .await
@@ -145,7 +148,8 @@ impl Buying<'_> {
                 Some(ticket) => ticket,
                 None => self.join().await?,
             };
-            let (showtime, id) = (self.showtime(), api::TicketId(ticket.to_string()));
+            let showtime = self.showtime();
+            let id = api::TicketId(ticket.to_string());
             let request = async |client: &Http, _: &IdempotencyKey| client.ticket(&self.access, &showtime, &id).await;
             match self
                 .send_with_retries(HttpAction::SeeTicket(ticket), false, request, Browser::read_ticket)

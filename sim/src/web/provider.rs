@@ -85,7 +85,8 @@ impl SimProvider {
         work: impl FnOnce() -> Option<T> + Send + 'a,
     ) -> ProviderFuture<'a, T> {
         Box::pin(async move {
-            let (now, books) = (self.shop.history.trace().now().as_millis(), &self.shop.web.books);
+            let now = self.shop.history.trace().now().as_millis();
+            let books = &self.shop.web.books;
             let ([there, back], is_down, is_busy, is_missed, is_lost) = self.draw(|options, dice| {
                 let latency_max = if dice.percent(options.slow) { options.slow_max } else { NORMAL_LATENCY_MAX_MS };
                 let latencies = [(); 2].map(|()| dice.millis(0..=latency_max));
@@ -121,7 +122,8 @@ impl SimProvider {
     fn create_refund(&self, repay: &ProviderRefundRequest) -> Option<Return> {
         let is_page = !repay.of.reference.is_empty();
         let course = self.draw(|options, dice| {
-            let (fails, span) = (dice.percent(options.bounced), dice.millis(0..=REFUND_DELAY_MAX_MS));
+            let fails = dice.percent(options.bounced);
+            let span = dice.millis(0..=REFUND_DELAY_MAX_MS);
             let outcome = if fails { PaymentOutcome::Failed } else { PaymentOutcome::Succeeded };
             if is_page && dice.percent(options.pages.spoiled) {
                 RefundPlan::StoredError
@@ -143,7 +145,9 @@ impl SimProvider {
 impl Provider for SimProvider {
     fn abilities(&self) -> Capabilities {
         let mut abilities = Capabilities::default();
-        (abilities.has_page, abilities.takes_tokens, abilities.refunds) = (true, true, true);
+        abilities.has_page = true;
+        abilities.takes_tokens = true;
+        abilities.refunds = true;
         abilities
     }
 
@@ -248,7 +252,9 @@ mod tests {
 
     fn begin(token: Option<&str>) -> BeginRequest {
         let (title, email, return_url, notice_url) = Default::default();
-        let (payment, begun_at, token) = (PaymentId(7), Timestamp(1), token.map(str::to_owned));
+        let payment = PaymentId(7);
+        let begun_at = Timestamp(1);
+        let token = token.map(str::to_owned);
         BeginRequest { order: ORDER, payment, begun_at, amount: AMOUNT, token, title, email, return_url, notice_url }
     }
 
@@ -274,7 +280,8 @@ mod tests {
     async fn charge_is_idempotent_across_gateways() {
         let shop = shop();
         let books = &shop.web.books;
-        let (one, other) = (provider(&shop, ProviderOptions::default(), "1"), provider(&shop, Default::default(), "2"));
+        let one = provider(&shop, ProviderOptions::default(), "1");
+        let other = provider(&shop, Default::default(), "2");
         assert_eq!(one.begin(&begin(Some("tok_ok"))).await, paid());
         drop(one);
         assert_eq!(other.begin(&begin(Some("tok_ok"))).await, paid());
@@ -291,7 +298,8 @@ mod tests {
     async fn refund_is_idempotent_across_gateways() {
         let shop = shop();
         let bounced = ProviderOptions { bounced: 100, ..Default::default() };
-        let (one, other) = (provider(&shop, bounced, "1"), provider(&shop, Default::default(), "2"));
+        let one = provider(&shop, bounced, "1");
+        let other = provider(&shop, Default::default(), "2");
         assert_eq!(one.refund(&repay(8, "")).await.map(|it| it.state), Err(ProviderError::ByHand), "no charge exists");
         one.begin(&begin(Some("tok_ok"))).await.expect("the payment succeeds");
         assert_eq!(one.refund(&repay(8, "")).await.map(|it| it.state), Ok(ReturnState::Failed));
@@ -350,7 +358,8 @@ mod tests {
     async fn hosted_payment_is_either_paid_or_cancelled() {
         for (choice, cancel, charges) in [(None, Cancel::Canceled, 0), (Some(Choice::LastMoment), Cancel::TooLate, 1)] {
             let shop = shop();
-            let (books, provider) = (&shop.web.books, provider(&shop, ProviderOptions::default(), "1"));
+            let books = &shop.web.books;
+            let provider = provider(&shop, ProviderOptions::default(), "1");
             assert_eq!(provider.begin(&begin(None)).await, provider.begin(&begin(None)).await, "one key gets one page");
             choice.into_iter().for_each(|choice| books.choose("page-1", choice));
             assert_eq!(provider.cancel(&payment("page-1")).await, Ok(cancel));

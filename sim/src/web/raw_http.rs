@@ -34,7 +34,8 @@ impl Request {
         let Some(response) = Self { path: format!("/api/v1{}", self.path), ..self }.fetch(gateway, trace).await else {
             return Said::Unknown("the response is incomplete".to_owned());
         };
-        let (status, body): (_, Value) = (response.status, serde_json::from_str(&response.body).unwrap_or_default());
+        let status = response.status;
+        let body: Value = serde_json::from_str(&response.body).unwrap_or_default();
         match (status, body["code"].as_str()) {
             (200..=299, _) => read(&body).unwrap_or_else(|| Said::Unfit(format!("{body} cannot be read"))),
             (500, _) | (_, None) => Said::Unfit(format!("{status} {body}")),

@@ -79,11 +79,13 @@ impl Visitor<'_> {
             // The visitor is idle for too long and misses their turn. Rejoining restores their queue position.
             self.stay_idle(Duration::from_millis(self.options.market.admission.claim_ttl.0)).await;
             let Some((again, own)) = self.join(access, showtime).await else { return };
-            (ticket, token) = (again, own);
+            ticket = again;
+            token = own;
             has_timeout = self.wait(&token, ticket).await;
         }
         if !has_timeout {
-            let (showtime, ticket_id) = (id(showtime), vestibule_client::TicketId(ticket.to_string()));
+            let showtime = id(showtime);
+            let ticket_id = vestibule_client::TicketId(ticket.to_string());
             let client = self.browser.client(GatewayChoice::Any);
             let asked = client.leave(&token, &showtime, &ticket_id);
             self.browser
@@ -119,7 +121,8 @@ impl Visitor<'_> {
     async fn join(&mut self, access: &Token, showtime: ShowtimeId) -> Option<(TicketId, Token)> {
         let via = self.browser.random_gateway_choice();
         let client = self.browser.client(via);
-        let (browser, id) = (&self.browser, id(showtime));
+        let browser = &self.browser;
+        let id = id(showtime);
         let asked = client.join(access, &id);
         let (said, ticket) = browser
             .record_call(via, None, HttpAction::Join(showtime), asked, |ticket| browser.read_ticket(ticket))
@@ -131,7 +134,8 @@ impl Visitor<'_> {
     async fn get_ticket(&mut self, token: &Token, ticket: TicketId) -> Option<TicketState> {
         let via = self.browser.random_gateway_choice();
         let client = self.browser.client(via);
-        let (showtime, ticket_id) = (id(ticket.showtime), vestibule_client::TicketId(ticket.to_string()));
+        let showtime = id(ticket.showtime);
+        let ticket_id = vestibule_client::TicketId(ticket.to_string());
         let browser = &self.browser;
         let asked = client.ticket(token, &showtime, &ticket_id);
         let read = |ticket: &vestibule_client::Ticket| browser.read_ticket(ticket);
@@ -164,7 +168,8 @@ impl Visitor<'_> {
     async fn claim(&mut self, token: &Token, ticket: TicketId) -> Option<Token> {
         let via = self.browser.random_gateway_choice();
         let client = self.browser.client(via);
-        let (showtime, ticket_id) = (id(ticket.showtime), vestibule_client::TicketId(ticket.to_string()));
+        let showtime = id(ticket.showtime);
+        let ticket_id = vestibule_client::TicketId(ticket.to_string());
         let asked = client.claim(token, &showtime, &ticket_id);
         let read = |admission: &vestibule_client::Admission| {
             let until = u64::try_from(admission.expires_at.unix_timestamp_nanos() / 1_000_000).ok()?;
@@ -176,7 +181,8 @@ impl Visitor<'_> {
 
     async fn get_draw(&mut self, token: &Token, ticket: TicketId) {
         let client = self.browser.client(GatewayChoice::Any);
-        let (showtime, ticket_id) = (id(ticket.showtime), vestibule_client::TicketId(ticket.to_string()));
+        let showtime = id(ticket.showtime);
+        let ticket_id = vestibule_client::TicketId(ticket.to_string());
         let asked = client.draw(&showtime);
         self.browser
             .record_call(GatewayChoice::Any, None, HttpAction::SeeDraw(ticket.showtime), asked, read_draw)
@@ -209,7 +215,8 @@ impl Visitor<'_> {
         key: &vestibule_client::IdempotencyKey,
     ) -> Said {
         let action = HttpAction::Hold(showtime, serde_json::to_string(wish).expect("a hold request serialises"));
-        let (again, showtime) = (self.options.web.again, id(showtime));
+        let again = self.options.web.again;
+        let showtime = id(showtime);
         let request = |client: vestibule_client::Client<_>| {
             let showtime = &showtime;
             async move { client.hold(token, showtime, wish, key).await }
@@ -219,9 +226,11 @@ impl Visitor<'_> {
 
     /// Fetches the seats, holds some and may order them. `token` authorises the hold.
     async fn shop(&mut self, access: &Token, token: &Token, showtime: ShowtimeId) {
-        let (via, afresh) = (self.browser.random_gateway_choice(), self.percent(30));
+        let via = self.browser.random_gateway_choice();
+        let afresh = self.percent(30);
         self.browser.get_seats(via, showtime, afresh).await;
-        let (wish, key) = (self.random_hold_request(), self.browser.client(GatewayChoice::Any).new_key());
+        let wish = self.random_hold_request();
+        let key = self.browser.client(GatewayChoice::Any).new_key();
         let said = self.hold(token, showtime, &wish, &key).await;
         if self.percent(8) {
             // A used idempotency key must not work for a different request.
@@ -248,15 +257,18 @@ impl Visitor<'_> {
         let via = self.browser.random_gateway_choice();
         let client = self.browser.client(via);
         let hold_id = vestibule_client::HoldId(hold.to_string());
-        let (browser, asked) = (&self.browser, client.get_hold(token, &hold_id));
+        let browser = &self.browser;
+        let asked = client.get_hold(token, &hold_id);
         browser.record_call(via, None, HttpAction::SeeHold(hold), asked, |hold| browser.read_hold(hold)).await;
     }
 
     async fn extend(&mut self, token: &Token, hold: HoldId) {
-        let (key, again) = (self.browser.client(GatewayChoice::Any).new_key(), self.options.web.again);
+        let key = self.browser.client(GatewayChoice::Any).new_key();
+        let again = self.options.web.again;
         let hold_id = vestibule_client::HoldId(hold.to_string());
         let request = |client: vestibule_client::Client<_>| {
-            let (hold_id, key) = (&hold_id, &key);
+            let hold_id = &hold_id;
+            let key = &key;
             async move { client.extend_hold(token, hold_id, key).await }
         };
         self.browser
@@ -274,10 +286,12 @@ impl Visitor<'_> {
     }
 
     async fn order(&mut self, access: &Token, token: &Token, hold: &HoldSeen) {
-        let (key, again) = (self.browser.client(GatewayChoice::Any).new_key(), self.options.web.again);
+        let key = self.browser.client(GatewayChoice::Any).new_key();
+        let again = self.options.web.again;
         let hold_id = vestibule_client::HoldId(hold.hold.to_string());
         let request = |client: vestibule_client::Client<_>| {
-            let (hold_id, key) = (&hold_id, &key);
+            let hold_id = &hold_id;
+            let key = &key;
             async move { client.order(token, hold_id, "visitor@example.org", key).await }
         };
         let read = |browser: &Browser, order: &vestibule_client::Order| browser.read_order(order);
@@ -326,10 +340,12 @@ impl Visitor<'_> {
         if !self.shop.web.books.takes_tokens() {
             return Said::NotDone("the provider takes no card tokens".to_owned());
         }
-        let (key, again) = (self.browser.client(GatewayChoice::Any).new_key(), self.options.web.again);
+        let key = self.browser.client(GatewayChoice::Any).new_key();
+        let again = self.options.web.again;
         let order_id = vestibule_client::OrderId(order.to_string());
         let request = |client: vestibule_client::Client<_>| {
-            let (order_id, key) = (&order_id, &key);
+            let order_id = &order_id;
+            let key = &key;
             async move { client.pay(access, order_id, card, key).await }
         };
         let action = HttpAction::Pay(order, card.to_owned());
@@ -346,11 +362,12 @@ impl Visitor<'_> {
     async fn pay_twice(&mut self, access: &Token, order: OrderId) {
         let gateways = [self.browser.random_gateway_choice(), self.browser.random_gateway_choice()];
         let keys = [(); 2].map(|()| self.browser.client(GatewayChoice::Any).new_key());
-        let (browser, order_id) = (&self.browser, &vestibule_client::OrderId(order.to_string()));
+        let browser = &self.browser;
+        let order_id = &vestibule_client::OrderId(order.to_string());
         let pay = |via, key| async move {
             let client = browser.client(via);
-            let (action, asked) =
-                (HttpAction::Pay(order, "tok_ok".to_owned()), client.pay(access, order_id, "tok_ok", key));
+            let action = HttpAction::Pay(order, "tok_ok".to_owned());
+            let asked = client.pay(access, order_id, "tok_ok", key);
             browser.record_call(via, Some(key), action, asked, |paid| browser.read_payment(paid)).await.0
         };
         let (one, other) = futures::join!(pay(gateways[0], &keys[0]), pay(gateways[1], &keys[1]));
@@ -371,10 +388,12 @@ impl Visitor<'_> {
     }
 
     async fn cancel(&mut self, access: &Token, order: OrderId) {
-        let (key, again) = (self.browser.client(GatewayChoice::Any).new_key(), self.options.web.again);
+        let key = self.browser.client(GatewayChoice::Any).new_key();
+        let again = self.options.web.again;
         let order_id = vestibule_client::OrderId(order.to_string());
         let request = |client: vestibule_client::Client<_>| {
-            let (order_id, key) = (&order_id, &key);
+            let order_id = &order_id;
+            let key = &key;
             async move { client.cancel_order(access, order_id, key).await }
         };
         self.browser
@@ -411,7 +430,8 @@ impl Visitor<'_> {
                 while !matches!(self.browser.get_seats(via, showtime, true).await, Said::Seats(_)) {
                     self.browser.pause(50..=200).await;
                 }
-                let (wish, key) = (self.random_hold_request(), self.browser.client(GatewayChoice::Any).new_key());
+                let wish = self.random_hold_request();
+                let key = self.browser.client(GatewayChoice::Any).new_key();
                 while matches!(self.hold(&access, showtime, &wish, &key).await, Said::Unknown(_) | Said::NotDone(_)) {
                     self.browser.pause(50..=200).await;
                 }

@@ -71,7 +71,8 @@ pub(super) async fn notify(browser: Browser, client: &Client, options: &Provider
 }
 
 async fn post_all(mut browser: Browser, options: &ProviderOptions, shop: &Shop) {
-    let (books, mut pending_webhooks) = (&shop.web.books, Vec::new());
+    let books = &shop.web.books;
+    let mut pending_webhooks = Vec::new();
     loop {
         let is_closing = shop.stage() >= Stage::Closing;
         let of_fake = books.take_fake_webhooks(is_closing).into_iter().map(Webhook::from);

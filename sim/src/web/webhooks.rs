@@ -99,10 +99,14 @@ mod tests {
 
     /// Builds a step in which a payment for the order is first recorded and emits these events.
     fn told(by: &str, number: usize, payment: u64, events: Vec<Event>) -> Observation {
-        let (payment, outcome, amount) = (PaymentId(payment), PaymentOutcome::Succeeded, TOTAL);
+        let payment = PaymentId(payment);
+        let outcome = PaymentOutcome::Succeeded;
+        let amount = TOTAL;
         let ask = RecordPayment { order: ORDER, payment, outcome, amount };
         let ask = Ask::Shard(Box::new(ShardCommand::RecordPayment(ask)));
-        let (request, at, index) = (RequestId(number as u128), Duration::ZERO, number as u64);
+        let request = RequestId(number as u128);
+        let at = Duration::ZERO;
+        let index = number as u64;
         let call = Arc::new(Call { number, by: by.to_owned(), group: GROUP, request, ask: ask.clone(), at });
         let reply = Reply { result: Ok(Outcome::Done), replayed: false };
         let answer = Answer::Reply(reply.clone(), Position { term: 1, index });

@@ -27,7 +27,9 @@ pub async fn keep_accounts(client: Client, options: Options, shop: Shop, mut dic
     let caller = Caller { client, shop };
     let Some((groups, showtime)) = caller.open(&catalogue, &mut dice).await else { return };
     let people = (0..options.accounts).map(|_| {
-        let (caller, mut dice, seats) = (&caller, Dice::new(dice.number(), "people"), options.seats);
+        let caller = &caller;
+        let mut dice = Dice::new(dice.number(), "people");
+        let seats = options.seats;
         async move {
             while caller.is_running() {
                 let dice = Dice::new(dice.number(), "a person");
@@ -83,10 +85,13 @@ impl Caller {
     async fn open(&self, catalogue: &SaleCatalogue, dice: &mut Dice) -> Option<(u32, ShowtimeId)> {
         let staff = |command| self.directory(DirectoryCommand::Staff(Box::new(command)));
         let Outcome::Stored { version: groups } = staff(StaffCommand::FixAccountGroups).await? else { return None };
-        let (organisation, seat_map) = (catalogue.organisation, catalogue.seat_map.clone());
-        let (prices, draw_secret) = (super::setup::prices(&seat_map), [dice.number() as u8; 32]);
+        let organisation = catalogue.organisation;
+        let seat_map = catalogue.seat_map.clone();
+        let prices = super::setup::prices(&seat_map);
+        let draw_secret = [dice.number() as u8; 32];
         // Buyers with a hold stay admitted. Capacity is barely sufficient, so some are called at once and some wait.
-        let (claim_ttl, session_ttl) = (Millis(1_000), Millis(1_000));
+        let claim_ttl = Millis(1_000);
+        let session_ttl = Millis(1_000);
         let admission = Admission { rate_per_minute: 1_200, active_max: 14, claim_ttl, session_ttl };
         let sale = Sale { method: Method::Fifo, admission, hold_ttl: Millis(4_000), ..Sale::default() };
         let sale = Sale { seats_per_hold_max: 2, seats_per_buyer_max: 2, ..sale };
@@ -150,10 +155,13 @@ struct Person<'a> {
 
 impl Person<'_> {
     async fn run(&mut self, groups: u32) -> Option<()> {
-        let (caller, email) = (self.caller, format!("u{}@example.org", self.dice.number()));
+        let caller = self.caller;
+        let email = format!("u{}@example.org", self.dice.number());
         let key = AddressKey::of_mail(&email);
-        let (home, link) = (key.home(groups), self.dice.wide());
-        let (user, session) = (UserId::of_account(home, self.dice.wide()), self.enter_as_guest().await?);
+        let home = key.home(groups);
+        let link = self.dice.wide();
+        let user = UserId::of_account(home, self.dice.wide());
+        let session = self.enter_as_guest().await?;
         let wishes = AccountPreferences {
             name: "Ann".to_owned(),
             language: LanguageCode::USUAL,
@@ -186,7 +194,8 @@ impl Person<'_> {
                     caller.client.read(home, ShardQuery::People(IdentityQuery::Account(user)), true).await;
                 }
                 _ => {
-                    let (showtime, user) = (self.showtime, *self.dice.pick(&self.user_ids));
+                    let showtime = self.showtime;
+                    let user = *self.dice.pick(&self.user_ids);
                     self.shop(user, ShardCommand::JoinQueue(JoinQueue { showtime, user })).await?;
                 }
             }
@@ -196,7 +205,8 @@ impl Person<'_> {
 
     /// Tries an invitation code as a new guest. Returns the session with which the guest would sign in.
     async fn enter_as_guest(&mut self) -> Option<NewSession> {
-        let (showtime, user) = (self.showtime, UserId(self.dice.wide()));
+        let showtime = self.showtime;
+        let user = UserId(self.dice.wide());
         let credentials = Credentials { code: Some(self.dice.within(0..=CODES).into()), ..Credentials::default() };
         self.shop(user, people(IdentityCommand::Qualify { showtime, user, credentials, joins: true })).await?;
         self.user_ids.push(user);
@@ -216,7 +226,8 @@ impl Person<'_> {
 
     async fn merge_into(&mut self, heir: UserId, session: &NewSession) -> Option<()> {
         self.sessions.push((session.id, session.secret));
-        let (former, showtimes) = (session.former?, vec![self.showtime]);
+        let former = session.former?;
+        let showtimes = vec![self.showtime];
         self.caller
             .shard(self.showtime.group(), people(IdentityCommand::Adopt { former, heir, showtimes }))
             .await?
@@ -228,7 +239,8 @@ impl Person<'_> {
 
     /// Joins the queue with this command, and holds one or two seats if admitted.
     async fn shop(&mut self, user: UserId, join: ShardCommand) -> Option<()> {
-        let (caller, showtime) = (self.caller, self.showtime);
+        let caller = self.caller;
+        let showtime = self.showtime;
         let Ok(Outcome::Queued { ticket, .. }) = caller.shard(showtime.group(), join).await? else { return Some(()) };
         let ticket = ticket.number;
         let claim = ShardCommand::ClaimAdmission(ClaimAdmission { showtime, user, ticket });

@@ -252,7 +252,8 @@ impl Buyer {
             // Refund one seat or all of them.
             let one = order.places.seats.iter().take(1).copied().collect();
             let seats = Some(one).filter(|one: &Vec<SeatId>| !one.is_empty() && self.dice.percent(40));
-            let (order, reason) = (order.order, "ill".to_owned());
+            let order = order.order;
+            let reason = "ill".to_owned();
             let request = if self.dice.percent(30) {
                 // Refund a small amount or the whole price, while the buyer keeps the seats.
                 let part = if self.dice.percent(50) { OrderPart::Amount(small) } else { OrderPart::Whole };
@@ -281,10 +282,12 @@ impl Buyer {
     }
 
     async fn refund(&mut self, order: &OrderView, amount: Money) {
-        let (group, refund) = (order.showtime.group(), PaymentId(self.dice.number()));
+        let group = order.showtime.group();
+        let refund = PaymentId(self.dice.number());
         let request =
             |outcome| ShardCommand::RecordRefund(RecordRefund { order: order.order, refund, outcome, amount });
-        let (gone, failed) = (request(PaymentOutcome::Succeeded), request(PaymentOutcome::Failed));
+        let gone = request(PaymentOutcome::Succeeded);
+        let failed = request(PaymentOutcome::Failed);
         if self.dice.percent(20) {
             // The provider fails at first.
             if self.client.shard(group, failed.clone()).await.is_none() {

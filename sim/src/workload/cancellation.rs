@@ -20,7 +20,8 @@ pub(super) async fn run(client: &Client, showtime: ShowtimeId, prices: &[Money],
     request(ShardCommand::OpenQueue(OpenQueue { showtime })).await;
     let mut orders = Vec::new();
     for seat in 0..3 {
-        let (user, choice) = (UserId(FIRST_BUYER + u128::from(seat)), SeatChoice::Named(vec![SeatId(seat)]));
+        let user = UserId(FIRST_BUYER + u128::from(seat));
+        let choice = SeatChoice::Named(vec![SeatId(seat)]);
         let held =
             request(ShardCommand::HoldSeats(HoldSeats { showtime, user, ticket: None, channel: None, choice })).await;
         let Some(Outcome::Held { hold }) = held else { continue };
@@ -31,7 +32,8 @@ pub(super) async fn run(client: &Client, showtime: ShowtimeId, prices: &[Money],
         let Some(Outcome::Ordered { order }) = request(ShardCommand::PlaceOrder(place)).await else { continue };
         orders.push(order.order);
         if dice.percent(70) {
-            let (payment, outcome) = (PaymentId(dice.number()), PaymentOutcome::Succeeded);
+            let payment = PaymentId(dice.number());
+            let outcome = PaymentOutcome::Succeeded;
             let paid = RecordPayment { order: order.order, payment, outcome, amount: order.total };
             request(ShardCommand::RecordPayment(paid)).await;
             request(ShardCommand::RenewLink(RenewLink { order: order.order })).await;
@@ -52,7 +54,8 @@ async fn refund_order(client: &Client, id: OrderId, dice: &mut Dice) {
         let is_live = matches!(found.state, OrderState::PendingPayment | OrderState::Completed);
         match due(&found).first() {
             Some(&amount) => {
-                let (refund, outcome) = (PaymentId(dice.number()), PaymentOutcome::Succeeded);
+                let refund = PaymentId(dice.number());
+                let outcome = PaymentOutcome::Succeeded;
                 let request = ShardCommand::RecordRefund(RecordRefund { order: id, refund, outcome, amount });
                 client.shard(id.group(), request).await;
             }

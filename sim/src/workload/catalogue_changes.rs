@@ -65,7 +65,8 @@ impl CatalogueEditor {
                 // Resending the same layout creates a new version. Showtimes keep their existing version.
                 let map = self.dice.percent(10).then(|| self.catalogue.seat_map.clone());
                 let city = Some(format!("Town {}", self.dice.within(1..=99)));
-                let (venue, country) = (self.catalogue.venue, None);
+                let venue = self.catalogue.venue;
+                let country = None;
                 let request = UpdateVenue { by: BY, venue, expected_version: None, name: None, city, country, map };
                 self.propose(DirectoryCommand::UpdateVenue(request)).await;
                 let time_zone = (*self.dice.pick(&["Europe/Vienna", "America/Lima"])).to_owned();
@@ -126,7 +127,8 @@ impl CatalogueEditor {
     async fn exercise_user(&mut self, organisation: OrganisationId) {
         let user = UserId(self.dice.wide());
         let email = format!("staff{}@example.org", self.dice.within(1..=12));
-        let (password_hash, name) = ("$argon2id$none".to_owned(), "Staff".to_owned());
+        let password_hash = "$argon2id$none".to_owned();
+        let name = "Staff".to_owned();
         let request = CreateUser { user, email, password_hash, name };
         if let Some(Outcome::UserCreated { user }) = self.propose(DirectoryCommand::CreateUser(request)).await {
             self.users.push(user);
@@ -135,9 +137,12 @@ impl CatalogueEditor {
             return;
         }
         let user = *self.dice.pick(&self.users);
-        let (expected_version, organisation) = (None, Some(organisation));
+        let expected_version = None;
+        let organisation = Some(organisation);
         let is_active = Some(self.dice.percent(80));
-        let (email, password_hash, name) = (None, None, Some("Crew".to_owned()));
+        let email = None;
+        let password_hash = None;
+        let name = Some("Crew".to_owned());
         let request = UpdateUser { user, expected_version, email, password_hash, name, is_active };
         self.propose(DirectoryCommand::UpdateUser(request)).await;
         let grant = GrantRole { by: BY, user, expected_version, organisation, role: Role::Staff };
@@ -157,7 +162,8 @@ impl CatalogueEditor {
         let _running = shop.cancellation.try_lock();
         let mut draw_secret = [0; 32];
         draw_secret[..16].copy_from_slice(&self.dice.wide().to_le_bytes());
-        let (prices, sale) = (super::setup::prices(&self.catalogue.seat_map), Sale::default());
+        let prices = super::setup::prices(&self.catalogue.seat_map);
+        let sale = Sale::default();
         // Start on a random day, an hour after another showtime in the venue.
         let day = Duration::from_secs(86_400) * (1 + u32::from(draw_secret[0]));
         let request = ScheduleShowtime {
@@ -176,14 +182,16 @@ impl CatalogueEditor {
             return;
         };
         let showtime = record.showtime;
-        let (organisation, seat_map) = (self.catalogue.organisation, self.catalogue.seat_map.clone());
+        let organisation = self.catalogue.organisation;
+        let seat_map = self.catalogue.seat_map.clone();
         let request = CreateShowtime { showtime, organisation, seat_map, prices: prices.clone(), sale, draw_secret };
         let created = self.client.shard(showtime.group(), ShardCommand::CreateShowtime(request)).await;
         tokio::time::sleep(options.think_max).await;
         if matches!(created, Some(Ok(_))) {
             let request = ActivateShowtime { showtime, expected_version: None };
             self.propose(DirectoryCommand::ActivateShowtime(request)).await;
-            let (starts_at, reason) = (record.starts_at + vestibule_engine::Millis(900_000), "rain".to_owned());
+            let starts_at = record.starts_at + vestibule_engine::Millis(900_000);
+            let reason = "rain".to_owned();
             let request = MoveShowtime { by: BY, showtime, starts_at, reason, may_overlap: false };
             self.propose(DirectoryCommand::MoveShowtime(request)).await;
             if options.grows {

@@ -46,7 +46,8 @@ impl Client {
     pub(super) async fn directory(&self, command: DirectoryCommand) -> Option<Result<Outcome, Refusal>> {
         let request = self.next_request_id();
         let envelope = Envelope { request: Some(request), command: command.clone() };
-        let (group, ask) = (GroupId::DIRECTORY, Ask::Directory(Box::new(command)));
+        let group = GroupId::DIRECTORY;
+        let ask = Ask::Directory(Box::new(command));
         self.record_call(group, request, ask, || self.cluster.propose::<Directory>(group, &envelope, TIMEOUT)).await
     }
 

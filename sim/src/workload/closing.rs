@@ -40,7 +40,8 @@ pub async fn close(client: Client, shop: Shop, mut dice: Dice) {
                 continue;
             }
             for amount in due(&order) {
-                let (refund, outcome) = (PaymentId(dice.number()), PaymentOutcome::Succeeded);
+                let refund = PaymentId(dice.number());
+                let outcome = PaymentOutcome::Succeeded;
                 let request = ShardCommand::RecordRefund(RecordRefund { order: id, refund, outcome, amount });
                 // The command is refused if another client has already recorded the refund.
                 while client.shard(group, request.clone()).await.is_none() {

@@ -49,7 +49,8 @@ impl Buyer {
         let in_state = |wanted: u8| -> Vec<SeatId> {
             view.states.iter().zip(0..).filter(|(state, _)| **state == wanted).map(|(_, seat)| SeatId(seat)).collect()
         };
-        let (free, blocked) = (in_state(FREE), in_state(BLOCKED));
+        let free = in_state(FREE);
+        let blocked = in_state(BLOCKED);
         if !self.shop.has_sold() && free.len() < SEATS_LEFT_MIN {
             return None;
         }
@@ -109,11 +110,13 @@ impl Buyer {
         // The simulator's clocks are skewed, so take the time from the log.
         let held_at = hold.expires_at.0 - COUNTER_HOLD_TTL.0;
         if self.box_office.percent(30) {
-            let (quantity, together) = (self.box_office.within(1..=2) as u32, false);
+            let quantity = self.box_office.within(1..=2) as u32;
+            let together = false;
             let best =
                 BestSeats { quantity, category: None, section: None, accessible: false, companion: false, together };
             let seat = hold.places.seats.first().filter(|_| self.box_office.percent(50));
-            let (add, remove) = (Some(SeatChoice::Best(best)), seat.map(|&seat| SeatChoice::Named(vec![seat])));
+            let add = Some(SeatChoice::Best(best));
+            let remove = seat.map(|&seat| SeatChoice::Named(vec![seat]));
             hold = self.hold_at_counter(HoldAtCounter { add, remove, ..request }).await.unwrap_or(hold);
         }
         self.think().await;
@@ -123,8 +126,12 @@ impl Buyer {
             _ => CounterPayment::Complimentary { reason: "press".to_owned() },
         };
         let sale = self.select(&hold, 30).await.map(|(selection, expected_total)| {
-            let (email, name) = (self.box_office.percent(30).then(|| "walk-in@example.org".to_owned()), None);
-            let (hold, customer, clerk, payment_id) = (hold.hold, hold.user, self.user, self.new_payment_id());
+            let email = self.box_office.percent(30).then(|| "walk-in@example.org".to_owned());
+            let name = None;
+            let customer = hold.user;
+            let clerk = self.user;
+            let payment_id = self.new_payment_id();
+            let hold = hold.hold;
             let sale =
                 SellAtCounter { hold, customer, clerk, selection, expected_total, payment, payment_id, email, name };
             ShardCommand::SellAtCounter(Box::new(sale))
@@ -160,14 +167,17 @@ impl Buyer {
 
     /// Pays out a due refund. If that fails, [`closing`](super::closing) pays it.
     pub(super) async fn pay_out(&mut self, order: OrderId, amount: Money) {
-        let (clerk, refund_id, tender) = (self.user, self.new_payment_id(), self.tender());
+        let clerk = self.user;
+        let refund_id = self.new_payment_id();
+        let tender = self.tender();
         let request = RefundAtCounter { order, clerk, refund_id, amount, tender, memo: String::new() };
         self.client.shard(order.group(), ShardCommand::RefundAtCounter(request)).await;
     }
 
     /// Exchanges one or two tickets of a completed order, sometimes for a seat that the order had before.
     pub(super) async fn exchange(&mut self, order: &OrderView) -> Option<Box<OrderView>> {
-        let (id, group) = (order.order, order.order.group());
+        let id = order.order;
+        let group = order.order.group();
         let answer = self.client.read(group, ShardQuery::OrderLines(id), true).await;
         let Some(ShardAnswer::OrderLines(Some(all))) = answer else { return None };
         let (void, valid): (Vec<_>, Vec<_>) = all.lines.iter().partition(|line| line.state == LineState::Void);
@@ -184,11 +194,12 @@ impl Buyer {
             Some(ShardAnswer::ExchangeQuote(quote)) => {
                 // A refused exchange is sent anyway, so that the command must refuse it too.
                 let expected_difference = quote.map_or(hold.total, |quote| quote.difference);
-                let (now, refunds) =
-                    (Settlement::Now(self.tender()), if expected_difference.amount > 0 { 1 } else { 8 });
+                let now = Settlement::Now(self.tender());
+                let refunds = if expected_difference.amount > 0 { 1 } else { 8 };
                 let settlement =
                     *self.box_office.weighted(&[(now, 8), (Settlement::Refund, refunds), (Settlement::Waive, 4)]);
-                let (clerk, payment_id) = (self.user, self.new_payment_id());
+                let clerk = self.user;
+                let payment_id = self.new_payment_id();
                 let request = ExchangeSeats { exchange, clerk, expected_difference, settlement, payment_id };
                 Some(ShardCommand::ExchangeSeats(Box::new(request)))
             }

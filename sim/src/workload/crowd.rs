@@ -90,8 +90,10 @@ impl Buyer {
 
     /// Joins the waitlist and buys the seats that are offered.
     pub(super) async fn wait_for_seats(&mut self, showtime: ShowtimeId, catalogue: &SaleCatalogue, options: &Options) {
-        let (group, user) = (showtime.group(), self.user);
-        let (quantity, together) = (self.dice.within(1..=3) as u32, self.dice.percent(50));
+        let group = showtime.group();
+        let user = self.user;
+        let quantity = self.dice.within(1..=3) as u32;
+        let together = self.dice.percent(50);
         // Categories without standing areas sell out first.
         let category = self.dice.percent(50).then(|| self.dice.pick(&catalogue.seat_map.categories).name.clone());
         let request = JoinWaitlist { showtime, user, quantity, category, together };
@@ -110,14 +112,16 @@ impl Buyer {
     }
 
     async fn join_waitlist(&mut self, request: JoinWaitlist) -> Option<OfferId> {
-        let (showtime, group) = (request.showtime, request.showtime.group());
+        let showtime = request.showtime;
+        let group = request.showtime.group();
         if self.dice.percent(10) {
             let terms =
                 WaitlistTerms { offer_ttl: Millis(self.dice.within(0..=6_000)), is_open: self.dice.percent(70) };
             self.client.shard(group, ShardCommand::SetWaitlistTerms(SetWaitlistTerms { showtime, terms })).await;
         }
         let command = if self.dice.percent(50) {
-            let (language, email) = (LanguageCode::USUAL, Some(format!("{}@example.org", request.user.0 % 16)));
+            let language = LanguageCode::USUAL;
+            let email = Some(format!("{}@example.org", request.user.0 % 16));
             let contact = Contact { language, email, phone: None, push: None, place_code: String::new() };
             ShardCommand::EnterWaitlist(Box::new(EnterWaitlist { request, contact: Some(contact) }))
         } else {

@@ -39,13 +39,16 @@ async fn retry(client: &Client, group: GroupId) {
 
 /// Many of these commands are refused, because the order does not exist or the queue is full.
 async fn request_email(client: &Client, organisation: OrganisationId, showtime: ShowtimeId, dice: &mut Dice) {
-    let (group, receiver) = (showtime.group(), *dice.pick(&RECEIVERS));
+    let group = showtime.group();
+    let receiver = *dice.pick(&RECEIVERS);
     let request = async |command| _ = client.shard(group, command).await;
     match dice.within(0..=3) {
         0 => {
-            let (subject, text) = ("Doors".to_owned(), "They open at seven.".to_owned());
+            let subject = "Doors".to_owned();
+            let text = "They open at seven.".to_owned();
             request(ShardCommand::WriteToHolders(WriteToHolders { showtime, subject, text })).await;
-            let (user, email) = (UserId(dice.wide()), Some("ann@example.org".to_owned()));
+            let user = UserId(dice.wide());
+            let email = Some("ann@example.org".to_owned());
             request(ShardCommand::JoinQueue(JoinQueue { showtime, user })).await;
             let contact = Contact { language: LANGUAGE, email, phone: None, push: None, place_code: String::new() };
             let contact = dice.percent(80).then_some(contact);
@@ -59,7 +62,8 @@ async fn request_email(client: &Client, organisation: OrganisationId, showtime: 
                 .await;
         }
         2 => {
-            let (name, value) = (format!("endpoint {receiver}"), dice.percent(80).then(|| Secret("a key".to_owned())));
+            let name = format!("endpoint {receiver}");
+            let value = dice.percent(80).then(|| Secret("a key".to_owned()));
             let setting = PutSetting { organisation, name, expected_version: None, value };
             client.directory(DirectoryCommand::PutSetting(setting)).await;
             request(ShardCommand::AskErrand(AskErrand { organisation, errand: RelayJob::TrialWebhook(receiver) }))

@@ -94,7 +94,8 @@ impl Organiser {
             0..=29 if options.market.is_steady => {}
             0..=29 => {
                 let (rate, active_max) = pick_admission_limits(&mut self.dice, has_sold);
-                let (rate_per_minute, active_max) = (Some(rate), Some(active_max));
+                let rate_per_minute = Some(rate);
+                let active_max = Some(active_max);
                 let patch = SalePatch { rate_per_minute, active_max, ..SalePatch::default() };
                 self.client.shard(group, ShardCommand::UpdateSale(UpdateSale { showtime, patch })).await;
             }
@@ -129,8 +130,8 @@ impl Organiser {
                 }
             }
             90..=94 if !options.market.sells_out => {
-                let (capacity, blocked_seats) =
-                    (Some(self.dice.within(0..=20) as u32), Some(self.dice.within(0..=3) as u32));
+                let capacity = Some(self.dice.within(0..=20) as u32);
+                let blocked_seats = Some(self.dice.within(0..=3) as u32);
                 let request = SizeArea { showtime, area: AreaId(0), capacity, kept_back: blocked_seats };
                 self.client.shard(group, ShardCommand::SizeArea(request)).await;
             }

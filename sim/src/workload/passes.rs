@@ -10,7 +10,8 @@ use vestibule_engine::{
 impl Buyer {
     /// Uses one pass of a completed order. Refunds that become due are paid when the run closes.
     pub(super) async fn use_pass(&mut self, order: &OrderView) {
-        let (id, group) = (order.order, order.order.group());
+        let id = order.order;
+        let group = order.order.group();
         let Some(ShardAnswer::OrderLines(Some(all))) = self.client.read(group, ShardQuery::OrderLines(id), true).await
         else {
             return;
@@ -43,8 +44,11 @@ impl Buyer {
 
     /// Sends a pass, takes it back while the recipient accepts, and scans the old and the new code.
     async fn transfer_pass(&mut self, order: &OrderView, line: &OrderLine) {
-        let (id, group, from) = (order.order, order.order.group(), PassHolder::Buyer);
-        let (email, language) = ("friend@example.org".to_owned(), LanguageCode::USUAL);
+        let id = order.order;
+        let group = order.order.group();
+        let from = PassHolder::Buyer;
+        let email = "friend@example.org".to_owned();
+        let language = LanguageCode::USUAL;
         let request = ShardCommand::TransferPass(TransferPass { order: id, spot: line.spot, from, email, language });
         let Some(Ok(Outcome::PassTransfer { transfer })) = self.client.shard(group, request).await else { return };
         let transfer = transfer.number;
@@ -53,7 +57,8 @@ impl Buyer {
         self.race(order, accept, cancel).await;
         let mut renewed = line.clone();
         renewed.generation += 1;
-        let (old, new) = (self.scan(order, line, ScanAction::In), self.scan(order, &renewed, ScanAction::In));
+        let old = self.scan(order, line, ScanAction::In);
+        let new = self.scan(order, &renewed, ScanAction::In);
         self.race(order, old, new).await;
     }
 
@@ -65,7 +70,8 @@ impl Buyer {
     }
 
     fn scan(&mut self, order: &OrderView, line: &OrderLine, action: ScanAction) -> ShardCommand {
-        let (generation, nonce) = (Some(line.generation), self.dice.number());
+        let generation = Some(line.generation);
+        let nonce = self.dice.number();
         let offline_at = self.dice.percent(25).then_some(order.placed_at);
         let scans = vec![Scan { order: order.order, spot: line.spot, generation, action, nonce, offline_at }];
         let door = (*self.dice.pick(&["North", "South", "East"])).to_owned();

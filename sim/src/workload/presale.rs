@@ -28,7 +28,8 @@ pub(super) async fn run(client: &Client, showtime: ShowtimeId, dice: &mut Dice) 
         return None;
     };
     let mut map = SeatMap::clone(&map);
-    let (section, last) = (map.sections[0].name.clone(), CategoryId(map.categories.len() as u16 - 1));
+    let section = map.sections[0].name.clone();
+    let last = CategoryId(map.categories.len() as u16 - 1);
     map.change_seats(&[REMOVED].into(), |it| it.flags |= SEAT_REMOVED);
     map.change_seats(&[MOVED].into(), |it| it.category = last);
     let added = map.add_seat([&section, "1", "999"], CategoryId(0), 0)?;
@@ -40,7 +41,8 @@ pub(super) async fn run(client: &Client, showtime: ShowtimeId, dice: &mut Dice) 
         .await?
         .ok()?;
     let buyers = [REMOVED, MOVED, SeatId(5), SeatId(6), added].map(|seat| {
-        let (delay, payment) = (dice.millis(0..=400), dice.number());
+        let delay = dice.millis(0..=400);
+        let payment = dice.number();
         async move {
             sleep(delay).await;
             buy(client, showtime, seat, payment).await
@@ -61,11 +63,17 @@ fn schedule(now: Timestamp, categories: usize, dice: &mut Dice) -> Vec<ShowtimeC
         tax_rate: None,
         is_retired: false,
     };
-    let (mut limits, mut phase) = (TypeLimits::default(), SalePhase::default());
-    (limits.quota, limits.until) = (Some(2), Some(soon() + Millis(300)));
-    (phase.name, phase.starts_at, phase.prices) = ("General sale".to_owned(), soon(), [(CategoryId(0), 7_777)].into());
+    let mut limits = TypeLimits::default();
+    let mut phase = SalePhase::default();
+    limits.quota = Some(2);
+    limits.until = Some(soon() + Millis(300));
+    phase.name = "General sale".to_owned();
+    phase.starts_at = soon();
+    phase.prices = [(CategoryId(0), 7_777)].into();
     let mut window = EntryWindow::default();
-    (window.from, window.until, window.categories) = (now, soon() + Millis(500), [CategoryId(0)].into());
+    window.from = now;
+    window.until = soon() + Millis(500);
+    window.categories = [CategoryId(0)].into();
     vec![
         ShowtimeChange::LimitedTicketTypes(0, vec![(tier, limits)]),
         ShowtimeChange::Phases("Presale".to_owned(), vec![phase]),
@@ -76,7 +84,8 @@ fn schedule(now: Timestamp, categories: usize, dice: &mut Dice) -> Vec<ShowtimeC
 /// Buys a seat from the tier, or at the full price if the tier has ended.
 async fn buy(client: &Client, showtime: ShowtimeId, seat: SeatId, payment: u64) -> Option<OrderId> {
     let send = |command| client.shard(showtime.group(), command);
-    let (user, choice) = (UserId(FIRST_BUYER + u128::from(seat.0)), SeatChoice::Named(vec![seat]));
+    let user = UserId(FIRST_BUYER + u128::from(seat.0));
+    let choice = SeatChoice::Named(vec![seat]);
     let Ok(Outcome::Held { hold }) =
         send(ShardCommand::HoldSeats(HoldSeats { showtime, user, ticket: None, channel: None, choice })).await?
     else {

@@ -97,7 +97,8 @@ impl Treasurer {
             ..plain("Concession", TicketAudience::Anybody, self.dice.within(1_500..=1_900) as i64, 53)
         };
         let mut child = plain("Child", TicketAudience::Anybody, 999, 0);
-        (child.prices[0], child.is_retired) = (None, self.dice.percent(15));
+        child.prices[0] = None;
+        child.is_retired = self.dice.percent(15);
         let member = plain("Member", TicketAudience::PromoCode, 1_234, 11);
         let types = vec![concession, child, member, plain("Press", TicketAudience::Counter, 0, 0)];
         let request = SetTicketTypes { showtime, version: options.version, types };
@@ -140,7 +141,8 @@ impl Treasurer {
 impl Buyer {
     /// Chooses types for some places of a hold. Online, some of the choices are not allowed.
     pub(super) fn choose_types(&mut self, hold: &HoldView, is_member: bool) -> Vec<(LineId, TicketTypeId)> {
-        let (members, press) = (if is_member { 30 } else { 1 }, if hold.user.is_counter_customer() { 4 } else { 1 });
+        let members = if is_member { 30 } else { 1 };
+        let press = if hold.user.is_counter_customer() { 4 } else { 1 };
         let weights = [(TicketTypeId::FULL_PRICE, 25), (CONCESSION, 12), (CHILD, 8), (MEMBER, members), (PRESS, press)];
         let types = hold.places.line_ids().into_iter().map(|line_id| (line_id, *self.box_office.weighted(&weights)));
         types.filter(|it| it.1 != TicketTypeId::FULL_PRICE).collect()
@@ -183,7 +185,8 @@ impl Buyer {
             return;
         }
         if self.box_office.percent(25) {
-            let (name, address) = ("Ann Byrne".to_owned(), format!("Street {}", self.box_office.within(1..=3)));
+            let name = "Ann Byrne".to_owned();
+            let address = format!("Street {}", self.box_office.within(1..=3));
             let request = SetBillingAddress { order, billing: BillingAddress { name, address, tax_id: String::new() } };
             self.client.shard(order.group(), ShardCommand::SetBillingAddress(request)).await;
         }

@@ -123,7 +123,8 @@ pub(super) async fn create_catalogue(client: Client, options: Options, shop: Sho
 fn sale(options: &Options, number: usize, seats_per_buyer_max: u32) -> Sale {
     let millis = |span: Duration| Millis(span.as_millis() as u64);
     let start = Timestamp(EPOCH.as_millis() as u64);
-    let (method, opening) = (options.market.methods[number], options.market.openings[number]);
+    let method = options.market.methods[number];
+    let opening = options.market.openings[number];
     let now = EPOCH + turmoil::sim_elapsed().unwrap_or_default();
     let after = |span: Duration| Some(Timestamp((now + span).as_millis() as u64));
     Sale {

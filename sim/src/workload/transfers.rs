@@ -14,7 +14,9 @@ const NOW: Timestamp = Timestamp(u64::MAX);
 
 impl Buyer {
     pub(super) async fn pay_by_transfer(&mut self, order: &OrderView) {
-        let (id, group, total) = (order.order, order.order.group(), order.total.amount);
+        let id = order.order;
+        let group = order.order.group();
+        let total = order.total.amount;
         // A payment deadline of days is too long for a run, so act as if the show begins soon.
         let latest = order.pay_by + Millis(self.dice.within(0..=3_000));
         let terms = self.dice.percent(90).then_some(TransferTerms { days: 1, until: latest + Millis(60_000) });
@@ -30,7 +32,9 @@ impl Buyer {
             owed = self.transfer(id, Money { amount, ..order.total }).await;
         }
         for amount in owed {
-            let (refund, payment_method, memo) = (PaymentId(self.dice.number()), BY_TRANSFER.to_owned(), String::new());
+            let refund = PaymentId(self.dice.number());
+            let payment_method = BY_TRANSFER.to_owned();
+            let memo = String::new();
             let request = RecordOwnRefund { order: id, refund, amount, way: payment_method, at: NOW, memo };
             self.client.shard(group, ShardCommand::RecordOwnRefund(request)).await;
         }
@@ -38,7 +42,8 @@ impl Buyer {
 
     /// Records one line of a bank statement. Returns the refunds then due for the order.
     pub(super) async fn transfer(&mut self, order: OrderId, amount: Money) -> Vec<Money> {
-        let (group, payment) = (order.group(), PaymentId(self.dice.number()));
+        let group = order.group();
+        let payment = PaymentId(self.dice.number());
         let request =
             RecordTransfer { order, payment, amount, at: NOW, line: payment.to_string(), memo: String::new() };
         let booked = self.client.shard(group, ShardCommand::RecordTransfer(request.clone())).await;
@@ -50,8 +55,9 @@ impl Buyer {
             // Neither a memo nor a dispute changes the order.
             let request = SwapMemo { order, id: payment, from: String::new(), to: "Ann Byrne".to_owned() };
             self.client.shard(group, ShardCommand::SwapMemo(request)).await;
-            let (id, kind, state) =
-                (PaymentId(self.dice.number()), TransactionKind::Dispute, TransactionState::Pending);
+            let id = PaymentId(self.dice.number());
+            let kind = TransactionKind::Dispute;
+            let state = TransactionState::Pending;
             let request = NoteWithdrawal { order, id, of: payment, kind, state, amount, reference: id.to_string() };
             self.client.shard(group, ShardCommand::NoteWithdrawal(request)).await;
         }

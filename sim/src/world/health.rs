@@ -70,7 +70,8 @@ impl HealthTracker {
             led.collect()
         };
         // The checkers that use `calm_since` already allow time for dead connections to close.
-        let (led_since, ignoring_stalls) = (led(&self.stalled_at), led(&StalledAt::new()));
+        let led_since = led(&self.stalled_at);
+        let ignoring_stalls = led(&StalledAt::new());
         self.health.led_since = led_since;
         let is_calm = troubled.is_empty()
             && self.health.led_since.len() == groups

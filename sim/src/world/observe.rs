@@ -32,7 +32,8 @@ impl World {
             let life = machine.lives();
             let (seen_life, seen) = self.log_cursors.entry(id).or_default();
             if *seen_life != life {
-                (*seen_life, *seen) = (life, BTreeMap::new());
+                *seen_life = life;
+                *seen = BTreeMap::new();
             }
             let mut now = NodeObservation { life, forgot: machine.forgot.get(), ..NodeObservation::default() };
             for group in node.hosted() {

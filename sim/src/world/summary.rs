@@ -118,7 +118,8 @@ impl World {
     pub(super) fn missing_coverage(&self) -> Option<String> {
         let Summary { sold, commands, deeds: http_changes, .. } = &self.summary;
         // A scenario may have no RPC buyers or no HTTP buyers.
-        let (has_buyers, has_visitors) = (self.options.buyers > 0, self.options.web.visitors > 0);
+        let has_buyers = self.options.buyers > 0;
+        let has_visitors = self.options.web.visitors > 0;
         if has_buyers && *commands < OPERATIONS_MIN {
             return Some(format!("shards applied {commands} commands, fewer than {OPERATIONS_MIN}"));
         }

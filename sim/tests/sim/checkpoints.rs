@@ -144,9 +144,11 @@ async fn snapshot_install_is_atomic_under_power_cuts() {
     const NEVER: Duration = Duration::from_secs(1_000_000);
     let there = World::open(&SimStore::new(0), NEVER).await;
     there.apply(0..60).await;
-    let (snapshot, new) = (there.snapshot().await, there.state.digest());
+    let snapshot = there.snapshot().await;
+    let new = there.state.digest();
     assert!(snapshot.1.len() > 5 * PAGE_ROWS, "{} rows", snapshot.1.len());
-    let (mut cuts, mut found) = (0, BTreeSet::new());
+    let mut cuts = 0;
+    let mut found = BTreeSet::new();
     for seed in 0..3 {
         for cut in 0.. {
             let store = SimStore::new(seed);
@@ -224,7 +226,8 @@ async fn store_is_rebuilt_after_full_disk_without_stopping() {
 
 #[tokio::test(start_paused = true)]
 async fn power_cut_during_store_rebuild_leaves_a_checkpoint() {
-    let (mut old_found, mut new_found) = (0, 0);
+    let mut old_found = 0;
+    let mut new_found = 0;
     for cut in 0..40 {
         let store = SimStore::new(cut);
         let here = World::open(&store, INTERVAL).await;
@@ -268,7 +271,8 @@ async fn slow_store_does_not_time_out_while_making_progress() {
     let here = World::open(&store, INTERVAL).await;
     here.apply(0..400).await;
     here.until_saved(400).await;
-    let (snapshot, expected) = (here.snapshot().await, here.state.digest());
+    let snapshot = here.snapshot().await;
+    let expected = here.state.digest();
     drop(here);
     let slow = Arc::new(SlowStore { store, page_takes: Duration::from_secs(20) });
     let begun = tokio::time::Instant::now();

@@ -53,7 +53,8 @@ async fn has_ballast(disk: &SimDisk) -> bool {
 async fn log_detects_and_recovers_from_full_disk() {
     let disk = SimDisk::new(1);
     let wal = open(&disk).await;
-    let (log, voter) = (wal.group(GroupId(1)), wal.group(GroupId(2)));
+    let log = wal.group(GroupId(1));
+    let voter = wal.group(GroupId(2));
     append(&log, 0).await.expect("the disk has space");
     while !has_ballast(&disk).await {
         tokio::time::sleep(Duration::from_millis(10)).await;
@@ -124,7 +125,8 @@ async fn the_ballast_makes_room_for_a_segment_at_once() {
 async fn rest_of_last_segment_is_reserved_for_votes() {
     let disk = SimDisk::new(4);
     let wal = open(&disk).await;
-    let (log, voter) = (wal.group(GroupId(1)), wal.group(GroupId(2)));
+    let log = wal.group(GroupId(1));
+    let voter = wal.group(GroupId(2));
     append(&log, 0).await.expect("the disk has space");
     while !has_ballast(&disk).await {
         tokio::time::sleep(Duration::from_millis(10)).await;

@@ -96,7 +96,8 @@ async fn work(wal: &Wal, known: &mut [LogModel], random: &mut ChaCha8Rng) {
                     let len = (random.next_u32() % 900) as usize;
                     entries.push((LogPosition { term, node: 1, index }, body(index, term, len)));
                 }
-                let (acknowledged, upto) = (known.acknowledged.clone(), known.terms.len() as u64);
+                let acknowledged = known.acknowledged.clone();
+                let upto = known.terms.len() as u64;
                 let tell = move |result: std::io::Result<()>| {
                     if result.is_ok() {
                         acknowledged.fetch_max(upto, Ordering::SeqCst);
@@ -183,7 +184,8 @@ async fn run(seed: u64) -> (u64, u64) {
 
 #[tokio::test(start_paused = true)]
 async fn acknowledged_writes_survive_power_cuts() {
-    let (mut lost_sectors, mut trims) = (0, 0);
+    let mut lost_sectors = 0;
+    let mut trims = 0;
     for seed in 0..SEEDS {
         let (lost, trimmed) = run(seed).await;
         lost_sectors += lost;
@@ -197,7 +199,8 @@ async fn acknowledged_writes_survive_power_cuts() {
 /// Appends to one group and saves votes in another. Segments are so small that they are constantly created, dropped and
 /// recycled. Returns the acknowledged entries and vote.
 async fn churn(wal: &Wal, rounds: std::ops::Range<u64>) -> (u64, u64) {
-    let (log, voter) = (wal.group(GroupId(1)), wal.group(GroupId(2)));
+    let log = wal.group(GroupId(1));
+    let voter = wal.group(GroupId(2));
     let mut next = log.last().map_or(0, |last| last.index + 1);
     let mut vote = voter.vote().map_or(0, |vote| vote.term);
     for round in rounds {

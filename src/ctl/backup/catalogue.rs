@@ -46,7 +46,8 @@ impl Entry {
         let (stem, history) = history.unwrap_or((stem, 0));
         let (cluster, time) = stem.rsplit_once('-')?;
         let kind = if kind == "backup" { Kind::Backup } else { Kind::Erasures };
-        let (time, is_encrypted) = (time.parse().ok()?, name.ends_with(".age"));
+        let time = time.parse().ok()?;
+        let is_encrypted = name.ends_with(".age");
         Some(Self { time, cluster: cluster.to_owned(), history, kind, is_encrypted })
             .filter(|entry| entry.name() == name)
     }

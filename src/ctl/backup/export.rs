@@ -39,7 +39,8 @@ pub(super) async fn head(cluster: &GrpcCluster) -> anyhow::Result<BackupHead> {
 
 /// The metadata group's history id. It is 0 only if a cluster stays at level 1: a new or restored one gets an id within seconds.
 pub(super) async fn history(cluster: &GrpcCluster) -> anyhow::Result<u64> {
-    let (deadline, mut history) = (Instant::now() + TIMEOUT, None);
+    let deadline = Instant::now() + TIMEOUT;
+    let mut history = None;
     while history.is_none_or(|it| it == 0) && Instant::now() < deadline {
         let seeds = cluster.seeds();
         let answers = futures::future::join_all(
@@ -59,7 +60,8 @@ pub(super) async fn write(cluster: &GrpcCluster, head: &BackupHead, file: &File)
     for group in (0..=head.groups).map(GroupId) {
         let mark = writer.mark();
         let mut deadline = Instant::now() + TIMEOUT;
-        let (mut attempts, mut has_rows) = (0, false);
+        let mut attempts = 0;
+        let mut has_rows = false;
         while let Err(error) = write_group(cluster, group, &mut writer, &mut has_rows).await {
             // The group's leader may have changed during the transfer.
             if std::mem::take(&mut has_rows) {

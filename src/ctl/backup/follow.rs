@@ -32,7 +32,8 @@ struct Destination {
 }
 
 pub(super) async fn run(job: Job, store: Store) -> anyhow::Result<ExitCode> {
-    let (job, stop) = (Arc::new(job), shutdown_signal()?.shared());
+    let job = Arc::new(job);
+    let stop = shutdown_signal()?.shared();
     store.create()?;
     crate::process::systemd::notify_ready();
     job.cluster.identify_as("backup", SystemIds.draw() as u32, crate::cli::VERSION);
@@ -46,7 +47,8 @@ pub(super) async fn run(job: Job, store: Store) -> anyhow::Result<ExitCode> {
         connected = Shipper::connect(job.cluster.clone(), &destination) => connected.map_err(|why| anyhow!("cannot read the log: {why}"))?,
         () = stop.clone() => return Ok(ExitCode::SUCCESS),
     };
-    let (replaced, log) = (job.cluster.replaced(), LogDirectory::new(&store, shipper.cluster(), shipper.history()));
+    let replaced = job.cluster.replaced();
+    let log = LogDirectory::new(&store, shipper.cluster(), shipper.history());
     // A write-only key cannot list, and must rely on what the nodes remember.
     if let Ok(Ok(backups)) = tokio::time::timeout(LIST_TIMEOUT, catalogue::backups_of(&store, log.history)).await
         && backups.is_empty()
@@ -69,7 +71,10 @@ impl Destination {
         let had_one = Arc::new(AtomicBool::new(false));
         loop {
             tokio::time::sleep(if had_one.load(Ordering::Relaxed) { CHECK_INTERVAL } else { CHECK_INTERVAL / 6 }).await;
-            let (job, store, history, had_one) = (self.job.clone(), store.clone(), self.log.history, had_one.clone());
+            let job = self.job.clone();
+            let store = store.clone();
+            let history = self.log.history;
+            let had_one = had_one.clone();
             let check = async move || match catalogue::backups_of(&store, history).await {
                 Ok(backups) if had_one.fetch_or(!backups.is_empty(), Ordering::Relaxed) && backups.is_empty() => {
                     job.take().await
@@ -104,7 +109,9 @@ async fn on_own_thread(work: impl AsyncFnOnce() -> anyhow::Result<()> + Send + '
 impl ArchiveStore for Destination {
     async fn put(&self, polled_at: Timestamp, object: &[u8]) -> Result<(), String> {
         let permit = self.uploads.clone().try_acquire_owned().map_err(|_| "earlier writes to the store still hang")?;
-        let (job, log, object) = (self.job.clone(), self.log.clone(), object.to_vec());
+        let job = self.job.clone();
+        let log = self.log.clone();
+        let object = object.to_vec();
         on_own_thread(async move || {
             let _permit = permit;
             log.put(polled_at, job.encrypt(&object[..])?, !job.recipients.is_empty()).await

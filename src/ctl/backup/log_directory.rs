@@ -57,7 +57,8 @@ impl LogDirectory {
     }
 
     pub(super) async fn put(&self, at: Timestamp, content: impl Read, is_encrypted: bool) -> anyhow::Result<()> {
-        let ((hour, time), suffix) = (stem(at), if is_encrypted { ".age" } else { "" });
+        let (hour, time) = stem(at);
+        let suffix = if is_encrypted { ".age" } else { "" };
         let hour = self.store.child(&hour);
         self.store.create().and_then(|()| hour.create())?;
         hour.put(format!("{time}-{:08x}.log{suffix}", SystemIds.draw() as u32).as_ref(), content).await
@@ -76,9 +77,10 @@ impl LogDirectory {
         keys: &Keys,
         storage: &StorageArgs,
     ) -> anyhow::Result<(Archive<File>, bool)> {
-        let (mut ends_damaged, (_, begun)) = (false, stem(backup_at));
-        let ((first_hour, first), mut archive) =
-            (first_needed(backup_at), Archive::new(self.history, super::files::scratch_file(storage)?));
+        let mut ends_damaged = false;
+        let (_, begun) = stem(backup_at);
+        let (first_hour, first) = first_needed(backup_at);
+        let mut archive = Archive::new(self.history, super::files::scratch_file(storage)?);
         for hour in self.hours().await?.iter().filter(|hour| **hour >= first_hour).map(|hour| self.store.child(hour)) {
             let names = hour.list().await?;
             let names =

@@ -54,7 +54,8 @@ impl Job {
                 || args.keep.is_none() && args.keep_days.is_none(),
             "--keep and --keep-days need a directory: end --out with a slash"
         );
-        let (recipients, cluster) = (parse_recipients(&args.encrypt_to)?, security::cluster(&args.nodes)?);
+        let recipients = parse_recipients(&args.encrypt_to)?;
+        let cluster = security::cluster(&args.nodes)?;
         if args.follow && !matches!(location, Location::Directory(_)) {
             return Err(invalid_config(anyhow!("--follow needs a directory: end --out with a slash")));
         }
@@ -90,13 +91,15 @@ impl Job {
                 }
             }
             Location::File(store, name) => {
-                let (store, head) = (store.require_absent(name).await?, export::head(&self.cluster).await?);
+                let store = store.require_absent(name).await?;
+                let head = export::head(&self.cluster).await?;
                 self.store(&head, &store, name).await?;
                 self.record(&head).await;
             }
             Location::Directory(store) => {
                 store.create()?;
-                let (head, history) = (export::head(&self.cluster).await?, export::history(&self.cluster).await?);
+                let head = export::head(&self.cluster).await?;
+                let history = export::history(&self.cluster).await?;
                 let entry = |kind| Entry::new(&head, history, kind, !self.recipients.is_empty());
                 let verified = self.store(&head, store, entry(Kind::Backup).name().as_ref()).await?;
                 ensure!(
@@ -165,7 +168,8 @@ impl Job {
     }
 
     async fn prune(&self, head: &BackupHead, history: u64, store: &Store) -> anyhow::Result<()> {
-        let (count, days) = (self.args.keep, self.args.keep_days);
+        let count = self.args.keep;
+        let days = self.args.keep_days;
         // Without retention, the credentials need no permission to list.
         let entries = if count.is_none() && days.is_none() { Vec::new() } else { catalogue::list(store).await? };
         for entry in (Retention { count, days }).expired(&entries, head, history) {
@@ -178,8 +182,8 @@ impl Job {
         }
         if self.args.follow && self.args.keep_log_days > 0 {
             // The log is of use only from a full backup on.
-            let (backups, age) =
-                (catalogue::backups_of(store, history).await?, u64::from(self.args.keep_log_days) * 86_400_000);
+            let backups = catalogue::backups_of(store, history).await?;
+            let age = u64::from(self.args.keep_log_days) * 86_400_000;
             let times = || backups.iter().map(|it| catalogue::from_time(it.time));
             if let Some(oldest) = times().rfind(|at| at.0 + age <= head.begun_at.0).or(times().next()) {
                 LogDirectory::new(store, &head.cluster, history).prune_before(oldest).await?;
@@ -213,7 +217,8 @@ pub(crate) async fn verify(from: &Path, source: &SourceArgs, json: bool) -> anyh
 
 fn report(file: &Path, verified: &Verified, json: bool) -> String {
     let hex = |bytes: &[u8]| bytes.iter().map(|byte| format!("{byte:02x}")).collect::<String>();
-    let (file, head) = (file.display().to_string(), &verified.head);
+    let file = file.display().to_string();
+    let head = &verified.head;
     if json {
         let groups = verified.groups.iter().map(|group| {
             let last = group.head.last;

@@ -38,7 +38,8 @@ impl<'a> Source<'a> {
         let Location::Directory(store) = Location::parse(from, &args.storage.s3)? else {
             bail!("expected the directory that `backup --follow` writes to, with a slash at its end");
         };
-        let (mut chosen, mut choices) = (Vec::new(), String::new());
+        let mut chosen = Vec::new();
+        let mut choices = String::new();
         for log in LogDirectory::list(&store).await? {
             let backups = catalogue::backups_of(&store, log.history).await?;
             choices += &match backups.first().zip(backups.last()) {
@@ -112,7 +113,8 @@ pub(crate) async fn replay(args: &ReplayArgs) -> anyhow::Result<ExitCode> {
     let Location::File(store, name) = Location::parse(&args.out, &args.source.storage.s3)? else {
         bail!("--out must name a new file")
     };
-    let (recipients, list_name) = (parse_recipients(&args.encrypt_to)?, with_suffix(&name, "erasures"));
+    let recipients = parse_recipients(&args.encrypt_to)?;
+    let list_name = with_suffix(&name, "erasures");
     let store = store.require_absent(&name).await?.require_absent(&list_name).await?;
     let source = Source::open(&args.from, args.archive.as_deref(), &args.source).await?;
     let until = args.until.map(catalogue::from_time);
@@ -140,7 +142,8 @@ pub(crate) async fn replay(args: &ReplayArgs) -> anyhow::Result<ExitCode> {
     store.put(&name, encrypt(read_from_start(&file)?, &recipients)?).await?;
     print!("{}", report(&args.out, &verified, args.json));
     if !args.json {
-        let (time, list) = (to_time(replayed.complete_until), store.path(&list_name));
+        let time = to_time(replayed.complete_until);
+        let list = store.path(&list_name);
         println!("\nThe data is complete up to {time}. Keep {} beside it for `vestibule ctl restore`.", list.display());
     }
     Ok(ExitCode::SUCCESS)
@@ -177,7 +180,8 @@ pub(crate) async fn verify_log(
     }
     let (.., replayed) = newest.replay(ReplayTarget::Latest, args)?;
     ensure!(replayed.incomplete.is_empty(), "the archive ends early:{}", describe(&replayed.incomplete));
-    let (time, is_compared) = (replayed.complete_until, !earlier.is_empty());
+    let time = replayed.complete_until;
+    let is_compared = !earlier.is_empty();
     if json {
         println!(
             "{}",

@@ -28,7 +28,8 @@ impl Location {
         if let Some(url) = text.strip_prefix("s3://") {
             let (bucket, key) = url.split_once('/').unwrap_or((url, ""));
             let (prefix, name) = key.split_at(key.rfind('/').map_or(0, |slash| slash + 1));
-            let (url, prefix) = (format!("s3://{bucket}/{prefix}"), prefix.to_owned());
+            let url = format!("s3://{bucket}/{prefix}");
+            let prefix = prefix.to_owned();
             let store = Store::S3 { bucket: Box::new(Bucket::new(bucket, s3.settings()?)?), prefix, url };
             return Ok(if name.is_empty() { Self::Directory(store) } else { Self::File(store, name.into()) });
         }
@@ -65,15 +66,20 @@ impl S3Args {
         let mut settings = Settings::default();
         match given(&self.s3_access_key_id).zip(given(&self.s3_secret_access_key)) {
             _ if self.s3_use_role => settings.uses_role = true,
-            Some(key) => (settings.access_key_id, settings.secret_access_key) = key,
+            Some((id, secret)) => {
+                settings.access_key_id = id;
+                settings.secret_access_key = secret;
+            }
             None => {
                 bail!("S3 needs an access key: set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or pass --s3-use-role")
             }
         }
-        (settings.endpoint, settings.session_token) = (self.endpoint(), given(&self.s3_session_token));
+        settings.endpoint = self.endpoint();
+        settings.session_token = given(&self.s3_session_token);
         settings.region =
             Some(self.s3_region.clone()).filter(|region| !region.is_empty()).unwrap_or("us-east-1".to_owned());
-        (settings.allows_http, settings.omits_checksums) = (self.s3_allow_http, self.s3_no_checksums);
+        settings.allows_http = self.s3_allow_http;
+        settings.omits_checksums = self.s3_no_checksums;
         settings.is_virtual_hosted = self.s3_addressing.as_ref().map(|style| style == "virtual");
         let read = |path: &PathBuf| std::fs::read(path).with_context(|| format!("cannot read {}", path.display()));
         settings.ca = self.s3_ca.as_ref().map(read).transpose()?;

@@ -9,10 +9,11 @@ const RECEIPT: &str = include_str!("tests/receipt.json");
 
 /// Applies `change` to both fixtures and runs the checks.
 fn check_modified(change: impl FnOnce(&mut serde_json::Value, &mut serde_json::Value)) -> Vec<CheckResult> {
-    let (mut draw, mut receipt) = (serde_json::from_str(DRAW).unwrap(), serde_json::from_str(RECEIPT).unwrap());
+    let mut draw = serde_json::from_str(DRAW).unwrap();
+    let mut receipt = serde_json::from_str(RECEIPT).unwrap();
     change(&mut draw, &mut receipt);
-    let (draw, receipt): (Draw, Receipt) =
-        (serde_json::from_value(draw).unwrap(), serde_json::from_value(receipt).unwrap());
+    let draw: Draw = serde_json::from_value(draw).unwrap();
+    let receipt: Receipt = serde_json::from_value(receipt).unwrap();
     check(&draw, Some(&receipt))
 }
 

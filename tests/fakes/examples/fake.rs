@@ -132,8 +132,10 @@ fn render_page(served: &ServerState, reference: &str, note: &str) -> Response {
     let all = [("pay", "Pay"), ("decline", "Decline"), ("later", "Pay later"), ("back", "Back")];
     let (note, offered) =
         if served.fake.is_open(reference) { (note, &all[..]) } else { ("This payment is no longer open.", &all[3..]) };
-    let (service, reference, title, price) =
-        (served.service, escaped(reference), escaped(&page.title), escaped(&page.price));
+    let service = served.service;
+    let reference = escaped(reference);
+    let title = escaped(&page.title);
+    let price = escaped(&page.price);
     let button = |(name, label): &(&str, &str)| {
         format!("<form method=\"post\" action=\"/pay/{reference}/{name}\"><p><button>{label}</button></p></form>")
     };

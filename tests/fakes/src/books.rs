@@ -147,7 +147,8 @@ impl Books {
         let index = self.payments.len();
         if self.service == Service::Stripe {
             payment.id = self.new_id("cs_live", 58);
-            (payment.intent, payment.charge) = (self.new_id("pi", 24), self.new_id("ch", 24));
+            payment.intent = self.new_id("pi", 24);
+            payment.charge = self.new_id("ch", 24);
             self.names.insert(payment.intent.clone(), index);
         } else {
             payment.id = self.new_id("tr", 21);
@@ -192,7 +193,8 @@ impl Books {
             RefundFate::Hangs => OutflowState::Pending,
             RefundFate::Fails => OutflowState::Undone,
         };
-        let (id, (description, metadata)) = (self.new_id("re", 24), about);
+        let id = self.new_id("re", 24);
+        let (description, metadata) = about;
         let refunds = &mut self.payments[index].refunds;
         let place = refunds.len();
         refunds.push(Outflow { id, amount, flow, description, metadata, created_at: self.now, undone_at: None });
@@ -218,8 +220,12 @@ impl Books {
     pub(crate) fn dispute(&mut self, index: usize) {
         let id = self.new_id(if self.service == Service::Stripe { "du" } else { "chb" }, 24);
         let payment = &mut self.payments[index];
-        let (place, amount, description) = (payment.disputes.len(), payment.remaining(), payment.description.clone());
-        let (flow, metadata, created_at) = (OutflowState::Pending, Value::Null, self.now);
+        let place = payment.disputes.len();
+        let amount = payment.remaining();
+        let description = payment.description.clone();
+        let flow = OutflowState::Pending;
+        let metadata = Value::Null;
+        let created_at = self.now;
         payment.disputes.push(Outflow { id, amount, flow, description, metadata, created_at, undone_at: None });
         self.queue_webhook(index, "charge.dispute.created", |_, of| stripe::objects::dispute(of, &of.disputes[place]));
     }
@@ -264,7 +270,8 @@ impl Outflow {
     fn transition(&mut self, from: OutflowState, to: OutflowState, now: u64) -> bool {
         let moves = self.flow == from;
         if moves {
-            (self.flow, self.undone_at) = (to, (to == OutflowState::Undone).then_some(now));
+            self.flow = to;
+            self.undone_at = (to == OutflowState::Undone).then_some(now);
         }
         moves
     }

@@ -122,7 +122,8 @@ impl Fake {
         let books = self.books();
         let field = if books.service == Service::Stripe { "intent_metadata" } else { "metadata" };
         let paid = books.payments.iter().filter(|payment| payment.stage == Stage::Paid).map(|payment| {
-            let (metadata, currency) = (payment.echo[field].clone(), payment.currency.clone());
+            let metadata = payment.echo[field].clone();
+            let currency = payment.currency.clone();
             let refunds = payment.refunds.iter().map(refund).collect();
             (payment.id.clone(), Paid { metadata, amount: payment.amount, currency, refunds })
         });
@@ -173,7 +174,8 @@ impl Fake {
     pub fn pay_other(&self, reference: &str, amount_minor: i64, currency: &str) -> bool {
         self.if_open(reference, |books, index| {
             let payment = &mut books.payments[index];
-            (payment.amount, payment.currency) = (amount_minor, currency.to_uppercase());
+            payment.amount = amount_minor;
+            payment.currency = currency.to_uppercase();
             books.set_stage(index, Stage::Paid);
         })
     }
@@ -201,7 +203,9 @@ impl Fake {
     /// Takes the queued webhooks, oldest first. Stripe's are signed with the current time.
     pub fn take_notices(&self) -> Vec<Sent> {
         let mut books = self.books();
-        let (bodies, service, now) = (std::mem::take(&mut books.webhooks), books.service, books.now);
+        let bodies = std::mem::take(&mut books.webhooks);
+        let service = books.service;
+        let now = books.now;
         drop(books);
         let form = || vec![("content-type".to_owned(), "application/x-www-form-urlencoded".to_owned())];
         let sent = |body: Vec<u8>| match service {
@@ -213,7 +217,8 @@ impl Fake {
 
     /// Signs an arbitrary webhook body as Stripe would for this account at the given time.
     pub fn signed(&self, body: &[u8], at_millis: u64) -> Sent {
-        let (key, secs) = (hmac::Key::new(hmac::HMAC_SHA256, self.books().secret.as_bytes()), at_millis / 1_000);
+        let key = hmac::Key::new(hmac::HMAC_SHA256, self.books().secret.as_bytes());
+        let secs = at_millis / 1_000;
         let signature = text::hex(hmac::sign(&key, &[format!("{secs}.").as_bytes(), body].concat()).as_ref());
         let headers = vec![
             ("content-type".to_owned(), "application/json; charset=utf-8".to_owned()),
@@ -235,7 +240,8 @@ impl Fake {
     /// Clears all faults. Responses stored under idempotency keys remain.
     pub fn recover(&self) {
         let mut door = self.0.door.lock();
-        (door.trouble, door.trouble_of_refunds) = (ActiveFault(None), ActiveFault(None));
+        door.trouble = ActiveFault(None);
+        door.trouble_of_refunds = ActiveFault(None);
     }
 
     /// Sets the outcome of refunds requested from now on.

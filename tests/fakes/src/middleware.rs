@@ -86,7 +86,8 @@ impl Middleware {
         trouble: Option<Trouble>,
         delay: Duration,
     ) -> Result<Reply, Refusal> {
-        let (service, content) = (books.service, call.content(books.service));
+        let service = books.service;
+        let content = call.content(books.service);
         let key = call.header("idempotency-key").filter(|_| call.method == Method::POST);
         if key.is_some_and(|key| !(1..=255).contains(&key.len())) {
             return Err(Refusal::new(400, "", "An idempotency key has 1 to 255 characters."));

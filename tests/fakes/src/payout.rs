@@ -34,7 +34,8 @@ pub(crate) fn csv(books: &Books) -> String {
 }
 
 fn movements(of: &Payment) -> Vec<Movement<'_>> {
-    let (id, description) = (if of.charge.is_empty() { &of.id } else { &of.charge }, &of.description);
+    let id = if of.charge.is_empty() { &of.id } else { &of.charge };
+    let description = &of.description;
     let fee = of.amount * 15 / 1_000 + 25;
     let mut all = vec![Movement { of, at: of.changed_at, kind: "charge", id, description, gross: of.amount, fee }];
     let kinds =
@@ -42,7 +43,8 @@ fn movements(of: &Payment) -> Vec<Movement<'_>> {
     for (outflows, kind, undone, fee) in kinds {
         // A refund that failed at once has moved no money.
         for it in outflows.iter().filter(|it| it.flow != OutflowState::Undone || it.undone_at.is_some()) {
-            let (id, description) = (&it.id, &it.description);
+            let id = &it.id;
+            let description = &it.description;
             all.push(Movement { of, at: it.created_at, kind, id, description, gross: -it.amount, fee });
             all.extend(it.undone_at.map(|at| Movement {
                 of,
@@ -69,8 +71,12 @@ fn stripe(all: &[Movement<'_>], now: u64) -> String {
             _ => format!("Chargeback reversal for {}", of.charge),
         };
         let [gross, fee, net] = [gross, fee, gross - fee].map(|amount| decimal(amount, &of.currency));
-        let (at, now, txn, currency) = (time(at), time(now), format!("txn_{number:024}"), of.currency.to_lowercase());
-        let (charge, intent) = (&of.charge, &of.intent);
+        let at = time(at);
+        let now = time(now);
+        let txn = format!("txn_{number:024}");
+        let currency = of.currency.to_lowercase();
+        let charge = &of.charge;
+        let intent = &of.intent;
         csv += &row(&[
             "po_1",
             &now,
@@ -94,10 +100,12 @@ fn stripe(all: &[Movement<'_>], now: u64) -> String {
 /// Mollie reports its total fees in a separate row.
 fn mollie(all: &[Movement<'_>], now: u64) -> String {
     let line = |at: u64, method: &str, currency: &str, amount: i64, [status, id, text]: [&str; 3]| {
-        let (at, amount) = (time(at), decimal(amount, currency));
+        let at = time(at);
+        let amount = decimal(amount, currency);
         row(&[&at, method, currency, &amount, status, id, text, "", "", "", currency, &amount, SETTLEMENT, ""])
     };
-    let (mut csv, mut fees) = (format!("{MOLLIE_HEAD}\n"), BTreeMap::<&str, i64>::new());
+    let mut csv = format!("{MOLLIE_HEAD}\n");
+    let mut fees = BTreeMap::<&str, i64>::new();
     for it in all {
         let status = match it.kind {
             "charge" => "paidout",

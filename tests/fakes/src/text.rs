@@ -21,7 +21,10 @@ pub(crate) fn decimal(amount: i64, currency: &str) -> String {
 /// Formats a time in UTC, such as `2026-12-26 08:17:36`.
 pub(crate) fn time(millis: u64) -> String {
     let is_leap = |year: u64| year.is_multiple_of(4) && (!year.is_multiple_of(100) || year.is_multiple_of(400));
-    let (mut day, secs, mut year, mut month) = (millis / 86_400_000, millis / 1_000 % 86_400, 1970, 1);
+    let mut day = millis / 86_400_000;
+    let secs = millis / 1_000 % 86_400;
+    let mut year = 1970;
+    let mut month = 1;
     while day >= 365 + u64::from(is_leap(year)) {
         day -= 365 + u64::from(is_leap(year));
         year += 1;

@@ -180,7 +180,8 @@ async fn declined_and_delayed_payments_are_reported() {
 #[tokio::test(start_paused = true)]
 async fn a_payment_is_cancelled_or_expires() {
     for rig in both_providers() {
-        let (cancelled, left) = (rig.open(1).await, rig.open(2).await);
+        let cancelled = rig.open(1).await;
+        let left = rig.open(2).await;
         let is_stripe = rig.service == Service::Stripe;
         assert_eq!(
             rig.provider.cancel(&cancelled).await,
@@ -206,7 +207,8 @@ async fn amounts_round_trip_across_currencies() {
             assert!(matches!(rig.status(&payment).await, Status::Paid { amount, .. } if amount == money));
         }
         assert_eq!(rig.fake.taken(), 2_100);
-        let (payment, other) = (rig.open(4).await, Money { amount: 123, currency: Currency(*b"USD") });
+        let payment = rig.open(4).await;
+        let other = Money { amount: 123, currency: Currency(*b"USD") };
         rig.fake.pay_other(&payment.reference, 123, "USD");
         assert!(matches!(rig.status(&payment).await, Status::Paid { amount, .. } if amount == other));
         let nothing = rig.provider.begin(&BeginRequest { amount: euros(0), ..rig.begin_request(5) }).await;
@@ -372,7 +374,8 @@ async fn disputes_are_won_and_lost() {
 #[tokio::test(start_paused = true)]
 async fn all_pages_of_a_list_are_read() {
     for rig in both_providers() {
-        let (payment, other) = (rig.paid(1).await, rig.paid(2).await);
+        let payment = rig.paid(1).await;
+        let other = rig.paid(2).await;
         (1..=60).for_each(|amount| rig.fake.refund_outside(&payment.reference, amount));
         rig.assert_webhooks(&payment, true);
         rig.fake.refund_outside(&other.reference, 99);
@@ -424,11 +427,14 @@ async fn two_gateways_sharing_a_quota_stay_within_the_rate_limit() {
 #[tokio::test(start_paused = true)]
 async fn load_on_all_endpoints_stays_within_the_rate_limit() {
     for rig in both_providers() {
-        let (payment, refunded) = (rig.paid(0).await, rig.paid(1).await);
+        let payment = rig.paid(0).await;
+        let refunded = rig.paid(1).await;
         sleep(MINUTE).await;
         let gateways = rig.two_gateways();
         let turns = |count| (2..).zip(gateways.iter().cycle()).take(count);
-        let (rig, payment, refunded) = (&rig, &payment, &refunded);
+        let rig = &rig;
+        let payment = &payment;
+        let refunded = &refunded;
         tokio::join!(
             join_all(turns(112).map(async |(id, gateway)| gateway.begin(&rig.begin_request(id)).await)),
             join_all(
@@ -462,7 +468,8 @@ impl Transport for Canned {
 async fn stripe_returns(transport: Arc<dyn Transport>, url: &str) -> Result<Vec<ReturnState>, ProviderError> {
     let text = Fake::new(Service::Stripe, url, || START_MILLIS).settings("main");
     let accounts = settings::read(&text, &transport).expect("the settings are valid");
-    let (reference, charge) = ("cs_1".to_owned(), "pi_1".to_owned());
+    let reference = "cs_1".to_owned();
+    let charge = "pi_1".to_owned();
     let payment = Payment { order: OrderId(1), id: PaymentId(1), amount: euros(4_500), reference, charge };
     let all = accounts.named("main").expect("the account exists").provider.returns(&payment).await?;
     Ok(all.into_iter().map(|it| it.state).collect())
@@ -518,7 +525,8 @@ async fn paypal_payment_at_mollie_is_marked_for_payout_matching() {
     let transport: Arc<dyn Transport> = Arc::new(Canned(200, body.to_owned()));
     let text = Fake::new(Service::Mollie, "https://pay.example", || START_MILLIS).settings("main");
     let accounts = settings::read(&text, &transport).expect("the settings are valid");
-    let (reference, charge) = ("tr_1".to_owned(), String::new());
+    let reference = "tr_1".to_owned();
+    let charge = String::new();
     let payment = Payment { order: OrderId(1), id: PaymentId(1), amount: euros(4_500), reference, charge };
     let status = accounts.named("main").expect("the account exists").provider.status(&payment).await;
     assert_eq!(status, Ok(Status::Paid { amount: euros(4_500), charge: "paypal:tr_1".to_owned() }));

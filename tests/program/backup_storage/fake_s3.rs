@@ -29,7 +29,8 @@ pub(super) struct FakeS3 {
 
 impl FakeS3 {
     pub(super) async fn start() -> Self {
-        let (listener, storage) = (tokio::net::TcpListener::bind("127.0.0.1:0").await.expect("a port"), Arc::default());
+        let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.expect("a port");
+        let storage = Arc::default();
         let url = format!("http://{}", listener.local_addr().expect("an address"));
         let router = axum::Router::new().fallback(handle).layer(DefaultBodyLimit::disable());
         tokio::spawn(axum::serve(listener, router.with_state(Arc::clone(&storage))).into_future());
@@ -62,7 +63,8 @@ async fn handle(
             (Some(object), Some(range)) => {
                 let range = range.to_str().expect("ASCII").trim_start_matches("bytes=");
                 let ends: Vec<usize> = range.split('-').map(|end| end.parse().expect("a number")).collect();
-                let (first, last) = (ends[0], ends[1].min(object.len() - 1));
+                let first = ends[0];
+                let last = ends[1].min(object.len() - 1);
                 (
                     StatusCode::PARTIAL_CONTENT,
                     [("content-range", format!("bytes {first}-{last}/{}", object.len()))],

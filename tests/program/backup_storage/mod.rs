@@ -36,8 +36,10 @@ fn last_backup_seconds(cluster: &Cluster) -> u64 {
 
 #[test]
 fn encrypted_s3_backup_is_restored_with_later_erasures() {
-    let (runtime, root) = (runtime(), tempfile::tempdir().expect("a temporary directory"));
-    let (s3, identity) = (runtime.block_on(FakeS3::start()), root.path().join("key").display().to_string());
+    let runtime = runtime();
+    let root = tempfile::tempdir().expect("a temporary directory");
+    let s3 = runtime.block_on(FakeS3::start());
+    let identity = root.path().join("key").display().to_string();
     fs::write(&identity, PRIVATE).expect("a file");
     let access = ["--s3-endpoint", &s3.url, "--s3-access-key-id", "id", "--s3-secret-access-key", "secret"];
     let old = Cluster::start(1, 1);
@@ -79,9 +81,11 @@ fn encrypted_s3_backup_is_restored_with_later_erasures() {
 
 #[test]
 fn backup_goes_to_a_pipe_or_a_directory() {
-    let (cluster, root) = (Cluster::start(1, 0), tempfile::tempdir().expect("a temporary directory"));
+    let cluster = Cluster::start(1, 0);
+    let root = tempfile::tempdir().expect("a temporary directory");
     cluster.token();
-    let (piped, directory) = (root.path().join("piped"), format!("{}/backups/", root.path().display()));
+    let piped = root.path().join("piped");
+    let directory = format!("{}/backups/", root.path().display());
     fs::write(&piped, stdout(&mut cluster.ctl(&["backup", "--out", "-"]))).expect("a file");
     let verified =
         stdout(vestibule(&["ctl", "verify-backup", "-"]).stdin(File::open(&piped).expect("the file exists")));
@@ -113,8 +117,10 @@ fn backup_goes_to_a_pipe_or_a_directory() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn large_object_survives_temporary_faults_and_a_failed_upload_leaves_nothing() {
-    let (s3, mut settings) = (FakeS3::start().await, Settings::default());
-    (settings.endpoint, settings.region) = (Some(s3.url.clone()), "here".to_owned());
+    let s3 = FakeS3::start().await;
+    let mut settings = Settings::default();
+    settings.endpoint = Some(s3.url.clone());
+    settings.region = "here".to_owned();
     let bucket = Bucket::new("books", settings).expect("the settings are valid");
     let content = b"0123456789a".repeat(PART_LEN / 10);
 
@@ -133,7 +139,8 @@ async fn large_object_survives_temporary_faults_and_a_failed_upload_leaves_nothi
 #[ignore = "needs age: just integration"]
 fn age_program_reads_our_backups_and_we_read_its_output() {
     let Some(age) = find_program("age", "run `apt-get install age`") else { return };
-    let (cluster, root) = (Cluster::start(1, 1), tempfile::tempdir().expect("a temporary directory"));
+    let cluster = Cluster::start(1, 1);
+    let root = tempfile::tempdir().expect("a temporary directory");
     cluster.sell_arena(&cluster.token(), 5_000);
     let run = |command: &mut Command| stdout(command.current_dir(root.path()));
     run(Command::new("age-keygen").args(["-o", "key"]));

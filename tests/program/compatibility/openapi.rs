@@ -46,7 +46,8 @@ impl<'a> Diff<'a> {
     }
 
     fn require_same(&mut self, place: &str, key: &str, old: &Value, new: &Value) {
-        let (old, new) = (&old[key], &new[key]);
+        let old = &old[key];
+        let new = &new[key];
         self.require(old.is_null() || old == new, place, format!("{key} was {old} and is {new}"));
     }
 
@@ -76,11 +77,13 @@ impl<'a> Diff<'a> {
             self.require(was_required, place, format!("parameter {} is now required", parameter["name"]));
         }
 
-        let (old_body, new_body) = (&old["requestBody"], &new["requestBody"]);
+        let old_body = &old["requestBody"];
+        let new_body = &new["requestBody"];
         self.require(new_body["required"] != true || old_body["required"] == true, place, "the body is now required");
         self.content(&format!("{place} request"), old_body, new_body, Direction::Request);
         for (status, response) in members(&old["responses"]) {
-            let (place, today) = (format!("{place} {status}"), &new["responses"][status]);
+            let place = format!("{place} {status}");
+            let today = &new["responses"][status];
             if today.is_null() {
                 // No client depends on getting an error.
                 self.require(status.starts_with(['4', '5']), &place, "is removed");
@@ -217,7 +220,8 @@ fn problem_codes(document: &Value) -> BTreeSet<&str> {
 /// The changes after one value of the last release's document is replaced. `null` removes it.
 fn changes_after(pointer: &str, value: Value) -> Vec<String> {
     let old = crate::support::released::THIRD.openapi();
-    let (mut new, (parent, key)) = (old.clone(), pointer.rsplit_once('/').expect("a JSON pointer"));
+    let mut new = old.clone();
+    let (parent, key) = pointer.rsplit_once('/').expect("a JSON pointer");
     let parent = new.pointer_mut(parent).and_then(Value::as_object_mut).unwrap_or_else(|| panic!("no {parent}"));
     match value {
         Value::Null => parent.remove(key),
@@ -228,7 +232,8 @@ fn changes_after(pointer: &str, value: Value) -> Vec<String> {
 
 #[test]
 fn each_kind_of_breaking_change_is_reported() {
-    let (input, body) = ("/components/schemas/OrderInput", "/components/schemas/Order");
+    let input = "/components/schemas/OrderInput";
+    let body = "/components/schemas/Order";
     for (pointer, value, expected) in [
         ("/paths/~1api~1v1~1orders/post".to_owned(), json!(null), "POST /api/v1/orders: is removed"),
         ("/paths/~1api~1v1~1orders/post/responses/201".to_owned(), json!(null), "201: is removed"),

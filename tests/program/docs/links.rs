@@ -105,7 +105,8 @@ fn anchors(markdown: &str) -> BTreeSet<String> {
     for heading in prose(markdown).into_iter().filter(|line| line.starts_with('#')) {
         let mut slug = heading.trim_start_matches('#').trim().to_lowercase().replace(' ', "-");
         slug.retain(|c| c.is_alphanumeric() || "-_".contains(c));
-        let (mut anchor, mut repeats) = (slug.clone(), 0);
+        let mut anchor = slug.clone();
+        let mut repeats = 0;
         while !found.insert(anchor) {
             repeats += 1;
             anchor = format!("{slug}-{repeats}");

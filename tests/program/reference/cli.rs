@@ -93,7 +93,9 @@ fn command_tree(path: &[&str]) -> Vec<CommandHelp> {
 }
 
 fn parse_argument(signature: &str, text: &str) -> Argument {
-    let (mut variable, mut default, mut description) = (None, None, Vec::new());
+    let mut variable = None;
+    let mut default = None;
+    let mut description = Vec::new();
     for line in text.trim().split("  ") {
         match line.strip_suffix(']').and_then(|line| line.split_once(": ")) {
             Some(("[env", name)) => variable = Some(name.trim_end_matches('=').to_owned()),

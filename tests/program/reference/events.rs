@@ -21,7 +21,8 @@ const PLAN: &str = r##"{"name": "Hall", "categories": [{"name": "All", "color": 
 #[test]
 fn page_is_current() {
     let map = plan::read(PLAN.as_bytes(), &[]).expect("a valid plan").map;
-    let (index, showtime) = (SeatIndex::new(&map), ShowtimeId::new(GROUP, 1));
+    let index = SeatIndex::new(&map);
+    let showtime = ShowtimeId::new(GROUP, 1);
     let envelope = |event: Event| {
         let record = EventRecord { sequence: 42, at: NOW, showtime: Some(showtime), event, chain: [0xab; 32] };
         // The relay assigns the id.
@@ -86,8 +87,11 @@ fn check_schema(document: &Value, event: &Value) {
 
 /// An event of this type, and the type's meaning.
 fn example(kind: &str) -> (Event, &'static str) {
-    let (hold, order, entry) = (HoldId::new(GROUP, 3), OrderId::new(GROUP, 5), OfferId::new(GROUP, 6));
-    let (user, payment) = (UserId(7), PaymentId(9));
+    let hold = HoldId::new(GROUP, 3);
+    let order = OrderId::new(GROUP, 5);
+    let entry = OfferId::new(GROUP, 6);
+    let user = UserId(7);
+    let payment = PaymentId(9);
     let seat = || Places { seats: [SeatId(0)].into_iter().collect(), areas: Vec::new() };
     let total = Money { amount: 12_050, currency: Currency(*b"EUR") };
     let draw = DrawBundle {

@@ -17,7 +17,11 @@ struct LogCall {
 
 /// Splits the text after a macro's opening parenthesis into its arguments.
 fn arguments(text: &str) -> Vec<&str> {
-    let (mut all, mut start, mut depth, mut in_string, mut is_escaped) = (Vec::new(), 0, 0, false, false);
+    let mut all = Vec::new();
+    let mut start = 0;
+    let mut depth = 0;
+    let mut in_string = false;
+    let mut is_escaped = false;
     for (at, character) in text.char_indices() {
         match character {
             _ if is_escaped => is_escaped = false,
@@ -86,7 +90,8 @@ fn page_is_current() {
          messages may be reworded. With `--log-format json`, it is `fields.event`, and the error that ends a process \
          has the event `fatal_error`. [Troubleshooting](../operations/messages.md) starts from symptoms instead.",
     );
-    let (calls, remedies) = (log_calls(), remedies());
+    let calls = log_calls();
+    let remedies = remedies();
     for (level, heading) in [("error", "## Errors"), ("warn", "## Warnings"), ("info", "## Information")] {
         let row = |call: &LogCall| {
             let remedy = remedies.get(&*call.event).copied().unwrap_or_default();

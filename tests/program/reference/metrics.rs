@@ -48,7 +48,8 @@ fn page_is_current() {
         ("## Gateways", "gateway", scrape(cluster.http_address(), "gateway", LATE_ON_GATEWAYS)),
         ("## Relays", "relay", scrape(relay.metrics, "relay", LATE_ON_RELAYS)),
     ];
-    let (header, mut shared) = (["Metric", "Type", "Meaning and labels"], Vec::new());
+    let header = ["Metric", "Type", "Meaning and labels"];
+    let mut shared = Vec::new();
     for (heading, process, rows) in scrapes {
         let (own, common): (Vec<_>, Vec<_>) =
             rows.into_iter().partition(|[name, ..]| name.starts_with(&format!("`vestibule_{process}_")));

@@ -17,7 +17,8 @@ pub(super) struct Member {
 pub(super) fn members(file: &str, item: &str) -> Vec<Member> {
     let source = std::fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(file)).expect(file);
     let (_, body) = source.split_once(&format!("{item} {{")).unwrap_or_else(|| panic!("{file} has no {item}"));
-    let (mut all, mut member) = (Vec::new(), Member::default());
+    let mut all = Vec::new();
+    let mut member = Member::default();
     for line in body.lines().take_while(|line| *line != "}").map(str::trim) {
         if let Some(doc) = line.strip_prefix("///") {
             member.doc = format!("{}{doc}", member.doc).trim().to_owned();

@@ -131,7 +131,8 @@ impl Connection {
     /// Reads a message to its end, whatever the fault, and returns the reply.
     async fn receive_message(&mut self, mut mail: FakeMail) -> io::Result<&'static str> {
         self.reply("354 Go on").await?;
-        let (mut head, mut is_in_head) = (String::new(), true);
+        let mut head = String::new();
+        let mut is_in_head = true;
         loop {
             match self.lines.next_line().await?.ok_or(io::ErrorKind::UnexpectedEof)?.as_str() {
                 "." => break,

@@ -51,7 +51,8 @@ impl ImapServer {
             chown(home.join(name), Some(uid), Some(gid)).expect("the file is ours");
         };
 
-        let (port, tls_port) = (free_port(), tls.map(|_| free_port()));
+        let port = free_port();
+        let tls_port = tls.map(|_| free_port());
         let mut settings = settings(&home.display().to_string(), uid, port, tls_port.unwrap_or(0));
         if let Some((certificate, key)) = tls {
             write("certificate.pem", certificate);
@@ -92,7 +93,8 @@ impl ImapServer {
         // Dovecot orders new messages by the number that their names start with.
         let name = format!("{}.test", 1_000_000_000 + self.delivered.fetch_add(1, Ordering::Relaxed));
         let mail = self.directory.path().join("mail");
-        let (draft, owner) = (mail.join("tmp").join(&name), mail.metadata().expect("the mailbox exists"));
+        let draft = mail.join("tmp").join(&name);
+        let owner = mail.metadata().expect("the mailbox exists");
         fs::write(&draft, raw).expect("the mailbox is ours");
         chown(&draft, Some(owner.uid()), Some(owner.gid())).expect("the file is ours");
         fs::rename(draft, mail.join("new").join(name)).expect("the mailbox is ours");
@@ -113,7 +115,8 @@ fn settings(home: &str, uid: u32, port: u16, tls_port: u16) -> String {
         let output = Command::new("id").args([option, &uid.to_string()]).output().expect("`id` runs");
         String::from_utf8_lossy(&output.stdout).trim().to_owned()
     };
-    let (user, group) = (name("-un"), name("-gn"));
+    let user = name("-un");
+    let group = name("-gn");
     format!(
         "protocols = imap
 listen = 127.0.0.1

@@ -23,7 +23,8 @@ impl Issuer {
             skip("oidc-provider", "install it with npm, and name its folder in VESTIBULE_OIDC_PROVIDER");
             return None;
         };
-        let (directory, port) = (tempfile::tempdir().expect("a temporary directory"), free_port());
+        let directory = tempfile::tempdir().expect("a temporary directory");
+        let port = free_port();
         let mut command = Command::new(node);
         command.arg(concat!(env!("CARGO_MANIFEST_DIR"), "/src/issuer.mjs")).arg(package);
         command.args([port.to_string(), redirect_uris.join(" ")]);
@@ -43,9 +44,11 @@ impl Issuer {
 
     /// Opens an issuer URL in a fresh session, signs in as this subject, and returns the redirect URL.
     pub async fn sign_in(&self, url: &str, subject: &str) -> String {
-        let (mut url, mut cookies) = (url.to_owned(), String::new());
+        let mut url = url.to_owned();
+        let mut cookies = String::new();
         while let Some(path) = url.strip_prefix(&self.url()).or(url.starts_with('/').then_some(&url)) {
-            let (port, mut answer) = (self.port, String::new());
+            let port = self.port;
+            let mut answer = String::new();
             let head = format!(
                 "GET {path} HTTP/1.0\r\nhost: 127.0.0.1:{port}\r\nx-subject: {subject}\r\ncookie: {cookies}\r\n\r\n"
             );

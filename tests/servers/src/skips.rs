@@ -57,7 +57,8 @@ mod tests {
             child.args(["--exact", TEST]).env("VESTIBULE_SKIP_CHILD", "1").env("VESTIBULE_SERVERS", mode);
             child.output().unwrap()
         };
-        let (lenient, strict) = (run(""), run("required"));
+        let lenient = run("");
+        let strict = run("required");
         assert!(lenient.status.success());
         assert_eq!(String::from_utf8_lossy(&lenient.stderr), format!("SKIPPED {TEST}: the disk is missing\n"));
         assert!(!strict.status.success());

@@ -54,7 +54,8 @@ impl SmtpServer {
             return None;
         }
         let directory = TempDir::new().expect("there is a place for temporary files");
-        let (port, tls_port) = (free_port(), tls.map(|_| free_port()));
+        let port = free_port();
+        let tls_port = tls.map(|_| free_port());
         let mut command = Command::new(python);
         command.args(["-c", include_str!("smtp.py")]).arg(directory.path()).arg(port.to_string());
         if let Some(((certificate, key), tls_port)) = tls.zip(tls_port) {

@@ -8,7 +8,8 @@ use vestibule_web::views::{About, Change, ChangeShow, DescribeShow, Forms, Pictu
 fn fill_about(about: &mut About) {
     let mut seller = Seller::default();
     "Theatre Royal".clone_into(&mut seller.name);
-    (seller.email, seller.phone) = (Some("tickets@example.org".to_owned()), Some("+353 21 000 0000".to_owned()));
+    seller.email = Some("tickets@example.org".to_owned());
+    seller.phone = Some("+353 21 000 0000".to_owned());
     seller.returns = Some("We take tickets back until a week before the show.".to_owned());
     let link = |what| (what, format!("https://theatre.example/{what}"));
     seller.links = ["terms", "imprint", "privacy", "accessibility"].map(link).into();
@@ -17,11 +18,14 @@ fn fill_about(about: &mut About) {
     let picture =
         Picture { small: path.clone(), large: path.clone(), url: path, text: "A ship in a storm.".to_owned() };
     about.pictures = show().event.into_iter().chain(["event_1".to_owned()]).map(|id| (id, picture.clone())).collect();
-    (about.facts.length, about.facts.interval, about.facts.doors, about.facts.age) =
-        (Some(165), Some(20), Some(45), Some(12));
-    (about.way.address, about.way.access) =
-        (Some("1 Example Quay".to_owned()), Some("A lift serves all floors.".to_owned()));
-    (about.way.map, about.url) = (Some("https://map.example/".to_owned()), Some("https://tickets.example/".to_owned()));
+    about.facts.length = Some(165);
+    about.facts.interval = Some(20);
+    about.facts.doors = Some(45);
+    about.facts.age = Some(12);
+    about.way.address = Some("1 Example Quay".to_owned());
+    about.way.access = Some("A lift serves all floors.".to_owned());
+    about.way.map = Some("https://map.example/".to_owned());
+    about.url = Some("https://tickets.example/".to_owned());
 }
 
 fn canceled(showtime: &str) -> (String, Change) {
@@ -39,9 +43,11 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     let id = &show().showtime;
     let about = &mut add_variant(samples, "home", "pictures").about;
     fill_about(about);
-    (about.sold_out, about.canceled) = (vec!["event_2".to_owned()], vec!["event_4".to_owned()]);
+    about.sold_out = vec!["event_2".to_owned()];
+    about.canceled = vec!["event_4".to_owned()];
     let card = about.cards.entry("event_1".to_owned()).or_default();
-    (card.performers, card.venue) = (vec!["The Harbour Players".to_owned()], Some("Main stage".to_owned()));
+    card.performers = vec!["The Harbour Players".to_owned()];
+    card.venue = Some("Main stage".to_owned());
     card.is_upcoming = true;
     let about = &mut add_variant(samples, "event", "told").about;
     fill_about(about);
@@ -50,14 +56,16 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         event.showtimes[0].state = ShowtimeState::SoldOut;
     }
     if let Page::Event(event) = &mut copy_sample(samples, "event-one", "event-few-left").page {
-        (event.showtimes[0].state, event.showtimes[0].left) = (ShowtimeState::Open, Some(12));
+        event.showtimes[0].state = ShowtimeState::Open;
+        event.showtimes[0].left = Some(12);
     }
 
     let details = add_variant(samples, "order-tickets", "linked");
     fill_about(&mut details.about);
     let code = "0070-0001-7Q2M-X9AB-CDEF";
     details.ticket.link = Some((format!("https://tickets.example/t/{code}"), code.to_owned()));
-    (details.ticket.number, details.ticket.marks) = ("8-0001".to_owned(), vec![Some("wheelchair"), Some("companion")]);
+    details.ticket.number = "8-0001".to_owned();
+    details.ticket.marks = vec![Some("wheelchair"), Some("companion")];
     details.ticket.doors_at = Some(moment(SATURDAY - 45 * 60_000));
     add_variant(samples, "order-tickets-linked", "renewed").ticket.renewed = true;
     let ticket = &mut add_variant(samples, "order-tickets-linked", "gift").ticket;
@@ -93,7 +101,8 @@ fn forms(values: &[(&str, &str)], wrong: &[(&str, &'static str)], done: Option<&
 fn add_organiser_pages(samples: &mut Vec<Sample>, id: &str) {
     let change = |[waiting, under_way, failed, refunded]: [u64; 4], wrong: &[_], done| {
         let failures = (0..failed).map(|at| (format!("order_{at}"), format!("8-000{at}"), euros(95))).collect();
-        let (returned, outstanding) = (euros(95 * refunded as i64), euros(95 * (waiting + under_way + failed) as i64));
+        let returned = euros(95 * refunded as i64);
+        let outstanding = euros(95 * (waiting + under_way + failed) as i64);
         let by_hand = under_way == 1;
         Page::ChangeShowtime(ChangeShow {
             show: show(),
@@ -124,7 +133,8 @@ fn add_organiser_pages(samples: &mut Vec<Sample>, id: &str) {
     for (name, counts) in [("repaying", [8, 20, 2, 33]), ("repaid", [0, 0, 0, 63]), ("repaying-by-hand", [0, 1, 0, 0])]
     {
         let sample = copy_sample(samples, "event-bare", &format!("office-{name}"));
-        (sample.page, sample.frame.renew_after) = (change(counts, &[], None), (name == "repaying").then_some(5));
+        sample.page = change(counts, &[], None);
+        sample.frame.renew_after = (name == "repaying").then_some(5);
         sample.details.about.changes.extend([canceled(id)]);
     }
 

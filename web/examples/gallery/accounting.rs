@@ -32,10 +32,12 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     .details
     .organiser
     .change;
-    (change.unreachable, change.payouts) = (vec![order(); 3], vec![("cash", euros(84)), ("terminal", euros(190))]);
+    change.unreachable = vec![order(); 3];
+    change.payouts = vec![("cash", euros(84)), ("terminal", euros(190))];
     if let Page::CashUp(page) = &mut copy_sample(samples, "office-cash-up", "accounting-cash-up").page {
-        (page.given_away, page.rounding, page.rows[0].kind) =
-            (vec![(page.rows[2].clone(), euros(60))], vec![euros(1)], "payment");
+        page.given_away = vec![(page.rows[2].clone(), euros(60))];
+        page.rounding = vec![euros(1)];
+        page.rows[0].kind = "payment";
         page.retained = vec![(page.rows[2].clone(), euros(20))];
     }
     if let Page::Pricing(view, _) =
@@ -49,7 +51,10 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         _ => false,
     };
     if let Page::Counter(CounterPage::Sale(sale)) = &mut variant(samples, "rounding", has_basket).page {
-        sale.basket.iter_mut().for_each(|it| (it.total.amount, it.total.currency) = (2_847, "CHF".to_owned()));
+        sale.basket.iter_mut().for_each(|it| {
+            it.total.amount = 2_847;
+            it.total.currency = "CHF".to_owned();
+        });
     }
     let sample =
         variant(samples, "team", |it| matches!(&it.page, Page::Identity(it) if matches!(it.topic, Topic::Team { .. })));

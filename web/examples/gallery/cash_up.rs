@@ -12,7 +12,8 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
 }
 
 fn entry(kind: &'static str, method: &'static str, tickets: i64, amount: i64) -> CashUpRow {
-    let (clerk, order) = (Some("Maeve Doyle".to_owned()), ("order_8F3K22".to_owned(), "1-0042".to_owned()));
+    let clerk = Some("Maeve Doyle".to_owned());
+    let order = ("order_8F3K22".to_owned(), "1-0042".to_owned());
     CashUpRow { at: moment(OPENING + HOUR), clerk, kind, method, tickets, amount: euros(amount), order }
 }
 
@@ -28,8 +29,10 @@ fn add_cash_up(samples: &mut Vec<Sample>) {
             .map(|(method, tickets, received)| sum(clerk, method, tickets, received, 0))
     };
     let mut empty = CashUpPage::default();
-    (empty.day, empty.zone) = ("2027-03-13".to_owned(), "Europe/Dublin".to_owned());
-    let (mut full, maeve) = (empty.clone(), Some("Maeve Doyle"));
+    empty.day = "2027-03-13".to_owned();
+    empty.zone = "Europe/Dublin".to_owned();
+    let mut full = empty.clone();
+    let maeve = Some("Maeve Doyle");
     full.by_clerk = vec![sum(None, "cash", 2, 84, 0), sum(maeve, "cash", 40, 2_310, 190)];
     full.by_clerk.extend(others(maeve));
     full.totals = vec![sum(None, "cash", 42, 2_394, 190)];
@@ -72,7 +75,8 @@ fn add_orders(samples: &mut Vec<Sample>) {
 
     let sample = copy_sample(samples, "office-orders", "office-orders-counter");
     let Page::OrderList(found) = &mut sample.page else { panic!("the sample is an order list") };
-    (found.rows[0].name, found.rows[0].email) = (None, String::new());
+    found.rows[0].name = None;
+    found.rows[0].email = String::new();
     sample.details.organiser.order_list.summary.methods.insert(found.rows[0].order.clone(), "free".to_owned());
 }
 

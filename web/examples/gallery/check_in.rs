@@ -6,7 +6,8 @@ use vestibule_web::{Frame, Language, Page};
 
 pub(super) fn add_all(samples: &mut Vec<Sample>, language: Language) {
     let mut add = |name: &str, path: &str, page: Page| {
-        let (mut frame, details) = (Frame::new(language, path, "key-1"), PageDetails::default());
+        let mut frame = Frame::new(language, path, "key-1");
+        let details = PageDetails::default();
         frame.house = Some("Theatre Royal".to_owned());
         samples.push(Sample { name: name.to_owned(), page, frame, details });
     };
@@ -17,7 +18,8 @@ pub(super) fn add_all(samples: &mut Vec<Sample>, language: Language) {
     add("check-in-paired", path, Page::CheckIn(ArrivalsPage { pairing: Some(pairing), ..arrivals() }));
     for error in ["door", "scanners-full"] {
         let mut page = ArrivalsPage { doors: Vec::new(), conflicts: Vec::new(), scanners: Vec::new(), ..arrivals() };
-        (page.arrived, page.inside) = (0, 0);
+        page.arrived = 0;
+        page.inside = 0;
         page.forms.wrong.insert("door".to_owned(), error);
         add(&format!("check-in-error-{error}"), path, Page::CheckIn(page));
     }

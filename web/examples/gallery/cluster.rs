@@ -60,9 +60,11 @@ pub(super) fn all(add: &mut dyn FnMut(&str, Page, Change<'_>)) {
     let done = |given: Option<NodeAction>| Some(NodeChange { given, back: given.and_then(NodeAction::back), node: 3 });
     add("cluster-draining", Page::Cluster(Cluster { done: done(Some(NodeAction::Drain)), ..drained.clone() }), &here);
     drained.troubles.clear();
-    (drained.nodes[2].state, drained.nodes[2].may_go) = (NodeState::Drained, true);
+    drained.nodes[2].state = NodeState::Drained;
+    drained.nodes[2].may_go = true;
     add("cluster-drained", Page::Cluster(Cluster { done: done(None), ..drained.clone() }), &here);
-    (drained.nodes[2].state, drained.nodes[2].order) = (NodeState::Leaving { left: 1 }, None);
+    drained.nodes[2].state = NodeState::Leaving { left: 1 };
+    drained.nodes[2].order = None;
     add("cluster-leaving", Page::Cluster(Cluster { done: done(Some(NodeAction::Remove)), ..drained }), &here);
     add("cluster-back", Page::Cluster(Cluster { done: done(Some(NodeAction::Activate)), ..cluster() }), &here);
 

@@ -10,12 +10,15 @@ use vestibule_web::{Frame, Language, Page};
 
 pub(super) fn add_all(samples: &mut Vec<Sample>, language: Language) {
     let sale = copy_sample(samples, "office-order", "counter");
-    (sale.details.organiser.order.can_exchange, sale.details.organiser.order.can_void) = (true, true);
+    sale.details.organiser.order.can_exchange = true;
+    sale.details.organiser.order.can_void = true;
     if let Page::OrganiserOrder(order) = &mut sale.page {
-        (order.name, order.address) = (None, String::new());
+        order.name = None;
+        order.address = String::new();
     }
     let mut add = |name: &str, page: CounterPage| {
-        let (mut frame, mut details) = (Frame::new(language, "/organiser/box-office", "key-1"), PageDetails::default());
+        let mut frame = Frame::new(language, "/organiser/box-office", "key-1");
+        let mut details = PageDetails::default();
         frame.house = Some("Theatre Royal".to_owned());
         details.channels.mail = true;
         samples.push(Sample { name: format!("counter-{name}"), page: Page::Counter(page), frame, details });

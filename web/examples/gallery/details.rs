@@ -25,8 +25,8 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         sample.details.queue.hold_seconds = 600;
         sample.details.queue.live = matches!(&*sample.name, "queue-before" | "queue-waiting").then(Default::default);
         if matches!(&sample.page, Page::Seats(seats) if seats.session_left.is_some()) {
-            (sample.details.session.ticket, sample.details.session.extension_seconds) =
-                (Some("ticket_13".to_owned()), 600);
+            sample.details.session.ticket = Some("ticket_13".to_owned());
+            sample.details.session.extension_seconds = 600;
         }
     }
     add_buyer_pages(samples);
@@ -57,8 +57,8 @@ fn add_organiser_pages(samples: &mut Vec<Sample>) {
     let saved = |field: &str, value: &str| SavedField { field: field.to_owned(), group: None, value: value.to_owned() };
     let changed = add_variant(samples, "organiser-live-early", "theirs");
     changed.form.conflicts = Some(vec![saved("rate", "80"), saved("text", "Doors at seven")]);
-    (changed.organiser.console.admission_input, changed.form.version) =
-        (Some(["30".to_owned(), "60".to_owned()]), "rate:0123abcd".to_owned());
+    changed.organiser.console.admission_input = Some(["30".to_owned(), "60".to_owned()]);
+    changed.form.version = "rate:0123abcd".to_owned();
     let replaced = copy_sample(samples, "organiser-live-early", "organiser-live-replaced");
     replaced.page = Page::Console(basic_console(sale_stats(SaleState::Closed, 12)));
     replaced.details.organiser.console.successor = Some("showtime_14".to_owned());
@@ -70,8 +70,9 @@ fn add_organiser_pages(samples: &mut Vec<Sample>) {
             Some(DedicatedGroupView { until: None, others: 3, way: placement });
     }
     let moved = &mut add_variant(samples, "organiser-terms", "rush").organiser.terms;
-    (moved.dedicated_group, moved.has_moved) =
-        (Some(DedicatedGroupView { until: Some(moment(OPENING + 7 * DAY)), others: 2, way: "stays" }), true);
+    moved.dedicated_group =
+        Some(DedicatedGroupView { until: Some(moment(OPENING + 7 * DAY)), others: 2, way: "stays" });
+    moved.has_moved = true;
     add_variant(samples, "plan-review", "rush").organiser.planner.wants_dedicated_group = true;
     let grown = &mut add_variant(samples, "cluster", "grown").cluster;
     grown.zones = (1..).zip(["north", "south", "west"].map(str::to_owned)).collect();
@@ -88,7 +89,8 @@ fn add_organiser_pages(samples: &mut Vec<Sample>) {
     replaced.organiser.blocked_seats.sold_in.insert("Stalls-A-1".to_owned(), "showtime_12".to_owned());
     replaced.form.conflicts =
         Some(vec![SavedField { group: Some("cameras".to_owned()), ..saved("kept", "Stalls A 1–7") }]);
-    let (words, reason) = ("Stalls A 1–7\nStalls B 1–7".to_owned(), "first night".to_owned());
+    let words = "Stalls A 1–7\nStalls B 1–7".to_owned();
+    let reason = "first night".to_owned();
     add_variant(samples, "office-seats-none", "undo").organiser.blocked_seats.undo =
         vec![SeatsUndo { words, reason, channel: Some("Press".to_owned()) }];
 
@@ -99,11 +101,12 @@ fn add_organiser_pages(samples: &mut Vec<Sample>) {
     let areas = add_variant(samples, "office-seats", "areas");
     let area =
         |name: &str| AreaPlaces { name: name.to_owned(), capacity: 3_000, kept_back: 200, taken: 1_204, free: 1_596 };
-    (areas.areas, areas.organiser.blocked_seats.is_area_resized) = (vec![area("Floor"), area("Terrace")], true);
+    areas.areas = vec![area("Floor"), area("Terrace")];
+    areas.organiser.blocked_seats.is_area_resized = true;
     areas.organiser.blocked_seats.rejected_area = Some(["Terrace", "900", "200"].map(str::to_owned));
     let mut conflict = areas.clone();
-    (conflict.organiser.blocked_seats.has_area_conflict, conflict.organiser.blocked_seats.is_area_resized) =
-        (true, false);
+    conflict.organiser.blocked_seats.has_area_conflict = true;
+    conflict.organiser.blocked_seats.is_area_resized = false;
     *add_variant(samples, "office-seats", "area-theirs") = conflict;
 
     let line = |by, quantity, gross, back| RevenueRow {
@@ -113,7 +116,8 @@ fn add_organiser_pages(samples: &mut Vec<Sample>) {
         returned: euros(back),
         net: euros(gross - back),
     };
-    let (price, day) = (|name: &str| SoldBy::Category { name: name.to_owned() }, |at| SoldBy::Day { day: moment(at) });
+    let price = |name: &str| SoldBy::Category { name: name.to_owned() };
+    let day = |at| SoldBy::Day { day: moment(at) };
     let total = line(SoldBy::Channel { name: None }, 3, 40, 13);
     let report = &mut add_variant(samples, "office-report", "books").organiser.report;
     for (table, rows) in [("categories", 2), ("days", 2), ("channels", 1), ("total", 1)] {
@@ -145,7 +149,7 @@ fn add_organiser_pages(samples: &mut Vec<Sample>) {
     taken.inherits_blocks = Some(true);
     taken.has_draw = true;
     let apart = &mut add_variant(samples, "plan-review-fifo", "other-plan").organiser.planner;
-    (apart.overlaps, apart.other_plans) =
-        (vec![ShowtimeListRow { show: show(), figures: None }], vec![show().showtime]);
+    apart.overlaps = vec![ShowtimeListRow { show: show(), figures: None }];
+    apart.other_plans = vec![show().showtime];
     apart.inherits_blocks = Some(false);
 }

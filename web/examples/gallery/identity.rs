@@ -77,7 +77,8 @@ fn add<'a>(samples: &'a mut Vec<Sample>, name: &str, topic: Topic, values: &[(&s
     if matches!(topic, Topic::Team { .. } | Topic::Keys { .. } | Topic::Log { .. } | Topic::Gate { .. }) {
         sample.details.member = Some(current_member("admin", &SCOPES[..10]));
     }
-    (sample.details.channels.mail, sample.details.channels.mailbox) = (true, name == "mailed");
+    sample.details.channels.mail = true;
+    sample.details.channels.mailbox = name == "mailed";
     sample.page = Page::Identity(IdentityPage { topic, forms, onward: "?next=%2Ftickets".to_owned() });
     let Page::Identity(page) = &mut sample.page else { unreachable!("it was just set") };
     &mut page.forms
@@ -85,7 +86,8 @@ fn add<'a>(samples: &'a mut Vec<Sample>, name: &str, topic: Topic, values: &[(&s
 
 fn current_member(role: &'static str, scopes: &[&'static str]) -> CurrentMember {
     let mut colleague = CurrentMember::default();
-    (colleague.who, colleague.scopes) = (Some(("Ann Byrne".to_owned(), role)), scopes.to_vec());
+    colleague.who = Some(("Ann Byrne".to_owned(), role));
+    colleague.scopes = scopes.to_vec();
     colleague
 }
 
@@ -117,7 +119,8 @@ fn audit_entry(action: &str) -> AuditEntryRow {
 
 fn audit_changes(action: &str) -> Vec<AuditChange> {
     let changes = CHANGES.iter().filter_map(|line| line.strip_prefix(action)?.strip_prefix('|')).map(|line| {
-        let (mut change, mut parts) = (AuditChange::default(), line.split('|').map(str::to_owned));
+        let mut change = AuditChange::default();
+        let mut parts = line.split('|').map(str::to_owned);
         for field in [&mut change.field, &mut change.before, &mut change.after, &mut change.label] {
             *field = parts.next().unwrap_or_default();
         }
@@ -205,7 +208,8 @@ fn add_team_pages(samples: &mut Vec<Sample>) {
         ends_at: moment(OPENING + 90 * DAY),
         used_at,
     };
-    let (keys, scopes) = (vec![key(None), key(Some(moment(OPENING)))], SCOPES.map(|scope| (scope, false)).to_vec());
+    let keys = vec![key(None), key(Some(moment(OPENING)))];
+    let scopes = SCOPES.map(|scope| (scope, false)).to_vec();
     let made = Some(("key_13".to_owned(), format!("vst_{}", "k7Qm2".repeat(14))));
     add(samples, "keys", Topic::Keys { keys, scopes: scopes.clone(), made }, &[]);
     let keys = vec![key(None), KeyRow { id: "key_14".to_owned(), ..key(None) }];
@@ -217,7 +221,8 @@ fn add_team_pages(samples: &mut Vec<Sample>) {
     add(samples, "log", Topic::Log { deeds: audit_entries, older: Some("/organiser/log?before=7".to_owned()) }, &[]);
     let log = &mut samples.last_mut().expect("a sample was just added").details.organiser.audit_log;
     log.changes = ACTIONS.split(' ').map(audit_changes).collect();
-    (log.time_zone, log.url) = ("Europe/Dublin".to_owned(), "/organiser/log?".to_owned());
+    log.time_zone = "Europe/Dublin".to_owned();
+    log.url = "/organiser/log?".to_owned();
     add(samples, "log-no-match", Topic::Log { deeds: Vec::new(), older: None }, &[("user", "Tom")]);
     add(samples, "log-none", Topic::Log { deeds: Vec::new(), older: None }, &[]);
     add(samples, "privacy", Topic::Privacy { asks: false }, &[("months", "24")]);
@@ -232,10 +237,11 @@ fn add_team_pages(samples: &mut Vec<Sample>) {
     add(samples, "organisations", Topic::Organisations { houses: organisations }, &[("id", "org_7")]);
     add(samples, "organisations-none", Topic::Organisations { houses: Vec::new() }, &[]);
     let operator = copy_sample(samples, "home", "identity-operator");
-    (operator.page, operator.frame.path) = (Page::SignIn(SignIn { code: None, over: false }), "/cluster".to_owned());
+    operator.page = Page::SignIn(SignIn { code: None, over: false });
+    operator.frame.path = "/cluster".to_owned();
     let order = add_variant(samples, "office-order", "box-office");
-    (order.member, order.organiser.order.audit_entries) =
-        (Some(current_member("staff", &SCOPES[..3])), vec![audit_entry("refund"), audit_entry("deadline")]);
+    order.member = Some(current_member("staff", &SCOPES[..3]));
+    order.organiser.order.audit_entries = vec![audit_entry("refund"), audit_entry("deadline")];
     let list = samples.iter().find(|it| matches!(&it.page, Page::ShowtimeList(list) if !list.rows.is_empty()));
     let list = list.expect("a list of showtimes").name.clone();
     copy_sample(samples, &list, "identity-door").details.member = Some(current_member("door", &SCOPES[..2]));
@@ -255,7 +261,8 @@ fn add_entry_rule_pages(samples: &mut Vec<Sample>) {
         ("invited", "code"),
     ];
     for (admits, name) in cases {
-        let (lacks, challenge) = ((name != "code").then_some(name), Some(CHALLENGE.to_owned()));
+        let lacks = (name != "code").then_some(name);
+        let challenge = Some(CHALLENGE.to_owned());
         let topic = Topic::Entry { show: show(), asks: asks(admits), lacks, challenge };
         add(samples, &format!("entry-{name}"), topic, &[("url", "/account/with/github")]);
     }

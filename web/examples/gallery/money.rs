@@ -27,7 +27,9 @@ fn find_order_sample(samples: &[Sample], is: fn(&OrderState) -> bool) -> String 
 
 fn page(samples: &mut Vec<Sample>, base: &str, name: &str, path: &str, view: Page) {
     let sample = copy_sample(samples, base, "");
-    (sample.name, sample.page, sample.frame.path) = (name.to_owned(), view, path.to_owned());
+    sample.name = name.to_owned();
+    sample.page = view;
+    sample.frame.path = path.to_owned();
 }
 
 fn order() -> (String, String) {
@@ -92,26 +94,34 @@ fn add_buyer_pages(samples: &mut Vec<Sample>) {
         ("transfer-part", Awaited::Transfer(Box::new(part))),
     ] {
         let sample = copy_sample(samples, &to_pay, what);
-        (sample.details.pay.awaited, sample.details.ticket.number) = (Some(awaited), order().1);
+        sample.details.pay.awaited = Some(awaited);
+        sample.details.ticket.number = order().1;
         sample.frame.renew_after = (what == "pending").then_some(10);
         sample.details.pay.email_form.is_offered = what != "leaving";
     }
     let email = &mut copy_sample(samples, &to_pay, "email-saved").details.pay.email_form;
-    (email.is_offered, email.is_saved) = (true, true);
+    email.is_offered = true;
+    email.is_saved = true;
     let email = &mut copy_sample(samples, &to_pay, "email-wrong").details.pay.email_form;
-    (email.is_offered, email.rejected) = (true, Some("ann.example.org".to_owned()));
+    email.is_offered = true;
+    email.rejected = Some("ann.example.org".to_owned());
     let email = &mut copy_sample(samples, &to_pay, "email-limit").details.pay.email_form;
-    (email.is_offered, email.is_over_limit, email.rejected) = (true, true, Some("bob@example.org".to_owned()));
+    email.is_offered = true;
+    email.is_over_limit = true;
+    email.rejected = Some("bob@example.org".to_owned());
     copy_sample(samples, &to_pay, "email-refused").details.pay.email_form.is_refused = true;
     let expired = find_order_sample(samples, |state| *state == OrderState::Expired);
     copy_sample(samples, &expired, "may-arrive").details.pay.may_arrive = true;
     let refunding = find_order_sample(samples, |state| matches!(state, OrderState::Refunded(back) if !back.done));
     for (repayment, unbought) in [("pending", Some("late")), ("failed", Some("canceled")), ("by_hand", None)] {
         let pay = &mut copy_sample(samples, &refunding, repayment).details.pay;
-        (pay.repayment, pay.unbought) = (Some(repayment), unbought);
+        pay.repayment = Some(repayment);
+        pay.unbought = unbought;
     }
     for step in ["open", "bank", "over"] {
-        let (notices, refunds, back_href) = ("late".to_owned(), "arrive".to_owned(), "/paid/order_1/pay_1".to_owned());
+        let notices = "late".to_owned();
+        let refunds = "arrive".to_owned();
+        let back_href = "/paid/order_1/pay_1".to_owned();
         let view =
             Page::Sandbox(SandboxPage { number: order().1, amount: euros(190), step, notices, refunds, back_href });
         page(samples, "checkout", &format!("sandbox-{step}"), "/sandbox/order_1-pay_1", view);
@@ -135,7 +145,8 @@ fn rows() -> Vec<MoneyRow> {
         ("outsideRefund", "done", "stripe", -20, "re_3QxT7bLkdIwHu7ix"),
     ];
     let row = |(kind, state, method, amount, reference): (_, _, &str, _, &str)| {
-        let (method, reference) = (method.to_owned(), reference.to_owned());
+        let method = method.to_owned();
+        let reference = reference.to_owned();
         MoneyRow {
             at: moment(OPENING + HOUR),
             kind,
@@ -230,7 +241,8 @@ fn add_ledger_pages(samples: &mut Vec<Sample>) {
             forms: forms(&values, wrong, Some(done)),
         });
         if let (Page::OrganiserOrder(order), "part") = (&mut sample.page, state) {
-            (order.standing, order.left) = (OrderStatusView::ToPay, None);
+            order.standing = OrderStatusView::ToPay;
+            order.left = None;
             sample.details.organiser.order.payee =
                 vec![("accountHolder", "City Theatre".to_owned()), ("iban", "DE89 3704 0044 0532 0130 00".to_owned())];
         }
@@ -241,9 +253,10 @@ fn add_ledger_pages(samples: &mut Vec<Sample>) {
         rows[1].state = "reversed";
         order.corrections.reversible = rows.iter().map(|row| (row.way == "cash").then(|| "pay_1".to_owned())).collect();
         order.corrections.other_debts = vec![euros(12)];
-        (order.corrections.failure, order.corrections.has_provider) =
-            (Some("expired_or_canceled_card".to_owned()), true);
-        let (owes, forms) = (Some((euros(72), "by_hand")), forms(&values, &[], Some(done)));
+        order.corrections.failure = Some("expired_or_canceled_card".to_owned());
+        order.corrections.has_provider = true;
+        let owes = Some((euros(72), "by_hand"));
+        let forms = forms(&values, &[], Some(done));
         order.finances = Some(OrderFinances { rows, transfer: None, owes, forms });
     }
 }
@@ -306,7 +319,10 @@ fn add_statement_steps(samples: &mut Vec<Sample>) {
     preview.mapping = fields.split(' ').map(|name| (name.to_owned(), String::new())).collect();
     for about in ["columns", "line", "date", "amount", "sign", "currency"] {
         let mut question = StatementQuestion::default();
-        (question.about, question.line, question.column, question.cell) = (about, 2, 4, "Prijem".to_owned());
+        question.about = about;
+        question.line = 2;
+        question.column = 4;
+        question.cell = "Prijem".to_owned();
         let details = &mut copy_sample(samples, "statement-empty", about).details.organiser.statement;
         details.preview.insert(preview.clone()).question = Some(question);
     }
@@ -321,12 +337,15 @@ fn add_statement_steps(samples: &mut Vec<Sample>) {
         sample.page =
             Page::Statement(StatementPage { counts: vec![("doubtful", 7)], rows, ..StatementPage::default() });
         let details = &mut sample.details.organiser.statement;
-        (details.preview, details.notes, details.booked) = (preview, notes.to_vec(), vec!["transfer".to_owned()]);
+        details.preview = preview;
+        details.notes = notes.to_vec();
+        details.booked = vec!["transfer".to_owned()];
         details.has_balance_mismatch = true;
         details.debits = vec![row("reversible", "transfer"), row("refund", ""), row("unmatched", "")];
     }
     let details = &mut copy_sample(samples, "statement-empty", "undone").details.organiser.statement;
-    (details.reversed, details.not_reversed) = (Some(12), vec![order()]);
+    details.reversed = Some(12);
+    details.not_reversed = vec![order()];
 }
 
 fn add_sale_pages(samples: &mut Vec<Sample>) {

@@ -12,7 +12,10 @@ const KINDS: [&str; 8] = ["turn", "transfer", "lapsed", "tickets", "reminder", "
 
 fn enabled_channels(mail: bool, sms: bool) -> EnabledChannels {
     let mut relayed = EnabledChannels::default();
-    (relayed.mail, relayed.sms, relayed.webhooks, relayed.mailbox) = (mail, sms, mail, mail && sms);
+    relayed.mail = mail;
+    relayed.sms = sms;
+    relayed.webhooks = mail;
+    relayed.mailbox = mail && sms;
     relayed
 }
 
@@ -20,14 +23,17 @@ fn forms(values: &[(&str, &str)], wrong: &[(&str, &'static str)], done: Option<&
     let values = values.iter().map(|&(name, value)| (name.to_owned(), value.to_owned())).collect();
     let mut forms = Forms::default();
     forms.wrong.extend(wrong.iter().map(|&(name, why)| (name.to_owned(), why)));
-    (forms.values, forms.done) = (values, done.map(str::to_owned));
+    forms.values = values;
+    forms.done = done.map(str::to_owned);
     forms
 }
 
 /// Adds a page. A name ending in `-unsent` simulates having no relay.
 fn add(samples: &mut Vec<Sample>, name: &str, page: NotificationsPage) {
-    let (sample, is_sent) = (copy_sample(samples, "home", &format!("post-{name}")), !name.ends_with("-unsent"));
-    (sample.page, sample.details.channels) = (Page::Notifications(page), enabled_channels(is_sent, is_sent));
+    let sample = copy_sample(samples, "home", &format!("post-{name}"));
+    let is_sent = !name.ends_with("-unsent");
+    sample.page = Page::Notifications(page);
+    sample.details.channels = enabled_channels(is_sent, is_sent);
 }
 
 pub(super) fn add_all(samples: &mut Vec<Sample>) {
@@ -50,7 +56,8 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         .find(|it| matches!(&it.page, Page::OrganiserOrder(order) if order.left.is_some()))
         .map(|it| it.name.clone());
     let details = add_variant(samples, &order.expect("an order has tickets"), "bounced");
-    (details.channels, details.organiser.order.is_resent) = (enabled_channels(true, false), true);
+    details.channels = enabled_channels(true, false);
+    details.organiser.order.is_resent = true;
     details.organiser.order.bounce = Some("550 5.1.1 User unknown".to_owned());
     let note = |what: &str| OrderNoteView {
         what: what.to_owned(),
@@ -62,9 +69,10 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     details.organiser.order.notes = vec![note("resent"), note("bounced")];
     let unpaid = samples.iter().find(|it| !it.details.organiser.order.payee.is_empty()).map(|it| it.name.clone());
     let details = add_variant(samples, &unpaid.expect("an order awaits a transfer"), "resent");
-    (details.channels, details.organiser.order.is_resent) = (enabled_channels(true, false), true);
-    (details.organiser.order.notes, details.organiser.order.is_over_email_limit) =
-        (vec![note("resent-bank-details")], true);
+    details.channels = enabled_channels(true, false);
+    details.organiser.order.is_resent = true;
+    details.organiser.order.notes = vec![note("resent-bank-details")];
+    details.organiser.order.is_over_email_limit = true;
     add_email_pages(samples);
     add_webhook_pages(samples);
     add_operator_pages(samples);

@@ -21,7 +21,8 @@ fn add_variant<'a>(samples: &'a mut Vec<Sample>, base: &str, suffix: &str) -> &'
 /// Adds a statistics page at this path.
 fn add_page<'a>(samples: &'a mut Vec<Sample>, suffix: &str, path: &str, page: Page) -> &'a mut StatisticsDetails {
     let sample = copy_sample(samples, "office-report", suffix);
-    (sample.page, sample.frame.path) = (page, path.to_owned());
+    sample.page = page;
+    sample.frame.path = path.to_owned();
     &mut sample.details.organiser.statistics
 }
 
@@ -69,17 +70,21 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         places: vec!["Stalls A 1–4".to_owned()],
         quantity: 4,
     };
-    (guests.organiser.guest_list.blocks, guests.areas) =
-        (vec![held("City Bank", Some("City Bank")), held("", None)], vec![area.clone()]);
+    guests.organiser.guest_list.blocks = vec![held("City Bank", Some("City Bank")), held("", None)];
+    guests.areas = vec![area.clone()];
 
     let summary = &mut add_variant(samples, "office-orders", "counted").order_list.summary;
     for (row, method) in ["stripe", "card", "transfer", "sandbox", "card"].into_iter().enumerate() {
         summary.methods.insert(format!("order_8F3K2{row}"), method.to_owned());
     }
     summary.numbers.extend((0..7).map(|row| (format!("order_8F3K2{row}"), format!("1-004{row}"))));
-    (summary.count, summary.zone, summary.path) = (312, "Europe/Vienna".to_owned(), "/organiser/orders".to_owned());
+    summary.count = 312;
+    summary.zone = "Europe/Vienna".to_owned();
+    summary.path = "/organiser/orders".to_owned();
     let summary = &mut add_variant(samples, "office-orders-counted", "cut").order_list.summary;
-    (summary.count, summary.is_cut, summary.sort) = (10_000, true, "highest".to_owned());
+    summary.count = 10_000;
+    summary.is_cut = true;
+    summary.sort = "highest".to_owned();
     add_variant(samples, "office-orders-none", "range").order_list.summary.is_range_invalid = true;
 
     let ticked = vec!["order_1".to_owned(), "order_2".to_owned()];
@@ -91,7 +96,8 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
 
     let ticket = &mut copy_sample(samples, "office-order", "renewed").details.ticket;
     let code = "7K2M-9QXA-4T0B-HW3E-C8RN";
-    (ticket.link, ticket.renewed) = (Some((format!("https://tickets.example/t/{code}"), code.to_owned())), true);
+    ticket.link = Some((format!("https://tickets.example/t/{code}"), code.to_owned()));
+    ticket.renewed = true;
     let order = &mut add_variant(samples, "office-order", "notes").order;
     let note = |suffix: &str, amount, text: &str| OrderNoteView {
         what: suffix.to_owned(),
@@ -109,28 +115,32 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     ];
 
     if let Page::BlockedSeats(kept) = &mut copy_sample(samples, "office-seats", "partly").page {
-        (kept.done, kept.taken) = (Some(SeatsDone::Kept), vec!["Stalls A 3".to_owned()]);
+        kept.done = Some(SeatsDone::Kept);
+        kept.taken = vec!["Stalls A 3".to_owned()];
     }
     add_variant(samples, "office-seats", "no-name").blocked_seats.lacks_name = true;
     let typed = |sample: &&Sample| matches!(&sample.page, Page::BlockedSeats(kept) if kept.code.is_some());
     let coded = samples.iter().find(typed).expect("a sample with a code").name.clone();
     let sponsor = copy_sample(samples, &coded, "sponsor");
-    (sponsor.details.organiser.blocked_seats.code_channel, sponsor.details.areas) =
-        ("City Bank".to_owned(), vec![area]);
+    sponsor.details.organiser.blocked_seats.code_channel = "City Bank".to_owned();
+    sponsor.details.areas = vec![area];
     if let Page::BlockedSeats(kept) = &mut sponsor.page {
         kept.typed.wrong = Some("Floor".to_owned());
         for block in kept.blocks.iter_mut().take(1) {
-            (block.reason, block.channel) = ("City Bank".to_owned(), Some("City Bank".to_owned()));
+            block.reason = "City Bank".to_owned();
+            block.channel = Some("City Bank".to_owned());
         }
     }
 
     let terms = copy_sample(samples, "organiser-terms", "all");
-    (terms.details.organiser.terms.other_dates, terms.details.organiser.terms.is_for_all_dates) = (4, true);
+    terms.details.organiser.terms.other_dates = 4;
+    terms.details.organiser.terms.is_for_all_dates = true;
     if let Page::SaleSettings(terms) = &mut terms.page {
         terms.done = true;
     }
     let failed = add_variant(samples, "organiser-terms", "failed");
-    (failed.terms.other_dates, failed.terms.failed_dates) = (1, vec![moment(SATURDAY + DAY)]);
+    failed.terms.other_dates = 1;
+    failed.terms.failed_dates = vec![moment(SATURDAY + DAY)];
 }
 
 fn add_stats_pages(samples: &mut Vec<Sample>) {

@@ -12,30 +12,38 @@ fn row(seat: &str) -> PassRow {
     let mut row = PassRow::default();
     row.number = format!("8-0001-{seat}");
     row.seat = Some(SeatName { section: "Stalls".to_owned(), row: "H".to_owned(), seat: seat.to_owned() });
-    (row.id, row.price) = (format!("pass_{seat}"), Some(euros(95)));
-    (row.is_valid, row.can_send) = (true, true);
+    row.id = format!("pass_{seat}");
+    row.price = Some(euros(95));
+    row.is_valid = true;
+    row.can_send = true;
     row
 }
 
 fn sent(seat: &str, is_pending: bool) -> PassRow {
     let mut row = row(seat);
-    (row.sent_to, row.is_pending, row.can_send) = (Some("bob@example.org".to_owned()), is_pending, false);
+    row.sent_to = Some("bob@example.org".to_owned());
+    row.is_pending = is_pending;
+    row.can_send = false;
     row.return_refusal = Some(if is_pending { "transfer_pending" } else { "pass_transferred" });
     row
 }
 
 fn scanned(seat: &str) -> PassRow {
     let mut row = row(seat);
-    (row.is_used, row.can_send, row.return_refusal) = (true, false, Some("pass_used"));
+    row.is_used = true;
+    row.can_send = false;
+    row.return_refusal = Some("pass_used");
     row
 }
 
 /// Adds a copy of `base` with these tickets.
 fn add<'a>(samples: &'a mut Vec<Sample>, base: &str, name: &str, rows: Vec<PassRow>) -> &'a mut PassDetails {
     let details = &mut copy_sample(samples, base, &format!("passes-{name}")).details;
-    (details.channels.mail, details.ticket.number) = (true, "8-0001".to_owned());
+    details.channels.mail = true;
+    details.ticket.number = "8-0001".to_owned();
     let passes = &mut details.ticket.passes;
-    (passes.base, passes.rows) = (Some("/orders/order_8F3K22".to_owned()), rows);
+    passes.base = Some("/orders/order_8F3K22".to_owned());
+    passes.rows = rows;
     passes.returns_until = Some(moment(SATURDAY - DAY));
     passes
 }
@@ -67,7 +75,8 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         add_page(samples, refusal, vec![sent("7", false)], page).refusal = Some(refusal);
     }
     for state in ["pending", "accepted", "forwarded", "taken-back", "void"] {
-        let (row, code) = (if state == "forwarded" { sent("7", true) } else { row("7") }, Some("SAMPLE".to_owned()));
+        let row = if state == "forwarded" { sent("7", true) } else { row("7") };
+        let code = Some("SAMPLE".to_owned());
         add_page(samples, &format!("received-{state}"), vec![row], PassPage::Received { state, code });
     }
     add_page(samples, "return", vec![row("7"), sent("9", true), scanned("11")], PassPage::Return);
@@ -95,7 +104,8 @@ fn add_organiser_pages(samples: &mut Vec<Sample>) {
     inside.inside = Some(("Main door".to_owned(), moment(SATURDAY)));
     let order = add_variant(samples, "office-order", "passes");
     order.ticket.passes.rows = vec![sent("7", false), inside, scanned("11")];
-    let (what, at) = ("returned".to_owned(), moment(SATURDAY - DAY));
+    let what = "returned".to_owned();
+    let at = moment(SATURDAY - DAY);
     order.organiser.order.notes =
         vec![OrderNoteView { what, amount: Some(euros(95)), text: String::new(), at, after: 1 }];
 

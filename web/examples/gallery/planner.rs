@@ -197,9 +197,12 @@ pub(super) fn add_all(add: &mut dyn FnMut(&str, Page)) {
         saved("claim", None, "2"),
     ];
     for (name, theirs) in [("theirs", theirs.to_vec()), ("theirs-elsewhere", Vec::new())] {
-        let (draft, saved_at) = (Some("showtime_21".to_owned()), Some(moment(OPENING)));
+        let draft = Some("showtime_21".to_owned());
+        let saved_at = Some(moment(OPENING));
         let now = PlanStep::Show(show.clone());
-        let (seen, theirs, wrong) = ("8".to_owned(), Some(theirs), none());
+        let seen = "8".to_owned();
+        let theirs = Some(theirs);
+        let wrong = none();
         add(&format!("plan-{name}"), Page::Planner(Planner { draft, saved_at, wrong, now, seen, theirs }));
     }
 

@@ -65,7 +65,9 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         ),
     ];
     for (name, page, errors) in pages {
-        let (mut forms, details, mut frame) = (Forms::default(), PageDetails::default(), samples[0].frame.clone());
+        let mut forms = Forms::default();
+        let details = PageDetails::default();
+        let mut frame = samples[0].frame.clone();
         forms.wrong.extend(errors.iter().map(|&(field, error)| (field.to_owned(), error)));
         forms.done = Some(name.to_owned());
         frame.path = format!("/organiser/showtimes/{}/pricing", show().showtime);

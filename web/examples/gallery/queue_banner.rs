@@ -61,11 +61,13 @@ fn add_checkout_pages(samples: &mut Vec<Sample>) {
         ("queue-outside", "cookies", Loss::Cookies, None),
     ] {
         let sample = copy_sample(samples, base, suffix);
-        (sample.details.pay.loss, sample.details.pay.retake) = (Some(loss), retake);
+        sample.details.pay.loss = Some(loss);
+        sample.details.pay.retake = retake;
         sample.frame.notice = Some(Notice::HoldGone);
     }
     let slip = &mut copy_sample(samples, "checkout-errors", "slip").details.pay;
-    (slip.meant, slip.may_insist) = (Some("ann@gmail.com".to_owned()), true);
+    slip.meant = Some("ann@gmail.com".to_owned());
+    slip.may_insist = true;
     let bought = Bought { quantity: 2, href: "/orders/order_8F3K22".to_owned() };
     copy_sample(samples, "seats-first", "bought").details.pay.bought = Some(bought);
 }

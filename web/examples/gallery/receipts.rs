@@ -38,7 +38,8 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         ("standardRate", "standard-rate"),
     ];
     let mut saved = forms(&values, &[]);
-    (saved.saved, saved.done) = (saved.values.clone(), Some("tax".to_owned()));
+    saved.saved = saved.values.clone();
+    saved.done = Some("tax".to_owned());
     for (name, forms, is_supported, behind_count) in [
         ("tax", saved.clone(), true, 0),
         ("tax-behind", saved, true, 21),
@@ -60,13 +61,17 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         ("office-order", "no-receipt", 0, false, true),
     ] {
         let mut view = Box::<OrderReceiptsView>::default();
-        (view.base, view.rows, view.can_change) = ("/orders/order_42".to_owned(), rows()[..count].to_vec(), can_change);
+        view.base = "/orders/order_42".to_owned();
+        view.rows = rows()[..count].to_vec();
+        view.can_change = can_change;
         view.billing.extend(billing.iter().filter(|_| is_invoice).cloned());
         add_variant(samples, base, name).ticket.receipts = Some(view);
     }
 
     let mut journal = Box::<ReceiptJournalView>::default();
-    (journal.query, journal.rows, journal.count) = ("from=2027-01-01&to=2027-01-31".to_owned(), rows(), 212);
+    journal.query = "from=2027-01-01&to=2027-01-31".to_owned();
+    journal.rows = rows();
+    journal.count = 212;
     journal.totals =
         vec![("7".to_owned(), [2_000, 140, 2_140].map(euros)), ("19".to_owned(), [100, 19, 119].map(euros))];
     add_variant(samples, "money-books", "receipts").organiser.finance.receipts = Some(journal);

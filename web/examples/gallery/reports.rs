@@ -38,7 +38,8 @@ pub(super) fn add_all(add: &mut dyn FnMut(&str, Page, Change<'_>)) {
     );
     let taken = vec!["Stalls A 1–4".to_owned()];
     add("office-seats-taken", Page::BlockedSeats(BlockedSeatsPage { taken, ..blocked_seats() }), &at("seats"));
-    let (taken, done) = (vec!["Stalls A 3".to_owned()], Some(SeatsDone::Kept));
+    let taken = vec!["Stalls A 3".to_owned()];
+    let done = Some(SeatsDone::Kept);
     add("office-seats-but", Page::BlockedSeats(BlockedSeatsPage { taken, done, ..blocked_seats() }), &at("seats"));
     let nothing =
         BlockedSeatsPage { blocks: Vec::new(), has_seats: false, done: Some(SeatsDone::Released), ..blocked_seats() };

@@ -14,7 +14,8 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         ("ended", RoomExitKind::Ended),
     ] {
         let exit = RoomExit::new(kind, "Summer sale".to_owned(), "https://shop.example/".to_owned());
-        let (page, frame) = (Page::RoomExit(exit), samples[0].frame.clone());
+        let page = Page::RoomExit(exit);
+        let frame = samples[0].frame.clone();
         samples.push(Sample { name: format!("room-exit-{name}"), page, frame, details: PageDetails::default() });
     }
 }

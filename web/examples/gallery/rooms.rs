@@ -28,8 +28,12 @@ fn add_queue_pages(samples: &mut Vec<Sample>) {
         view => matches!(view, Page::Draw(_)),
     };
     let bases: Vec<String> = samples.iter().filter(applies).map(|sample| sample.name.clone()).collect();
-    let of_room =
-        |show: &mut Show| (show.title, show.event, show.venue, show.city) = (NAME.to_owned(), None, None, None);
+    let of_room = |show: &mut Show| {
+        show.title = NAME.to_owned();
+        show.event = None;
+        show.venue = None;
+        show.city = None;
+    };
     for base in bases {
         let sample = copy_sample(samples, &base, "room");
         sample.details.room = Some(ROOM.to_owned());
@@ -60,15 +64,19 @@ fn add_queue_pages(samples: &mut Vec<Sample>) {
 
 fn room(state: Option<&str>, has_ended: bool) -> RoomSummary {
     let mut room = RoomSummary::default();
-    (room.id, room.name, room.run) = (ROOM.to_owned(), NAME.to_owned(), "showtime_13".to_owned());
+    room.id = ROOM.to_owned();
+    room.name = NAME.to_owned();
+    room.run = "showtime_13".to_owned();
     room.return_urls = vec!["https://shop.example.org/".to_owned()];
-    (room.state, room.ends_at) = (state.map(str::to_owned), (!has_ended).then(|| moment(OPENING)));
+    room.state = state.map(str::to_owned);
+    room.ends_at = (!has_ended).then(|| moment(OPENING));
     room
 }
 
 fn add_organiser_pages(samples: &mut Vec<Sample>) {
     let mut add = |name: &str, page: Page| {
-        let (mut details, mut frame) = (PageDetails::default(), samples[0].frame.clone());
+        let mut details = PageDetails::default();
+        let mut frame = samples[0].frame.clone();
         frame.path = match page {
             Page::Room(_) => format!("/organiser/rooms/{ROOM}"),
             _ => "/organiser/rooms".to_owned(),
@@ -80,21 +88,26 @@ fn add_organiser_pages(samples: &mut Vec<Sample>) {
         let values = [("name", NAME), ("urls", "https://shop.example.org/"), ("rate", "600"), ("idle", "5")];
         let mut forms = Forms::default();
         forms.saved.extend(values.map(|(name, value)| (format!("room-{name}"), value.to_owned())));
-        (forms.values, forms.done) = (forms.saved.clone(), done.map(str::to_owned));
+        forms.values = forms.saved.clone();
+        forms.done = done.map(str::to_owned);
         forms
     };
     let states = [Some("scheduled"), Some("open"), Some("paused"), Some("closed"), None];
     let mut list = RoomListPage::default();
-    (list.rooms, list.forms) = (states.map(|state| room(state, false)).to_vec(), forms(Some("room-deleted")));
+    list.rooms = states.map(|state| room(state, false)).to_vec();
+    list.forms = forms(Some("room-deleted"));
     add("rooms", Page::RoomList(list));
     add("rooms-none", Page::RoomList(RoomListPage::default()));
 
     let mut setup = RoomSetup::default();
-    (setup.site_origin, setup.secret) = ("https://shop.example.org".to_owned(), "5f3a9c01d2e4b687".repeat(4));
+    setup.site_origin = "https://shop.example.org".to_owned();
+    setup.secret = "5f3a9c01d2e4b687".repeat(4);
     setup.previous_secret_until = Some(moment(OPENING));
     let room_page = |room, forms| {
         let mut page = RoomPage::default();
-        (page.room, page.setup, page.forms) = (room, setup.clone(), forms);
+        page.room = room;
+        page.setup = setup.clone();
+        page.forms = forms;
         Page::Room(page)
     };
     for done in ["room-created", "room-saved", "room-secret", "room-run"] {

@@ -26,7 +26,8 @@ fn fields(pairs: &[(&str, &str)]) -> BTreeMap<String, String> {
 
 fn schedules() -> BTreeMap<String, SaleSchedule> {
     let mut schedule = SaleSchedule::default();
-    (schedule.ends_at, schedule.phase) = (Some(day(90)), "Presale".to_owned());
+    schedule.ends_at = Some(day(90));
+    schedule.phase = "Presale".to_owned();
     schedule.next = Some(("General sale".to_owned(), day(2)));
     schedule.tier = Some(("Early bird".to_owned(), euros(39), Some(day(7))));
     schedule.windows = vec![(day(88), day(89), vec!["Stalls".to_owned(), "Circle".to_owned()])];
@@ -39,10 +40,13 @@ fn previews() -> Vec<SettingPreview> {
     let mut parts = numbers.chain(WORDS.split(' ').map(|word| ("", SettingPart::Word(word)))).cycle();
     let mut conflicts = CONFLICTS.split(' ');
     let preview = |name: &str| {
-        let (mut setting, mut change) = (SettingPreview::default(), SettingChange::default());
+        let mut setting = SettingPreview::default();
+        let mut change = SettingChange::default();
         change.parts[1] = parts.by_ref().take(2).collect();
-        (change.conflict, change.is_possible) = (conflicts.next(), true);
-        (setting.name, setting.changes) = (name.to_owned(), vec![(change, (1..5).map(day).collect())]);
+        change.conflict = conflicts.next();
+        change.is_possible = true;
+        setting.name = name.to_owned();
+        setting.changes = vec![(change, (1..5).map(day).collect())];
         setting
     };
     SETTINGS.split(' ').map(preview).collect()
@@ -60,16 +64,19 @@ fn add_settings(samples: &mut Vec<Sample>) {
         ("dates", "dates", "dates", "dates-left"),
         ("dates", "", "dates", "dates-changed"),
     ] {
-        let (sample, mut page, mut forms) =
-            (copy_sample(samples, "pricing-empty", error), RunPage::default(), Forms::default());
+        let sample = copy_sample(samples, "pricing-empty", error);
+        let mut page = RunPage::default();
+        let mut forms = Forms::default();
         page.saved = 1;
         page.rows = 2;
         page.bands = vec![("Stalls".to_owned(), euros(72)), ("Circle".to_owned(), euros(48))];
         page.dates = (1..5).map(|number| (format!("showtime_{number}"), day(number), true)).collect();
         if !done.is_empty() {
-            (page.settings, sample.details.run.schedules) = (previews(), schedules());
+            page.settings = previews();
+            sample.details.run.schedules = schedules();
         }
-        (forms.done, forms.values) = (Some(done.to_owned()), fields(&[("admits", "invited"), ("max", "4")]));
+        forms.done = Some(done.to_owned());
+        forms.values = fields(&[("admits", "invited"), ("max", "4")]);
         forms.wrong.insert(field.to_owned(), error);
         sample.name = format!("run-{error}");
         sample.frame.path = format!("/organiser/showtimes/{}/{kind}", show().showtime);
@@ -118,18 +125,21 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     run.schedules.values_mut().for_each(|it| it.ended.push("Friday".to_owned()));
     copy_sample(samples, "checkout", "no-returns").details.pay.returns = Some("never");
     let details = &mut copy_sample(samples, "checkout-types", "returns").details;
-    (details.pay.returns, details.ticket.passes.returns_until) = (Some("waitlist"), Some(day(7)));
+    details.pay.returns = Some("waitlist");
+    details.ticket.passes.returns_until = Some(day(7));
     details.pay.choices.as_mut().expect("the sample has choices").refusal = Some("amount_changed");
     copy_sample(samples, "tickets", "waiting").details.waitlist.entries.insert(show().showtime, (3, None));
     if let Page::OrganiserOrder(order) = &mut copy_sample(samples, "office-order", "erased").page {
-        (order.name, order.address) = (None, "erased@invalid".to_owned());
+        order.name = None;
+        order.address = "erased@invalid".to_owned();
     }
     for base in ["event-one", "queue-outside", "seats"] {
         copy_sample(samples, base, "phases").details.run.schedules = schedules();
     }
     copy_sample(samples, "organiser-evenings", "run").details.run.totals.insert(show().showtime, (120, 100, day(90)));
     let run = &mut copy_sample(samples, "pricing-ticket-type", "quota").details.run;
-    (run.dearer_types, run.type_limits) = (vec!["Member".to_owned()], vec![(37, Some(100), Some(day(7)))]);
+    run.dearer_types = vec!["Member".to_owned()];
+    run.type_limits = vec![(37, Some(100), Some(day(7)))];
     let consent = "Email me about future events.".to_owned();
     let mut given = MarketingConsent::default();
     given.given_at = day(0);

@@ -342,7 +342,8 @@ fn add_organiser_pages(add: &mut dyn FnMut(&str, Page, Change<'_>)) {
     let wrong = wrong.map(|(field, wrong)| (field.to_owned(), wrong)).into();
     add("organiser-terms-wrong", Page::SaleSettings(SaleTerms { wrong, ..terms() }), &of_organisation);
     let fixed = |at| Some(Fixed { at });
-    let (opens_fixed, closes_fixed) = (fixed(Some(moment(OPENING))), fixed(None));
+    let opens_fixed = fixed(Some(moment(OPENING)));
+    let closes_fixed = fixed(None);
     let open = SaleTerms { opens_fixed, closes_fixed, choose: None, done: true, ..terms() };
     add("organiser-terms-open", Page::SaleSettings(open), &of_organisation);
 }
@@ -684,7 +685,8 @@ fn checkout(hold: Hold, pay: Pay) -> Checkout {
 
 fn pass(seat: &str, state: PassState) -> Pass {
     let code = "VT1".to_owned() + &"7Kd2mQ9x44TpAbCdEfGhIjKlMn".repeat(4);
-    let (seat, price) = (Some(seat_name("H", seat)), Some(euros(95)));
+    let seat = Some(seat_name("H", seat));
+    let price = Some(euros(95));
     Pass { code, seat, area: None, price, holder: Some("Ann Byrne".to_owned()), state }
 }
 
@@ -716,7 +718,8 @@ pub(crate) fn order(state: OrderState) -> Order {
     } else {
         Vec::new()
     };
-    let (order, email) = ("order_8F3K22".to_owned(), "ann@example.org".to_owned());
+    let order = "order_8F3K22".to_owned();
+    let email = "ann@example.org".to_owned();
     let name = matches!(state, OrderState::ToPay { .. }).then(|| "Ann Byrne".to_owned());
     Order { order, show: show(), state, items, total, back, email, name }
 }

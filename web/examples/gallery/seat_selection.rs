@@ -9,7 +9,8 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     let mut add = |name: &str, view: Seats, change: &dyn Fn(&mut SeatDetails)| {
         let mut sample = Sample { name: format!("seats-{name}"), page: Page::Seats(view), ..base.clone() };
         let details = &mut sample.details.seats;
-        (details.hold_seconds, details.person_max) = (120, 6);
+        details.hold_seconds = 120;
+        details.person_max = 6;
         let kinds = [("Stalls-H-7", SeatKind::Wheelchair), ("Stalls-H-9", SeatKind::Companion)];
         details.kinds = kinds.map(|(seat, kind)| (seat.to_owned(), kind)).into();
         change(details);
@@ -17,8 +18,10 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     };
     let offer = |reason, can_swap| {
         let mut offer = SeatOffer::new(reason, 2);
-        (offer.items, offer.total) = (hold().items, Some(euros(190)));
-        (offer.can_swap, offer.can_add) = (can_swap, true);
+        offer.items = hold().items;
+        offer.total = Some(euros(190));
+        offer.can_swap = can_swap;
+        offer.can_add = true;
         Some(offer)
     };
     for (name, reason) in [
@@ -42,7 +45,8 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         add(name, seats(Some(hold())), &|details| details.offer = Some(SeatOffer::new(reason, 2)));
     }
     add("limit", Seats { max_seats: 4, ..seats(None) }, &|details| {
-        (details.bought, details.offer) = (2, Some(SeatOffer::new(OfferReason::Limit, 5)));
+        details.bought = 2;
+        details.offer = Some(SeatOffer::new(OfferReason::Limit, 5));
     });
     add("bought", Seats { max_seats: 0, ..seats(None) }, &|details| details.bought = 6);
     let code = Code::Opened { channel: "Press".to_owned() };

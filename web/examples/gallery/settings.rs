@@ -65,7 +65,8 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     ];
     for (name, path, page) in pages {
         let sample = copy_sample(samples, "organiser-no-drafts", &format!("settings-{name}"));
-        (sample.page, sample.frame.path) = (Page::Settings(page), format!("/organiser/settings{path}"));
+        sample.page = Page::Settings(page);
+        sample.frame.path = format!("/organiser/settings{path}");
     }
     add_confirmations(samples);
     for sample in samples {
@@ -110,7 +111,8 @@ fn add_confirmations(samples: &mut Vec<Sample>) {
     sample.details.organiser.change.fields = vec![("why".to_owned(), "The singer is ill.".to_owned())];
     add_variant(samples, "office-confirm", "move").organiser.change.new_start = Some(moment(SATURDAY + 7 * DAY));
     let details = add_variant(samples, "office-confirm-move", "by-email");
-    (details.channels.mail, details.ticket.passes.returns_until) = (true, Some(moment(SATURDAY - DAY)));
+    details.channels.mail = true;
+    details.ticket.passes.returns_until = Some(moment(SATURDAY - DAY));
     add_variant(samples, "office-confirm-move", "after-scans").organiser.change.resets_check_ins = Some(true);
     let begun_at = || moment(SATURDAY - DAY);
     let jobs = &mut add_variant(samples, "organiser-evenings", "jobs").jobs;

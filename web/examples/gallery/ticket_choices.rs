@@ -14,7 +14,8 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         TypeOption::new(1, "Concession".to_owned(), CONDITION.to_owned(), euros(70)),
         TypeOption::new(2, "Child".to_owned(), String::new(), euros(40)),
     ];
-    let (mut choices, mut priced) = (TicketChoices::default(), PricedItems::default());
+    let mut choices = TicketChoices::default();
+    let mut priced = PricedItems::default();
     checkout.hold.total = euros(-10);
     for (mut item, index) in checkout.hold.items.clone().into_iter().zip(0_u8..) {
         choices.places.push(PlaceChoice::new(format!("type-{index}"), item.clone(), options.clone(), 1));
@@ -23,12 +24,16 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         checkout.hold.total.amount += price.amount;
         priced.lines.push((item, "Concession".to_owned()));
     }
-    (choices.takes_code, choices.promo_code, choices.is_code_accepted) = (true, "SPRING".to_owned(), true);
-    (priced.discount, priced.promo_code) = (Some(euros(10)), Some("SPRING".to_owned()));
-    (sample.details.pay.choices, sample.details.pay.priced) = (Some(choices.clone()), Some(priced.clone()));
+    choices.takes_code = true;
+    choices.promo_code = "SPRING".to_owned();
+    choices.is_code_accepted = true;
+    priced.discount = Some(euros(10));
+    priced.promo_code = Some("SPRING".to_owned());
+    sample.details.pay.choices = Some(choices.clone());
+    sample.details.pay.priced = Some(priced.clone());
 
-    let (mut unused, standing) =
-        (choices.clone(), HoldItem::Places { area: "Floor".to_owned(), quantity: 1, price: euros(95) });
+    let mut unused = choices.clone();
+    let standing = HoldItem::Places { area: "Floor".to_owned(), quantity: 1, price: euros(95) };
     unused.places = vec![PlaceChoice::new("type-0".to_owned(), standing, options, 0)];
     let pay = &mut add_variant(samples, "checkout-types", "unused-code").pay;
     pay.choices = Some(unused);
@@ -36,16 +41,20 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
 
     for (index, refusal) in PRICING_REFUSALS.into_iter().chain(["tier_sold_out"]).enumerate() {
         let mut refused = choices.clone();
-        (refused.is_code_accepted, refused.max) = (false, 2);
+        refused.is_code_accepted = false;
+        refused.max = 2;
         *(if index < 4 { &mut refused.code_refusal } else { &mut refused.refusal }) = Some(refusal);
         add_variant(samples, "checkout", refusal).pay.choices = Some(refused);
     }
 
-    let (mut concession, mut exchanged) = (PassRow::default(), PassRow::default());
-    (concession.type_name, concession.condition) = ("Concession".to_owned(), CONDITION.to_owned());
+    let mut concession = PassRow::default();
+    let mut exchanged = PassRow::default();
+    concession.type_name = "Concession".to_owned();
+    concession.condition = CONDITION.to_owned();
     concession.windows = vec![[0, 7_200_000].map(|after| super::moment(super::SATURDAY + after))];
     let order = add_variant(samples, "order-tickets-linked", "types");
-    (priced.promo_code, order.ticket.passes.rows) = (None, vec![concession]);
+    priced.promo_code = None;
+    order.ticket.passes.rows = vec![concession];
     order.pay.priced = Some(priced);
     exchanged.is_exchanged = true;
     add_variant(samples, "order-tickets-used", "exchanged").ticket.passes.rows = vec![exchanged];
@@ -54,5 +63,6 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     let Page::Event(event) = &sample.page else { unreachable!("the sample is an event") };
     sample.details.pay.reduced = event.showtimes.iter().map(|row| row.show.showtime.clone()).collect();
     let seats = add_variant(samples, "seats", "reduced");
-    (seats.pay.reduced, seats.seats.hold_seconds) = (vec!["showtime_13".to_owned()], 600);
+    seats.pay.reduced = vec!["showtime_13".to_owned()];
+    seats.seats.hold_seconds = 600;
 }

@@ -18,7 +18,8 @@ fn forms(values: &[(&str, &str)]) -> Forms {
 fn add(samples: &mut Vec<Sample>, name: &str, page: WaitlistPage, forms: Forms, has_channels: bool) {
     let page = Page::Waitlist(ShowtimeForm::from(show()).with_forms(forms), page);
     let mut details = PageDetails::default();
-    (details.channels.mail, details.channels.sms) = (has_channels, has_channels);
+    details.channels.mail = has_channels;
+    details.channels.sms = has_channels;
     samples.push(Sample { name: format!("waitlist-{name}"), page, frame: samples[0].frame.clone(), details });
 }
 
@@ -31,7 +32,8 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     }
     copy_sample(samples, "queue-sold-out", "waitlisted").details.waitlist.position = Some(12);
     let seats = copy_sample(samples, "seats-first", "waitlist");
-    (seats.frame.notice, seats.details.waitlist.invitations) = (Some(Notice::NoSeatsFit), vec![show().showtime]);
+    seats.frame.notice = Some(Notice::NoSeatsFit);
+    seats.details.waitlist.invitations = vec![show().showtime];
     let event = copy_sample(samples, "event-one", "waitlist");
     if let Page::Event(view) = &mut event.page {
         view.showtimes[0].state = ShowtimeState::SoldOut;
@@ -40,7 +42,8 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     let checkout = copy_sample(samples, "checkout", "offer");
     checkout.details.waitlist.offer = Some(WaitlistOffer::new(ENTRY.to_owned(), moment(OPENING)));
     if let Page::Checkout(view) = &mut checkout.page {
-        (view.hold.left, view.hold.extend_seconds) = (43_080, None);
+        view.hold.left = 43_080;
+        view.hold.extend_seconds = None;
     }
     let erasure = samples.iter().find(|sample| sample.name.ends_with("privacy-asks")).expect("a sample").name.clone();
     let details = &mut copy_sample(samples, &erasure, "records").details.waitlist;
@@ -78,7 +81,9 @@ fn add_buyer_pages(samples: &mut Vec<Sample>) {
 fn add_organiser_pages(samples: &mut Vec<Sample>) {
     let row = |(category, entries, seats): (Option<&str>, u64, u64)| {
         let mut row = CategoryDemand::default();
-        (row.category, row.entries, row.seats) = (category.map(str::to_owned), entries, seats);
+        row.category = category.map(str::to_owned);
+        row.entries = entries;
+        row.seats = seats;
         row
     };
     for (name, enabled, demand) in [
@@ -88,7 +93,8 @@ fn add_organiser_pages(samples: &mut Vec<Sample>) {
     ] {
         let mut forms = forms(&[("enabled", enabled), ("open-early", ""), ("offer-seconds", "43200")]);
         forms.saved.clone_from(&forms.values);
-        let (is_accepting, waiting) = (!demand.is_empty(), demand.iter().map(|row| row.entries).sum());
+        let is_accepting = !demand.is_empty();
+        let waiting = demand.iter().map(|row| row.entries).sum();
         forms.done = is_accepting.then(|| "waitlist".to_owned());
         let offer_choices = vec![3_600, 43_200];
         let page = WaitlistPage::Organiser { is_accepting, waiting, offered: 2, demand, offer_choices };

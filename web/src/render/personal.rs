@@ -23,8 +23,10 @@ impl QueuePage {
             QueueViewState::Returns { place, .. } => (place, None, None),
             _ => (None, None, None),
         };
-        let (texts, link) = (texts_for(frame.language)?, self.link.as_ref());
-        let (position, ahead) = (place.map(|it| it.place).or(details.place), place.map(|it| it.ahead));
+        let texts = texts_for(frame.language)?;
+        let link = self.link.as_ref();
+        let position = place.map(|it| it.place).or(details.place);
+        let ahead = place.map(|it| it.ahead);
         let escaped = [self.ticket.as_ref(), link.map(|it| &it.url), link.and_then(|it| it.picture.as_ref())];
         let plain = [
             number,

@@ -98,7 +98,9 @@ impl Sections<'_> {
 }
 
 fn list_row(row: &Row) -> ListedRow<'_> {
-    let (mut free, mut together, mut run) = (0, 0, 0);
+    let mut free = 0;
+    let mut together = 0;
+    let mut run = 0;
     let mut prices = Vec::new();
     let mut seats = Vec::with_capacity(row.seats.len());
     for (index, seat) in row.seats.iter().enumerate() {

@@ -56,7 +56,9 @@ pub(super) fn entries<'a>(order: &'a OrganiserOrder, details: &'a OrderDetails) 
 
     let mut audits: Vec<(&AuditEntryRow, bool)> = details.audit_entries.iter().map(|audit| (audit, false)).collect();
     for entry in &mut timeline {
-        let (action, at, is_note) = (entry.action(), entry.at, entry.note.is_some());
+        let action = entry.action();
+        let at = entry.at;
+        let is_note = entry.note.is_some();
         let distance = |audit: &AuditEntryRow| at.map_or(0, |at| at.millis.abs_diff(audit.at.millis));
         // One action can cause several notes, so notes may share an audit log entry.
         let nearest = audits
@@ -67,7 +69,8 @@ pub(super) fn entries<'a>(order: &'a OrganiserOrder, details: &'a OrderDetails) 
         if let Some(nearest) = nearest {
             nearest.1 = true;
             let audit = nearest.0;
-            (entry.audit, entry.at) = (Some(audit), at.or(Some(&audit.at)));
+            entry.audit = Some(audit);
+            entry.at = at.or(Some(&audit.at));
         }
     }
     for (audit, _) in audits.into_iter().filter(|(_, is_matched)| !is_matched) {

@@ -60,8 +60,10 @@ pub struct AdmissionChart {
 impl SalesChart {
     /// Builds the chart from evenly spaced samples that end at the current time.
     pub fn draw(from: &Moment, step_millis: u32, sold: &[u64], seats: u64, full_at: Option<Moment>) -> Option<Self> {
-        let (&last, steps) = (sold.last()?, i64::try_from(sold.len()).ok()? - 1);
-        let (ceiling, step) = (seats.max(last).max(1), i64::from(step_millis.max(1)));
+        let &last = sold.last()?;
+        let steps = i64::try_from(sold.len()).ok()? - 1;
+        let ceiling = seats.max(last).max(1);
+        let step = i64::from(step_millis.max(1));
         let now = from.millis.saturating_add(step.saturating_mul(steps));
         let end = full_at.as_ref().map_or(now, |at| at.millis).max(now).max(from.millis.saturating_add(1));
         let x_of = |at: i64| LEFT + (RIGHT - LEFT) * (at - from.millis) as f64 / (end - from.millis) as f64;
@@ -120,7 +122,8 @@ impl SalesChart {
         let most = steps.iter().map(|&(_, _, rate)| rate).fold(f64::from(limit.max(1)), f64::max);
         let y_of = |rate: f64| ADMISSIONS_BOTTOM - (ADMISSIONS_BOTTOM - ADMISSIONS_TOP) * rate / most;
         let bar = |&(from, to, rate): &(i64, i64, f64)| {
-            let (left, right) = (x_of(from), x_of(to));
+            let left = x_of(from);
+            let right = x_of(to);
             // Enforce a minimum bar height, so that small values stay visible.
             let top = y_of(rate).min(ADMISSIONS_BOTTOM - 1.0);
             format!("M{left:.1} {top:.1}H{:.1}V{ADMISSIONS_BOTTOM}H{left:.1}Z", left + (right - left) * 0.8)

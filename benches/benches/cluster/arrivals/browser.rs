@@ -65,10 +65,11 @@ impl Browser {
     }
 
     pub(super) fn headers(&self, is_page: bool) -> String {
-        let (kind, address) =
-            (if is_page { NAVIGATION } else { FETCH }, Ipv4Addr::from_bits(0x6440_0000 + self.id as u32));
+        let kind = if is_page { NAVIGATION } else { FETCH };
+        let address = Ipv4Addr::from_bits(0x6440_0000 + self.id as u32);
         let language = if self.id.is_multiple_of(3) { "de-DE,de;q=0.9,en;q=0.8" } else { "en-GB,en;q=0.9" };
-        let (page, cookies) = (&self.site.page, self.cookies.join("; "));
+        let page = &self.site.page;
+        let cookies = self.cookies.join("; ");
         format!(
             "{CHROME}{kind}accept-language: {language}\r\nx-forwarded-for: {address}\r\nreferer: http://bench{page}\r\ncookie: {cookies}\r\n"
         )
@@ -101,7 +102,8 @@ impl Browser {
     }
 
     pub(super) async fn submit(&mut self, action: &'static str, fields: &str) {
-        let (path, form) = (format!("{}/{action}", self.site.page), format!("key={}&{fields}", self.key));
+        let path = format!("{}/{action}", self.site.page);
+        let form = format!("key={}&{fields}", self.key);
         assert_eq!(self.send(action, path, &form, Instant::now()).await.status, 303);
     }
 
@@ -144,8 +146,8 @@ impl Browser {
     }
 
     fn poll_delay(&self, status: &Value, ahead: Option<u64>) -> Duration {
-        let (random, number) =
-            (share((self.id * 1_024 + self.requests) as u64), |value: &Value| value.as_f64().unwrap_or(1.0));
+        let random = share((self.id * 1_024 + self.requests) as u64);
+        let number = |value: &Value| value.as_f64().unwrap_or(1.0);
         let needed = match ahead.map(|ahead| ahead as f64) {
             Some(ahead) => {
                 let waiting = (ahead - number(&status["pace"]["freeCapacity"])) / number(&status["pace"]["perMinute"]);
@@ -214,7 +216,8 @@ impl Browser {
             sleep(Duration::from_secs(2)).await;
             page = self.open_page("called page", Instant::now()).await;
         }
-        let (ticket, site) = (format!("ticket={}", attribute(&page, r#"name="ticket" value="#)), self.site.clone());
+        let ticket = format!("ticket={}", attribute(&page, r#"name="ticket" value="#));
+        let site = self.site.clone();
         self.submit("claim", &ticket).await;
         self.send("seats", format!("{}/seats", site.api), "", Instant::now()).await;
         for quantity in [2, 1] {

@@ -32,8 +32,11 @@ pub(super) async fn run(rounds: usize) {
     let (nodes, gateways) = super::start(0).await;
     let ours = [gateways.iter().map(Gateway::id).collect(), nodes.pids()];
     for (name, draw_in) in [("Before a draw", Some(Duration::from_secs(1_800))), ("In an open queue", None)] {
-        let (site, (server, address)) = (Site::new(&nodes, &gateways, 3_000, draw_in, 0).await, bare::start().await);
-        let (baseline, mut page, mut all) = (Proxy::new(address, CONCURRENCY), String::new(), Vec::new());
+        let site = Site::new(&nodes, &gateways, 3_000, draw_in, 0).await;
+        let (server, address) = bare::start().await;
+        let baseline = Proxy::new(address, CONCURRENCY);
+        let mut page = String::new();
+        let mut all = Vec::new();
         for mut first in (0..5).map(|id| Browser::new(&site, id)) {
             first.open_page("landing page", Instant::now()).await;
             first.submit("join", "").await;
@@ -79,6 +82,8 @@ fn print(title: &str, rounds: &[[[f64; 2]; 6]]) {
         println!("{name:>14} {gateways:>10.1} {nodes:>10.1}");
     }
     let ratios = sorted(&|[bare, _, join, page, ..]| join.iter().chain(page).sum::<f64>() / bare[0]);
-    let (median, least, most) = (ratios[middle], ratios[0], ratios[rounds.len() - 1]);
+    let median = ratios[middle];
+    let least = ratios[0];
+    let most = ratios[rounds.len() - 1];
     println!("Join and waiting page cost {median:.1} bare requests ({least:.1} to {most:.1}). The goal is 9.\n");
 }

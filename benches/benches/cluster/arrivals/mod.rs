@@ -54,7 +54,8 @@ pub(crate) struct Sizes {
 }
 
 async fn start(streams: usize) -> (Nodes, [Gateway; 2]) {
-    let (nodes, streams) = (Nodes::start(1), streams.max(1).to_string());
+    let nodes = Nodes::start(1);
+    let streams = streams.max(1).to_string();
     nodes.settle(&nodes.client()).await;
     let options = ["--trusted-proxies", "127.0.0.1", "--streams", &streams];
     let gateways = [Gateway::with_options(&nodes, &options).await, Gateway::with_options(&nodes, &options).await];
@@ -71,11 +72,13 @@ pub(crate) async fn run(args: &Sizes) {
 }
 
 async fn on_sale(args: &Sizes) {
-    let ((mut nodes, gateways), arrival) = (start(args.streams).await, Duration::from_secs(60) * args.minutes);
+    let (mut nodes, gateways) = start(args.streams).await;
+    let arrival = Duration::from_secs(60) * args.minutes;
     let site = Site::new(&nodes, &gateways, args.seats, Some(arrival + PAUSE), args.streams).await;
     let others = load_other_pages(&gateways, &site);
     let crowd = tokio::spawn(arrive(site.clone(), *args, arrival));
-    let (mut timeline, mut killed) = (Timeline::default(), None);
+    let mut timeline = Timeline::default();
+    let mut killed = None;
     while !crowd.is_finished() {
         assert!(site.opens_at.elapsed() < SALE_TIMEOUT, "the sale does not end");
         let second = timeline.sample(&nodes, &gateways, &site);
@@ -130,7 +133,9 @@ async fn on_sale(args: &Sizes) {
 }
 
 async fn arrive(site: Arc<Site>, args: Sizes, within: Duration) -> Vec<Visit> {
-    let (begun, mut tasks, mut visits) = (Instant::now(), Vec::new(), Vec::new());
+    let begun = Instant::now();
+    let mut tasks = Vec::new();
+    let mut visits = Vec::new();
     for id in 0..args.people {
         let due = begun + within.mul_f64(id as f64 / args.people as f64);
         if due > Instant::now() {
@@ -149,11 +154,12 @@ async fn arrive(site: Arc<Site>, args: Sizes, within: Duration) -> Vec<Visit> {
 /// Loads a hundred pages a second during the first five seconds of the draw. With a thread of their own, these requests
 /// do not wait behind the simulated browsers.
 fn load_other_pages(gateways: &[Gateway], site: &Arc<Site>) -> std::thread::JoinHandle<String> {
-    let (crowd, site) = (Crowd::new(gateways), site.clone());
+    let crowd = Crowd::new(gateways);
+    let site = site.clone();
     let load = async move {
         let load = async |number: usize| {
-            let (due, headers) =
-                (site.opens_at + Duration::from_millis(10 * number as u64), Browser::new(&site, number).headers(true));
+            let due = site.opens_at + Duration::from_millis(10 * number as u64);
+            let headers = Browser::new(&site, number).headers(true);
             sleep_until(due).await;
             let path = ["/", "/tickets", &site.page][number % 3];
             crowd.send("page", number, due, Request { headers: &headers, ..Request::get(path) }).await;

@@ -46,7 +46,8 @@ pub(super) struct Site {
 
 pub(super) async fn call(gateway: &Gateway, method: &str, path: &str, token: &str, body: Value) -> Value {
     let headers = format!("authorization: Bearer {token}\r\ncontent-type: application/json\r\n");
-    let (mut connection, body) = (Connection::open(gateway.address).await.expect("a connection"), body.to_string());
+    let mut connection = Connection::open(gateway.address).await.expect("a connection");
+    let body = body.to_string();
     let answer = connection.send(Request { method, ..Request::post(path, &headers, &body) }).await.expect("an answer");
     assert!(answer.status < 300, "{path}: {}", answer.body());
     answer.json()
@@ -56,7 +57,8 @@ pub(super) async fn call(gateway: &Gateway, method: &str, path: &str, token: &st
 fn plan(seats: usize) -> Value {
     let category = |block: usize| ["Floor", "Lower tier", "Upper tier"][block % 3];
     let seat = |block, row, seat: usize| {
-        let (guid, position) = (format!("{block}-{row}-{seat}"), json!({"x": 25 * seat, "y": 0}));
+        let guid = format!("{block}-{row}-{seat}");
+        let position = json!({"x": 25 * seat, "y": 0});
         json!({"seat_guid": guid, "seat_number": seat.to_string(), "position": position, "category": category(block)})
     };
     let row = |block, row: usize| {
@@ -86,7 +88,8 @@ impl Site {
         let venue =
             create("venues", json!({"name": "Arena", "city": "Vienna", "country": "AT", "plan": plan(seats)})).await;
         let event = create("events", json!({"title": "First Light"})).await;
-        let (opens_at, now) = (Instant::now() + draw_in.unwrap_or_default(), jiff::Timestamp::now());
+        let opens_at = Instant::now() + draw_in.unwrap_or_default();
+        let now = jiff::Timestamp::now();
         let sale = json!({
             "method": if draw_in.is_some() { "draw" } else { "fifo" },
             "opensAt": (now + draw_in.unwrap_or_default()).to_string(),
@@ -106,7 +109,8 @@ impl Site {
             .take(streams / STREAMS_PER_CONNECTION)
             .map(|it| (it.address, OnceCell::new()))
             .collect();
-        let (page, api) = (format!("/showtimes/{showtime}"), format!("/api/v1/showtimes/{showtime}"));
+        let page = format!("/showtimes/{showtime}");
+        let api = format!("/api/v1/showtimes/{showtime}");
         let (joined, sold, statuses, shuffle, cached) = Default::default();
         Arc::new(Self {
             crowd: Crowd::new(gateways),
@@ -160,7 +164,8 @@ impl Site {
 
     /// The place of a ticket, once the status has the seed.
     pub(super) fn place(&self, number: u64, status: &Value) -> Option<u64> {
-        let (seed, entrants) = (status["drawSeed"].as_str()?, status["entrants"].as_u64()?);
+        let seed = status["drawSeed"].as_str()?;
+        let entrants = status["entrants"].as_u64()?;
         let byte = |at: usize| u8::from_str_radix(&seed[2 * at..2 * at + 2], 16).expect("hexadecimal");
         let shuffle = self.shuffle.get_or_init(|| Shuffle::new(std::array::from_fn(byte), entrants));
         Some(shuffle.position_of(number - 1).expect("everybody joined before the draw") + 1)

@@ -57,12 +57,14 @@ impl Timeline {
 
     /// Writes the chart. Returns the processor seconds of all servers, and the peak megabytes of a node and of a gateway.
     pub(super) fn finish(&self, path: &Path) -> [f64; 3] {
-        let (begun, ended) = (self.samples[0].0, self.samples[self.samples.len() - 1].0);
+        let begun = self.samples[0].0;
+        let ended = self.samples[self.samples.len() - 1].0;
         let x = |at: Instant| 20.0 + WIDTH * (at - begun).div_duration_f64(ended - begun);
         let peak = |series: usize| self.samples.iter().map(|(_, values)| values[series]).fold(1.0, f64::max);
         let mut svg = r#"<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 760 600" font-family="sans-serif" font-size="13"><rect width="760" height="600" fill="white"/>"#.to_owned();
         for (series, name) in SERIES.iter().enumerate() {
-            let (base, peak) = (30.0 + ROW_HEIGHT * (series + 1) as f64, peak(series));
+            let base = 30.0 + ROW_HEIGHT * (series + 1) as f64;
+            let peak = peak(series);
             let points: Vec<_> = self
                 .samples
                 .iter()
@@ -72,7 +74,8 @@ impl Timeline {
             svg += &format!("<text x=\"20\" y=\"{}\">{name} (up to {peak:.0})</text>\n", base - 68.0);
         }
         for (row, (name, at)) in self.marks.iter().enumerate() {
-            let (x, y) = (x(*at), 34 - 16 * row);
+            let x = x(*at);
+            let y = 34 - 16 * row;
             svg += &format!(
                 r#"<path d="M{x:.0} {y}V570" stroke="firebrick"/><text x="{x:.0}" y="{y}" dx="4" fill="firebrick">{name}</text>"#
             );

@@ -80,7 +80,8 @@ where
 {
     let mut grpc = Grpc::new(channel.clone());
     grpc.ready().await.map_err(|error| tonic::Status::unavailable(error.to_string()))?;
-    let (request, path) = (tonic::Request::new(request), path.parse().expect("the gRPC path is valid"));
+    let request = tonic::Request::new(request);
+    let path = path.parse().expect("the gRPC path is valid");
     Ok(grpc.unary(request, path, tonic_prost::ProstCodec::default()).await?.into_inner())
 }
 
@@ -97,7 +98,8 @@ impl Etcd {
         let url = |address: SocketAddr| format!("http://{address}");
         let peers: Vec<SocketAddr> = (0..NODES).map(|_| free_address()).collect();
         let cluster: Vec<String> = peers.iter().enumerate().map(|(id, at)| format!("n{id}={}", url(*at))).collect();
-        let (mut servers, mut channels) = (Vec::new(), Vec::new());
+        let mut servers = Vec::new();
+        let mut channels = Vec::new();
         for (id, peer) in peers.into_iter().enumerate() {
             let clients = url(free_address());
             let mut command = Command::new(&program);
@@ -133,7 +135,8 @@ pub(super) struct Buyer {
 
 impl Client for Buyer {
     async fn round(&mut self, times: &mut Vec<Duration>) {
-        let (key, value) = (format!("seat/{}", self.number), format!("buyer {}", self.number));
+        let key = format!("seat/{}", self.number);
+        let value = format!("buyer {}", self.number);
         let is_free = Compare { target: TARGET_CREATE, key: key.clone(), create_revision: Some(0), value: None };
         let is_mine =
             Compare { target: TARGET_VALUE, create_revision: None, value: Some(value.clone()), ..is_free.clone() };

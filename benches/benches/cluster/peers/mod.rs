@@ -74,7 +74,9 @@ pub(crate) async fn run(args: &Sizes) {
     ]
     .map(|(what, unit, goal)| Comparison { what, unit, goal, rounds: Vec::new() });
     let [to_etcd, alone, to_postgres, to_redis, several, over_http, in_browsers, status] = &mut comparisons;
-    let (span, in_flight, connections) = (Duration::from_secs(args.seconds), args.in_flight, args.connections);
+    let span = Duration::from_secs(args.seconds);
+    let in_flight = args.in_flight;
+    let connections = args.connections;
     for _ in 0..args.rounds {
         let ours = async |showtimes, buyers| {
             let measured = measure(grpc_buyers(&cluster, showtimes, buyers), span).await;

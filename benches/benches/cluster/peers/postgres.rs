@@ -74,7 +74,8 @@ impl Postgres {
 
     /// Measures holds and releases per second.
     pub(super) fn measure(&self, buyers: u32, span: Duration) -> f64 {
-        let (clients, secs) = (buyers.min(CONNECTIONS_MAX).to_string(), span.as_secs().to_string());
+        let clients = buyers.min(CONNECTIONS_MAX).to_string();
+        let secs = span.as_secs().to_string();
         let mut command = self.client("pgbench");
         command.args(["--no-vacuum", "--protocol", "prepared", "--client", &clients, "--time", &secs]);
         let report = capture_output(command.arg("--file").arg(&self.script));

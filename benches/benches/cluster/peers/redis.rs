@@ -30,8 +30,8 @@ impl Redis {
         for number in 0..count {
             let stream = TcpStream::connect(self.address).await.expect("Redis accepts the connection");
             stream.set_nodelay(true).expect("TCP_NODELAY can be set");
-            let (hold, release) =
-                (format!("SET seat/{number} {number} NX EX 3600\r\n"), format!("DEL seat/{number}\r\n"));
+            let hold = format!("SET seat/{number} {number} NX EX 3600\r\n");
+            let release = format!("DEL seat/{number}\r\n");
             buyers.push(Buyer { stream: BufReader::new(stream), hold, release });
         }
         buyers

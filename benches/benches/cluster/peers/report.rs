@@ -47,11 +47,13 @@ fn ratio((ours, theirs): (f64, f64)) -> f64 {
 /// Renders a Markdown table, using the round with the median ratio.
 pub(super) fn table(comparisons: &[Comparison]) -> String {
     let row = |it: &Comparison| {
-        let (what, goal) = (it.what, it.goal.map(|goal| goal.to_string()).unwrap_or_default());
+        let what = it.what;
+        let goal = it.goal.map(|goal| goal.to_string()).unwrap_or_default();
         let Some([lowest, median, highest]) = it.span() else {
             return format!("| {what} | SKIPPED | | | {goal} | |\n");
         };
-        let (ours, theirs) = (it.format_value(median.0), it.format_value(median.1));
+        let ours = it.format_value(median.0);
+        let theirs = it.format_value(median.1);
         let [lowest, median, highest] = [lowest, median, highest].map(ratio);
         let verdict = it.verdict(median);
         format!("| {what} | {ours} | {theirs} | {median:.2} ({lowest:.2} to {highest:.2}) | {goal} | {verdict} |\n")
@@ -81,12 +83,14 @@ pub(super) fn plot(comparisons: &[Comparison]) -> Result<String, std::fmt::Error
         let top = MARGIN + 12.0 + ROW_HEIGHT * row as f64;
         let better = if it.unit == Unit::Millis { " (less is better)" } else { "" };
         writeln!(svg, r#"<text x="{MARGIN}" y="{top}" font-weight="bold">{}{better}</text>"#, it.what)?;
-        let (right, ratio) = (WIDTH - MARGIN, ours / theirs);
+        let right = WIDTH - MARGIN;
+        let ratio = ours / theirs;
         writeln!(svg, r#"<text x="{right}" y="{top}" text-anchor="end">{ratio:.2} ×</text>"#)?;
         for (name, value, colour, y) in
             [("Vestibule", ours, "#1f5fbf", top + 8.0), ("Peer", theirs, "#8a8a8a", top + 28.0)]
         {
-            let (width, baseline) = (BAR_WIDTH_MAX * value / ours.max(theirs), y + 12.0);
+            let width = BAR_WIDTH_MAX * value / ours.max(theirs);
+            let baseline = y + 12.0;
             writeln!(svg, r#"<text x="{MARGIN}" y="{baseline}">{name}</text>"#)?;
             writeln!(svg, r#"<rect x="{BARS_LEFT}" y="{y}" width="{width:.1}" height="16" fill="{colour}"/>"#)?;
             writeln!(

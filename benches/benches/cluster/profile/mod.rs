@@ -93,7 +93,8 @@ impl Sampler {
             )
         };
         // User-space samples have no stack, so the running function is read separately.
-        let (running, stacks) = (script("pid,comm,ip,sym", &["--hide-call-graph"]), script("pid,ip,sym", &[]));
+        let running = script("pid,comm,ip,sym", &["--hide-call-graph"]);
+        let stacks = script("pid,ip,sym", &[]);
         let each = PERIOD.as_secs_f64() * 1e6 / measured.count as f64;
         let mut stages = BTreeMap::new();
         for (running, stack) in running.lines().zip(stacks.split("\n\n")) {

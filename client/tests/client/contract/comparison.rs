@@ -122,7 +122,8 @@ impl<'a> Comparison<'a> {
 
     /// Checks the body of a request.
     fn check_body(&mut self, operation: &'a Value, request: &Request<Bytes>) -> Result<(), String> {
-        let (described, never_sent) = (&operation["requestBody"], |name| format!("{name} is never sent"));
+        let described = &operation["requestBody"];
+        let never_sent = |name| format!("{name} is never sent");
         let schema = self.schema(&described["content"][JSON], id(operation));
         self.required.extend(schema.member_names().into_iter().map(never_sent));
         match request.headers().get("content-type").map(|media| media.to_str().unwrap()) {
@@ -251,7 +252,8 @@ fn matches_template(template: &str, path: &str) -> bool {
 
 /// The fields in `{:#?}` output, such as `Hold::seats`, and whether each has a non-default value.
 fn fields(printed: &str) -> Vec<(String, bool)> {
-    let (mut fields, mut types) = (Vec::new(), Vec::new());
+    let mut fields = Vec::new();
+    let mut types = Vec::new();
     for line in printed.lines().map(str::trim) {
         if let Some((field, value)) = line.split_once(": ").filter(|_| !line.starts_with('"')) {
             let is_empty = ["None,", "Null,", "[],", "{},", "\"\",", "0,", "false,"].contains(&value);

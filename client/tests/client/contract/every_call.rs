@@ -34,14 +34,20 @@ macro_rules! define_calls {
 pub(super) use define_calls;
 
 pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
-    let (client, arguments) = (&comparison.client.clone(), &RefCell::new(BTreeSet::new()));
+    let client = &comparison.client.clone();
+    let arguments = &RefCell::new(BTreeSet::new());
     define_calls!($, comparison, client, arguments);
-    let (token, key) = (&Token::new("secret"), &client.new_key());
-    let (venue, event, showtime) =
-        (&VenueId::from("venue_1"), &EventId::from("event_1"), &ShowtimeId::from("showtime_1"));
-    let (ticket, hold, order) = (&TicketId::from("ticket_1"), &HoldId::from("hold_1"), &OrderId::from("order_1"));
+    let token = &Token::new("secret");
+    let key = &client.new_key();
+    let venue = &VenueId::from("venue_1");
+    let event = &EventId::from("event_1");
+    let showtime = &ShowtimeId::from("showtime_1");
+    let ticket = &TicketId::from("ticket_1");
+    let hold = &HoldId::from("hold_1");
+    let order = &OrderId::from("order_1");
     let text = || "a b&c".to_owned();
-    let (seats, time) = (&[text()][..], OffsetDateTime::UNIX_EPOCH);
+    let seats = &[text()][..];
+    let time = OffsetDateTime::UNIX_EPOCH;
     let money = || Money { amount: 5, currency: "EUR".to_owned() };
 
     let filter = EventFilter {
@@ -73,7 +79,8 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
     }
 
     let choices = || vec![TicketChoice::seat(text(), 1), TicketChoice::area(text(), 2, 1)];
-    let (basket, named) = (CounterBasket::new(hold.clone()), HoldRequest::Seats { seats: seats.to_vec() });
+    let basket = CounterBasket::new(hold.clone());
+    let named = HoldRequest::Seats { seats: seats.to_vec() };
     let typed = with!(basket.clone(), tickets: choices());
     let discounted = with!(typed.clone(), promo_code: Some(text()));
     let invoiced = CounterSale::new(discounted.clone(), money(), CounterSaleMethod::Invoice);
@@ -262,7 +269,8 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
         save_promo_code(token, showtime, &promo, key);
     }
 
-    let (bare_phase, hall) = (vestibule_client::NewPhase::new("General sale", time), &VenueId::from("venue_1"));
+    let bare_phase = vestibule_client::NewPhase::new("General sale", time);
+    let hall = &VenueId::from("venue_1");
     let rules = with!(vestibule_client::EntryRulesChange::default(), admits: Some(vestibule_client::Audience::Provider), provider: Some(text()), proof_of_work: Some(true));
     let phase = with!(bare_phase.clone(), entry: Some(rules), prices: BTreeMap::from([(text(), money())]), max_seats_per_buyer: Some(2), rate_per_minute: Some(5));
     let added = with!(vestibule_client::AddedSeats::default(), section: text(), row: text(), numbers: vec![text()]);
@@ -373,7 +381,8 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
         accessible_opens_hours: Some(None),
     );
     let any_round = with!(SaleChange::default(), beacon: Some(Some(NewBeacon::new("drand"))));
-    let (prices, others) = (BTreeMap::from([(text(), money())]), || vec![showtime.clone()]);
+    let prices = BTreeMap::from([(text(), money())]);
+    let others = || vec![showtime.clone()];
     let new_showtime = &NewShowtime {
         event_id: event.clone(),
         venue_id: venue.clone(),
@@ -602,7 +611,8 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
         bounces(token, order);
     }
 
-    let (endpoint, delivery) = (&EndpointId::from("endpoint_1"), &DeliveryId::from("delivery_1"));
+    let endpoint = &EndpointId::from("endpoint_1");
+    let delivery = &DeliveryId::from("delivery_1");
     let change = with!(EndpointChange::default(), url: Some(text()), events: Some(vec![text()]), enabled: Some(true));
     calls! {
         add_endpoint(token, &NewEndpoint::new(text(), vec![text()]), key);
@@ -671,7 +681,8 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
         doors_minutes: Some(Some(1)), age_min: Some(Some(1)), picture_text: Some(Some(text())));
     let wording_change = &with!(WordingChange::default(), subject: Some(text()), text: Some(text()));
     let transfer_change = &with!(TransferTermsChange::default(), days: Some(7), until: Some(time));
-    let (limit, cursor) = (Some(1), Some("next"));
+    let limit = Some(1);
+    let cursor = Some("next");
     calls! {
         venue_settings(token, venue);
         change_venue_if(token, venue, &VenueChange::default(), 1, key);

@@ -8,12 +8,18 @@ use time::OffsetDateTime;
 use vestibule_client::*;
 
 pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
-    let (client, arguments) = (&comparison.client.clone(), &RefCell::new(BTreeSet::new()));
+    let client = &comparison.client.clone();
+    let arguments = &RefCell::new(BTreeSet::new());
     define_calls!($, comparison, client, arguments);
-    let (token, key) = (&Token::new("secret"), &client.new_key());
-    let (showtime, organisation) = (&ShowtimeId::from("showtime_1"), &OrganisationId::from("organisation_1"));
-    let (email, word, text) = ("ann@example.org", "a b&c", || "a b&c".to_owned());
-    let (limit, cursor) = (Some(1), Some("next"));
+    let token = &Token::new("secret");
+    let key = &client.new_key();
+    let showtime = &ShowtimeId::from("showtime_1");
+    let organisation = &OrganisationId::from("organisation_1");
+    let email = "ann@example.org";
+    let word = "a b&c";
+    let text = || "a b&c".to_owned();
+    let limit = Some(1);
+    let cursor = Some("next");
 
     let account_change = &with!(AccountChange::default(), name: Some(text()), language: Some(text()),
         reminders: Some(true), messages: Some(true));
@@ -48,7 +54,8 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
         leave_organisation(token, organisation);
     }
 
-    let (member, api_key) = (&UserId::from("member_1"), &ApiKeyId::from("key_1"));
+    let member = &UserId::from("member_1");
+    let api_key = &ApiKeyId::from("key_1");
     let new_key = &with!(NewApiKey::new(word, &["orders"], OffsetDateTime::UNIX_EPOCH),
         showtime_ids: vec![showtime.clone()], redirect_uris: vec![text()]);
     let organisation_change = &with!(OrganisationChange::default(), name: Some(text()), closed: Some(true));
@@ -89,7 +96,8 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
         code_challenge: text(), state: Some(text()), nonce: Some(text()));
     let rules = &with!(EntryRulesChange::default(), admits: Some(Audience::Provider), provider: Some(text()),
         proof_of_work: Some(true));
-    let (codes, ids) = (&[text()][..], &[InvitationCodeId::from("code_1")][..]);
+    let codes = &[text()][..];
+    let ids = &[InvitationCodeId::from("code_1")][..];
     calls! {
         openid_configuration();
         authorize(sign_in);

@@ -64,7 +64,8 @@ fn openapi_document() -> Value {
 
 #[tokio::test]
 async fn client_matches_openapi_document() {
-    let (found, excepted) = (differences(&openapi_document()).await, allowed_differences());
+    let found = differences(&openapi_document()).await;
+    let excepted = allowed_differences();
     assert!(!excepted.iter().any(|it| it.starts_with("no call for")), "the client must cover every operation");
     let new: Vec<_> = found.difference(&excepted).collect();
     let needless: Vec<_> = excepted.difference(&found).collect();

@@ -101,7 +101,8 @@ impl<'a> Schema<'a> {
             };
             let pointer = format!("{pointer}/{key}");
             let value = form.fill(&pointer, locations);
-            let (is_nullable, values) = (schema.validate(&Value::Null).is_ok(), list(&form.json["enum"]).to_vec());
+            let is_nullable = schema.validate(&Value::Null).is_ok();
+            let values = list(&form.json["enum"]).to_vec();
             locations.push(ExampleValue {
                 pointer,
                 name,

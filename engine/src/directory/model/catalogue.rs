@@ -88,7 +88,8 @@ impl Model {
         if name == args.name {
             return Ok(Outcome::Stored { version });
         }
-        let (name, version) = (args.name.clone(), version + 1);
+        let name = args.name.clone();
+        let version = version + 1;
         self.organisations[index_of(organisation.0)] = OrganisationRecord { organisation, name, version };
         self.emit(Event::OrganisationUpdated { organisation });
         Ok(Outcome::Stored { version })
@@ -147,7 +148,8 @@ impl Model {
     pub(super) fn describe_venue(&mut self, args: &DescribeVenue) -> Result<Outcome, Refusal> {
         check_len("timeZone", &args.time_zone, 1, 64)?;
         let venue = self.venues.get_mut(index_of(args.venue.0)).ok_or(Refusal::NoSuchVenue)?;
-        let (version, zone) = (venue.record.seat_map_version, Some(args.time_zone.clone()));
+        let version = venue.record.seat_map_version;
+        let zone = Some(args.time_zone.clone());
         if venue.time_zone != zone {
             venue.time_zone = zone;
             self.emit(Event::VenueUpdated { venue: args.venue, version });
@@ -161,7 +163,8 @@ impl Model {
         check_capacity("events", self.events.len(), self.bounds.events_max)?;
         self.last_event_number += 1;
         let event = EventId(self.last_event_number);
-        let (organisation, details) = (args.organisation, args.details.clone());
+        let organisation = args.organisation;
+        let details = args.details.clone();
         self.events.insert(event, EventEntry { event, organisation, version: 1, details });
         self.emit(Event::EventCreated { event });
         Ok(Outcome::EventStored { event, version: 1 })
@@ -215,7 +218,8 @@ impl Model {
         if venue.organisation != organisation {
             return Err(Refusal::NoSuchVenue);
         }
-        let (count, wanted) = (args.prices.len(), venue.map.categories.len());
+        let count = args.prices.len();
+        let wanted = venue.map.categories.len();
         if count != wanted {
             return Err(bounds("prices", format!("{count} prices for {wanted} categories")));
         }

@@ -122,7 +122,9 @@ impl Model {
         let Some(mut node) = self.nodes.get(&args.node).cloned() else {
             check_version(args.expected_version, 0)?;
             check_capacity("nodes", self.nodes.len(), self.bounds.nodes_max)?;
-            let (node, address, state) = (args.node, args.address.clone(), NodeState::Active);
+            let node = args.node;
+            let address = args.address.clone();
+            let state = NodeState::Active;
             let incarnation = args.incarnation;
             self.nodes.insert(node, NodeRecord { node, address, incarnation, state, version: 1 });
             self.emit(Event::NodeChanged { node, state });
@@ -228,7 +230,8 @@ impl Model {
         let before = self.placements.get(&args.group).cloned();
         let version = before.as_ref().map_or(0, |placement| placement.version);
         check_version(args.expected_version, version)?;
-        let (group, mut voters) = (args.group, args.voters.clone());
+        let group = args.group;
+        let mut voters = args.voters.clone();
         voters.sort();
         if before.is_some_and(|placement| placement.voters == voters) {
             return Ok(Outcome::Stored { version });

@@ -77,7 +77,8 @@ impl Model {
         if draft.event.is_none() && args.event.is_none() {
             return Err(Refusal::NoSuchEvent);
         }
-        let (given, wanted) = (args.prices.len(), venue.map.categories.len());
+        let given = args.prices.len();
+        let wanted = venue.map.categories.len();
         if given != wanted {
             return Err(bounds("prices", format!("{given} prices for {wanted} categories")));
         }
@@ -94,7 +95,8 @@ impl Model {
             Some(event) => event,
             None => {
                 self.last_event_number += 1;
-                let (event, details) = (EventId(self.last_event_number), args.event.clone().unwrap());
+                let event = EventId(self.last_event_number);
+                let details = args.event.clone().unwrap();
                 let organisation = draft.organisation;
                 self.events.insert(event, EventEntry { event, organisation, version: 1, details });
                 self.emit(Event::EventCreated { event });

@@ -99,7 +99,8 @@ impl Model {
 
     pub(super) fn store_reply(&mut self, envelope: &Envelope<DirectoryCommand>, reply: &Reply) {
         if let Some(id) = envelope.request {
-            let (command, result) = (envelope.command.clone(), reply.result.clone());
+            let command = envelope.command.clone();
+            let result = reply.result.clone();
             let len = (16 + 16 + 8 + codec::encode(&result).len()) as u64;
             self.idempotency_records.push(IdempotencyRecord { id, at: self.now, command, result, len });
         }
@@ -152,7 +153,8 @@ impl Model {
 
     pub(super) fn set_limits(&mut self, args: &SetLimits) -> Result<Outcome, Refusal> {
         const DAY: u64 = 86_400_000;
-        let (age_max, age_min) = (args.request_age_max.map(|age| age.0), args.event_age_min.map(|age| age.0));
+        let age_max = args.request_age_max.map(|age| age.0);
+        let age_min = args.event_age_min.map(|age| age.0);
         let mut limits = self.limits;
         for (index, (field, given, min, max)) in [
             ("requestsMax", args.requests_max, 1_000, 100_000_000),
@@ -173,7 +175,8 @@ impl Model {
         if limits != self.limits {
             self.limits = limits;
             let [requests_max, request_age_max, event_age_min, events_max, tickets_max] = limits;
-            let (request_age_max, event_age_min) = (Millis(request_age_max), Millis(event_age_min));
+            let request_age_max = Millis(request_age_max);
+            let event_age_min = Millis(event_age_min);
             self.emit(Event::LimitsChanged { requests_max, request_age_max, event_age_min, events_max, tickets_max });
         }
         Ok(Outcome::Done)

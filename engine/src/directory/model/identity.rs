@@ -8,7 +8,8 @@ fn check_email(email: &str) -> Result<(), Refusal> {
     check_len("email", email, 3, 254)?;
     // Requires an `@` with text on both sides, and no invisible characters.
     let is_inside = email.char_indices().any(|(index, letter)| {
-        let (before, after) = (&email[..index], &email[index + letter.len_utf8()..]);
+        let before = &email[..index];
+        let after = &email[index + letter.len_utf8()..];
         letter == '@' && before.chars().any(|c| c != '@') && after.chars().any(|c| c != '@')
     });
     if !is_inside || email.chars().any(|letter| letter.is_whitespace() || letter.is_control()) {

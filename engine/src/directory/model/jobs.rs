@@ -24,7 +24,8 @@ impl Model {
         self.organisation(organisation)?;
         let own: Vec<_> = self.jobs.iter().filter(|job| job.organisation == organisation).collect();
         let is_exclusive = options.contains(&JobOption::Exclusive);
-        let (known, moved) = (self.showtimes.len(), first.as_ref().and_then(FirstCommand::as_move).cloned());
+        let known = self.showtimes.len();
+        let moved = first.as_ref().and_then(FirstCommand::as_move).cloned();
         let is_replaced = self.successors.iter().any(|it| Some(it.0) == moved.as_ref().map(|moved| moved.showtime));
         if is_replaced || is_exclusive && own.iter().any(|job| job.is_exclusive) {
             return Err(Refusal::InUse);

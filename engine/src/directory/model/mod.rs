@@ -260,7 +260,9 @@ impl Model {
 
     /// Records an event and links it to the one before.
     fn emit(&mut self, event: Event) {
-        let (sequence, at, showtime) = (self.records.len() as u64 + 1, self.now, None::<ShowtimeId>);
+        let sequence = self.records.len() as u64 + 1;
+        let at = self.now;
+        let showtime = None::<ShowtimeId>;
         let mut hash = Sha256::new();
         hash.update(self.records.last().map_or([0; 32], |last| last.chain));
         let bytes = codec::encode(&(sequence, at, showtime, &event));

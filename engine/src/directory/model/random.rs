@@ -94,7 +94,8 @@ impl CatalogueCache {
     }
 
     fn add(&mut self, part: CataloguePart) -> bool {
-        (self.history, self.planned) = (part.history, part.planned);
+        self.history = part.history;
+        self.planned = part.planned;
         self.events.extend(part.events.into_iter().map(|event| (event.entry.event, event)));
         part.has_more
     }
@@ -200,7 +201,8 @@ impl MachineAndModel {
         require_equal("copied events", &self.copy.events.values().cloned().collect(), &events)?;
         require_equal("copied plans", &self.copy.planned, &planned)?;
         for question in self.model.all_queries(&mut self.dice) {
-            let (answer, wanted) = (self.directory.query(&question), self.model.answer(&question));
+            let answer = self.directory.query(&question);
+            let wanted = self.model.answer(&question);
             if answer != wanted {
                 return require_equal(&format!("{question:?}"), &answer, &wanted);
             }
@@ -215,7 +217,8 @@ impl MachineAndModel {
 /// Shrinks a failing run by removing steps while it still fails.
 fn shrink(mut moves: Vec<RunStep>, mut reason: String, bounds: Bounds) -> (Vec<RunStep>, String) {
     let fails = |moves: &[RunStep]| {
-        let (mut pair, mut tally) = (MachineAndModel::new(bounds), Coverage::default());
+        let mut pair = MachineAndModel::new(bounds);
+        let mut tally = Coverage::default();
         let play = |(index, step)| pair.run_step(step, &mut tally).err().map(|reason| (index, reason));
         moves.iter().enumerate().find_map(play)
     };
@@ -228,7 +231,8 @@ fn shrink(mut moves: Vec<RunStep>, mut reason: String, bounds: Bounds) -> (Vec<R
             match fails(&fewer) {
                 Some((index, why)) => {
                     fewer.truncate(index + 1);
-                    (moves, reason) = (fewer, why);
+                    moves = fewer;
+                    reason = why;
                 }
                 None => from += chunk,
             }
@@ -367,11 +371,13 @@ impl CommandGenerator {
                 let mut again = earlier.clone();
                 match &mut again.command {
                     DirectoryCommand::CreateUser(args) => {
-                        (args.user, args.password_hash) = (UserId(dice.below(9).into()), "drawn anew".into());
+                        args.user = UserId(dice.below(9).into());
+                        args.password_hash = "drawn anew".into();
                         args.name.extend(dice.one_in(9).then_some('!'));
                     }
                     DirectoryCommand::ScheduleShowtime(args) => {
-                        (args.draw_secret, args.seat_map_version) = ([77; 32], dice.one_in(2).then_some(1));
+                        args.draw_secret = [77; 32];
+                        args.seat_map_version = dice.one_in(2).then_some(1);
                         args.starts_at.0 += u64::from(dice.one_in(9));
                     }
                     DirectoryCommand::PublishDraft(args) => args.dates.clear(),

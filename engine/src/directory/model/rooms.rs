@@ -26,7 +26,8 @@ impl Model {
                 if self.rooms.iter().any(|it| it.room == room) {
                     return Err(Refusal::AlreadyExists);
                 }
-                let (run, previous_secret) = (self.next_run()?, None);
+                let run = self.next_run()?;
+                let previous_secret = None;
                 let own = self.rooms.iter().filter(|it| it.organisation == organisation).count();
                 check_capacity("rooms of the organisation", own, self.bounds.organisation_rooms_max)?;
                 check_capacity("rooms", self.rooms.len(), self.bounds.rooms_max)?;
@@ -49,7 +50,8 @@ impl Model {
             RoomChange::Update { expected_version, settings, sale } => {
                 let at = at?;
                 check_version(expected_version, self.rooms[at].version)?;
-                (self.rooms[at].settings, self.rooms[at].sale) = (settings, sale);
+                self.rooms[at].settings = settings;
+                self.rooms[at].sale = sale;
                 at
             }
             RoomChange::RotateSecret { secret, keeps_previous } => {
@@ -59,9 +61,12 @@ impl Model {
                 at
             }
             RoomChange::StartRun { sale, draw_secret } => {
-                let (at, run) = (at?, self.next_run()?);
+                let at = at?;
+                let run = self.next_run()?;
                 self.last_showtime_number += 1;
-                (self.rooms[at].run, self.rooms[at].sale, self.rooms[at].draw_secret) = (run, sale, draw_secret);
+                self.rooms[at].run = run;
+                self.rooms[at].sale = sale;
+                self.rooms[at].draw_secret = draw_secret;
                 at
             }
             RoomChange::Delete => {

@@ -123,7 +123,8 @@ impl Model {
         let free = if self.level < 3 { 0 } else { self.groups / self.bounds.groups_per_free };
         let mut chosen: Vec<GroupChoice> = Vec::new();
         while chosen.len() < count + draft.iter().len() {
-            let (mut usual, kept) = (self.groups_with_capacity(draft, &chosen), self.reserved_groups(&chosen));
+            let mut usual = self.groups_with_capacity(draft, &chosen);
+            let kept = self.reserved_groups(&chosen);
             let load = |group: GroupId| self.load(group.0) + self.pending_count(group, draft, &chosen) as u64;
             usual.sort_by_key(|&group| (kept.contains(&group), group.0 + free > self.groups, load(group)));
             let usual = draft.filter(|_| chosen.is_empty()).map(|draft| draft.group()).or(usual.first().copied());

@@ -10,7 +10,9 @@ impl Model {
         let DirectoryCommand::Staff(args) = command else { return Ok(None) };
         let has_organisation =
             &|organisation| self.organisations.iter().any(|record| record.organisation == organisation);
-        let (now, groups, keys_version) = (self.now, self.groups, self.keys_version);
+        let now = self.now;
+        let groups = self.groups;
+        let keys_version = self.keys_version;
         let outcome = self.roster.execute(
             args,
             &DirectoryContext {
@@ -23,14 +25,17 @@ impl Model {
             },
         )?;
         if let StaffCommand::TurnKeys(args) = &**args {
-            (self.keys, self.keys_version) = (args.keys.clone(), keys_version + 1);
+            self.keys = args.keys.clone();
+            self.keys_version = keys_version + 1;
             self.emit(Event::TokenKeysInstalled);
         }
         Ok(Some(outcome))
     }
 
     pub(super) fn answer_staff(&self, query: &StaffQuery) -> StaffAnswer {
-        let (now, groups, keys_version) = (self.now, self.groups, self.keys_version);
+        let now = self.now;
+        let groups = self.groups;
+        let keys_version = self.keys_version;
         let around = DirectoryContext {
             now,
             rules: crate::Rules::at(self.level),

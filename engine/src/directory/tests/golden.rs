@@ -63,7 +63,8 @@ fn row_encoding_matches_level_3() {
 #[test]
 fn commands_report_their_minimum_level() {
     for command in samples() {
-        let (number, needs) = (codec::encode(&command)[0], Directory::needs(&command));
+        let number = codec::encode(&command)[0];
+        let needs = Directory::needs(&command);
         assert_eq!(number >= 26, needs.program >= 2, "{command:?} needs {needs:?}");
     }
 }

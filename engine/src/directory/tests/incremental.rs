@@ -30,12 +30,16 @@ fn search(text: &str) -> DirectoryQuery {
 fn search_runs_in_short_steps() {
     let directory = large_directory();
     for (text, found) in [("nowhere", 0), ("EVENING 2000", 1), (&*format!("{}nowhere", "e ".repeat(400)), 0)] {
-        let (mut step, mut step_count) = (directory.look(&search(text)), 1);
+        let mut step = directory.look(&search(text));
+        let mut step_count = 1;
         let events = loop {
             match step {
                 QueryStep::Answer(DirectoryAnswer::Events { events, .. }) => break events,
                 QueryStep::Answer(other) => panic!("{other:?}"),
-                QueryStep::More(rest) => (step, step_count) = (rest(&directory), step_count + 1),
+                QueryStep::More(rest) => {
+                    step = rest(&directory);
+                    step_count = step_count + 1;
+                }
             }
         };
         assert_eq!(events.len(), found);

@@ -122,7 +122,8 @@ pub(super) fn layout(name: &str) -> Arc<SeatMap> {
 /// Parses a key such as `r1/rs256`. A trailing slash gives an empty key.
 pub(super) fn key(text: &str) -> TokenKey {
     let mut parts = text.split('/');
-    let (kid, algorithm) = (parts.next().unwrap_or_default(), parts.next());
+    let kid = parts.next().unwrap_or_default();
+    let algorithm = parts.next();
     let algorithm = match algorithm {
         Some("rs256") => KeyAlgorithm::Rs256,
         Some("ed25519") => KeyAlgorithm::Ed25519,
@@ -150,9 +151,12 @@ pub(super) fn showtime_id(text: &str) -> ShowtimeId {
 }
 
 fn show_showtime(record: &ShowtimeRecord) -> String {
-    let (group, number) = (record.showtime.group(), record.showtime.counter());
+    let group = record.showtime.group();
+    let number = record.showtime.counter();
     let ShowtimeRecord { venue, event, seat_map_version, state, version, .. } = record;
-    let (venue, event, secret) = (venue.0, event.0, record.draw_secret[0]);
+    let venue = venue.0;
+    let event = event.0;
+    let secret = record.draw_secret[0];
     format!(
         "{group}/{number} of event{event} in venue{venue} as of {seat_map_version}, secret {secret}, {state} v{version}"
     )
@@ -188,14 +192,17 @@ fn show(answer: &DirectoryAnswer) -> String {
     match answer {
         DirectoryAnswer::Venue(venue) => venue.as_ref().map_or("none".into(), |venue| {
             let VenueRecord { venue, organisation, name, city, country, version, seat_map_version, map } = &**venue;
-            let (venue, organisation, areas) = (venue.0, organisation.0, map.areas.len());
+            let venue = venue.0;
+let organisation = organisation.0;
+let areas = map.areas.len();
             format!("venue{venue} of org{organisation} {name}|{city}|{country} map {seat_map_version}, {areas} areas, v{version}")
         }),
         DirectoryAnswer::PassKeys(keys) => show_pass_keys(keys),
         DirectoryAnswer::Staff(answer) => format!("{answer:?}"),
         DirectoryAnswer::VenueDetails(venue) => venue.as_ref().map_or("none".into(), |venue| {
             let VenueDetails { venue, organisation, name, city, country, time_zone } = &**venue;
-            let (venue, organisation) = (venue.0, organisation.0);
+            let venue = venue.0;
+let organisation = organisation.0;
             let zone = time_zone.as_deref().unwrap_or("no zone");
             format!("venue{venue} of org{organisation} {name}|{city}|{country}|{zone}")
         }),
@@ -249,7 +256,9 @@ fn show(answer: &DirectoryAnswer) -> String {
         DirectoryAnswer::NodeNames(names) => show_list(&Vec::from_iter(names), |(node, name)| format!("{node} {name}")),
 DirectoryAnswer::Jobs(jobs) => show_list(jobs, |job| format!("{} {}", job.number, job.payload)),
         DirectoryAnswer::Rooms(rooms) => show_list(rooms, |room| {
-            let (name, run, version) = (&room.settings.name, room.run, room.version);
+            let name = &room.settings.name;
+let run = room.run;
+let version = room.version;
             let previous = room.previous_secret.map(|(secret, _)| format!(" after {}", secret.0[0])).unwrap_or_default();
             format!("{name} in {}/{}, secret {}{previous} v{version}", run.group(), run.counter(), room.secret.0[0])
         }),
@@ -332,7 +341,8 @@ impl World {
     /// Runs one line.
     fn run(&mut self, left: &str) -> String {
         let words: Vec<&str> = left.split_whitespace().collect();
-        let (at, verb) = (millis(words[0]), words[1]);
+        let at = millis(words[0]);
+        let verb = words[1];
         if verb == "repeat" {
             // `0s repeat 3 found {}` substitutes 1, 2 and 3 for the braces, and returns the last answer.
             let count: u64 = words[2].parse().unwrap();
@@ -346,7 +356,8 @@ impl World {
 
     fn run_once(&mut self, at: u64, line: &str) -> String {
         let words: Vec<&str> = line.split_whitespace().collect();
-        let (verb, words) = (words[0], LineArgs::parse(&words[1..]));
+        let verb = words[0];
+        let words = LineArgs::parse(&words[1..]);
         match verb {
             "show" => self.show(&words),
             "restart" => {
@@ -407,7 +418,8 @@ impl World {
             }),
             "showtimes" => DirectoryQuery::Showtimes(EventId(words.id("event"))),
             "map" => {
-                let (venue, version) = (VenueId(words.id("venue")), words.number("version").unwrap_or(1));
+                let venue = VenueId(words.id("venue"));
+                let version = words.number("version").unwrap_or(1);
                 DirectoryQuery::SeatMap { venue, version }
             }
             "draft" => DirectoryQuery::Draft(showtime_id(&words.plain[1])),

@@ -181,7 +181,8 @@ fn emails_are_rate_limited_per_address() {
 #[test]
 fn second_factor_is_required_and_codes_are_single_use() {
     let mut bench = Harness::confirmed();
-    let (app, wrong) = (Some(Authenticator { secret: [1; 20], step: 5 }), denied(Denial::Credentials));
+    let app = Some(Authenticator { secret: [1; 20], step: 5 });
+    let wrong = denied(Denial::Credentials);
     let passkey = Passkey { id: 1, key: vec![1], count: 3, device: String::new(), added_at: Timestamp(0) };
     for change in [SetAuthenticator(app.clone(), 1), SetRecovery(vec![1, 2]), AddPasskey(passkey.clone(), 1)] {
         bench.change(change).unwrap();
@@ -205,7 +206,8 @@ fn second_factor_is_required_and_codes_are_single_use() {
 #[test]
 fn email_address_claim_is_exclusive_and_expires() {
     let mut bench = Harness::confirmed();
-    let (new, now) = ("new@example.org", Timestamp(MINUTE));
+    let new = "new@example.org";
+    let now = Timestamp(MINUTE);
     let key = AddressKey::of_mail(new);
     let step = |step| IdentityCommand::Address(key, step);
     assert_eq!(bench.submit_identity(step(AddressStep::Claim(account_id(1)))), stored(MINUTE));

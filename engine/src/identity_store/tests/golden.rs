@@ -19,13 +19,23 @@ fn format_all_variants<T: Serialize + DeserializeOwned + std::fmt::Debug + Parti
 #[test]
 #[rustfmt::skip]
 fn identity_encoding_matches_level_3() {
-    let (user, key, at, show, organisation) = (UserId(1), AddressKey(2), Timestamp(3), ShowtimeId(4), OrganisationId(5));
-    let (text, exact, why, rank) = (|| "t".to_owned(), ExactAddress(6), Purpose::Reset, MemberRole::Staff);
-    let (login, hash) = (|| Login { key, provider: text() }, || password(1));
-    let (app, args) = (Some(Authenticator { secret: [1; 20], step: 7 }), registration(1, "a@b"));
+    let user = UserId(1);
+let key = AddressKey(2);
+let at = Timestamp(3);
+let show = ShowtimeId(4);
+let organisation = OrganisationId(5);
+    let text = || "t".to_owned();
+let exact = ExactAddress(6);
+let why = Purpose::Reset;
+let rank = MemberRole::Staff;
+    let login = || Login { key, provider: text() };
+let hash = || password(1);
+    let app = Some(Authenticator { secret: [1; 20], step: 7 });
+let args = registration(1, "a@b");
     let passkey = Passkey { id: 7, key: vec![8], count: 9, device: text(), added_at: at };
     let new = NewSession { former: Some(user), ..session(7) };
-    let (gate, erasure) = (Gate { admits: SaleAudience::Shop, needs_work: true }, Erasure::Account(user));
+    let gate = Gate { admits: SaleAudience::Shop, needs_work: true };
+let erasure = Erasure::Account(user);
     let shown = Credentials { address: Some(key), logins: vec![login()], shop: Some(organisation), code: Some(7), has_worked: true };
     let tries = { let mut tries = AttemptThrottle::default(); tries.record_attempt(at).unwrap(); tries };
     let address = AddressRecord { owner: Some((user, at)), newcomer: Some((UserId(7), at)), tries, mails_whole_at: Timestamp(8) };

@@ -141,7 +141,8 @@ fn completed_audit_entry_is_immutable() {
 
 #[test]
 fn oldest_audit_entries_are_evicted() {
-    let (mut audit_entries, other) = (AuditLog::default(), OrganisationId(2));
+    let mut audit_entries = AuditLog::default();
+    let other = OrganisationId(2);
     let subjects: Vec<String> = (0..499).map(|number| number.to_string()).collect();
     let audit_entry = AuditEntry {
         at: Timestamp(1),

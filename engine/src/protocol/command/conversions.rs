@@ -98,7 +98,10 @@ impl CreateOrder {
     /// The command of an earlier level that places the same order, without its language and payment. A retry is
     /// recognised by that command, so that it also replays across an upgrade.
     pub fn placement(&self) -> ShardCommand {
-        let (order, mut name, mut reference, mut priced) = (self.order.clone(), None, None, None);
+        let order = self.order.clone();
+        let mut name = None;
+        let mut reference = None;
+        let mut priced = None;
         for option in self.options.iter().cloned() {
             match option {
                 OrderOption::Name(text) => name = Some(text),

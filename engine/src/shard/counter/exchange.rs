@@ -63,11 +63,13 @@ impl Shard {
         let rule = stored.and_then(|it| it.promo_rule.as_ref());
         let (mut effect, mut limits) = rule.cloned().unwrap_or((current, PromoLimits::default()));
         // The other lines keep their share of the code, even if they were refunded.
-        let (mut listed, mut discounted) = (0, 0);
+        let mut listed = 0;
+        let mut discounted = 0;
         for (line_id, it) in self.unexchanged_prices(order.order) {
             let share = stored.and_then(|it| it.promo_shares.get(&line_id).copied()).unwrap_or(it.discount);
             if old.contains(&line_id) {
-                (listed, discounted) = (listed + it.price + it.discount, discounted + share);
+                listed = listed + it.price + it.discount;
+                discounted = discounted + share;
             } else if share > 0 {
                 limits.tickets_max = limits.tickets_max.map(|max| max.saturating_sub(1));
                 if let PromoEffect::Amount(unused) = &mut effect {
@@ -121,8 +123,8 @@ impl Shard {
         let is_gift = new.lines.len() > prices.len() || new.lines.iter().any(|it| it.price == 0);
         let more_discount = if is_gift { (new.discount.amount - old_discount).max(0) } else { 0 };
         // A ticket of a free type that only moves was counted when it was sold.
-        let (showtime, was_free) =
-            (self.showtime(order.showtime)?, prices.iter().filter(|it| it.1.price + it.1.discount == 0));
+        let showtime = self.showtime(order.showtime)?;
+        let was_free = prices.iter().filter(|it| it.1.price + it.1.discount == 0);
         let counted: i64 =
             was_free.map(|it| showtime.prices_of(args.hold)[usize::from(showtime.category_of(it.0).0)].amount).sum();
         let given_away = more_discount + (self.value_of_free_types(args.hold, &new) - counted).max(0);
@@ -134,7 +136,8 @@ impl Shard {
 
     pub(crate) fn exchange_seats(&mut self, args: &ExchangeSeats, events: &mut Events) -> Result<Outcome, Refusal> {
         let checked = self.quote_exchange(&args.exchange)?;
-        let (given_away, CheckedExchange { quote, old, .. }) = (checked.given_away(args.settlement), checked);
+        let given_away = checked.given_away(args.settlement);
+        let CheckedExchange { quote, old, .. } = checked;
         let promo_shares: Vec<i64> = quote.new.lines.iter().map(|it| it.discount).collect();
         let ExchangeQuote { mut new, old: old_price, mut difference } = quote;
         require_amount(args.expected_difference, difference)?;
@@ -149,7 +152,9 @@ impl Shard {
                 None
             }
         };
-        let (id, payment, order) = (args.exchange.order, args.payment_id, self.order(args.exchange.order)?);
+        let id = args.exchange.order;
+        let payment = args.payment_id;
+        let order = self.order(args.exchange.order)?;
         if tender.is_some() {
             self.check_new_transaction(order, payment, difference.amount < 0)?;
         }
@@ -163,7 +168,8 @@ impl Shard {
         self.check_entry_limit(id)?;
         self.check_generations_left(id)?;
 
-        let (showtime, credited) = (order.showtime, old_price.amount.min(net_captured(order)));
+        let showtime = order.showtime;
+        let credited = old_price.amount.min(net_captured(order));
         let voided: Vec<LineId> = old.iter().map(|it| it.0).collect();
         let documented = self.issue_credit_note(id, credited, &old);
         self.release_unordered_hold(args.exchange.hold, events);
@@ -187,7 +193,8 @@ impl Shard {
         }
         let method = tender.map_or(CounterMethod::NoPayment, CounterMethod::Tender);
         let amount = if tender.is_some() { difference } else { Money::zero(difference.currency) };
-        let (kind, tickets) = (CounterEntryKind::Exchange, added.len() as i32 - voided.len() as i32);
+        let kind = CounterEntryKind::Exchange;
+        let tickets = added.len() as i32 - voided.len() as i32;
         self.append_entry(id, NewEntry { clerk: args.clerk, kind, method, amount, tickets, payment });
         events.push(showtime, Event::SeatsExchanged { order: id, voided, added, difference });
         Ok(self.ordered(id))
@@ -200,7 +207,8 @@ impl Shard {
         let places: Places = added.iter().copied().collect();
         let order = self.order_mut(id);
         order.places = apply_place_changes(&order.places, &places, &Places::default());
-        let (showtime_id, user) = (order.showtime, order.user);
+        let showtime_id = order.showtime;
+        let user = order.user;
         let showtime = self.showtime_mut(showtime_id);
         showtime.hold(&places);
         showtime.sell(&places);
@@ -220,7 +228,8 @@ impl Shard {
         tender: Option<Tender>,
         events: &mut Events,
     ) {
-        let (showtime, at) = (self.order_mut(id).showtime, self.state.now);
+        let showtime = self.order_mut(id).showtime;
+        let at = self.state.now;
         if let (Some(tender), 1..) = (tender, difference.amount) {
             let outcome = PaymentOutcome::Succeeded;
             self.append_payment(id, None, PaymentView { payment, outcome, amount: difference, at, refund: false });

@@ -86,7 +86,8 @@ impl Shard {
         self.check_entry_limit(order)?;
 
         let outcome = self.record_own_refund(&refund, events)?;
-        let (kind, method) = (CounterEntryKind::Refund, CounterMethod::Tender(tender));
+        let kind = CounterEntryKind::Refund;
+        let method = CounterMethod::Tender(tender);
         self.append_entry(order, NewEntry { clerk, kind, method, amount: negated(amount), tickets: 0, payment });
         Ok(outcome)
     }
@@ -119,7 +120,8 @@ impl Shard {
             events,
         )?;
         self.put_counter_payment(id, payment, amount, tender);
-        let (kind, method) = (CounterEntryKind::Sale, CounterMethod::Tender(tender));
+        let kind = CounterEntryKind::Sale;
+        let method = CounterMethod::Tender(tender);
         self.append_entry(id, NewEntry { clerk, kind, method, amount, tickets: 0, payment });
         Ok(self.ordered(id))
     }
@@ -149,7 +151,8 @@ impl Shard {
         };
         if let Some(&CounterEntry { clerk, method, amount, .. }) = self.counter.entries_of(order).iter().find(is_payout)
         {
-            let (kind, amount) = (CounterEntryKind::Reversal, negated(amount));
+            let kind = CounterEntryKind::Reversal;
+            let amount = negated(amount);
             self.append_entry(order, NewEntry { clerk, kind, method, amount, tickets: 0, payment: refund });
         }
     }
@@ -205,7 +208,8 @@ impl Shard {
 
     fn append_entry(&mut self, order: OrderId, entry: NewEntry) -> &mut CounterRecord {
         let NewEntry { clerk, kind, method, amount, tickets, payment } = entry;
-        let (showtime, at) = (self.order(order).expect("the caller found the order").showtime, self.state.now);
+        let showtime = self.order(order).expect("the caller found the order").showtime;
+        let at = self.state.now;
         let cursor = CounterCursor { at, order: order.counter(), index: self.counter.entries_of(order).len() as u32 };
         self.counter.index.insert((self.showtimes[&showtime].organisation(), cursor));
         if cursor.index == 0 {
@@ -226,7 +230,8 @@ impl Shard {
     pub(super) fn counter_page(&self, filter: &CounterFilter) -> CounterPage {
         let first = CounterCursor { at: filter.from, order: 0, index: 0 };
         let start = Bound::Excluded((filter.organisation, filter.after.map_or(first, |after| after.max(first))));
-        let (mut page, mut budget) = (CounterPage::default(), QueryBudget::new(&self.state.bounds));
+        let mut page = CounterPage::default();
+        let mut budget = QueryBudget::new(&self.state.bounds);
         let all = self.counter.index.range((start, Bound::Unbounded));
         for &(_, cursor) in all.take_while(|it| it.0 == filter.organisation && it.1.at < filter.until) {
             let record = self.counter.records.get(cursor.order);

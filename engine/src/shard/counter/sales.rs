@@ -30,7 +30,8 @@ impl Shard {
     pub(crate) fn hold_at_counter(&mut self, args: &HoldAtCounter, events: &mut Events) -> Result<Outcome, Refusal> {
         check_customer(args.customer)?;
         check_change(&args.add, &args.remove)?;
-        let (id, channel) = (args.showtime, args.channel.as_deref());
+        let id = args.showtime;
+        let channel = args.channel.as_deref();
         channel.into_iter().try_for_each(|channel| check_text("channel", channel, 1, 100))?;
         let showtime = self.seated_showtime(id)?;
         let without_order = |id| Some((id, self.live_hold(id).filter(|hold| hold.order.is_none())?));
@@ -117,10 +118,13 @@ impl Shard {
                 CounterMethod::Complimentary
             }
         };
-        let (showtime, tickets) = (hold.showtime, count(&hold.places) as i32);
+        let showtime = hold.showtime;
+        let tickets = count(&hold.places) as i32;
         let lifted = self.showtimes[&showtime].blocks_of(&hold.places.seats);
 
-        let (id, amount, payment) = (self.insert_order(&order, quote.total, events)?, quote.total, args.payment_id);
+        let id = self.insert_order(&order, quote.total, events)?;
+        let amount = quote.total;
+        let payment = args.payment_id;
         self.store_quote(id, &quote);
         self.record_given_away(id, payment, given_away);
         args.name.iter().for_each(|name| self.names.insert(id.counter(), name.clone()));
@@ -149,7 +153,8 @@ impl Shard {
     }
 
     fn check_sale_bounds(&self, args: &SellAtCounter) -> Result<(), Refusal> {
-        let (rules, now) = (self.state.rules(), self.state.now);
+        let rules = self.state.rules();
+        let now = self.state.now;
         check_customer(args.customer)?;
         check_selection(&args.selection.types, args.selection.promo_code.as_deref())?;
         args.name.iter().try_for_each(|name| check_name(rules, name))?;
@@ -189,7 +194,8 @@ impl Shard {
     }
 
     pub(crate) fn void_sale(&mut self, args: &VoidSale, events: &mut Events) -> Result<Outcome, Refusal> {
-        let (id, order) = (args.order, self.order(args.order)?);
+        let id = args.order;
+        let order = self.order(args.order)?;
         if self.counter.entries_of(id).iter().any(|entry| entry.kind == CounterEntryKind::Void) {
             return Ok(self.ordered(id));
         }
@@ -199,7 +205,9 @@ impl Shard {
         if payout.is_some() {
             self.check_new_transaction(order, args.refund_id, true)?;
         }
-        let (showtime, user, is_paid) = (order.showtime, order.user, order.state == OrderState::Completed);
+        let showtime = order.showtime;
+        let user = order.user;
+        let is_paid = order.state == OrderState::Completed;
         // The blocks of an unpaid order's seats are still in place.
         let lifted = self.counter.records.get(id.counter()).filter(|_| is_paid).map(|it| it.lifted.clone());
         let lifted = lifted.unwrap_or_default();
@@ -221,7 +229,9 @@ impl Shard {
         if let Some(tender) = payout {
             self.pay_out(id, args.refund_id, amount, tender, events);
         }
-        let (clerk, kind, payment) = (args.clerk, CounterEntryKind::Void, args.refund_id);
+        let clerk = args.clerk;
+        let kind = CounterEntryKind::Void;
+        let payment = args.refund_id;
         self.append_entry(id, NewEntry { clerk, kind, method, amount: negated(amount), tickets: -tickets, payment });
         events.push(showtime, Event::SaleVoided { order: id });
         Ok(self.ordered(id))

@@ -11,7 +11,8 @@ impl Shard {
     pub(crate) fn change_hold(&mut self, args: &ChangeHold, events: &mut Events) -> Result<Outcome, Refusal> {
         check_change(&args.add, &args.remove)?;
         let hold = self.hold_of(args.hold, args.user)?;
-        let (id, channel) = (hold.showtime, hold.channel.as_deref());
+        let id = hold.showtime;
+        let channel = hold.channel.as_deref();
         let showtime = self.showtime(id)?;
         let sale = showtime.sale();
         let mut added = match &args.add {
@@ -84,14 +85,17 @@ impl Shard {
     /// Applies a validated change to a hold.
     pub(crate) fn apply_hold_change(&mut self, hold_id: HoldId, added: Places, removed: Places, events: &mut Events) {
         let hold = self.live_hold(hold_id).expect("the caller found the hold");
-        let (id, user, places) = (hold.showtime, hold.user, apply_place_changes(&hold.places, &added, &removed));
+        let id = hold.showtime;
+        let user = hold.user;
+        let places = apply_place_changes(&hold.places, &added, &removed);
         let showtime = self.showtime_mut(id);
         showtime.release(&removed);
         showtime.hold(&added);
         showtime.change_taken(user, |taken| taken - count(&removed) + count(&added));
         let total = showtime.price_of(hold_id, &places);
         let hold = self.holds.get_mut(hold_id.counter()).expect("the caller found the hold");
-        (hold.places, hold.total) = (places, total);
+        hold.places = places;
+        hold.total = total;
         if removed != Places::default() {
             self.freed.insert(id);
         }
@@ -131,7 +135,8 @@ fn prefix_field(part: &str, refusal: Refusal) -> Refusal {
 
 /// Splits a hold's places into those removed and those kept.
 pub(crate) fn split_removed_places(places: &Places, choice: Option<&SeatChoice>) -> Result<(Places, Places), Refusal> {
-    let (mut removed, mut kept) = (Places::default(), places.clone());
+    let mut removed = Places::default();
+    let mut kept = places.clone();
     match choice {
         Some(SeatChoice::Named(seats)) => {
             removed.seats = sorted_union(seats, &[]);

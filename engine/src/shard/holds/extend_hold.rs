@@ -16,7 +16,8 @@ impl Shard {
             return Err(Refusal::HoldTotalReached);
         }
         let sale = self.showtime(hold.showtime)?.sale();
-        let (before, latest) = (hold.expires_at, hold.held_at + sale.hold_total_max);
+        let before = hold.expires_at;
+        let latest = hold.held_at + sale.hold_total_max;
         let expires_at = (self.state.now + sale.hold_ttl).min(latest);
         if expires_at <= before && before >= latest {
             return Err(Refusal::HoldTotalReached);

@@ -75,7 +75,8 @@ impl IdentityState {
         if order.email == ERASED_ADDRESS {
             return;
         }
-        let (index, counter) = (&mut self.addresses, order.order.counter());
+        let index = &mut self.addresses;
+        let counter = order.order.counter();
         let stored = ExactAddress::of_spelling(&order.email);
         let changed = u64::from(index.stored.set(stored, organisation, counter, is_indexed));
         let count = self.orders_with_email.entry(order.showtime).or_default();

@@ -35,7 +35,8 @@ impl Shard {
 
         let mut view = self.identity.gates.get(&[id.0]).cloned().unwrap_or_default();
         if view.gate != *gate {
-            (view.gate, view.version) = (gate.clone(), view.version.saturating_add(1));
+            view.gate = gate.clone();
+            view.version = view.version.saturating_add(1);
             self.identity.gates.insert([id.0], view);
         }
         Ok(Outcome::Done)

@@ -45,7 +45,8 @@ impl Showtime {
 
     /// Ranks a user id by its progress in this sale. A buyer with several ids acts under the one with the lowest value.
     fn id_priority(&self, user: UserId) -> (u8, u64) {
-        let (ticket, buyer) = (self.queue.ticket_of(user), self.buyers.get(&user));
+        let ticket = self.queue.ticket_of(user);
+        let buyer = self.buyers.get(&user);
         let place = ticket.map(|it| self.queue.public_position(it, self.sale().method).unwrap_or(u64::MAX / 2 + it.0));
         let rank = match ticket.map(|number| self.queue.standing(number)) {
             Some(TicketStanding::Shopping { .. }) => 0,

@@ -89,7 +89,8 @@ impl Shard {
     }
 
     pub(super) fn query_identity(&self, query: &IdentityQuery) -> QueryStep<Self> {
-        let (people, now) = (&self.identity, self.state.now);
+        let people = &self.identity;
+        let now = self.state.now;
         QueryStep::Answer(ShardAnswer::People(match *query {
             IdentityQuery::Account(user) => IdentityAnswer::Account(people.register.account(user, now).map(Box::new)),
             IdentityQuery::Address(key) => IdentityAnswer::Address(people.register.address(key, now)),

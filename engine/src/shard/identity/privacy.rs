@@ -38,13 +38,16 @@ impl Shard {
         until: Timestamp,
         events: &mut Events,
     ) -> Outcome {
-        let (index, erases_mentions) = (&self.identity.addresses, self.state.rules().erases_mentions);
+        let index = &self.identity.addresses;
+        let erases_mentions = self.state.rules().erases_mentions;
         let indexes = [&index.stored, &index.canonical, &index.mentioned];
         let orders = indexes.into_iter().take(if erases_mentions { indexes.len() } else { 1 }).flat_map(|index| {
             let orders = index.of(address, organisation).filter_map(|counter| self.orders.get(counter));
             orders.take_while(move |order| order.placed_at <= until)
         });
-        let (mut found, mut mentioning, mut has_more) = (BTreeSet::new(), BTreeSet::new(), false);
+        let mut found = BTreeSet::new();
+        let mut mentioning = BTreeSet::new();
+        let mut has_more = false;
         for (scanned, order) in orders.enumerate() {
             if found.len() + mentioning.len() == BATCH_LEN || scanned == SCANNED_MAX {
                 has_more = true;
@@ -169,7 +172,8 @@ impl Shard {
         }
         let counters = if what == ErasureLevel::Entries { &[][..] } else { &self.showtimes[&id].orders };
         let from = usize::try_from(from).unwrap_or(usize::MAX).min(counters.len());
-        let (to, len) = ((from + BATCH_LEN).min(counters.len()), counters.len());
+        let to = (from + BATCH_LEN).min(counters.len());
+        let len = counters.len();
         let orders = counters[from..to].iter().filter_map(|&counter| self.orders.get(counter));
         let is_personal = |it: &&OrderView| {
             let counter = it.order.counter();

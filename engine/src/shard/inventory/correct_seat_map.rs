@@ -19,7 +19,8 @@ impl Shard {
         new: &SeatMap,
         events: &mut Events,
     ) -> Result<(), Refusal> {
-        let (rules, old) = (self.state.rules(), Arc::clone(&self.showtimes[&id].seat_map));
+        let rules = self.state.rules();
+        let old = Arc::clone(&self.showtimes[&id].seat_map);
         let map = Arc::new(SeatMap { sections: new.sections.clone(), ..SeatMap::clone(&old) });
         map.check_with_rules(rules).map_err(|error| Refusal::out_of_bounds("plan", error.to_string()))?;
         if !old.seats().map(|it| &it.guid).eq(map.seats().take(old.seat_count()).map(|it| &it.guid)) {
@@ -29,7 +30,9 @@ impl Shard {
             return Err(Refusal::AtCapacity { what: "blocks".into() });
         }
 
-        let (mut changed, mut removed, mut restored) = (BTreeSet::new(), Vec::new(), Vec::new());
+        let mut changed = BTreeSet::new();
+        let mut removed = Vec::new();
+        let mut restored = Vec::new();
         let former = old.seats().map(Some).chain(std::iter::repeat(None));
         for ((seat, before), number) in map.seats().zip(former).zip((0..).map(SeatId)) {
             match (before.is_some_and(|it| it.is_removed()), seat.is_removed()) {

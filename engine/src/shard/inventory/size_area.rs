@@ -12,8 +12,8 @@ impl Shard {
         let showtime = self.showtime(args.showtime)?;
         let area = showtime.area_sizes().zip(&showtime.areas).nth(args.area.0.into());
         let (before, counts) = area.ok_or(Refusal::NoSuchArea(args.area))?;
-        let (capacity, blocked) =
-            (args.capacity.unwrap_or(before.capacity), args.kept_back.unwrap_or(before.kept_back));
+        let capacity = args.capacity.unwrap_or(before.capacity);
+        let blocked = args.kept_back.unwrap_or(before.kept_back);
         let taken = counts.held + counts.sold;
         if capacity < taken.saturating_add(blocked) {
             let reason = format!("{capacity} places are too few for {taken} held or sold and {blocked} kept back");

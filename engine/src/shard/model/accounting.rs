@@ -82,23 +82,22 @@ impl Model {
     }
 
     pub(super) fn reprice(&self, order: &OrderView, old: &[OrderLine], others: &[OrderLine], new: &mut Quote) {
-        let (id, full) = (order.order, new.total.amount);
+        let id = order.order;
+        let full = new.total.amount;
         if self.counter.entries.iter().any(|it| it.order == id && it.method == CounterMethod::Complimentary) {
             return set_total(new, 0);
         }
         let Some(code) = self.pricing.order_codes.get(&id) else { return };
         let share = |it: &OrderLine| *self.books.promo_shares.get(&(id, it.spot)).unwrap_or(&it.discount.amount);
-        let (used, stored) =
-            (others.iter().filter(|it| !it.is_exchanged).map(share).sum::<i64>(), self.books.promo_effects.get(&id));
+        let used = others.iter().filter(|it| !it.is_exchanged).map(share).sum::<i64>();
+        let stored = self.books.promo_effects.get(&id);
         let off = |price: i64| match *stored.unwrap_or(&self.pricing.codes[&(order.showtime, code.clone())].effect) {
             PromoEffect::Percent(percent) => price - (price * (100 - i64::from(percent)) + 49) / 100,
             PromoEffect::Amount(amount) => (amount - used).clamp(0, price),
             PromoEffect::Unlock(_) => 0,
         };
-        let (listed, got) = (
-            old.iter().map(|it| it.price.amount + it.discount.amount).sum::<i64>(),
-            old.iter().map(share).sum::<i64>(),
-        );
+        let listed = old.iter().map(|it| it.price.amount + it.discount.amount).sum::<i64>();
+        let got = old.iter().map(share).sum::<i64>();
         let was_edited = stored.is_none() && (off(listed) - got).abs() > old.len() as i64;
         let cap =
             if was_edited { (i128::from(full) * i128::from(got) / i128::from(listed.max(1))) as i64 } else { full };
@@ -122,7 +121,8 @@ impl Model {
                 rate,
             }));
         }
-        let (mut corrects, mut left) = (Vec::new(), BTreeSet::from_iter(lines.iter().map(|it| (it.spot, it.rate))));
+        let mut corrects = Vec::new();
+        let mut left = BTreeSet::from_iter(lines.iter().map(|it| (it.spot, it.rate)));
         for sale in issued.iter().rev().filter(|it| it.kind == ReceiptKind::Sale) {
             if sale.lines.iter().filter(|it| left.remove(&(it.spot, it.rate))).count() > 0 {
                 corrects.insert(0, sale.number.clone());

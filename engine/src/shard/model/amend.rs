@@ -33,7 +33,8 @@ impl Model {
 
     fn cancel_showtime(&mut self, args: &CancelShowtime) -> Result<Outcome, Refusal> {
         check_text_len(self.level, "reason", &args.reason, 1, 200)?;
-        let (id, now) = (args.showtime, self.now);
+        let id = args.showtime;
+        let now = self.now;
         if id.is_rehearsal() {
             return Err(Refusal::NoSuchShowtime);
         }
@@ -75,7 +76,8 @@ impl Model {
         let given: Vec<Money> = args.prices.iter().flatten().copied().collect();
         crate::protocol::validation::check_each_price(&given)?;
         let show = self.show(args.showtime)?;
-        let (before, currency) = (show.prices.clone(), show.created.prices[0].currency);
+        let before = show.prices.clone();
+        let currency = show.created.prices[0].currency;
         if given.iter().any(|price| price.currency != currency) {
             return Err(bounds("prices", format!("the showtime sells in {currency}")));
         }
@@ -167,7 +169,8 @@ impl Model {
     }
 
     pub(crate) fn terms(&self, id: ShowtimeId) -> ShowtimeTerms {
-        let (show, view) = (&self.shows[&id], self.showtime_view(id));
+        let show = &self.shows[&id];
+        let view = self.showtime_view(id);
         ShowtimeTerms {
             prices: show.prices.clone(),
             earlier: show.earlier_prices.clone(),

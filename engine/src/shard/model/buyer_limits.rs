@@ -14,7 +14,8 @@ fn normalise_email(email: &str) -> String {
 impl ModelShowtime {
     /// The remaining extension allowance of a session.
     fn time_left(&self, number: u64) -> u64 {
-        let (hold, session) = (self.sale.hold_ttl.0, self.sale.admission.session_ttl.0);
+        let hold = self.sale.hold_ttl.0;
+        let session = self.sale.admission.session_ttl.0;
         let in_all = session * self.sale.hold_total_max.0 / hold;
         in_all.saturating_sub(session + self.tickets[number as usize - 1].extended)
     }
@@ -99,7 +100,8 @@ impl Model {
 
     /// Refuses more places for an address than the sale allows.
     pub(super) fn check_email_limit(&self, id: ShowtimeId, email: &str, places: &Places) -> Result<(), Refusal> {
-        let (max, taken) = (self.shows[&id].sale.seats_per_buyer_max, self.taken_by_address(id, email));
+        let max = self.shows[&id].sale.seats_per_buyer_max;
+        let taken = self.taken_by_address(id, email);
         if self.shows[&id].counts_addresses && taken + count_places(places) > max {
             return Err(Refusal::AddressLimit { max, taken });
         }

@@ -50,7 +50,8 @@ impl Model {
         }
         restored.retain(|&seat| !self.is_taken(id, seat));
         let show = self.show_mut(id);
-        (show.layout, show.seat_map) = (Layout::new(&map, true), Arc::new(map));
+        show.layout = Layout::new(&map, true);
+        show.seat_map = Arc::new(map);
         show.unblock_seats(&restored);
         show.pending_removals.extend(removed);
         self.emit_for(id, Event::VenueUpdated { venue, version });

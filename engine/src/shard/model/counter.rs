@@ -59,12 +59,14 @@ impl Model {
     /// An entry without money or tickets.
     fn blank_entry(&self, order: OrderId, kind: CounterEntryKind, clerk: UserId, payment: PaymentId) -> CounterEntry {
         let OrderView { showtime, total, .. } = self.orders[self.order_index(order).unwrap()];
-        let (method, amount) = (CounterMethod::NoPayment, Money::zero(total.currency));
+        let method = CounterMethod::NoPayment;
+        let amount = Money::zero(total.currency);
         CounterEntry { at: self.now, clerk, order, showtime, kind, method, amount, tickets: 0, payment }
     }
 
     fn hold_at_counter(&mut self, args: &HoldAtCounter) -> Result<Outcome, Refusal> {
-        let (id, user) = (args.showtime, args.customer);
+        let id = args.showtime;
+        let user = args.customer;
         check_customer(user)?;
         check_change(&args.add, &args.remove)?;
         args.channel.iter().try_for_each(|channel| check_len("channel", channel, 1, 100))?;
@@ -141,8 +143,9 @@ impl Model {
             set_total(&mut quote, 0);
             quote.uses_promo = false;
         }
-        let (order, amount, payment) =
-            (self.order_as_quoted(&placed, &quote, &args.name)?, quote.total, args.payment_id);
+        let order = self.order_as_quoted(&placed, &quote, &args.name)?;
+        let amount = quote.total;
+        let payment = args.payment_id;
         let mut lifted = self.block_views(hold.showtime);
         lifted.iter_mut().for_each(|block| block.seats.retain(|seat| hold.places.seats.contains(seat)));
         lifted.retain(|block| !block.seats.is_empty());
@@ -205,7 +208,8 @@ impl Model {
         by: Tender,
         memo: &str,
     ) -> Result<Outcome, Refusal> {
-        let (payment_method, memo) = (by.payment_method().to_owned(), memo.to_owned());
+        let payment_method = by.payment_method().to_owned();
+        let memo = memo.to_owned();
         self.record_own_refund(&RecordOwnRefund { order, refund, amount, way: payment_method, memo, at: self.now })
     }
 
@@ -250,7 +254,8 @@ impl Model {
             it.payment == refund && matches!(it.method, CounterMethod::Tender(_)) && it.amount.amount < 0
         };
         if let Some(it) = self.entries_of(order).into_iter().find(is_payout) {
-            let (kind, amount) = (CounterEntryKind::Reversal, Money { amount: -it.amount.amount, ..it.amount });
+            let kind = CounterEntryKind::Reversal;
+            let amount = Money { amount: -it.amount.amount, ..it.amount };
             self.counter.entries.push(CounterEntry { at: self.now, kind, amount, tickets: 0, ..it });
         }
     }
@@ -302,7 +307,8 @@ impl Model {
         if let Some(tender) = tender {
             self.pay_out(id, payment, sale.amount, tender, "").unwrap();
         }
-        let (kind, amount) = (CounterEntryKind::Void, Money { amount: -sale.amount.amount, ..sale.amount });
+        let kind = CounterEntryKind::Void;
+        let amount = Money { amount: -sale.amount.amount, ..sale.amount };
         self.counter.entries.push(CounterEntry {
             at: self.now,
             clerk,
@@ -368,15 +374,18 @@ impl Model {
         if difference != args.expected_difference {
             return Err(PricingRefusal::AmountChanged(difference).into());
         }
-        let (id, payment, index) = (args.exchange.order, args.payment_id, self.order_index(args.exchange.order)?);
-        let (order, mut entry) =
-            (self.orders[index].clone(), self.blank_entry(id, CounterEntryKind::Exchange, args.clerk, payment));
+        let id = args.exchange.order;
+        let payment = args.payment_id;
+        let index = self.order_index(args.exchange.order)?;
+        let order = self.orders[index].clone();
+        let mut entry = self.blank_entry(id, CounterEntryKind::Exchange, args.clerk, payment);
         let shares: Vec<i64> = new.lines.iter().map(|it| it.discount).collect();
         match args.settlement {
             Settlement::Refund if difference.amount > 0 => return Err(CounterRefusal::DifferenceUnpaid.into()),
             Settlement::Now(tender) if difference.amount != 0 => {
                 self.check_new_transaction(&order, payment, difference.amount < 0)?;
-                (entry.method, entry.amount) = (CounterMethod::Tender(tender), difference);
+                entry.method = CounterMethod::Tender(tender);
+                entry.amount = difference;
             }
             Settlement::Waive => {
                 set_total(&mut new, old.amount);
@@ -400,7 +409,8 @@ impl Model {
         let documented = self.issue_credit_note(id, credited, &tickets);
         self.release_hold(args.exchange.hold);
         let added = self.swap_lines(index, &voided, &new);
-        let (showtime, outcome) = (order.showtime, PaymentOutcome::Succeeded);
+        let showtime = order.showtime;
+        let outcome = PaymentOutcome::Succeeded;
         if let (CounterMethod::Tender(tender), 1..) = (entry.method, difference.amount) {
             let paid = PaymentView { payment, outcome, amount: difference, at: self.now, refund: false };
             let stored = &mut self.orders[index];
@@ -440,7 +450,8 @@ impl Model {
     fn swap_lines(&mut self, index: usize, voided: &BTreeSet<LineId>, new: &Quote) -> Vec<LineId> {
         let order = self.orders[index].clone();
         self.fix_prices(&order);
-        let (id, mut added) = (order.order, Vec::new());
+        let id = order.order;
+        let mut added = Vec::new();
         let lines = self.pricing.lines.get_mut(&id).unwrap();
         for quoted in &new.lines {
             let unused =
@@ -452,7 +463,8 @@ impl Model {
             added.push(line_id);
         }
         voided.iter().for_each(|line_id| lines.get_mut(line_id).unwrap().is_exchanged = true);
-        let (places, back): (Places, Places) = (added.iter().copied().collect(), voided.iter().copied().collect());
+        let places: Places = added.iter().copied().collect();
+        let back: Places = voided.iter().copied().collect();
         self.refunded.entry(id).or_default().seats.retain(|seat| !places.seats.contains(seat));
         self.orders[index].places = subtract_places(&add_places(&order.places, &places), &back);
         self.show_mut(order.showtime).unblock_seats(&places.seats);

@@ -76,7 +76,8 @@ impl Model {
 
     pub(super) fn store_reply(&mut self, envelope: &Envelope<ShardCommand>, reply: &Reply) {
         if let Some(id) = envelope.request {
-            let (command, result) = (envelope.command.clone(), reply.result.clone());
+            let command = envelope.command.clone();
+            let result = reply.result.clone();
             // Id and body take 16 bytes each, the time 8.
             let len = 16 + 16 + 8 + codec::encode(&result).len() as u64;
             self.idempotency_records.push(IdempotencyRecord { id, at: self.now, command, result, len });
@@ -147,9 +148,11 @@ impl Model {
         let reported = Event::LimitsChanged { requests_max, request_age_max, event_age_min, events_max, tickets_max };
         let before = (self.requests_max, self.request_age_max, self.event_age_min, self.events_max, self.tickets_max);
         if before != (requests_max, request_age_max, event_age_min, events_max, tickets_max) {
-            (self.requests_max, self.request_age_max, self.event_age_min) =
-                (requests_max, request_age_max, event_age_min);
-            (self.events_max, self.tickets_max) = (events_max, tickets_max);
+            self.requests_max = requests_max;
+            self.request_age_max = request_age_max;
+            self.event_age_min = event_age_min;
+            self.events_max = events_max;
+            self.tickets_max = tickets_max;
             self.emit(None, reported);
         }
         Ok(Outcome::Done)

@@ -210,9 +210,12 @@ impl Model {
         if usize::from(area.0) >= self.show(showtime)?.seat_map.areas.len() {
             return Err(Refusal::NoSuchArea(area));
         }
-        let (before, counts) = (self.area_size(showtime, area), self.area(showtime, area));
-        let (capacity, blocked) = (capacity.unwrap_or(before.capacity), blocked.unwrap_or(before.kept_back));
-        let (size, taken) = (AreaSize { capacity, kept_back: blocked }, counts.held + counts.sold);
+        let before = self.area_size(showtime, area);
+        let counts = self.area(showtime, area);
+        let capacity = capacity.unwrap_or(before.capacity);
+        let blocked = blocked.unwrap_or(before.kept_back);
+        let size = AreaSize { capacity, kept_back: blocked };
+        let taken = counts.held + counts.sold;
         if i64::from(capacity) - i64::from(blocked) < i64::from(taken) {
             let reason = format!("{capacity} places are too few for {taken} held or sold and {blocked} kept back");
             return Err(bounds("capacity", reason));
@@ -400,7 +403,8 @@ impl Model {
         self.holds_made += 1;
         let id = HoldId::new(self.group, self.holds_made);
         self.emit_for(showtime, Event::SeatsHeld { hold: id, user, places: places.clone(), expires_at });
-        let (channel, order) = (None, None);
+        let channel = None;
+        let order = None;
         let hold = ModelHold { showtime, user, ticket, places, channel, held_at: self.now, expires_at, order };
         self.holds.insert(id, hold);
         self.hold_prices.insert(id, self.shows[&showtime].prices.clone());
@@ -445,7 +449,9 @@ impl Model {
     pub(super) fn change(&mut self, args: &ChangeHold) -> Result<Outcome, Refusal> {
         check_change(&args.add, &args.remove)?;
         let hold = self.hold_of(args.hold, args.user)?;
-        let (id, before, channel) = (hold.showtime, hold.places.clone(), hold.channel.as_ref());
+        let id = hold.showtime;
+        let before = hold.places.clone();
+        let channel = hold.channel.as_ref();
         let mut more = Places::default();
         if let Some(choice) = &args.add {
             more = selected_places(&self.shows[&id], choice).map_err(|refusal| match refusal {
@@ -526,7 +532,8 @@ impl Model {
         if after != before {
             set(self, &after);
             // Seats that were removed and then selected again count as neither added nor removed.
-            let (added, removed) = (without_seats(&more, &back), without_seats(&back, &more));
+            let added = without_seats(&more, &back);
+            let removed = without_seats(&back, &more);
             self.emit_for(id, Event::HoldChanged { hold: args.hold, user: args.user, added, removed: removed.clone() });
             self.emit_reblocked(id, &removed);
         }
@@ -605,7 +612,8 @@ impl Model {
         seats.retain(|seat| !taken.contains(seat));
         let show = self.show_mut(args.showtime);
         show.unblock_seats(&seats);
-        let (channel, reason) = (args.channel.clone(), args.reason.clone());
+        let channel = args.channel.clone();
+        let reason = args.reason.clone();
         show.blocks.push(ModelBlock { seats: seats.clone(), channel, reason: reason.clone() });
         self.emit_for(args.showtime, Event::SeatsBlocked { seats, reason });
         Ok(taken)

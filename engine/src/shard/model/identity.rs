@@ -141,7 +141,8 @@ impl Model {
     }
 
     fn qualify(&mut self, id: ShowtimeId, user: UserId, shown: &Credentials, joins: bool) -> Result<Outcome, Refusal> {
-        let (show, GateView { gate, version, .. }) = (self.show(id)?, self.gate(id));
+        let show = self.show(id)?;
+        let GateView { gate, version, .. } = self.gate(id);
         let is_asked = !(self.is_eligible(id, user) || joins && show.has_queue_position(user));
         let (claim, is_enough) = match &gate.admits {
             SaleAudience::Anybody => (None, true),
@@ -193,9 +194,11 @@ impl Model {
 
     /// An account's user ids, with the most relevant one for this showtime first.
     fn users_by_relevance(&self, id: ShowtimeId, heir: UserId) -> Vec<UserId> {
-        let (show, mut selves) = (&self.shows[&id], self.with_merged_guests(heir));
+        let show = &self.shows[&id];
+        let mut selves = self.with_merged_guests(heir);
         selves.sort_by_key(|&user| {
-            let (ticket, buyer) = (show.last_ticket(user), self.buyer_view(id, user));
+            let ticket = show.last_ticket(user);
+            let buyer = self.buyer_view(id, user);
             let at = ticket.map(|(_, at)| at);
             let reasons = [
                 matches!(at, Some(ModelTicketState::Shopping(_))),
@@ -347,7 +350,8 @@ impl Model {
         let mut contacts = 0;
         for id in if self.level >= 4 { theirs } else { Vec::new() } {
             let notifications = &mut self.show_mut(id).notifications;
-            let (all, times) = (&mut notifications.contacts, &notifications.contact_times);
+            let all = &mut notifications.contacts;
+            let times = &notifications.contact_times;
             let before = all.len();
             all.retain(|user, contact| {
                 contact.email.as_deref().map(ExactAddress::of) != Some(address)

@@ -134,7 +134,8 @@ impl Model {
     /// Takes the steps on a copy, which it keeps unless one is refused.
     fn correct_email(&mut self, args: &CorrectEmail) -> Result<Outcome, Refusal> {
         check_email(&args.email)?;
-        let (order, mut copy) = (args.order, self.clone());
+        let order = args.order;
+        let mut copy = self.clone();
         let mut rename = None;
         let mut renews_link = false;
         for option in args.options.clone() {

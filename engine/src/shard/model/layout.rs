@@ -56,8 +56,12 @@ impl Layout {
                 let listed = &rows[placed.row];
                 for (number, has_aisle) in placed.seats {
                     let seat = &listed.row.seats[number];
-                    let (x, y, category, flags) = (i64::from(seat.x), i64::from(seat.y), seat.category.0, seat.flags);
-                    let (place, has_next) = (standing.len(), !has_aisle);
+                    let x = i64::from(seat.x);
+                    let y = i64::from(seat.y);
+                    let category = seat.category.0;
+                    let flags = seat.flags;
+                    let place = standing.len();
+                    let has_next = !has_aisle;
                     let attributes = SeatAttributes { section, row, x, y, category, flags, place, has_next };
                     standing.push((listed.ids.start + number as u32, attributes));
                 }
@@ -122,10 +126,12 @@ impl Layout {
     /// A seat's distance from the front centre.
     fn distance(&self, seat: u32) -> u64 {
         let xs = || self.seat_attributes.iter().map(|attributes| attributes.x);
-        let (least, most) = (xs().min().unwrap(), xs().max().unwrap());
+        let least = xs().min().unwrap();
+        let most = xs().max().unwrap();
         let front = self.seat_attributes.iter().map(|attributes| attributes.y).min().unwrap();
         let attributes = &self.seat_attributes[seat as usize];
-        let (dx, dy) = (attributes.x.abs_diff(least + (most - least) / 2), attributes.y.abs_diff(front));
+        let dx = attributes.x.abs_diff(least + (most - least) / 2);
+        let dy = attributes.y.abs_diff(front);
         (dx * dx + dy * dy).isqrt()
     }
 
@@ -190,7 +196,8 @@ impl Layout {
             for large in runs(larger) {
                 for small in runs(quantity - larger) {
                     let attributes = |seats: &[u32]| &self.seat_attributes[seats[0] as usize];
-                    let (a, b) = (attributes(&large.1), attributes(&small.1));
+                    let a = attributes(&large.1);
+                    let b = attributes(&small.1);
                     let are_neighbours = a.section == b.section && a.row.abs_diff(b.row) == 1;
                     if are_neighbours && (self.meets_need(&large.1, need) || self.meets_need(&small.1, need)) {
                         let seats = [large.1.clone(), small.1].concat();

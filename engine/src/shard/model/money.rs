@@ -218,7 +218,8 @@ impl Model {
         let held = self.holds.get_mut(&args.hold).unwrap();
         held.order = Some(id);
         held.expires_at = pay_by;
-        let (user, places) = (args.user, hold.places);
+        let user = args.user;
+        let places = hold.places;
         self.emit_for(hold.showtime, Event::OrderPlaced { order: id, user, places, total, pay_by });
         if let Some(entry) = self.take_offer(args.hold) {
             self.emit_for(hold.showtime, Event::WaitlistAccepted { entry: entry.id, user: entry.user });
@@ -314,7 +315,10 @@ impl Model {
         let index = self.order_index(id).unwrap();
         let order = &mut self.orders[index];
         order.state = state_without_seats(order, OrderState::Expired);
-        let (showtime, user, places, total) = (order.showtime, order.user, order.places.clone(), order.total);
+        let showtime = order.showtime;
+        let user = order.user;
+        let places = order.places.clone();
+        let total = order.total;
         self.emit_for(showtime, Event::OrderExpired { order: id, user, places: places.clone(), total });
         self.emit_for(showtime, Event::HoldExpired { hold, places: places.clone() });
         self.emit_reblocked(showtime, &places);
@@ -340,7 +344,10 @@ impl Model {
         let order = &mut self.orders[index];
         order.state = state_without_seats(order, OrderState::Canceled);
         let order = order.clone();
-        let (showtime, user, places, total) = (order.showtime, order.user, order.places.clone(), order.total);
+        let showtime = order.showtime;
+        let user = order.user;
+        let places = order.places.clone();
+        let total = order.total;
         self.emit_for(showtime, Event::OrderCanceled { order: args.order, user, places: places.clone(), total });
         self.emit_for(showtime, Event::HoldReleased { hold, places: places.clone() });
         self.emit_reblocked(showtime, &places);
@@ -412,7 +419,9 @@ impl Model {
             return Ok(Outcome::Ordered { order: Box::new(order) });
         }
 
-        let (payment, outcome, amount) = (args.payment, args.outcome, args.amount);
+        let payment = args.payment;
+        let outcome = args.outcome;
+        let amount = args.amount;
         self.end_payment(args.order, payment);
         self.apply_outcome(args.order, (payment, false), outcome, amount);
         self.unpark_refund(args.order);
@@ -497,7 +506,10 @@ impl Model {
     /// Sells the seats of an order.
     fn complete(&mut self, index: usize) {
         let before = self.orders[index].clone();
-        let (id, showtime, user, total) = (before.order, before.showtime, before.user, before.total);
+        let id = before.order;
+        let showtime = before.showtime;
+        let user = before.user;
+        let total = before.total;
         self.orders[index].state = OrderState::Completed;
         self.issue_receipt(id, total.amount, &self.live_line_ids(&before));
         self.emit_for(showtime, Event::SeatsPurchased { order: id, places: before.places.clone() });

@@ -141,7 +141,9 @@ impl Model {
     }
 
     fn set_start(&mut self, args: &SetStart) -> Result<(), Refusal> {
-        let (id, now, known) = (args.showtime, self.now, self.seated_show(args.showtime)?.notifications.start.clone());
+        let id = args.showtime;
+        let now = self.now;
+        let known = self.seated_show(args.showtime)?.notifications.start.clone();
         if known.as_ref().is_some_and(|known| args.version <= known.version) {
             return Ok(());
         }
@@ -189,7 +191,8 @@ impl Model {
 
     /// Runs one step: starts the reminder, continues the first announcement and removes expired contacts.
     pub(super) fn notify_batch(&mut self, id: ShowtimeId) {
-        let (now, takes_place) = (self.now, self.require_not_cancelled(id).is_ok());
+        let now = self.now;
+        let takes_place = self.require_not_cancelled(id).is_ok();
         let post = &mut self.show_mut(id).notifications;
         if post.remind_at().is_some_and(|at| at <= now) {
             post.is_to_remind = false;

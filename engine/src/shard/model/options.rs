@@ -80,7 +80,8 @@ impl Model {
         let (types, limits): (Vec<_>, Vec<_>) = all.iter().cloned().unzip();
         let limits =
             Vec::from_iter((1..=u8::MAX).map(TicketTypeId).zip(limits).filter(|it| it.1 != TypeLimits::default()));
-        let (before, has_new_limits) = (self.pricing_options(showtime), limits != self.shows[&showtime].options.limits);
+        let before = self.pricing_options(showtime);
+        let has_new_limits = limits != self.shows[&showtime].options.limits;
         if has_new_limits && version != before.version {
             return Err(Refusal::VersionMismatch { expected: version, actual: before.version });
         }

@@ -115,7 +115,9 @@ impl Model {
 
     /// A line, if the order has it.
     pub(crate) fn line(&self, order: &OrderView, line_id: LineId) -> Option<OrderLine> {
-        let (id, show, all) = (order.order, &self.shows[&order.showtime], self.line_ids(order));
+        let id = order.order;
+        let show = &self.shows[&order.showtime];
+        let all = self.line_ids(order);
         all.get(&line_id)?;
         let is_void = |line_id: &LineId| self.passes.void.contains(&(id, *line_id));
         let kept = self.kept_after_refund.get(&id).cloned().unwrap_or_default();
@@ -130,7 +132,8 @@ impl Model {
                 (rows.flat_map(|it| &it.seats).nth(line_id.0 as usize)?.category, kept.0.contains(&SeatId(line_id.0)))
             }
         };
-        let (visits, generation) = (self.visits(id, line_id), self.generation(id, line_id));
+        let visits = self.visits(id, line_id);
+        let generation = self.generation(id, line_id);
         let price = self.hold_prices[&order.hold][usize::from(category.0)].amount;
         let own = self.own_price(id, line_id).unwrap_or(ModelPrice { price, is_refunded, ..ModelPrice::default() });
         let named = self.books.sold_types.get(&(id, line_id)).or(self.ticket_type(order.showtime, own.ticket_type));
@@ -223,7 +226,8 @@ impl Model {
         let line_ids = self.choose_lines(&order, back);
         self.passes.named = None;
         if self.level >= 4 {
-            let (line_ids, places) = (line_ids.iter().copied().collect(), back.clone());
+            let line_ids = line_ids.iter().copied().collect();
+            let places = back.clone();
             self.emit_for(order.showtime, Event::PassesVoided { order: id, spots: line_ids, places });
         }
         for line_id in line_ids {
@@ -258,7 +262,8 @@ impl Model {
         for order in &self.orders {
             for transfer in self.passes.transfers.get_mut(&order.order).into_iter().flatten() {
                 if transfer.email != ERASED_ADDRESS && is_meant(order, transfer) {
-                    (transfer.email, count) = (ERASED_ADDRESS.into(), count + 1);
+                    transfer.email = ERASED_ADDRESS.into();
+                    count = count + 1;
                 }
             }
         }
@@ -313,7 +318,8 @@ impl Model {
             let is_undone = age > 0 && matches!(recorded[recorded.len() - age].0.action, ScanAction::Undo(_));
             return if is_undone { ScanResult { verdict: ScanVerdict::NotInside, ..valid } } else { valid };
         }
-        let (is_in, inside) = (action == ScanAction::In, line.as_ref().and_then(|it| it.inside.clone()));
+        let is_in = action == ScanAction::In;
+        let inside = line.as_ref().and_then(|it| it.inside.clone());
         let verdict = match &line {
             _ if found.is_none() && order.group() == self.group => ScanVerdict::Unknown,
             _ if !is_here => ScanVerdict::WrongShowtime,
@@ -343,7 +349,8 @@ impl Model {
         if verdict == ScanVerdict::Valid {
             self.passes.scans.push((scan, check_in.clone()));
         } else if is_in && offline_at.is_some() {
-            let (scan, result) = (check_in.clone(), result.clone());
+            let scan = check_in.clone();
+            let result = result.clone();
             self.passes
                 .conflicts
                 .push((showtime, ScanConflict { order, spot: line_id, scan, result, synced_at: self.now }));
@@ -365,7 +372,8 @@ impl Model {
         }
         let TransferPass { order: id, spot: line_id, from, email, language } = args.clone();
         let all = self.passes.transfers.entry(id).or_default();
-        let (number, state) = (all.len() as u32, PassTransferState::Pending);
+        let number = all.len() as u32;
+        let state = PassTransferState::Pending;
         let transfer = PassTransfer {
             number,
             spot: line_id,
@@ -387,14 +395,18 @@ impl Model {
         let found = self.passes.transfers.get(&id).and_then(|all| all.get(number as usize)).cloned();
         let mut transfer = found.filter(|it| sender.is_none_or(|by| by == it.from)).ok_or(PassRefusal::NotFound)?;
         let state = if sender.is_some() { PassTransferState::Cancelled } else { PassTransferState::Accepted };
-        let (line_id, line) = (transfer.spot, self.line(&order, transfer.spot).unwrap());
+        let line_id = transfer.spot;
+        let line = self.line(&order, transfer.spot).unwrap();
         let is_invalid = self.why_not_given_away(&order, &line, transfer.from) == Some(PassRefusal::NotValid);
         match transfer.state {
             before if before == state => return Ok(Outcome::PassTransfer { transfer: Box::new(transfer) }),
             PassTransferState::Accepted => return Err(PassRefusal::TransferAccepted.into()),
             PassTransferState::Cancelled => return Err(PassRefusal::TransferCancelled.into()),
             PassTransferState::Pending if sender.is_none() && is_invalid => return Err(PassRefusal::NotValid.into()),
-            PassTransferState::Pending => (transfer.state, transfer.changed_at) = (state, self.now),
+            PassTransferState::Pending => {
+                transfer.state = state;
+                transfer.changed_at = self.now;
+            }
         }
         self.passes.transfers.get_mut(&id).unwrap()[number as usize] = transfer.clone();
         self.emit_for(order.showtime, Event::PassTransferChanged { order: id, spot: line_id, transfer: number, state });
@@ -439,7 +451,8 @@ impl Model {
         line_ids: &BTreeSet<LineId>,
         reason: &str,
     ) -> Result<(Outcome, Money), Refusal> {
-        let (mut back, mut left) = (Places::default(), Places::default());
+        let mut back = Places::default();
+        let mut left = Places::default();
         for line_id in self.live_line_ids(order) {
             let places = if line_ids.contains(&line_id) { &mut back } else { &mut left };
             places.seats.extend(line_id.as_seat());

@@ -48,7 +48,8 @@ impl Model {
                 ticket.is_holding =
                     matches!(ticket.at, ModelTicketState::Shopping(_)) && with_tickets.contains(&number);
                 if ticket.is_holding && ticket.is_idle {
-                    (ticket.is_idle, ticket.last_active_at) = (false, Some(now));
+                    ticket.is_idle = false;
+                    ticket.last_active_at = Some(now);
                 }
             }
         }
@@ -61,12 +62,14 @@ impl Model {
         }
         self.show(args.showtime)?;
         let idle_timeout = self.runs.get(&args.showtime).map_or(Some(Millis(60_000)), |run| run.idle_timeout);
-        let (now, is_noted) = (self.now, self.level >= 3);
+        let now = self.now;
+        let is_noted = self.level >= 3;
         let show = self.show_mut(args.showtime);
         for number in args.heard.iter().filter(|_| is_noted) {
             let ticket = show.tickets.get_mut((number.0 as usize).wrapping_sub(1));
             if let Some(ticket) = ticket.filter(|ticket| ticket.is_admitted()) {
-                (ticket.is_idle, ticket.last_active_at) = (false, Some(now));
+                ticket.is_idle = false;
+                ticket.last_active_at = Some(now);
             }
         }
         let Some(idle_timeout) = idle_timeout else { return Ok(Outcome::Done) };
@@ -109,7 +112,9 @@ impl Model {
 
     /// Extends buyers' deadlines in one showtime, or in all, after a pause.
     pub(super) fn extend_deadlines(&mut self, only: Option<ShowtimeId>, since: Timestamp) {
-        let (by, earliest, now) = (self.now - since, self.now + Millis(30_000), self.now);
+        let by = self.now - since;
+        let earliest = self.now + Millis(30_000);
+        let now = self.now;
         let later = |at: Timestamp| (at + by).max(earliest);
         let is_wanted = |id: ShowtimeId| only.is_none_or(|only| only == id);
         let mut count = 0;

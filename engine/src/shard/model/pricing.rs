@@ -166,7 +166,8 @@ impl Model {
         if matches!(promo.effect, PromoEffect::Unlock(it) if self.ticket_type(id, it).is_none()) {
             return Err(bounds("ticketType", "the showtime has no such ticket type"));
         }
-        let (key, uses) = ((id, promo.code.clone()), self.uses(id, &promo.code));
+        let key = (id, promo.code.clone());
+        let uses = self.uses(id, &promo.code);
         if promo.uses_max.is_some_and(|max| max < uses) {
             return Err(bounds("maxUses", format!("the code has been used {uses} times")));
         }
@@ -241,12 +242,15 @@ impl Model {
         chosen: &TicketSelection,
         at_counter: bool,
     ) -> Result<Quote, PricingRefusal> {
-        let (id, line_ids) = (self.holds[&hold].showtime, self.holds[&hold].places.line_ids());
+        let id = self.holds[&hold].showtime;
+        let line_ids = self.holds[&hold].places.line_ids();
         if let Some(unheld) = chosen.types.iter().find(|it| !line_ids.contains(&it.0)) {
             return Err(PricingRefusal::PlaceNotHeld(unheld.0));
         }
         let promo = chosen.promo_code.as_ref().map(|typed| self.find_code(id, typed)).transpose()?;
-        let (effect, show, mut lines) = (promo.as_ref().map(|it| it.effect), &self.shows[&id], Vec::new());
+        let effect = promo.as_ref().map(|it| it.effect);
+        let show = &self.shows[&id];
+        let mut lines = Vec::new();
         for line_id in line_ids {
             let ticket_type = chosen.types.iter().find(|it| it.0 == line_id).map_or(TicketTypeId(0), |it| it.1);
             let category = show.category_of(line_id);
@@ -271,7 +275,8 @@ impl Model {
             Some(PromoEffect::Unlock(unlocked)) => (listed, lines.iter().any(|it| it.ticket_type == unlocked)),
             None => (listed, false),
         };
-        let (zero, uses_promo) = (Money::zero(show.prices[0].currency), total < listed || is_unlocking);
+        let zero = Money::zero(show.prices[0].currency);
+        let uses_promo = total < listed || is_unlocking;
         let mut quote = Quote { lines, total: zero, discount: zero, promo, uses_promo };
         set_total(&mut quote, total);
         Ok(quote)
@@ -286,7 +291,8 @@ impl Model {
                 return Err(PricingRefusal::TypeLimit { ticket_type, max });
             }
         }
-        let (mut spaces, mut companions) = (0, 0);
+        let mut spaces = 0;
+        let mut companions = 0;
         for line in lines {
             let flags =
                 line.spot.as_seat().map_or(0, |seat| self.shows[&id].layout.seat_attributes[seat.0 as usize].flags);

@@ -18,7 +18,9 @@ impl Model {
 
     /// `passes` means that this command also proves the buyer's eligibility.
     pub(super) fn join(&mut self, args: &JoinQueue, passes: bool) -> Result<Outcome, Refusal> {
-        let (id, now, level) = (args.showtime, self.now, self.level);
+        let id = args.showtime;
+        let now = self.now;
+        let level = self.level;
         let show = self.show(id)?;
         match show.sale.method {
             Method::Passthrough => return Err(Refusal::NoLine),
@@ -49,7 +51,8 @@ impl Model {
         if self.linked_users(args.user).iter().any(|other| *other != args.user && show.has_queue_position(*other)) {
             return Err(Denial::HasPlace.into());
         }
-        let (max, taken) = (show.sale.seats_per_buyer_max, self.taken_by_linked_users(id, args.user));
+        let max = show.sale.seats_per_buyer_max;
+        let taken = self.taken_by_linked_users(id, args.user);
         if comes_again && taken >= max {
             return Err(Refusal::BuyerLimit { max, taken });
         }
@@ -157,7 +160,8 @@ impl Model {
 
     /// Calls as many queue positions as the rate credit and capacity allow.
     pub(super) fn admit(&mut self, id: ShowtimeId) {
-        let (now, look_ups) = (self.now, self.bounds.look_ups_per_step);
+        let now = self.now;
+        let look_ups = self.bounds.look_ups_per_step;
         let show = self.show_mut(id);
         show.accrue_credit(now);
         let count = (show.credit / CREDIT_PER_CALL).min(u128::from(show.free_capacity())) as usize;

@@ -26,7 +26,8 @@ fn check_party(level: Level, field: &str, [name, address, tax_id]: [&str; 3]) ->
 
 /// The tax in a gross amount, rounded half up.
 fn tax_in(gross: i64, rate: TaxRate) -> i64 {
-    let (exact, whole) = (i128::from(gross) * i128::from(rate.0), 100_000 + i128::from(rate.0));
+    let exact = i128::from(gross) * i128::from(rate.0);
+    let whole = 100_000 + i128::from(rate.0);
     (exact / whole + i128::from(exact % whole * 2 >= whole)) as i64
 }
 
@@ -128,8 +129,8 @@ impl Model {
     /// Credits `tickets` up to their prices, and spreads the rest of `amount` over the rates.
     pub(super) fn issue_credit_note(&mut self, id: OrderId, amount: i64, tickets: &[(LineId, i64)]) -> i64 {
         let mut sales = self.receipts_of(id);
-        let (documented, kept) =
-            (self.gross_by_rate(id).values().sum::<i64>(), money_kept(&self.orders[self.order_index(id).unwrap()]));
+        let documented = self.gross_by_rate(id).values().sum::<i64>();
+        let kept = money_kept(&self.orders[self.order_index(id).unwrap()]);
         let of_tickets =
             sales.iter().flat_map(|it| &it.lines).filter(|line| tickets.iter().any(|it| line.spot == Some(it.0)));
         let amount = of_tickets
@@ -147,7 +148,9 @@ impl Model {
                 .rev()
                 .find_map(|sale| Some((sale.number.clone(), sale.lines.iter().find(|it| is_it(it))?.clone())))
         };
-        let (mut left, mut rest, mut credited) = (self.gross_by_rate(id), amount, Vec::new());
+        let mut left = self.gross_by_rate(id);
+        let mut rest = amount;
+        let mut credited = Vec::new();
         for &(line_id, price) in tickets {
             if let Some((number, line)) = latest(&|it| it.spot == Some(line_id)) {
                 let gross = price.min(rest).min(left[&line.rate]);
@@ -173,7 +176,8 @@ impl Model {
         corrects: Vec<String>,
     ) {
         let OrderView { showtime, total, .. } = self.orders[self.order_index(id).unwrap()];
-        let (before, versions) = (self.gross_by_rate(id), self.tax_terms(showtime));
+        let before = self.gross_by_rate(id);
+        let versions = self.tax_terms(showtime);
         let taxes = lines.iter().map(|it| it.rate).collect::<BTreeSet<_>>().into_iter().map(|rate| {
             let gross = lines.iter().filter(|it| it.rate == rate).map(|it| it.gross).sum();
             let before = before.get(&rate).copied().unwrap_or(0);

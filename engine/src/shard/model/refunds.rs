@@ -30,14 +30,15 @@ impl Model {
         }
         let index = self.order_index(id)?;
         let order = &self.orders[index];
-        let (mut back, mut left) = (Places::default(), order.places.clone());
+        let mut back = Places::default();
+        let mut left = order.places.clone();
         match part {
             OrderPart::Whole => std::mem::swap(&mut back, &mut left),
             OrderPart::Seats(seats) => {
                 if let Some(seat) = seats.iter().find(|seat| !left.seats.contains(seat)) {
                     return Err(Refusal::NoSuchSeat(*seat));
                 }
-                (back.seats, left.seats) = left.seats.into_iter().partition(|seat| seats.contains(seat));
+                back.seats = left.seats.extract_if(.., |seat| seats.contains(seat)).collect();
             }
             &OrderPart::Area { area, quantity } => {
                 let there = left.areas.iter().find(|of| of.0 == area).ok_or(Refusal::NoSuchArea(area))?.1;
@@ -106,12 +107,15 @@ impl Model {
         if let Some(prices) = self.pricing.lines.get(&id) {
             let unrefunded = self.choose_lines(order, &back).into_iter().filter(|it| !prices[it].is_refunded);
             tickets = unrefunded.map(|it| (it, prices[&it].price)).collect();
-            (paid_for, amount.amount) = (tickets.iter().map(|it| it.0).collect(), tickets.iter().map(|it| it.1).sum());
+            paid_for = tickets.iter().map(|it| it.0).collect();
+            amount.amount = tickets.iter().map(|it| it.1).sum();
         }
         let mut is_too_much = false;
         let mut keeps_places = keeps_places;
         if let OrderPart::Amount(money) = part {
-            (amount, is_too_much, keeps_places) = (*money, money.amount > paid, true);
+            amount = *money;
+            is_too_much = money.amount > paid;
+            keeps_places = true;
         }
         amount.amount = amount.amount.min(paid);
         if keeps_places && (is_too_much || amount.amount == 0) {
@@ -248,7 +252,9 @@ impl Model {
         if is_ignored(&order, slot, args.outcome) {
             return Ok(Outcome::Ordered { order: Box::new(order) });
         }
-        let (refund, outcome, amount) = (args.refund, args.outcome, args.amount);
+        let refund = args.refund;
+        let outcome = args.outcome;
+        let amount = args.amount;
         let stored = &mut self.orders[index];
         let reported = PaymentView { payment: refund, outcome, amount, at: self.now, refund: true };
         let is_bounce = slot != order.payments.len() && args.outcome == PaymentOutcome::Failed;

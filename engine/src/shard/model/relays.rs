@@ -47,7 +47,8 @@ impl ModelLane {
     }
 
     fn schedule_now(&mut self, now: Timestamp) {
-        (self.failures, self.failure.next_at) = (0, Some(now));
+        self.failures = 0;
+        self.failure.next_at = Some(now);
     }
 
     /// The total size of the lane's messages.
@@ -83,7 +84,8 @@ impl Model {
     fn lease(&mut self, args: &LeaseSink) -> Result<Outcome, Refusal> {
         check_lease(&args.sink, args.seconds)?;
         let number = (0..100).find(|number| self.leases.values().all(|other| other.number != *number));
-        let (until, reached) = (Timestamp(0), Timestamp(0));
+        let until = Timestamp(0);
+        let reached = Timestamp(0);
         let first = ModelLease { owner: args.owner, until, reached, gap: None, number: number.unwrap_or(100) };
         let mut lease = self.leases.get(&args.sink).cloned().unwrap_or(first);
         if lease.owner != args.owner && self.now < lease.until {
@@ -102,7 +104,8 @@ impl Model {
                 lease.gap.map_or((lapsed.acknowledged + 1, lease.reached), |it| (it.sequence, it.from));
             lease.gap = Some(Gap { sequence, from, to: self.time_after(self.forgotten).unwrap_or(self.now) });
         }
-        (lease.owner, lease.until) = (args.owner, self.now + Millis(u64::from(args.seconds) * 1_000));
+        lease.owner = args.owner;
+        lease.until = self.now + Millis(u64::from(args.seconds) * 1_000);
         let histories = if self.history == 0 { Vec::new() } else { vec![(1, self.history)] };
         let acknowledged = self.sinks[&args.sink].acknowledged;
         let reported = Lease { until: lease.until, acknowledged, gap: lease.gap, histories };
@@ -133,9 +136,11 @@ impl Model {
         self.check_sequence(args.sequence)?;
         self.require_lease_owner(&args.sink, args.owner)?;
         self.acknowledge(&AcknowledgeEvents { sink: args.sink.clone(), sequence: args.sequence })?;
-        let (now, next) = (self.now, self.time_after(self.sinks[&args.sink].acknowledged));
+        let now = self.now;
+        let next = self.time_after(self.sinks[&args.sink].acknowledged);
         let lease = self.leases.get_mut(&args.sink).unwrap();
-        (lease.until, lease.reached) = (now + Millis(u64::from(args.seconds) * 1_000), next.unwrap_or(now));
+        lease.until = now + Millis(u64::from(args.seconds) * 1_000);
+        lease.reached = next.unwrap_or(now);
         if args.closes_gap {
             lease.gap = None;
         }
@@ -146,7 +151,8 @@ impl Model {
                     parked.schedule_now(now);
                 }
                 if let Some(failure) = &progress.setback {
-                    (parked.failures, parked.failure) = (parked.failures + 1, failure.clone());
+                    parked.failures = parked.failures + 1;
+                    parked.failure = failure.clone();
                 }
             }
         }
@@ -192,7 +198,8 @@ impl Model {
         let before = self.lanes.clone();
         let is_it = |parked: &ModelLane| parked.is_selected(sink, Lanes::One(args.lane));
         if !self.lanes.iter().any(is_it) {
-            let (sink, failure) = (sink.to_owned(), args.setback.clone());
+            let sink = sink.to_owned();
+            let failure = args.setback.clone();
             self.lanes.push(ModelLane { sink, lane: args.lane, messages: Vec::new(), failures: 0, failure });
             self.lanes.sort_by_key(|parked| parked.lane);
         }
@@ -205,7 +212,8 @@ impl Model {
         parked.messages.sort_by_key(OutboxMessage::id);
         let takes_too_much = |size: fn(&ModelLane) -> usize, max: usize| {
             let own = self.lanes.iter().filter(|parked| parked.is_selected(sink, Lanes::Of(args.lane.receiver)));
-            let (own, all) = (own.map(size).sum::<usize>(), self.lanes.iter().map(size).sum::<usize>());
+            let own = own.map(size).sum::<usize>();
+            let all = self.lanes.iter().map(size).sum::<usize>();
             all > before.iter().map(size).sum() && own > (max - (all - own)) / 2
         };
         if takes_too_much(ModelLane::size, self.bounds.parked_len_max) || takes_too_much(|_| 1, self.bounds.lanes_max) {
@@ -217,7 +225,9 @@ impl Model {
 
     fn resolve_dead_letters(&mut self, args: &MendLanes) -> Result<Outcome, Refusal> {
         self.leases.get(&args.sink).ok_or(Refusal::NoSuchSink)?;
-        let (now, max, mut found) = (self.now, self.bounds.dead_letters_per_step as u64, 0);
+        let now = self.now;
+        let max = self.bounds.dead_letters_per_step as u64;
+        let mut found = 0;
         let mut is_in_time = || {
             found += 1;
             found <= max
@@ -268,7 +278,8 @@ impl Model {
 
     pub(crate) fn sinks_view(&self, only: Option<&str>) -> SinksView {
         let view = |(name, lease): (&String, &ModelLease)| {
-            let (sink, lanes) = (&self.sinks[name], || self.lanes.iter().filter(|parked| parked.sink == *name));
+            let sink = &self.sinks[name];
+            let lanes = || self.lanes.iter().filter(|parked| parked.sink == *name);
             let given_up = lanes().filter(|parked| parked.failure.next_at.is_none());
             SinkView {
                 sink: name.clone(),

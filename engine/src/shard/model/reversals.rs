@@ -9,8 +9,10 @@ use crate::*;
 impl Model {
     pub(super) fn reverse_entry(&mut self, args: &ReverseEntry, is_recall: bool) -> Result<Outcome, Refusal> {
         check_text_len(self.level, "memo", &args.memo, 0, 200)?;
-        let (entry, index) = (self.require_transaction(args.order, args.id)?, self.order_index(args.order)?);
-        let (before, Transaction { id, kind, amount, .. }) = (self.orders[index].clone(), entry.clone());
+        let entry = self.require_transaction(args.order, args.id)?;
+        let index = self.order_index(args.order)?;
+        let before = self.orders[index].clone();
+        let Transaction { id, kind, amount, .. } = entry.clone();
         if entry.is_reversed() {
             return Ok(Outcome::PaymentKnown { payment: id, order: Box::new(before) });
         }
@@ -71,8 +73,9 @@ impl Model {
         if is_refund {
             self.offset_shortfall(index, amount);
         }
-        let (state, returned_at, memo) =
-            (TransactionState::Ended, Some(self.now), self.free_text_to_store(args.order, &args.memo));
+        let state = TransactionState::Ended;
+        let returned_at = Some(self.now);
+        let memo = self.free_text_to_store(args.order, &args.memo);
         self.store(args.order, Transaction { state, returned_at, memo, ..entry })?;
         self.plan_refund(args.order, None);
         self.report_if_refunded(index, before.state);
@@ -81,7 +84,8 @@ impl Model {
 
     fn withdraw_purchase(&mut self, index: usize, pay_by: Timestamp) {
         let before = self.orders[index].clone();
-        let (OrderView { order, hold, showtime, user, total, .. }, places) = (before.clone(), before.places.clone());
+        let OrderView { order, hold, showtime, user, total, .. } = before.clone();
+        let places = before.places.clone();
         let held = before.captured.amount - before.refunded.amount;
 
         let mut lines = self.lines(&before);
@@ -100,8 +104,11 @@ impl Model {
                 self.fix_prices(&before);
             }
             self.orders[index].total.amount = money_kept(&before);
-            (self.orders[index].state, self.orders[index].ticket) = (OrderState::PendingPayment, None);
-            let (channel, held_at, order) = (before.channel.clone(), self.now, Some(order));
+            self.orders[index].state = OrderState::PendingPayment;
+            self.orders[index].ticket = None;
+            let channel = before.channel.clone();
+            let held_at = self.now;
+            let order = Some(order);
             let again = ModelHold {
                 showtime,
                 user,
@@ -122,7 +129,8 @@ impl Model {
             self.emit_for(showtime, Event::OrderReopened { order: before.order, hold, places, pay_by });
             self.tell_recipients(&before, |transfer| Event::TransferredPassVoided { order: before.order, transfer });
         } else {
-            (self.orders[index].state, self.orders[index].places) = (OrderState::RefundDue, Places::default());
+            self.orders[index].state = OrderState::RefundDue;
+            self.orders[index].places = Places::default();
             self.kept_after_refund.remove(&order);
             self.note_refunded_places(order, &places);
             self.emit_for(

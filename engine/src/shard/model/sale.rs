@@ -69,7 +69,8 @@ impl Model {
         if self.shows.get(&id).is_some_and(|show| show.created == *args) {
             return Ok(Outcome::ShowtimeCreated { showtime: id, commitment });
         }
-        let (prices, categories) = (args.prices.len(), args.seat_map.categories.len());
+        let prices = args.prices.len();
+        let categories = args.seat_map.categories.len();
         if prices != categories {
             return Err(bounds("prices", format!("{prices} prices for {categories} categories")));
         }
@@ -90,10 +91,12 @@ impl Model {
     }
 
     pub(super) fn update_sale(&mut self, args: &UpdateSale) -> Result<Outcome, Refusal> {
-        let (now, is_third) = (self.now, self.level >= 3);
+        let now = self.now;
+        let is_third = self.level >= 3;
         args.patch.validate()?;
         let show = self.show(args.showtime)?;
-        let (old, new) = (&show.sale, args.patch.apply(&show.sale));
+        let old = &show.sale;
+        let new = args.patch.apply(&show.sale);
         new.validate()?;
         let is_begun = !show.is_before_opening() || !show.tickets.is_empty();
         let is_promised = !show.tickets.is_empty() && old.method == Method::Draw && old.beacon.is_some();
@@ -173,7 +176,8 @@ impl Model {
 
     /// Opens a closed queue again.
     fn reopen(&mut self, id: ShowtimeId) {
-        let (now, level) = (self.now, self.level);
+        let now = self.now;
+        let level = self.level;
         let show = self.show_mut(id);
         if show.ended_at > Timestamp(0) {
             show.stepped_at = show.stepped_at.max(Some(show.ended_at));
@@ -261,7 +265,8 @@ impl Model {
     }
 
     pub(super) fn await_opening(&mut self, id: ShowtimeId) -> Result<Outcome, Refusal> {
-        let (show, now) = (self.show(id)?, self.now);
+        let show = self.show(id)?;
+        let now = self.now;
         if show.is_before_opening() && !show.awaits_beacon {
             return Ok(Outcome::Done);
         }
@@ -351,7 +356,8 @@ impl Model {
 
     /// The effective closing time of an entrant list that closes now: its planned time, if nothing has happened since.
     fn closing_time(&self, id: ShowtimeId) -> Option<Timestamp> {
-        let (sale, now) = (&self.shows[&id].sale, self.now);
+        let sale = &self.shows[&id].sale;
+        let now = self.now;
         let mut planned: Vec<Timestamp> = sale.opens_at.into_iter().collect();
         if sale.method == Method::Fifo {
             planned.extend(sale.prequeue_at.map(|at| at + Millis(60_000)));
@@ -382,7 +388,8 @@ impl Model {
         if self.shows[&id].early_draw_at(self.level).is_some() {
             self.draw_positions(id);
         }
-        let (now, is_third) = (self.now, self.level >= 3);
+        let now = self.now;
+        let is_third = self.level >= 3;
         let show = self.show_mut(id);
         show.closed_before_opening = show.is_before_opening() && is_third;
         let has_calls = show.tickets.iter().any(ModelTicket::is_admitted);
@@ -454,7 +461,8 @@ impl ModelShowtime {
     }
 
     fn draw(&self) -> DrawBundle {
-        let (secret, beacon) = (self.created.draw_secret, self.beacon.clone());
+        let secret = self.created.draw_secret;
+        let beacon = self.beacon.clone();
         let merkle_root = self.root(0, self.entrants);
         let seed = [&secret[..], &merkle_root[..], beacon.as_deref().unwrap_or_default()].concat();
         DrawBundle {

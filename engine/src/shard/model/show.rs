@@ -41,7 +41,8 @@ pub(crate) struct ModelTicket {
 
 impl ModelTicket {
     pub(super) fn new(user: UserId) -> Self {
-        let (at, step) = (ModelTicketState::InLine, 0);
+        let at = ModelTicketState::InLine;
+        let step = 0;
         Self { user, at, has_bought: false, step, last_active_at: None, is_idle: false, is_holding: false, extended: 0 }
     }
 
@@ -51,7 +52,9 @@ impl ModelTicket {
 
     /// Sets the state when the buyer's admission ends or the buyer is called again.
     pub(super) fn set_state(&mut self, at: ModelTicketState) {
-        (self.at, self.last_active_at, self.is_idle) = (at, None, false);
+        self.at = at;
+        self.last_active_at = None;
+        self.is_idle = false;
     }
 }
 
@@ -293,7 +296,8 @@ impl ModelShowtime {
     /// The category and the section of a request.
     pub(super) fn resolve_best_names(&self, best: &BestSeats) -> Result<(Option<u16>, Option<usize>), Refusal> {
         let missing = |field: &str| bounds(field, "there is none of this name");
-        let (mut category, mut section) = (None, None);
+        let mut category = None;
+        let mut section = None;
         if let Some(name) = &best.category {
             category = Some(self.category_named(name).ok_or_else(|| missing("best.category"))?);
         }
@@ -321,7 +325,8 @@ impl ModelShowtime {
     }
 
     pub(super) fn full_burst(&mut self, now: Timestamp) {
-        (self.credit, self.credit_at) = (self.burst(), now);
+        self.credit = self.burst();
+        self.credit_at = now;
     }
 
     /// The number of admitted buyers who count against capacity.

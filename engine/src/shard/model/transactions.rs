@@ -93,16 +93,21 @@ impl Model {
         let kind = if of.1 { Refund } else { Payment };
         let Some(mut known) = self.find(order, of.0).filter(|known| known.kind == kind) else { return };
         if outcome == PaymentOutcome::Succeeded {
-            (known.state, known.amount, known.moved_at) = (Done, amount, Some(self.now));
+            known.state = Done;
+            known.amount = amount;
+            known.moved_at = Some(self.now);
         } else {
-            (known.state, known.returned_at) = (Failed, known.moved_at.map(|_| self.now));
+            known.state = Failed;
+            known.returned_at = known.moved_at.map(|_| self.now);
         }
         self.store(order, known).unwrap();
     }
 
     fn open_payment(&mut self, args: &OpenPayment) -> Result<Outcome, Refusal> {
         check_len("way", &args.way, 1, 40)?;
-        let (order, user, payment) = (args.order, args.user, args.payment);
+        let order = args.order;
+        let user = args.user;
+        let payment = args.payment;
         let OrderView { total, user: owner, .. } = self.orders[self.order_index(order)?];
         let known = self.find(order, payment);
         match known.clone().filter(|_| owner == user && !self.is_recorded(order, payment)) {
@@ -198,13 +203,16 @@ impl Model {
             args.amount,
             self.now,
         );
-        (fresh.of, fresh.moved_at, fresh.reference) = (Some(args.of), Some(self.now), args.reference.clone());
+        fresh.of = Some(args.of);
+        fresh.moved_at = Some(self.now);
+        fresh.reference = args.reference.clone();
         let mut known = self.find(args.order, args.id).unwrap_or(fresh);
         if known.kind != args.kind {
             return Err(Refusal::PaymentIdReused);
         }
         if rank(args.state) > rank(known.state) {
-            (known.state, known.returned_at) = (args.state, Some(self.now).filter(|_| args.state == Ended));
+            known.state = args.state;
+            known.returned_at = Some(self.now).filter(|_| args.state == Ended);
             self.unpark_refund(args.order);
             if self.level >= 4 {
                 let NoteWithdrawal { order, id, kind, state, .. } = *args;
@@ -236,7 +244,8 @@ impl Model {
     }
 
     fn set_transfer_deadline(&mut self, args: &SetTransferDeadline) -> Result<Outcome, Refusal> {
-        let (index, pay_by) = (self.order_index(args.order)?, args.pay_by.max(self.now));
+        let index = self.order_index(args.order)?;
+        let pay_by = args.pay_by.max(self.now);
         let OrderView { order, showtime, state, hold, pay_by: before, .. } = self.orders[index];
         if state != OrderState::PendingPayment || !self.payment_history.entry(order).or_default().awaits_transfer {
             return Err(Refusal::WrongOrderState { state });
@@ -250,7 +259,8 @@ impl Model {
 
     pub(super) fn move_transfer_deadline(&mut self, index: usize, pay_by: Timestamp) {
         let OrderView { order, hold, .. } = self.orders[index];
-        (self.orders[index].pay_by, self.holds.get_mut(&hold).unwrap().expires_at) = (pay_by, pay_by);
+        self.orders[index].pay_by = pay_by;
+        self.holds.get_mut(&hold).unwrap().expires_at = pay_by;
         self.reminders.remove(&order);
         let left = pay_by.0 - self.now.0;
         if self.level >= 4 && left >= DAY {
@@ -344,8 +354,10 @@ impl Model {
             return Ok(Outcome::PaymentKnown { payment: it.id, order: before });
         }
         let mut booked = Transaction::new(payment, Payment, "transfer", amount, self.now);
-        (booked.state, booked.moved_at) = (Done, Some(args.at.min(self.now)));
-        (booked.reference, booked.memo) = (args.line.clone(), self.free_text_to_store(args.order, &args.memo));
+        booked.state = Done;
+        booked.moved_at = Some(args.at.min(self.now));
+        booked.reference = args.line.clone();
+        booked.memo = self.free_text_to_store(args.order, &args.memo);
         self.store(order, booked.clone())?;
         let adds_up = self.submitted_refund(order).is_none();
         let documents = self.receipts.issued.len();
@@ -382,8 +394,9 @@ impl Model {
         let reported = RecordRefund { order, refund, outcome: PaymentOutcome::Succeeded, amount };
         let outcome = self.record_refund(&reported)?;
         let mut booked = Transaction::new(refund, Refund, &args.way, amount, self.now);
-        (booked.state, booked.moved_at, booked.memo) =
-            (Done, Some(args.at.min(self.now)), self.free_text_to_store(args.order, &args.memo));
+        booked.state = Done;
+        booked.moved_at = Some(args.at.min(self.now));
+        booked.memo = self.free_text_to_store(args.order, &args.memo);
         self.store(order, booked)?;
         if let Some(asked) = asked {
             self.store(order, Transaction { state: Ended, ..asked })?;

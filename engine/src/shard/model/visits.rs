@@ -67,8 +67,8 @@ impl Model {
         for Passage { scan, at, verdict, ends_at, .. } in
             self.passages(order, line_id).into_iter().filter(|it| it.undone_by.is_none())
         {
-            let (generation, is_offline) =
-                (scan.generation.expect("a stored scan has a generation"), scan.offline_at.is_some());
+            let generation = scan.generation.expect("a stored scan has a generation");
+            let is_offline = scan.offline_at.is_some();
             for it in visits.iter_mut().filter(|_| scan.action == ScanAction::In) {
                 it.is_superseded |= it.ends_at.is_some_and(|end| end <= at.at);
             }
@@ -89,8 +89,14 @@ impl Model {
                 other: None,
             };
             match open.filter(|_| !is_conflict) {
-                Some(open) if is_offline => (new.is_conflict, new.other) = (true, Some(open.entry.clone())),
-                Some(open) if open.is_offline && !open.is_conflict => (open.is_conflict, open.other) = (true, Some(at)),
+                Some(open) if is_offline => {
+                    new.is_conflict = true;
+                    new.other = Some(open.entry.clone());
+                }
+                Some(open) if open.is_offline && !open.is_conflict => {
+                    open.is_conflict = true;
+                    open.other = Some(at);
+                }
                 _ => {}
             }
             visits.push(new);
@@ -138,8 +144,9 @@ impl Model {
         generation -= u16::from(generation == line.generation && invalid == Some(ScanVerdict::Replaced));
         let invalid = invalid.map(|it| answer(it, line.inside.clone().filter(|_| it == ScanVerdict::Replaced)));
         let not_inside = invalid.clone().unwrap_or(answer(ScanVerdict::NotInside, None));
-        let (mut all, visits, is_offline) =
-            (self.passages(order, line_id), self.visits(order, line_id), scan.offline_at.is_some());
+        let mut all = self.passages(order, line_id);
+        let visits = self.visits(order, line_id);
+        let is_offline = scan.offline_at.is_some();
         let mut result = answer(ScanVerdict::Valid, None);
         if let ScanAction::Undo(meant) = action {
             let is_meant = |it: &&Visit| match meant {
@@ -163,8 +170,8 @@ impl Model {
                 false => it.at.at <= at.at,
             };
             let index = all.iter().rposition(is_earlier).map_or(0, |index| index + 1);
-            let (scan, verdict) =
-                (Scan { generation: Some(generation), ..scan }, invalid.as_ref().unwrap_or(&result).verdict);
+            let scan = Scan { generation: Some(generation), ..scan };
+            let verdict = invalid.as_ref().unwrap_or(&result).verdict;
             all.insert(
                 index,
                 Passage { scan, at: at.clone(), verdict, undone_by: None, ends_at: self.end_of_visit(id, at.at) },
@@ -200,8 +207,8 @@ impl Model {
     }
 
     pub(super) fn block_occupied(&mut self, order: OrderId, places: &Places) {
-        let (showtime, mut seats) =
-            (self.orders[self.order_index(order).expect("the order exists")].showtime, places.seats.to_vec());
+        let showtime = self.orders[self.order_index(order).expect("the order exists")].showtime;
+        let mut seats = places.seats.to_vec();
         seats.retain(|&seat| self.visits(order, LineId::seat(seat)).iter().any(|it| it.is_open()));
         seats.retain(|&seat| self.seat_state(showtime, seat) == SeatState::Available);
         if self.level >= 5 && !seats.is_empty() && self.require_not_cancelled(showtime).is_ok() {

@@ -152,8 +152,8 @@ impl Model {
     }
 
     pub(super) fn inform_waitlist(&mut self, id: ShowtimeId) {
-        let ((_, from), mut left) =
-            (self.waitlist_notices.remove(&id).expect("a notice is pending"), self.entries.clone());
+        let (_, from) = self.waitlist_notices.remove(&id).expect("a notice is pending");
+        let mut left = self.entries.clone();
         left.retain(|entry| entry.showtime == id && entry.user >= from);
         left.sort_by_key(|entry| entry.user);
         self.waitlist_notices
@@ -223,7 +223,8 @@ impl Model {
         if self.entries.iter().any(|entry| entry.showtime == id && self.linked_users(args.user).contains(&entry.user)) {
             return Err(Denial::HasPlace.into());
         }
-        let (max, taken) = (show.sale.seats_per_buyer_max, self.taken_by_linked_users(id, args.user));
+        let max = show.sale.seats_per_buyer_max;
+        let taken = self.taken_by_linked_users(id, args.user);
         if taken + args.quantity > max {
             return Err(Refusal::BuyerLimit { max, taken });
         }
@@ -239,7 +240,8 @@ impl Model {
 
     fn enter_waitlist(&mut self, args: &EnterWaitlist) -> Result<Outcome, Refusal> {
         args.contact.as_ref().map_or(Ok(()), super::notifications::check_contact)?;
-        let (id, user) = (args.request.showtime, args.request.user);
+        let id = args.request.showtime;
+        let user = args.request.user;
         self.show(id)?;
         let address = |contact: &Contact| contact.email.as_deref().map(ExactAddress::of);
         let others = self.entries.iter().filter(|entry| entry.showtime == id && entry.user != user);

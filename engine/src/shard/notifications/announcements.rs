@@ -85,7 +85,9 @@ impl Shard {
         is_move: bool,
         events: &mut Events,
     ) -> Result<Outcome, Refusal> {
-        let (id, now, starts_at) = (args.showtime, self.state.now, args.starts_at);
+        let id = args.showtime;
+        let now = self.state.now;
+        let starts_at = args.starts_at;
         let showtime = self.seated_showtime(id)?;
         let mut schedule = self.notifications.schedule(id);
         if schedule.start.is_some_and(|(_, version)| version >= args.version) {
@@ -115,7 +117,8 @@ impl Shard {
     pub(crate) fn write_to_holders(&mut self, args: &WriteToHolders) -> Result<Outcome, Refusal> {
         check_user_text(self.state.rules(), "subject", &args.subject, 1, SUBJECT_LEN_MAX)?;
         check_user_text(self.state.rules(), "text", &args.text, 1, MESSAGE_LEN_MAX)?;
-        let (id, now) = (args.showtime, self.state.now);
+        let id = args.showtime;
+        let now = self.state.now;
         let showtime = self.seated_showtime(id)?;
         let index = self.notifications.messages_of(id).count();
         if index >= MESSAGES_MAX {
@@ -135,7 +138,8 @@ impl Shard {
 
     /// Starts sending the reminder if it is due and the showtime is still upcoming.
     pub(super) fn remind(&self, id: ShowtimeId, schedule: &mut NotificationSchedule, events: &mut Events) {
-        let (now, showtime) = (self.state.now, &self.showtimes[&id]);
+        let now = self.state.now;
+        let showtime = &self.showtimes[&id];
         if schedule.remind_at.take_if(|at| *at <= now).is_some()
             && let Some((starts_at, _)) =
                 schedule.start.filter(|(at, _)| *at > now && showtime.require_not_cancelled().is_ok())

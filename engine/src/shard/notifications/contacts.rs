@@ -56,7 +56,8 @@ impl Shard {
     pub(crate) fn put_contact(&mut self, args: &PutContact) -> Result<Outcome, Refusal> {
         args.contact.as_ref().map(check_contact).transpose()?;
         self.seated_showtime(args.showtime)?.queue.ticket_of(args.user).ok_or(Refusal::NoSuchTicket)?;
-        let (key, contacts) = (key(args.showtime, args.user), &self.notifications.contacts);
+        let key = key(args.showtime, args.user);
+        let contacts = &self.notifications.contacts;
         if args.contact.is_some() && !contacts.contains_key(&key) && contacts.len() >= self.state.bounds.contacts_max {
             return Err(Refusal::AtCapacity { what: "contacts".into() });
         }
@@ -84,7 +85,8 @@ impl Shard {
 
     /// The queued buyers whose contact details have this email address.
     pub(crate) fn contacts_of_address(&self, address: ExactAddress) -> impl Iterator<Item = (ShowtimeId, UserId)> {
-        let (Notifications { contacts, contacts_by_address, .. }, hash) = (&self.notifications, address.0 as u64);
+        let Notifications { contacts, contacts_by_address, .. } = &self.notifications;
+        let hash = address.0 as u64;
         let keys = contacts_by_address.range((hash, [0; 3])..=(hash, [u64::MAX; 3])).map(|entry| entry.1);
         keys.filter(move |key| contacts[key].email.as_deref().map(ExactAddress::of) == Some(address))
             .map(|[showtime, high, low]| (ShowtimeId(showtime), UserId(u128::from(high) << 64 | u128::from(low))))

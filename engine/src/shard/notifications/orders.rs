@@ -73,7 +73,8 @@ impl Shard {
     }
 
     pub(crate) fn addressee(&self, id: OrderId) -> Option<Addressee> {
-        let (order, link) = (self.order(id).ok()?, self.link_generation(id).ok()?);
+        let order = self.order(id).ok()?;
+        let link = self.link_generation(id).ok()?;
         let language = self.notifications.languages.get(id.counter()).copied().unwrap_or(LanguageCode::USUAL);
         Some(Addressee { bought: self.bought_view(order), language, link })
     }

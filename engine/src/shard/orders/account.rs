@@ -42,7 +42,8 @@ impl Shard {
     }
 
     fn write_off(&mut self, id: OrderId, expected: Money) -> Result<Outcome, Refusal> {
-        let (order, Shortfall { open, written_off }) = (self.order(id)?, self.shortfall(id));
+        let order = self.order(id)?;
+        let Shortfall { open, written_off } = self.shortfall(id);
         if open == 0 {
             return Err(Refusal::out_of_bounds("amount", "the order has no shortfall"));
         }
@@ -86,7 +87,8 @@ impl Shard {
     }
 
     pub(crate) fn order_account(&self, id: OrderId) -> Option<OrderAccount> {
-        let (order, shortfall) = (self.order(id).ok()?, self.shortfall(id));
+        let order = self.order(id).ok()?;
+        let shortfall = self.shortfall(id);
         let [shortfall, written_off] =
             [shortfall.open, shortfall.written_off].map(|amount| Money { amount, ..order.total });
         let (given_away, refunds) =

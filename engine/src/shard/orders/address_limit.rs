@@ -54,7 +54,8 @@ impl Shard {
     /// Updates the place count for an order's email address. The order must exist.
     pub(in crate::shard) fn update_address_count(&mut self, order: OrderId, change: impl FnOnce(u32) -> u32) {
         let order = self.orders.get(order.counter()).expect("the caller found the order");
-        let (id, email) = (order.showtime, &order.email);
+        let id = order.showtime;
+        let email = &order.email;
         if self.showtimes[&id].counts_addresses() {
             let mailbox = mailbox(email);
             let addresses = &mut self.showtime_mut(id).addresses;

@@ -23,7 +23,9 @@ impl Shard {
         let order = self.order_mut(args.order);
         order.state = closed_state(order, OrderState::Canceled);
         let order = order.clone();
-        let (user, places, total) = (order.user, order.places.clone(), order.total);
+        let user = order.user;
+        let places = order.places.clone();
+        let total = order.total;
         events.push(order.showtime, Event::OrderCanceled { order: args.order, user, places, total });
         events.push(order.showtime, Event::HoldReleased { hold: hold_id, places: hold.places.clone() });
         self.emit_blocked_again(order.showtime, &hold.places.seats, events);

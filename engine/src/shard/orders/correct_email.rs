@@ -20,9 +20,11 @@ impl Shard {
         if let Some(name) = new_name {
             check_name(self.state.rules(), name)?;
         }
-        let (order, before) = (args.order, self.order(args.order)?);
+        let order = args.order;
+        let before = self.order(args.order)?;
         self.check_address_change(before, &args.email)?;
-        let (is_new, awaits_transfer) = (before.email != args.email, self.is_emailed_while_unpaid(before));
+        let is_new = before.email != args.email;
+        let awaits_transfer = self.is_emailed_while_unpaid(before);
 
         // Only this first step can still be refused.
         if is_new && renews_link {

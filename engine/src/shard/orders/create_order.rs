@@ -8,7 +8,9 @@ use crate::{CreateOrder, LanguageCode, OrderOption, Outcome, PaymentOutcome, Rec
 
 impl Shard {
     pub(crate) fn create_order(&mut self, args: &CreateOrder, events: &mut Events) -> Result<Outcome, Refusal> {
-        let (mut language, mut free_payment, mut consent) = (LanguageCode::USUAL, None, None);
+        let mut language = LanguageCode::USUAL;
+        let mut free_payment = None;
+        let mut consent = None;
         for option in &args.options {
             match *option {
                 OrderOption::Language(code) => language = code,
@@ -25,7 +27,8 @@ impl Shard {
         // Only this first step can still be refused.
         let placed = self.dispatch(&args.placement(), events)?;
         let Outcome::Ordered { order } = &placed else { return Ok(placed) };
-        let (order, amount) = (order.order, order.total);
+        let amount = order.total;
+        let order = order.order;
         self.set_language(&SetLanguage { order, language })?;
         if consent.is_some() {
             self.attributes_mut(order).consent = consent;

@@ -139,13 +139,17 @@ impl Shard {
     /// Ends an order that was not paid in time, and its hold. The deadline is already removed.
     pub(super) fn expire_order(&mut self, id: OrderId, events: &mut Events) {
         let order = self.orders.get(id.counter()).expect("a pending order has a deadline");
-        let (hold_id, pay_by) = (order.hold, order.pay_by);
+        let hold_id = order.hold;
+        let pay_by = order.pay_by;
         self.deadlines.insert(pay_by, super::Due::Order(id));
         let hold = self.free_hold(hold_id);
         self.count_promo_use(id, false);
         let order = self.order_mut(id);
         order.state = closed_state(order, OrderState::Expired);
-        let (showtime, user, places, total) = (order.showtime, order.user, order.places.clone(), order.total);
+        let showtime = order.showtime;
+        let user = order.user;
+        let places = order.places.clone();
+        let total = order.total;
         events.push(showtime, Event::OrderExpired { order: id, user, places, total });
         events.push(showtime, Event::HoldExpired { hold: hold_id, places: hold.places.clone() });
         self.emit_blocked_again(showtime, &hold.places.seats, events);
@@ -222,7 +226,10 @@ impl Shard {
     /// Sells the still-free places to an order that lost its hold. The caller has run `check_rebook`.
     pub(super) fn rebook_order(&mut self, id: OrderId, events: &mut Events) {
         let order = self.order_mut(id);
-        let (showtime_id, user, ticket, places) = (order.showtime, order.user, order.ticket, order.places.clone());
+        let showtime_id = order.showtime;
+        let user = order.user;
+        let ticket = order.ticket;
+        let places = order.places.clone();
         let showtime = self.showtime_mut(showtime_id);
         showtime.hold(&places);
         showtime.sell(&places);
@@ -239,7 +246,10 @@ impl Shard {
     fn mark_completed(&mut self, id: OrderId, events: &mut Events) {
         let order = self.order_mut(id);
         order.state = OrderState::Completed;
-        let (showtime, ticket, user, total) = (order.showtime, order.ticket, order.user, order.total);
+        let showtime = order.showtime;
+        let ticket = order.ticket;
+        let user = order.user;
+        let total = order.total;
         let places = order.places.clone();
         if let Some(ticket) = ticket {
             self.showtime_mut(showtime).queue.mark_bought(ticket);

@@ -52,7 +52,8 @@ impl Shard {
         self.counters_dirty = true;
         let id = OrderId::new(self.state.group, self.counters.order);
         let hold = self.holds.get_mut(args.hold.counter()).expect("validation found the hold");
-        (hold.order, hold.total) = (Some(id), total);
+        hold.order = Some(id);
+        hold.total = total;
         let offer = hold.offer.take();
         hold.expires_at = pay_by;
         let nothing = Money::zero(hold.total.currency);
@@ -86,7 +87,8 @@ impl Shard {
         self.identity.index_order(&order, self.showtimes[&order.showtime].organisation(), true);
         self.update_address_count(id, |taken| taken + count(&order.places));
 
-        let (user, places) = (order.user, order.places);
+        let user = order.user;
+        let places = order.places;
         events.push(order.showtime, Event::OrderPlaced { order: id, user, places, total, pay_by });
         self.end_offer(offer, |entry, user| Event::WaitlistAccepted { entry, user }, events);
         Ok(id)

@@ -62,7 +62,8 @@ impl Shard {
             return Err("do not match its transfers");
         }
         for &StoredLine { id: line_id, .. } in &all.lines {
-            let (mut holder, mut is_pending) = (PassHolder::Buyer, false);
+            let mut holder = PassHolder::Buyer;
+            let mut is_pending = false;
             for (index, transfer) in all.transfers_of(line_id).enumerate() {
                 if transfer.from != holder || is_pending || index >= TRANSFERS_PER_PASS_MAX {
                     return Err("have a transfer that its sender could not make");

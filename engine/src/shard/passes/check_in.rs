@@ -106,7 +106,8 @@ impl Shard {
                 let attendance = self.attendance_mut(id);
                 attendance.door_mut(door).conflicts += 1;
                 if attendance.conflicts() <= CONFLICTS_MAX {
-                    let (Scan { order, spot: line_id, .. }, result) = (*scan, result.clone());
+                    let Scan { order, spot: line_id, .. } = *scan;
+                    let result = result.clone();
                     let conflict =
                         ScanConflict { order, spot: line_id, scan: check_in.clone(), result, synced_at: now };
                     self.passes.conflicts.insert(key(scan.nonce), conflict);
@@ -116,7 +117,8 @@ impl Shard {
             Decision::Refuse(result) => return result,
         };
         self.attendance_mut(id).door_mut(door).last_scan_at = now;
-        let (Scan { order, spot: line_id, action, .. }, verdict) = (*scan, decided.verdict);
+        let Scan { order, spot: line_id, action, .. } = *scan;
+        let verdict = decided.verdict;
         events.push(id, Event::PassScanned { order, spot: line_id, action, verdict, scan: Box::new(check_in) });
         decided
     }
@@ -159,7 +161,8 @@ impl Shard {
         line: &StoredLine,
         scan: &Scan,
     ) -> Option<ScanVerdict> {
-        let (current, is_entering) = (self.generation(order.order, all, line.id), scan.action == ScanAction::In);
+        let current = self.generation(order.order, all, line.id);
+        let is_entering = scan.action == ScanAction::In;
         match self.line_state(order, all, line) {
             _ if is_entering && self.showtimes[&order.showtime].require_not_cancelled().is_err() => {
                 Some(ScanVerdict::Cancelled)
@@ -176,15 +179,18 @@ impl Shard {
         let line = self.lines_mut(scan.order).line_mut(scan.spot);
         line.scans.push((scan.nonce, scan.action));
         line.scans.drain(..line.scans.len().saturating_sub(REMEMBERED_SCANS));
-        let (was_used, before) = (line.check_ins > 0, line.inside.take());
+        let was_used = line.check_ins > 0;
+        let before = line.inside.take();
         match scan.action {
             ScanAction::In => {
-                (line.check_ins, line.inside) = (line.check_ins.saturating_add(1), Some(check_in.clone()))
+                line.check_ins = line.check_ins.saturating_add(1);
+                line.inside = Some(check_in.clone());
             }
             ScanAction::Undo(_) => line.check_ins -= 1,
             ScanAction::Out => {}
         }
-        let (is_used, is_inside) = (line.check_ins > 0, line.inside.is_some());
+        let is_used = line.check_ins > 0;
+        let is_inside = line.inside.is_some();
         let attendance = self.attendance_mut(id);
         attendance.arrived = attendance.arrived + u64::from(is_used) - u64::from(was_used);
         attendance.inside = attendance.inside + u64::from(is_inside) - u64::from(before.is_some());

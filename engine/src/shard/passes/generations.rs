@@ -50,7 +50,8 @@ impl Shard {
             let (since, skipped) =
                 &mut self.passes.attributes.get_or_default(line_key(id, line_id)).skipped_generations;
             if *since != epoch.since {
-                (*since, *skipped) = (epoch.since, skipped.saturating_add(epoch.generation_jump));
+                *since = epoch.since;
+                *skipped = skipped.saturating_add(epoch.generation_jump);
             }
         }
     }

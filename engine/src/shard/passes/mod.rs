@@ -221,7 +221,8 @@ impl Shard {
 
     pub(super) fn order_lines(&self, id: OrderId) -> Option<OrderLines> {
         let order = self.order(id).ok()?;
-        let (showtime, all) = (self.showtimes.get(&order.showtime)?, self.lines_of(order));
+        let showtime = self.showtimes.get(&order.showtime)?;
+        let all = self.lines_of(order);
         let view = |line: &StoredLine| {
             let LinePrice { ticket_type, price, discount, .. } = self.line_price(order, &all, line);
             let named = self.sold_type(order, line.id, ticket_type);
@@ -257,7 +258,8 @@ impl Shard {
 
     /// One page of a showtime's passes. `from` counts the showtime's orders.
     pub(super) fn pass_page(&self, id: ShowtimeId, from: u64) -> Option<PassPage> {
-        let (showtime, mut budget) = (self.showtimes.get(&id)?, QueryBudget::new(&self.state.bounds));
+        let showtime = self.showtimes.get(&id)?;
+        let mut budget = QueryBudget::new(&self.state.bounds);
         let mut page = PassPage { is_cancelled: showtime.require_not_cancelled().is_err(), ..PassPage::default() };
         for (&counter, next) in showtime.orders.get(usize::try_from(from).ok()?..)?.iter().zip(from + 1..) {
             let order = self.orders.get(counter)?;
@@ -285,7 +287,9 @@ impl Shard {
     }
 
     pub(super) fn check_in_counts(&self, id: ShowtimeId, from: u64) -> crate::ShardAnswer {
-        let (mut counts, mut next, mut budget) = (Vec::new(), None, QueryBudget::new(&self.state.bounds));
+        let mut counts = Vec::new();
+        let mut next = None;
+        let mut budget = QueryBudget::new(&self.state.bounds);
         let showtime = self.passes.attendance.get(&[id.0]).and_then(|_| self.showtimes.get(&id));
         let counters = showtime.and_then(|it| it.orders.get(usize::try_from(from).ok()?..)).unwrap_or_default();
         for (order, read) in counters.iter().filter_map(|&it| self.orders.get(it)).zip(1..) {
@@ -304,10 +308,12 @@ impl Shard {
     /// Voids the lines of places that an order is about to lose. See [`Self::choose_lines`].
     pub(super) fn void_lines(&mut self, id: OrderId, places: &Places, exact: Option<&[LineId]>, events: &mut Events) {
         let order = self.order(id).expect("the caller found the order");
-        let (showtime, is_reported) = (order.showtime, self.state.rules().tracks_order_changes);
+        let showtime = order.showtime;
+        let is_reported = self.state.rules().tracks_order_changes;
         let report = |line_ids: &BTreeSet<LineId>, events: &mut Events| {
             if is_reported {
-                let (line_ids, places) = (line_ids.iter().copied().collect(), places.clone());
+                let line_ids = line_ids.iter().copied().collect();
+                let places = places.clone();
                 events.push(showtime, Event::PassesVoided { order: id, spots: line_ids, places });
             }
         };

@@ -91,7 +91,8 @@ fn repeated(log: &[LoggedScan], scan: &Scan) -> Option<ScanResult> {
 /// says whether its code is valid.
 fn decide(log: &mut Vec<LoggedScan>, action: ScanAction, new: LoggedScan) -> ScanResult {
     let or_invalid = |verdict| if new.verdict == ScanVerdict::Valid { verdict } else { new.verdict };
-    let (not_inside, already_used) = (or_invalid(ScanVerdict::NotInside), or_invalid(ScanVerdict::AlreadyUsed));
+    let not_inside = or_invalid(ScanVerdict::NotInside);
+    let already_used = or_invalid(ScanVerdict::AlreadyUsed);
     let before = replay(log);
     let visit = before
         .inside
@@ -146,7 +147,8 @@ impl Shard {
 
     /// A line's scans since the last reset, and its current generation. A line that was scanned is stored.
     fn scan_log(&self, order: &OrderView, line_id: LineId) -> Option<(Cow<'_, [LoggedScan]>, u16)> {
-        let (all, (resets, _)) = (self.passes.lines.get(order.order.counter())?, self.scan_resets(order.showtime));
+        let all = self.passes.lines.get(order.order.counter())?;
+        let (resets, _) = self.scan_resets(order.showtime);
         let generation = self.generation(order.order, all, line_id);
         match self.passes.attributes.get(&line_key(order.order, line_id)).and_then(|it| it.scans.as_ref()) {
             Some((after_resets, log)) if *after_resets == resets => Some((Cow::Borrowed(log), generation)),
@@ -175,7 +177,8 @@ impl Shard {
         }
         let order = self.order(scan.order).ok().filter(|order| order.showtime == id)?;
         let all = self.lines_of(order);
-        let (line, current) = (all.line(scan.spot)?, self.generation(scan.order, &all, scan.spot));
+        let line = all.line(scan.spot)?;
+        let current = self.generation(scan.order, &all, scan.spot);
         let before = self.scan_log(order, scan.spot).map(|(log, _)| log.into_owned()).unwrap_or_default();
         let holder = Presence::of(&before, current, self.state.now).inside;
         let explain = |decided: ScanResult| match decided.verdict {
@@ -201,7 +204,8 @@ impl Shard {
         // While a transfer is pending, nobody has the current code.
         let latest = if verdict == ScanVerdict::Replaced { current - 1 } else { u16::MAX };
         let generation = scan.generation.unwrap_or(current).min(latest);
-        let (is_entry, is_offline) = (scan.action == ScanAction::In, scan.offline_at.is_some());
+        let is_entry = scan.action == ScanAction::In;
+        let is_offline = scan.offline_at.is_some();
         let new = LoggedScan {
             scan: check_in.clone(),
             is_entry,
@@ -221,7 +225,8 @@ impl Shard {
         self.recount_doors(id, scan, &before, &log);
         scan_log::trim(&mut log);
         self.recount_windows(id, &before, &log);
-        let (was, is) = (Presence::of(&before, current, self.state.now), Presence::of(&log, current, self.state.now));
+        let was = Presence::of(&before, current, self.state.now);
+        let is = Presence::of(&log, current, self.state.now);
         let attendance = self.attendance_mut(id);
         attendance.arrived = attendance.arrived + u64::from(is.has_arrived) - u64::from(was.has_arrived);
         attendance.inside = attendance.inside + is.people - was.people;
@@ -229,7 +234,8 @@ impl Shard {
         self.passes.attributes.get_or_default(line_key(scan.order, scan.spot)).scans =
             Some((self.scan_resets(id).0, log));
         if is_entry || decided.verdict == ScanVerdict::Valid {
-            let (Scan { order, spot: line_id, action, .. }, scan) = (*scan, Box::new(check_in.clone()));
+            let Scan { order, spot: line_id, action, .. } = *scan;
+            let scan = Box::new(check_in.clone());
             events.push(id, Event::PassScanned { order, spot: line_id, action, verdict: decided.verdict, scan });
         }
         if is_entry {
@@ -273,7 +279,8 @@ impl Shard {
     /// Blocks those of the seats that are on sale although somebody is inside with this order's pass for them.
     pub(in crate::shard) fn block_occupied_seats(&mut self, id: OrderId, seats: &[SeatId], events: &mut Events) {
         let order = self.order(id).expect("the caller found the order");
-        let (showtime_id, showtime) = (order.showtime, &self.showtimes[&order.showtime]);
+        let showtime_id = order.showtime;
+        let showtime = &self.showtimes[&order.showtime];
         if !self.state.rules().blocks_occupied_seats || showtime.require_not_cancelled().is_err() {
             return;
         }

@@ -182,10 +182,13 @@ impl Shard {
     /// ids. A seat that returns to the order gets the next generation, so that its earlier code stays invalid.
     pub(crate) fn add_exchanged_lines(&mut self, id: OrderId, old: &[LineId], new: &[QuotedLine]) -> Vec<LineId> {
         self.store_line_prices(id);
-        let (all, mut added, mut returned) = (self.lines_mut(id), Vec::new(), Vec::new());
+        let all = self.lines_mut(id);
+        let mut added = Vec::new();
+        let mut returned = Vec::new();
         for &line_id in old {
             let line = all.line_mut(line_id);
-            (line.is_exchanged, line.exchanges) = (true, line.exchanges + 1);
+            line.is_exchanged = true;
+            line.exchanges = line.exchanges + 1;
         }
         for quoted in new {
             let line_id = quoted.spot.as_standing().map_or(quoted.spot, |(area, _)| {
@@ -197,7 +200,9 @@ impl Shard {
                 Err(index) => all.lines.insert(index, StoredLine::new(line_id, false)),
             }
             let line = all.line_mut(line_id);
-            (line.is_void, line.is_exchanged, line.price) = (false, false, Some(quoted.into()));
+            line.is_void = false;
+            line.is_exchanged = false;
+            line.price = Some(quoted.into());
             added.push(line_id);
         }
         if !returned.is_empty() {

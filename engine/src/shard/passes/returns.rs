@@ -76,7 +76,8 @@ impl Shard {
 
     pub(crate) fn return_passes(&mut self, args: &ReturnPasses, events: &mut Events) -> Result<Outcome, Refusal> {
         self.quote_return(args)?;
-        let (line_ids, showtime) = (distinct_line_ids(&args.spots)?, self.order(args.order)?.showtime);
+        let line_ids = distinct_line_ids(&args.spots)?;
+        let showtime = self.order(args.order)?.showtime;
 
         let (outcome, amount) = self.refund_lines(args.order, &line_ids, REASON, events)?;
         if self.state.rules().keeps_order_accounts {

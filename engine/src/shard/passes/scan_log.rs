@@ -51,7 +51,8 @@ impl LoggedScan {
 }
 
 pub(super) fn replay(log: &[LoggedScan]) -> Replay {
-    let (mut effects, mut inside) = (vec![Effect::None; log.len()], Vec::<usize>::new());
+    let mut effects = vec![Effect::None; log.len()];
+    let mut inside = Vec::<usize>::new();
     for (index, it) in log.iter().enumerate().filter(|(_, it)| it.undone_by.is_none()) {
         if it.is_entry {
             inside.retain(|&other| !log[other].has_ended(it.scan.at));

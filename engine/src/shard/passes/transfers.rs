@@ -60,7 +60,9 @@ impl Shard {
         }
         self.check_generations_left(args.order)?;
 
-        let (number, state, sent_at) = (all.transfers.len() as u32, PassTransferState::Pending, self.state.now);
+        let number = all.transfers.len() as u32;
+        let state = PassTransferState::Pending;
+        let sent_at = self.state.now;
         let TransferPass { spot: line_id, from, language, .. } = *args;
         let transfer = PassTransfer {
             number,
@@ -124,10 +126,12 @@ impl Shard {
     ) -> Outcome {
         let showtime = self.order(id).expect("the caller found the order").showtime;
         // The end of a transfer reveals its code, which another ending may have revealed before a restore.
-        let (now, line_id) = (self.state.now, self.lines_mut(id).transfers[number as usize].spot);
+        let now = self.state.now;
+        let line_id = self.lines_mut(id).transfers[number as usize].spot;
         self.skip_lost_generations(id, line_id);
         let transfer = &mut self.lines_mut(id).transfers[number as usize];
-        (transfer.state, transfer.changed_at) = (state, now);
+        transfer.state = state;
+        transfer.changed_at = now;
         events.push(showtime, Event::PassTransferChanged { order: id, spot: transfer.spot, transfer: number, state });
         Outcome::PassTransfer { transfer: Box::new(transfer.clone()) }
     }

@@ -131,10 +131,13 @@ impl OlderPayments {
                 return Err(format!("{order} lists an older payment, or lacks a newer one"));
             }
         }
-        let (mut found, mut refunds, mut bounced) = (0, 0, 0);
+        let mut found = 0;
+        let mut refunds = 0;
+        let mut bounced = 0;
         for of_order in self.of_orders.values() {
             found += of_order.numbers.len() as u64;
-            (refunds, bounced) = (refunds + of_order.refunds, bounced + of_order.bounced);
+            refunds = refunds + of_order.refunds;
+            bounced = bounced + of_order.bounced;
         }
         let count =
             |is: fn(&PaymentView) -> bool| self.table.iter().filter(|(_, older)| is(&older.payment)).count() as u64;

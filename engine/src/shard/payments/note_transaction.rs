@@ -60,7 +60,8 @@ impl Shard {
         if matches!(args.kind, Kind::Payment | Kind::Refund) || matches!(args.state, State::Open | State::Failed) {
             return Err(Refusal::out_of_bounds("kind", "it is no withdrawal"));
         }
-        let (payment_method, now) = (&self.transaction(args.order, args.of)?.way, self.state.now);
+        let payment_method = &self.transaction(args.order, args.of)?.way;
+        let now = self.state.now;
         let mut noted = match self.transactions.get(args.order, args.id) {
             Some(known) if known.kind != args.kind => return Err(Refusal::PaymentIdReused),
             Some(known) => known.clone(),
@@ -79,7 +80,8 @@ impl Shard {
             noted.returned_at = (args.state == State::Ended).then_some(now);
             self.unpark_refund(args.order);
             if self.state.rules().reports_payment_problems {
-                let (order, Transaction { id, kind, state, amount, .. }) = (args.order, &noted);
+                let order = args.order;
+                let Transaction { id, kind, state, amount, .. } = &noted;
                 let event = Event::WithdrawalNoted { order, id: *id, kind: *kind, state: *state, amount: *amount };
                 events.push(self.order(order)?.showtime, event);
             }

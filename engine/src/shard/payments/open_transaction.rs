@@ -8,9 +8,11 @@ use crate::{BeginPayment, OpenPayment, OpenRefund, Outcome, Refusal, Transaction
 impl Shard {
     pub(crate) fn open_payment(&mut self, args: &OpenPayment) -> Result<Outcome, Refusal> {
         check_payment_method(&args.way)?;
-        let (order, payment) = (args.order, args.payment);
+        let order = args.order;
+        let payment = args.payment;
         let found = self.order_of(order, args.user)?;
-        let (total, is_recorded) = (found.total, self.known_payment(found, payment).is_some());
+        let total = found.total;
+        let is_recorded = self.known_payment(found, payment).is_some();
         let known = self.transactions.get(order, payment).cloned();
         if let Some(known) = known.as_ref().filter(|_| !is_recorded) {
             if known.kind != TransactionKind::Payment {

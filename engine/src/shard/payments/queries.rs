@@ -59,7 +59,8 @@ impl Shard {
                 && has_come(self.transactions.next_poll(counter, Kind::Refund));
             if has_payment || has_refund {
                 let view = self.money_view(order);
-                let (payment, refund) = (view.payment.filter(|_| has_payment), view.refund.filter(|_| has_refund));
+                let payment = view.payment.filter(|_| has_payment);
+                let refund = view.refund.filter(|_| has_refund);
                 page.orders.push(MoneyView { payment, refund, ..view });
             }
         }
@@ -78,7 +79,8 @@ impl Shard {
     }
 
     fn read_ledger(&self, mut reading: LedgerScan) -> QueryStep<Self> {
-        let (mut budget, mut next) = (QueryBudget::new(&self.state.bounds), None);
+        let mut budget = QueryBudget::new(&self.state.bounds);
+        let mut next = None;
         for (counter, order) in self.orders.iter_before(reading.before) {
             if reading.scanned == self.state.bounds.orders_scanned_max || reading.lines.len() >= LINES_MAX {
                 next = Some(OrderId::new(self.state.group, reading.before));
@@ -87,10 +89,12 @@ impl Shard {
             if budget.is_spent() {
                 return QueryStep::More(Box::new(move |shard: &Self| shard.read_ledger(reading)));
             }
-            (reading.scanned, reading.before) = (reading.scanned + 1, counter);
+            reading.scanned = reading.scanned + 1;
+            reading.before = counter;
             budget.spend(self.orders.read_cost(counter));
             if reading.showtimes.contains(&order.showtime) {
-                let (lines, span) = (self.ledger_lines_of(order), reading.filter.from..reading.filter.until);
+                let lines = self.ledger_lines_of(order);
+                let span = reading.filter.from..reading.filter.until;
                 budget.spend(cost::COPY * lines.len());
                 reading.lines.extend(lines.into_iter().filter(|line| span.contains(&line.at)));
             }
@@ -135,7 +139,8 @@ impl Shard {
     }
 
     pub(in crate::shard) fn provider_use(&self, since: Timestamp, before: u64) -> ProviderUse {
-        let (mut page, mut budget) = (ProviderUse::default(), QueryBudget::new(&self.state.bounds));
+        let mut page = ProviderUse::default();
+        let mut budget = QueryBudget::new(&self.state.bounds);
         for (counter, order) in self.orders.iter_before(before).take_while(|(_, it)| it.placed_at >= since) {
             for it in self
                 .transactions
@@ -164,7 +169,8 @@ impl Shard {
     }
 
     pub(in crate::shard) fn cancellation_tasks(&self, id: ShowtimeId, from: u64) -> CancellationTasks {
-        let (mut page, mut budget) = (CancellationTasks::default(), QueryBudget::new(&self.state.bounds));
+        let mut page = CancellationTasks::default();
+        let mut budget = QueryBudget::new(&self.state.bounds);
         let counters =
             self.showtimes.get(&id).and_then(|it| it.orders.get(usize::try_from(from).ok()?..)).unwrap_or_default();
         for (order, read) in counters.iter().filter_map(|&it| self.orders.get(it)).zip(1..) {
@@ -182,7 +188,8 @@ impl Shard {
             let mut left = taken.iter().sum::<i64>().min(order.captured.amount - order.refunded.amount);
             for (sum, taken) in page.payouts.iter_mut().zip(taken) {
                 let share = taken.min(left).max(0);
-                (*sum, left) = (sum.saturating_add(share), left - share);
+                *sum = sum.saturating_add(share);
+                left = left - share;
             }
             budget.spend(2 * self.orders.read_cost(order.order.counter()));
             if budget.is_spent() {

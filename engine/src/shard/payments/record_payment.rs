@@ -51,7 +51,8 @@ impl Shard {
             let reason = "0 pays for nothing but a free order, in its currency";
             return Err(Refusal::out_of_bounds("amount", reason));
         }
-        let (mut known, mut unremembered) = (None, None);
+        let mut known = None;
+        let mut unremembered = None;
         if let Some((index, payment)) = self.known_payment(order, args.payment) {
             known = index;
             // A duplicate report, or a failure reported after the success, changes nothing. A success reported after a
@@ -112,7 +113,9 @@ impl Shard {
         self.append_payment(args.order, known, payment);
         self.unpark_refund(args.order);
         let order = self.order_mut(args.order);
-        let (showtime, id, amount) = (order.showtime, args.order, args.amount);
+        let showtime = order.showtime;
+        let id = args.order;
+        let amount = args.amount;
         match args.outcome {
             PaymentOutcome::Failed => {
                 events.push(showtime, Event::PaymentFailed { order: id, payment: args.payment, amount });

@@ -61,9 +61,11 @@ impl Shard {
                 order: Box::new(order.clone()),
             }));
         }
-        let (mut known, mut is_known) = (None, false);
+        let mut known = None;
+        let mut is_known = false;
         if let Some((index, refund)) = self.known_payment(order, args.refund) {
-            (known, is_known) = (index, true);
+            known = index;
+            is_known = true;
             let has_bounced = self.has_bounced(args.order, args.refund);
             // A success after a failure means that the provider retried under the same id. For a bounced refund, the
             // report is stale instead.
@@ -100,7 +102,9 @@ impl Shard {
             PaymentView { payment: args.refund, outcome: args.outcome, amount: args.amount, at: now, refund: true };
         self.append_payment(args.order, known, refund);
         let order = self.order_mut(args.order);
-        let (id, refund, amount) = (args.order, args.refund, args.amount);
+        let id = args.order;
+        let refund = args.refund;
+        let amount = args.amount;
         match args.outcome {
             PaymentOutcome::Failed => events.push(order.showtime, Event::RefundFailed { order: id, refund, amount }),
             PaymentOutcome::Succeeded => {
@@ -124,7 +128,9 @@ impl Shard {
     /// Records that the buyer's bank returned a refund, possibly days after the provider sent it. The amount becomes
     /// due again.
     fn bounce_refund(&mut self, args: &RecordRefund, known: Option<usize>, events: &mut Events) -> Outcome {
-        let (id, refund, amount) = (args.order, args.refund, args.amount);
+        let id = args.order;
+        let refund = args.refund;
+        let amount = args.amount;
         self.undo_refund(id, known, refund, amount);
         let order = self.order_mut(id);
         events.push(order.showtime, Event::RefundFailed { order: id, refund, amount });
@@ -139,7 +145,8 @@ impl Shard {
         refund: PaymentId,
         amount: Money,
     ) {
-        let (outcome, at) = (PaymentOutcome::Failed, self.state.now);
+        let outcome = PaymentOutcome::Failed;
+        let at = self.state.now;
         self.record_bounce(id, known, PaymentView { payment: refund, outcome, amount, at, refund: true });
         let order = self.order_mut(id);
         if amount.currency == order.total.currency {

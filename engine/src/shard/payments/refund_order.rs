@@ -80,7 +80,8 @@ impl Shard {
             Some(lines) => {
                 let tickets: Vec<_> =
                     lines.iter().filter(|it| !it.1.is_refunded).map(|it| (it.0, it.1.price)).collect();
-                let (charged, price) = (tickets.iter().map(|it| it.0).collect(), tickets.iter().map(|it| it.1).sum());
+                let charged = tickets.iter().map(|it| it.0).collect();
+                let price = tickets.iter().map(|it| it.1).sum();
                 (charged, price, Some(lines.iter().map(|it| it.0).collect()), tickets)
             }
             None => {
@@ -113,7 +114,8 @@ impl Shard {
         if order.places == Places::default() {
             order.state = closed_state(order, OrderState::Refunded);
         }
-        let (showtime, order) = (order.showtime, Box::new(order.clone()));
+        let showtime = order.showtime;
+        let order = Box::new(order.clone());
         if amount.amount > 0 {
             events.push(showtime, Event::RefundDue { order: id, amount, reason: reason.to_owned() });
             self.plan_refund(id, None);
@@ -167,7 +169,8 @@ impl Shard {
     ) {
         self.void_lines(id, &back, line_ids, events);
         let order = self.order_mut(id);
-        let (showtime_id, user) = (order.showtime, order.user);
+        let showtime_id = order.showtime;
+        let user = order.user;
         order.places = apply_place_changes(&order.places, &Places::default(), &back);
         let showtime = self.showtime_mut(showtime_id);
         showtime.take_back(&back);

@@ -30,7 +30,8 @@ impl Shard {
         events: &mut Events,
     ) -> Result<Outcome, Refusal> {
         check_memo(self.state.rules(), &args.memo)?;
-        let (id, entry) = (args.order, self.transaction(args.order, args.id)?.clone());
+        let id = args.order;
+        let entry = self.transaction(args.order, args.id)?.clone();
         let order = self.order(id)?;
         if entry.is_reversed() {
             return Ok(Outcome::PaymentKnown { payment: args.id, order: Box::new(order.clone()) });
@@ -42,8 +43,11 @@ impl Shard {
         let Some((index, _)) = recorded.filter(|_| entry.is_manual() && entry.state == TransactionState::Done) else {
             return Err(Refusal::out_of_bounds("id", "only a bank transfer or a manual refund can be reversed"));
         };
-        let (amount, showtime, state_before) = (entry.amount, order.showtime, order.state);
-        let (due, mut shortfall) = (due_in(order, amount.currency), 0);
+        let amount = entry.amount;
+        let showtime = order.showtime;
+        let state_before = order.state;
+        let due = due_in(order, amount.currency);
+        let mut shortfall = 0;
         if !is_refund {
             if let Some(open) = self.open_refund_of(id) {
                 return Err(Refusal::PaymentInProgress { payment: open.id, begun_at: open.begun_at });
@@ -72,7 +76,9 @@ impl Shard {
                 self.shortfalls.get_or_default([id.counter()]).open += shortfall;
             }
         }
-        let (state, returned_at, memo) = (TransactionState::Ended, Some(now), self.free_text_to_store(id, &args.memo));
+        let state = TransactionState::Ended;
+        let returned_at = Some(now);
+        let memo = self.free_text_to_store(id, &args.memo);
         self.put_transaction(id, Transaction { state, returned_at, memo, ..entry });
         self.plan_refund(id, None);
         self.report_if_refunded(id, state_before, events);
@@ -82,7 +88,8 @@ impl Shard {
     /// Invalidates the tickets of a completed order, so that all its money is unallocated.
     fn withdraw_purchase(&mut self, id: OrderId, pay_by: Timestamp, events: &mut Events) -> Result<(), Refusal> {
         let order = self.order(id)?;
-        let (kept, places) = (net_captured(order), order.places.clone());
+        let kept = net_captured(order);
+        let places = order.places.clone();
         let is_whole = kept == order.total.amount && self.price_of_order(order) == order.total;
         if !self.receipts.of(id).is_empty() {
             let lines = self.line_prices(order);
@@ -111,10 +118,16 @@ impl Shard {
     /// Turns a completed order's places back into its hold, which lasts until `pay_by`.
     fn reopen_order(&mut self, id: OrderId, pay_by: Timestamp, events: &mut Events) {
         let now = self.state.now;
-        let (order, pay_by) = (self.order_mut(id), pay_by.max(now));
+        let order = self.order_mut(id);
+        let pay_by = pay_by.max(now);
         // The buyer's admission ended with the purchase.
-        (order.state, order.pay_by, order.ticket) = (OrderState::PendingPayment, pay_by, None);
-        let (hold_id, showtime_id, user, places) = (order.hold, order.showtime, order.user, order.places.clone());
+        order.state = OrderState::PendingPayment;
+        order.pay_by = pay_by;
+        order.ticket = None;
+        let hold_id = order.hold;
+        let showtime_id = order.showtime;
+        let user = order.user;
+        let places = order.places.clone();
         let hold = Hold {
             showtime: showtime_id,
             user,

@@ -144,7 +144,8 @@ impl Shard {
         if !transaction.is_under_way() {
             transaction.url = String::new();
         }
-        let (stored, len_max) = (transaction.clone(), self.state.bounds.transactions_max);
+        let stored = transaction.clone();
+        let len_max = self.state.bounds.transactions_max;
         self.transactions.change(order, |PaymentHistory { transactions: all, .. }| {
             if let Some(known) = all.iter_mut().find(|known| known.id == stored.id) {
                 return *known = stored;
@@ -197,7 +198,8 @@ impl Shard {
             }
         }
         for (number, _) in self.transactions.polls.iter() {
-            let (counter, is_refund) = (number / 2, number % 2 == 1);
+            let counter = number / 2;
+            let is_refund = number % 2 == 1;
             if !if is_refund {
                 self.due_refunds.get(counter).is_some()
             } else {

@@ -17,12 +17,15 @@ impl Shard {
         args: &SetTransferDeadline,
         events: &mut Events,
     ) -> Result<Outcome, Refusal> {
-        let (id, order) = (args.order, self.order(args.order)?);
+        let id = args.order;
+        let order = self.order(args.order)?;
         if order.state != OrderState::PendingPayment || !self.transactions.of(id).is_some_and(|it| it.awaits_transfer) {
             return Err(Refusal::WrongOrderState { state: order.state });
         }
 
-        let (showtime, hold, pay_by) = (order.showtime, order.hold, args.pay_by.max(self.state.now));
+        let showtime = order.showtime;
+        let hold = order.hold;
+        let pay_by = args.pay_by.max(self.state.now);
         if pay_by != order.pay_by {
             self.move_transfer_deadline(id, pay_by);
             events.push(showtime, Event::TransferDeadlineChanged { order: id, hold, pay_by });

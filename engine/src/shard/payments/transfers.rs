@@ -62,7 +62,8 @@ impl Shard {
         deadline_under: impl FnOnce(TransferTerms) -> Timestamp,
         events: &mut Events,
     ) -> Result<Outcome, Refusal> {
-        let (order, now) = (self.order_of(id, user)?, self.state.now);
+        let order = self.order_of(id, user)?;
+        let now = self.state.now;
         let is_pending = order.state == OrderState::PendingPayment;
         if is_pending && self.transactions.of(id).is_some_and(|history| history.awaits_transfer) {
             return Ok(Outcome::Ordered { order: Box::new(order.clone()) });
@@ -77,7 +78,10 @@ impl Shard {
             return Err(Refusal::PaymentInProgress { payment, begun_at });
         }
 
-        let (showtime, hold, ticket, before) = (order.showtime, order.hold, order.ticket, order.pay_by);
+        let showtime = order.showtime;
+        let hold = order.hold;
+        let ticket = order.ticket;
+        let before = order.pay_by;
         let pay_by = deadline.max(before);
         self.move_transfer_deadline(id, pay_by);
         self.transactions.change(id, |history| history.awaits_transfer = true);
@@ -97,7 +101,8 @@ impl Shard {
         check_amount(args.amount, 1)?;
         check_text("line", &args.line, 0, REFERENCE_LEN_MAX)?;
         check_memo(self.state.rules(), &args.memo)?;
-        let (id, order) = (args.order, self.order(args.order)?);
+        let id = args.order;
+        let order = self.order(args.order)?;
         let known = |payment| Ok(Outcome::PaymentKnown { payment, order: Box::new(order.clone()) });
         let all = self.transactions.of(id).map_or(&[][..], |history| &history.transactions);
         let mut transfers = all.iter().filter(|it| it.kind == TransactionKind::Payment && it.way == BY_TRANSFER);
@@ -159,7 +164,8 @@ impl Shard {
         check_amount(args.amount, 1)?;
         check_payment_method(&args.way)?;
         check_memo(self.state.rules(), &args.memo)?;
-        let (id, order) = (args.order, self.order(args.order)?);
+        let id = args.order;
+        let order = self.order(args.order)?;
         let known = self.transactions.get(id, args.refund);
         if known.is_some_and(|it| {
             (it.kind, it.state, it.amount) == (TransactionKind::Refund, TransactionState::Done, args.amount)
@@ -183,7 +189,9 @@ impl Shard {
             return Ok(known);
         }
 
-        let (id, now, open) = (args.order, self.state.now, self.open_refund_of(args.order).cloned());
+        let id = args.order;
+        let now = self.state.now;
+        let open = self.open_refund_of(args.order).cloned();
         if let Some(open) = open {
             self.put_transaction(id, Transaction { state: TransactionState::Ended, ..open });
             self.drop_planned_refund(id);

@@ -87,7 +87,8 @@ impl Shard {
         if args.types.iter().any(|it| it.prices.len() != categories) {
             return Err(Refusal::out_of_bounds("prices", format!("the seat map has {categories} categories")));
         }
-        let (before, version) = (self.pricing.types_of(id), self.pricing.version_of(id));
+        let before = self.pricing.types_of(id);
+        let version = self.pricing.version_of(id);
         if before == args.types {
             return Ok(Outcome::Done);
         }

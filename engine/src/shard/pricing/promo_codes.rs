@@ -96,7 +96,8 @@ impl Shard {
 
     /// The only code that differs from the typed one in nothing but separators.
     fn similar_promo_code(&self, id: ShowtimeId, typed: &str) -> Option<&PromoCodeView> {
-        let (folded, all) = (String::from_iter(fold_code(typed)), self.pricing.promo_codes.with_prefix(&[id.0]));
+        let folded = String::from_iter(fold_code(typed));
+        let all = self.pricing.promo_codes.with_prefix(&[id.0]);
         let mut similar =
             all.map(|it| it.1).filter(|it| it.promo.code.bytes().filter(|it| *it != b'-').eq(folded.bytes()));
         similar.next().filter(|_| self.state.rules().folds_promo_codes && similar.next().is_none())

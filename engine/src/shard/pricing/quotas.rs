@@ -99,7 +99,9 @@ impl Shard {
     pub(crate) fn update_quotas(&mut self) {
         while let Some(counter) = self.pricing.changed_orders.pop() {
             let Some(order) = self.orders.get(counter) else { continue };
-            let (id, showtime, share) = (order.order, order.showtime, self.quota_share(order));
+            let id = order.order;
+            let showtime = order.showtime;
+            let share = self.quota_share(order);
             if self.attributes_of(id).map_or(share.is_empty(), |it| it.quota_used == share) {
                 continue;
             }
@@ -113,7 +115,8 @@ impl Shard {
 
     pub(super) fn audit_quotas(&self) -> Result<(), String> {
         for (id, it) in self.attributes.iter().filter(|it| !it.1.options.type_limits.is_empty()) {
-            let (mut used, orders) = (Counts::new(), self.showtimes.get(id).into_iter().flat_map(|it| &it.orders));
+            let mut used = Counts::new();
+            let orders = self.showtimes.get(id).into_iter().flat_map(|it| &it.orders);
             for order in orders.filter_map(|&counter| self.orders.get(counter)) {
                 self.quota_share(order).into_iter().for_each(|(it, count)| *used.entry(it).or_default() += count);
             }

@@ -35,7 +35,13 @@ pub(crate) fn set_discount(quote: &mut Quote, discount: i64) {
     let listed: Vec<i64> = quote.lines.iter().map(|line| line.price + line.discount).collect();
     let shares = allocate(discount.abs(), &listed);
     for ((line, listed), share) in quote.lines.iter_mut().zip(&listed).zip(shares) {
-        (line.price, line.discount) = if discount < 0 { (listed + share, 0) } else { (listed - share, share) };
+        if discount < 0 {
+            line.price = listed + share;
+            line.discount = 0;
+        } else {
+            line.price = listed - share;
+            line.discount = share;
+        }
     }
     quote.total.amount = listed.iter().sum::<i64>() - discount;
     quote.discount.amount = discount.max(0);
@@ -52,9 +58,11 @@ pub(crate) fn apply_promo(quote: &mut Quote, effect: PromoEffect, limits: &Promo
     let listed: Vec<i64> = lines.iter().map(|it| it.price).collect();
     let discount = effect.discount_on(listed.iter().sum());
     for (line, share) in lines.into_iter().zip(allocate(discount, &listed)) {
-        (line.price, line.discount) = (line.price - share, share);
+        line.price = line.price - share;
+        line.discount = share;
     }
-    (quote.total.amount, quote.discount.amount) = (quote.total.amount - discount, discount);
+    quote.total.amount = quote.total.amount - discount;
+    quote.discount.amount = discount;
 }
 
 impl Shard {
@@ -79,7 +87,8 @@ impl Shard {
         selection: &TicketSelection,
         priced_for: PricedFor,
     ) -> Result<Quote, PricingRefusal> {
-        let (showtime, types) = (&self.showtimes[&hold.showtime], self.pricing.types_of(hold.showtime));
+        let showtime = &self.showtimes[&hold.showtime];
+        let types = self.pricing.types_of(hold.showtime);
         let line_ids = hold.places.line_ids();
         if let Some(&(line_id, _)) = selection.types.iter().find(|it| line_ids.binary_search(&it.0).is_err()) {
             return Err(PricingRefusal::PlaceNotHeld(line_id));
@@ -89,8 +98,8 @@ impl Shard {
         let effect = promo.map(|promo| promo.effect);
         let chosen: BTreeMap<LineId, TicketTypeId> = selection.types.iter().copied().collect();
         let price_line = |&line_id: &LineId| {
-            let (category, ticket_type) =
-                (showtime.category_of(line_id), chosen.get(&line_id).copied().unwrap_or_default());
+            let category = showtime.category_of(line_id);
+            let ticket_type = chosen.get(&line_id).copied().unwrap_or_default();
             let is_allowed = |it: &&TicketType| match it.audience {
                 _ if it.is_retired => false,
                 _ if priced_for == PricedFor::Counter => true,

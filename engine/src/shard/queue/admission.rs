@@ -93,7 +93,8 @@ impl Queue {
         self.head.stepped_at = Some(now);
         self.head_dirty = true;
         let again = self.call_again(wanted, claim_by, now);
-        let (again_count, mut count) = (again.len() as u64, wanted - again.len() as u64);
+        let again_count = again.len() as u64;
+        let mut count = wanted - again.len() as u64;
         if count > 0 {
             count = self.find_gaps(count);
         }
@@ -136,7 +137,8 @@ impl Queue {
     /// there are many, the step looks up the tickets at the next positions instead, so that admission is not delayed,
     /// and spends its remaining look-up budget on the backlog.
     fn find_gaps(&mut self, wanted: u64) -> u64 {
-        let (mut left, mut known) = (self.look_ups_per_step, wanted);
+        let mut left = self.look_ups_per_step;
+        let mut known = wanted;
         if self.unplaced.len() > self.look_ups_per_step {
             let mut place = self.head.cursor;
             known = 0;

@@ -39,9 +39,11 @@ impl Queue {
     pub(crate) fn audit(&self, sale: &Sale, secret: &[u8; 32], beacon: Option<&Vec<u8>>) -> Result<(), String> {
         let head = &self.head;
         let mut report = QueueReport { joined: head.joined, ..QueueReport::default() };
-        let (mut active, mut waiting) = (0, 0);
+        let mut active = 0;
+        let mut waiting = 0;
         let mut called_in = BTreeMap::new();
-        let (mut gaps, mut unplaced) = (Gaps::default(), BTreeSet::new());
+        let mut gaps = Gaps::default();
+        let mut unplaced = BTreeSet::new();
         for (number, ticket) in self.tickets() {
             // A buyer who rejoined is indexed by the later ticket.
             let known = self.ticket_of(ticket.user());

@@ -29,7 +29,8 @@ impl Queue {
         if !self.head.awaits_beacon {
             self.head.entrants = self.head.joined;
         }
-        let (merkle_root, beacon) = (self.head.frontier.root(), beacon.cloned());
+        let merkle_root = self.head.frontier.root();
+        let beacon = beacon.cloned();
         let seed = draw::seed(secret, &merkle_root, beacon.as_deref());
         self.head.draw = Some(Drawn { merkle_root, beacon, seed });
         self.shuffle = Some(Shuffle::new(seed, self.head.entrants));
@@ -47,7 +48,8 @@ impl Queue {
         self.head.credit_at = now;
         self.reset_rate_samples(now);
         if self.rules.counts_calls {
-            (self.calls, self.calls_dirty) = (Some(Calls::new(now)), true);
+            self.calls = Some(Calls::new(now));
+            self.calls_dirty = true;
         }
         self.set_state(QueueState::Open);
     }
@@ -58,7 +60,8 @@ impl Queue {
             self.head.entrants = 0;
         }
         if self.calls.is_none() {
-            (self.calls, self.calls_dirty) = (Some(Calls::new(now)), true);
+            self.calls = Some(Calls::new(now));
+            self.calls_dirty = true;
         }
         self.set_state(QueueState::Prequeue);
     }
@@ -74,7 +77,8 @@ impl Queue {
 
     /// Propagates the Merkle root of a newly filled page to the cached roots over 2, 4, … pages.
     pub(super) fn update_upper_roots(&mut self, page: u64, root: Hash) {
-        let (mut node, mut index) = (root, page);
+        let mut node = root;
+        let mut index = page;
         for level in 0.. {
             if index & 1 == 0 {
                 return;

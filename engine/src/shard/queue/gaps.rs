@@ -39,7 +39,8 @@ impl Gaps {
     /// Adds a position that is not a gap yet.
     pub(super) fn insert(&mut self, place: u64) {
         let page = self.pages.entry(place / PAGE_LEN).or_default();
-        let (word, bit) = ((place % PAGE_LEN / 64) as usize, place % 64);
+        let word = (place % PAGE_LEN / 64) as usize;
+        let bit = place % 64;
         assert!(page.bits[word] >> bit & 1 == 0, "place {place} was given up twice");
         page.bits[word] |= 1 << bit;
         page.count += 1;
@@ -48,7 +49,9 @@ impl Gaps {
 
     /// The number of gaps before `place`.
     pub(super) fn before(&self, place: u64) -> u64 {
-        let (number, word, bit) = (place / PAGE_LEN, (place % PAGE_LEN / 64) as usize, place % 64);
+        let number = place / PAGE_LEN;
+        let word = (place % PAGE_LEN / 64) as usize;
+        let bit = place % 64;
         let whole: u64 = self.pages.range(..number).map(|(_, page)| page.count).sum();
         let part = self.pages.get(&number).map_or(0, |page| {
             let words: u32 = page.bits[..word].iter().map(|bits| bits.count_ones()).sum();
@@ -91,7 +94,8 @@ impl Gaps {
     /// Advances over `count` occupied positions after `place`, removes the gaps in between, and returns the last
     /// position. There must be no gaps up to `place`, and `count` must be at least 1.
     pub(super) fn advance(&mut self, place: u64, count: u64) -> u64 {
-        let (mut place, mut left) = (place, count);
+        let mut place = place;
+        let mut left = count;
         while let Some(mut entry) = self.pages.first_entry() {
             let first = entry.key() * PAGE_LEN;
             let before = first.saturating_sub(place + 1);
@@ -146,7 +150,9 @@ mod tests {
             (dice >> 33) % sides
         };
         for round in 0..200 {
-            let (mut gaps, mut list, mut cursor) = (Gaps::default(), BTreeSet::new(), 0);
+            let mut gaps = Gaps::default();
+            let mut list = BTreeSet::new();
+            let mut cursor = 0;
             // Vary the gaps from sparse to dense.
             let density = 1 + round % 20;
             for _ in 0..60 {

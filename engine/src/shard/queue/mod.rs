@@ -326,7 +326,8 @@ impl Queue {
         if place <= self.head.dropped_to {
             return None;
         }
-        let (mut low, mut high) = (self.head.first_segment, self.head.next_segment);
+        let mut low = self.head.first_segment;
+        let mut high = self.head.next_segment;
         while low < high {
             let middle = low + (high - low) / 2;
             let segment = self.segments.get(middle)?;
@@ -342,7 +343,8 @@ impl Queue {
     /// Records that seats are on public sale, if the queue is open.
     pub(crate) fn record_public_sale(&mut self) {
         if self.head.state == QueueState::Open && !self.has_public_sale {
-            (self.has_public_sale, self.attendance_dirty) = (true, true);
+            self.has_public_sale = true;
+            self.attendance_dirty = true;
         }
     }
 

@@ -127,7 +127,9 @@ impl Queue {
 
     fn load_attendance(&mut self, row: &Row) -> Result<(), CorruptRow> {
         let Attendance { reports, returned, sells_openly } = row.decode()?;
-        (self.presence.reports, self.returned.count, self.has_public_sale) = (reports, returned, sells_openly);
+        self.presence.reports = reports;
+        self.returned.count = returned;
+        self.has_public_sale = sells_openly;
         Ok(())
     }
 
@@ -150,7 +152,8 @@ impl Queue {
             earlier.extend(self.put_index(number as u32, user));
         }
         let cursor = self.head.cursor;
-        let (mut gaps, mut unplaced) = (Gaps::default(), BTreeSet::new());
+        let mut gaps = Gaps::default();
+        let mut unplaced = BTreeSet::new();
         for (number, ticket) in self.tickets().filter(|(_, ticket)| ticket.flag() == Flag::Left) {
             match ticket.detail() {
                 0 => drop(unplaced.insert(number.0)),
@@ -158,7 +161,8 @@ impl Queue {
                 _ => {}
             };
         }
-        (self.gaps, self.unplaced) = (gaps, unplaced);
+        self.gaps = gaps;
+        self.unplaced = unplaced;
         self.shuffle = self.head.draw.as_ref().map(|drawn| Shuffle::new(drawn.seed, self.head.entrants));
         if !self.head.frontier.is_consistent() || self.roots.len() != self.head.frontier.count() / PAGE_LEN as u64 {
             return Err("the tree over the entrants is not sound".into());

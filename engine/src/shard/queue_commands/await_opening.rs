@@ -7,9 +7,11 @@ use crate::{AwaitOpening, CancelOrder, Event, Method, Outcome, QueueState, Refus
 
 impl Shard {
     pub(crate) fn await_opening(&mut self, args: &AwaitOpening, events: &mut Events) -> Result<Outcome, Refusal> {
-        let (id, now) = (args.showtime, self.state.now);
+        let id = args.showtime;
+        let now = self.state.now;
         let showtime = self.showtime(id)?;
-        let (head, opens_at) = (&showtime.queue.head, showtime.sale().opens_at);
+        let head = &showtime.queue.head;
+        let opens_at = showtime.sale().opens_at;
         let is_drawn = showtime.sale().method == Method::Draw;
         match head.state {
             QueueState::Scheduled | QueueState::Prequeue if !head.awaits_beacon => return Ok(Outcome::Done),
@@ -47,7 +49,8 @@ impl Shard {
             }
         }
 
-        let (now, mut undone) = (self.state.now, Vec::new());
+        let now = self.state.now;
+        let mut undone = Vec::new();
         for (at, due) in self.showtimes[&id].admission_deadlines() {
             let queue = &mut self.showtime_mut(id).queue;
             match due {
@@ -81,8 +84,11 @@ impl Shard {
     pub(crate) fn wait_for_opening(&mut self, id: ShowtimeId, events: &mut Events) {
         let now = self.state.now;
         let showtime = self.showtime_mut(id);
-        let (sale, awaits_beacon) = (showtime.sale(), showtime.queue.head.awaits_beacon);
-        let (joins_at, opens_at, is_drawn) = (sale.prequeue_at, sale.opens_at, sale.method == Method::Draw);
+        let sale = showtime.sale();
+        let awaits_beacon = showtime.queue.head.awaits_beacon;
+        let joins_at = sale.prequeue_at;
+        let opens_at = sale.opens_at;
+        let is_drawn = sale.method == Method::Draw;
         if awaits_beacon || joins_at.map_or(is_drawn, |at| at <= now) {
             self.start_prequeue(id, events);
         } else {

@@ -21,7 +21,8 @@ impl Showtime {
 
     /// The deadlines of all calls and sessions.
     pub(in crate::shard) fn admission_deadlines(&self) -> Vec<(Timestamp, Due)> {
-        let (id, queue) = (self.id, &self.queue);
+        let id = self.id;
+        let queue = &self.queue;
         let claims = queue.live_segments().map(|(number, segment)| (segment.claim_by, Due::Claims(id, number)));
         let again = queue.called_again().map(|(ticket, claim_by)| (claim_by, Due::RecallClaim(id, ticket)));
         // The limit spares a queue without active buyers the scan of its tickets.
@@ -37,7 +38,8 @@ impl Shard {
         if !self.state.rules().closing_stops_time {
             return;
         }
-        let (showtime, now) = (&self.showtimes[&id], self.state.now);
+        let showtime = &self.showtimes[&id];
+        let now = self.state.now;
         let was_ahead = matches!(showtime.queue.head.state, QueueState::Scheduled | QueueState::Prequeue);
         let still_since = Some(now).filter(|_| showtime.queue.head.active > 0);
         if still_since.is_some() {

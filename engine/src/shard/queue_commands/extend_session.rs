@@ -13,7 +13,8 @@ use crate::{Event, ExtendSession, Millis, Outcome, QueueState, Refusal, Showtime
 
 impl Shard {
     pub(crate) fn extend_session(&mut self, args: &ExtendSession, events: &mut Events) -> Result<Outcome, Refusal> {
-        let (id, ticket) = (args.showtime, args.ticket);
+        let id = args.showtime;
+        let ticket = args.ticket;
         let showtime = self.showtime(id)?;
         let standing = standing_of(showtime, ticket, args.user)?;
         if showtime.queue.head.state == QueueState::Closed {
@@ -88,7 +89,8 @@ impl Showtime {
     /// The remaining extension allowance of a ticket's session.
     fn extension_allowance(&self, ticket: TicketNumber) -> Millis {
         let sale = self.sale();
-        let (once, in_all) = (sale.hold_ttl.0, sale.hold_total_max.0);
+        let once = sale.hold_ttl.0;
+        let in_all = sale.hold_total_max.0;
         let most = sale.admission.session_ttl.0 * (in_all - once) / once;
         Millis(most.saturating_sub(self.session_extensions.get(ticket.0).map_or(0, |given| given.0)))
     }

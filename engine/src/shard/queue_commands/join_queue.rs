@@ -39,7 +39,8 @@ impl Shard {
             self.check_gate(args.showtime, args.user)?;
         }
         self.require_single_position(args.user, |other| showtime.has_active_ticket(other))?;
-        let (max, taken) = (showtime.sale().seats_per_buyer_max, self.taken_by_linked_ids(showtime, args.user));
+        let max = showtime.sale().seats_per_buyer_max;
+        let taken = self.taken_by_linked_ids(showtime, args.user);
         if comes_again && taken >= max {
             return Err(Refusal::BuyerLimit { max, taken });
         }

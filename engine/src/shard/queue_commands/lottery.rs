@@ -18,7 +18,8 @@ use crate::{Event, Method, QueueState, Rules, ShowtimeId, Timestamp};
 impl Showtime {
     /// Whether a buyer who joins this FIFO queue now enters the lottery.
     pub(crate) fn accepts_lottery_entrants(&self, rules: Rules) -> bool {
-        let (queue, sale) = (&self.queue, self.sale());
+        let queue = &self.queue;
+        let sale = self.sale();
         rules.draws_first_joiners
             && sale.method == Method::Fifo
             && sale.prequeue_at.is_some()
@@ -45,7 +46,8 @@ impl Shard {
     /// Records when the entrant list closed, unless already recorded. This is the scheduled time even if the group
     /// processes the deadline late, because buyers who joined after that time are not entrants.
     pub(in crate::shard) fn record_entrants_closed(&mut self, id: ShowtimeId) {
-        let (rules, now) = (self.state.rules(), self.state.now);
+        let rules = self.state.rules();
+        let now = self.state.now;
         let showtime = self.showtime_mut(id);
         if !rules.draws_on_time || showtime.draw_times().closed_at.is_some() {
             return;
@@ -61,7 +63,8 @@ impl Shard {
     pub(in crate::shard) fn draw_positions(&mut self, id: ShowtimeId, events: &mut Events) {
         self.record_entrants_closed(id);
         let showtime = self.showtime_mut(id);
-        let (secret, beacon) = (*showtime.draw_secret(), showtime.beacon().cloned());
+        let secret = *showtime.draw_secret();
+        let beacon = showtime.beacon().cloned();
         showtime.queue.draw(&secret, beacon.as_ref());
         let bundle = showtime.draw_bundle().expect("the draw was just completed");
         events.push(id, Event::DrawPublished(Box::new(bundle)));

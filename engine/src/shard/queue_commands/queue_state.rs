@@ -15,7 +15,8 @@ impl Shard {
     pub(crate) fn open_queue(&mut self, args: &OpenQueue, events: &mut Events) -> Result<Outcome, Refusal> {
         let showtime = self.showtime(args.showtime)?;
         showtime.require_not_cancelled()?;
-        let (head, sale) = (&showtime.queue.head, showtime.sale());
+        let head = &showtime.queue.head;
+        let sale = showtime.sale();
         let is_closed = head.state == QueueState::Closed;
         match head.state {
             QueueState::Scheduled | QueueState::Prequeue if head.awaits_beacon => return Err(Refusal::BeaconMissing),
@@ -119,8 +120,11 @@ impl Shard {
     /// Removes the pending deadlines for joining, opening and (unless `closing_stays`) closing.
     fn cancel_schedule(&mut self, id: ShowtimeId, closing_stays: bool) {
         let showtime = &self.showtimes[&id];
-        let (state, sale) = (showtime.queue.head.state, showtime.sale());
-        let (prequeue_at, opens_at, closes_at) = (sale.prequeue_at, sale.opens_at, sale.closes_at);
+        let state = showtime.queue.head.state;
+        let sale = showtime.sale();
+        let prequeue_at = sale.prequeue_at;
+        let opens_at = sale.opens_at;
+        let closes_at = sale.closes_at;
         if state == QueueState::Scheduled {
             self.deadlines.replace(prequeue_at, None, Due::Prequeue(id));
         }
@@ -272,9 +276,11 @@ impl Shard {
 
     /// Reschedules the next admission step and the lottery. Call this after any change that may affect them.
     pub(crate) fn schedule_step(&mut self, id: ShowtimeId) {
-        let (rules, waitlist_until) = (self.state.rules(), self.waitlist_kept_until(id));
+        let rules = self.state.rules();
+        let waitlist_until = self.waitlist_kept_until(id);
         let showtime = self.showtimes.get_mut(&id).expect("the caller found the showtime");
-        let (step, lots) = (Self::compute_step_due(showtime, waitlist_until), showtime.compute_lottery_due(rules));
+        let step = Self::compute_step_due(showtime, waitlist_until);
+        let lots = showtime.compute_lottery_due(rules);
         let step_before = std::mem::replace(&mut showtime.step_due, step);
         let lots_before = std::mem::replace(&mut showtime.lottery_due, lots);
         self.deadlines.replace(step_before, step, Due::Admission(id));
@@ -302,7 +308,8 @@ impl Shard {
             self.schedule_step(id);
             return;
         }
-        let (sale, free) = (showtime.sale().clone(), showtime.free_seats_for_admission());
+        let sale = showtime.sale().clone();
+        let free = showtime.free_seats_for_admission();
         let Step { recalled: again, segment, claim_by } = showtime.queue.step(now, &sale, free);
         let called = segment
             .map(|number| (number, showtime.queue.segment(number).expect("the entry was just inserted").clone()));
@@ -341,7 +348,8 @@ impl Shard {
     pub(crate) fn expire_claims(&mut self, id: ShowtimeId, number: u64, events: &mut Events) {
         let showtime = self.showtime_mut(id);
         let segment = showtime.queue.segment(number).expect("a live segment has a deadline");
-        let (from, to) = (segment.from, segment.to);
+        let from = segment.from;
+        let to = segment.to;
         let count = showtime.queue.end_segment(number);
         if count > 0 {
             events.push(id, Event::ClaimsMissed { from, to, count });

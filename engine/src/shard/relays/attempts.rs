@@ -46,7 +46,8 @@ impl Shard {
         let attempt =
             self.relays.attempts_of(&args.sink, args.receiver).iter().rfind(|it| it.parcel.id() == args.parcel);
         let message = attempt.ok_or(Refusal::NoSuchDelivery)?.parcel.clone();
-        let (now, lane) = (self.state.now, Lane { receiver: args.receiver, showtime: message.record.showtime, key: 0 });
+        let now = self.state.now;
+        let lane = Lane { receiver: args.receiver, showtime: message.record.showtime, key: 0 };
         let failure = DeliveryFailure { next_at: Some(now), why: String::new() };
         if !self.relays.dead_letters.park(
             sink,

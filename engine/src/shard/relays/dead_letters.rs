@@ -137,7 +137,8 @@ impl DeadLetterQueue {
     /// Schedules a dead-lettered lane for an immediate retry and resets its failure count.
     pub(super) fn make_due(&mut self, sink: u64, lane: Lane, now: Timestamp) {
         if let Some(parked) = self.lanes.get_mut(key_of(sink, lane)) {
-            (parked.failures, parked.failure.next_at) = (0, Some(now));
+            parked.failures = 0;
+            parked.failure.next_at = Some(now);
         }
     }
 
@@ -150,7 +151,8 @@ impl DeadLetterQueue {
         if let Some(failure) = &progress.setback
             && let Some(parked) = self.lanes.get_mut(lane)
         {
-            (parked.failures, parked.failure) = (parked.failures.saturating_add(1), failure.clone());
+            parked.failures = parked.failures.saturating_add(1);
+            parked.failure = failure.clone();
         }
     }
 
@@ -165,12 +167,15 @@ impl DeadLetterQueue {
     }
 
     pub(super) fn finish_load(&mut self) {
-        (self.bytes, self.lane_counts) = self.recount();
+        let (bytes, lane_counts) = self.recount();
+        self.bytes = bytes;
+        self.lane_counts = lane_counts;
     }
 
     /// Recomputes the usage of the byte quota and the lane quota.
     fn recount(&self) -> (QuotaUsage, QuotaUsage) {
-        let (mut bytes, mut lanes) = (QuotaUsage::default(), QuotaUsage::default());
+        let mut bytes = QuotaUsage::default();
+        let mut lanes = QuotaUsage::default();
         self.messages.iter().for_each(|(&[lane @ .., _, _], message)| bytes.add(lane, quota_size(message)));
         self.lanes.keys().for_each(|&lane| lanes.add(lane, 1));
         (bytes, lanes)
@@ -212,8 +217,9 @@ impl Shard {
     pub(crate) fn mend_lanes(&mut self, args: &MendLanes, events: &mut Events) -> Result<Outcome, Refusal> {
         let sink = self.relays.number(&args.sink).ok_or(Refusal::NoSuchSink)?;
 
-        let (now, max, dead_letters) =
-            (self.state.now, self.state.bounds.dead_letters_per_step, &mut self.relays.dead_letters);
+        let now = self.state.now;
+        let max = self.state.bounds.dead_letters_per_step;
+        let dead_letters = &mut self.relays.dead_letters;
         let prefix = prefix(sink, args.lanes);
         let lanes = dead_letters.lanes.with_prefix(&prefix);
         let mut chosen: Vec<(LaneKey, Option<OutboxMessageId>)> = match args.remedy {
@@ -272,7 +278,8 @@ impl Shard {
 
     pub(crate) fn parked_view(&self, sink: &str, lane: Lane, limit: u32) -> ParkedView {
         let Some(lane) = self.relays.number(sink).map(|sink| key_of(sink, lane)) else { return ParkedView::default() };
-        let (dead_letters, mut len) = (&self.relays.dead_letters, 0);
+        let dead_letters = &self.relays.dead_letters;
+        let mut len = 0;
         let messages = dead_letters.messages.with_prefix(&lane).take(limit.min(PARKED_PER_ANSWER_MAX) as usize);
         let messages = messages.map(|(_, message)| message).take_while(|message| {
             let has_room = len < ANSWER_LEN;

@@ -37,7 +37,8 @@ fn check_lease(sink: &str, seconds: u32) -> Result<(), Refusal> {
 impl Shard {
     pub(crate) fn lease_sink(&mut self, args: &LeaseSink) -> Result<Outcome, Refusal> {
         check_lease(&args.sink, args.seconds)?;
-        let (now, number) = (self.state.now, self.relays.number(&args.sink));
+        let now = self.state.now;
+        let number = self.relays.number(&args.sink);
         let before = number.map(|number| self.relays.leases[&[number]].clone());
         if let Some(other) = before.as_ref().filter(|before| before.owner != args.owner && before.until > now) {
             return Ok(Outcome::Busy { until: other.until });
@@ -59,8 +60,8 @@ impl Shard {
             }
             Some(_) => {}
         }
-        let (until, acknowledged) =
-            (now + Millis::from_secs(args.seconds.into()), journal.sinks[&args.sink].acknowledged);
+        let until = now + Millis::from_secs(args.seconds.into());
+        let acknowledged = journal.sinks[&args.sink].acknowledged;
         let free = || (0..).find(|number| !self.relays.leases.contains_key(&[*number]));
         let number = number.or_else(free).expect("the number of sinks is bounded");
         self.relays
@@ -80,7 +81,8 @@ impl Shard {
         let number = self.leased_by(&args.sink, args.owner)?;
         self.state.acknowledge_events(&AcknowledgeEvents { sink: args.sink.clone(), sequence: args.sequence })?;
 
-        let (now, journal) = (self.state.now, &self.state.journal);
+        let now = self.state.now;
+        let journal = &self.state.journal;
         let leased = self.relays.leases.get_mut([number]).expect("the sink has a lease");
         leased.until = now + Millis::from_secs(args.seconds.into());
         leased.reached = journal.time_of(journal.sinks[&args.sink].acknowledged + 1).unwrap_or(now);

@@ -99,7 +99,8 @@ impl Shard {
         }
         let [waiting, called, missed] = showtime.queue.split_unclaimed(count.unclaimed);
         let DemandScan { mut demand, mut funnel, chose, sold, lacks_choices, .. } = count;
-        (funnel.queued.still, funnel.called.still) = (waiting, called);
+        funnel.queued.still = waiting;
+        funnel.called.still = called;
         funnel.called.gave_up += missed;
         if self.state.rules().counts_choices && !lacks_choices {
             funnel.chose = Some(chose);
@@ -109,7 +110,9 @@ impl Shard {
         }
         let is_ahead = matches!(showtime.queue.head.state, QueueState::Scheduled | QueueState::Prequeue);
         demand.opened_at = demand.opened_at.or_else(|| opening(showtime, self.state.now).filter(|_| !is_ahead));
-        (demand.line, demand.sold, demand.for_sale) = (has_queue.then_some(funnel), sold, demand.for_sale.max(sold));
+        demand.line = has_queue.then_some(funnel);
+        demand.sold = sold;
+        demand.for_sale = demand.for_sale.max(sold);
         QueryStep::Answer(ShardAnswer::Demand(Some(Box::new(demand))))
     }
 
@@ -178,7 +181,8 @@ impl DemandScan {
         if order.state != OrderState::Completed {
             return;
         }
-        let (at, places) = (order.placed_at, u64::from(count(&order.places)));
+        let at = order.placed_at;
+        let places = u64::from(count(&order.places));
         let opened_at = *demand.opened_at.get_or_insert_with(|| opening(showtime, at).unwrap_or(at));
         self.sold += places;
         for (sold, span) in demand.sold_within.iter_mut().zip(Demand::SPANS) {

@@ -252,7 +252,9 @@ impl Shard {
         let Some(nothing) = self.showtimes.get(&id).map(Showtime::zero_amount) else {
             return QueryStep::Answer(ShardAnswer::Repayment(None));
         };
-        let (returned, outstanding, failures) = (nothing, nothing, Vec::new());
+        let returned = nothing;
+        let outstanding = nothing;
+        let failures = Vec::new();
         let sums = RefundProgress { waiting: 0, under_way: 0, failed: 0, refunded: 0, returned, outstanding, failures };
         let add = |sums: &mut RefundProgress, _: &Self, order: &OrderView| {
             sums.returned.amount = sums.returned.amount.saturating_add(order.refunded.amount);

@@ -16,7 +16,8 @@ impl Shard {
             }
             SaleAmendment::Prices(prices) => check_each_price(&prices.iter().flatten().copied().collect::<Vec<_>>())?,
         }
-        let (showtime, now) = (args.showtime, self.showtime(args.showtime)?);
+        let showtime = args.showtime;
+        let now = self.showtime(args.showtime)?;
         let actual = sale_digest(now.sale(), now.prices(), now.accessible_hours(), now.counts_addresses());
         if let Some(expected) = args.expected_digest.filter(|expected| *expected != actual) {
             return Err(Refusal::VersionMismatch { expected: expected.into(), actual: actual.into() });

@@ -33,7 +33,8 @@ impl Showtime {
 impl Shard {
     pub(crate) fn cancel_showtime(&mut self, args: &CancelShowtime, events: &mut Events) -> Result<Outcome, Refusal> {
         check_user_text(self.state.rules(), "reason", &args.reason, 1, 200)?;
-        let (id, now) = (args.showtime, self.state.now);
+        let id = args.showtime;
+        let now = self.state.now;
         // A cancellation counts on the showtime's orders to stay.
         if id.is_rehearsal() {
             return Err(Refusal::NoSuchShowtime);
@@ -59,7 +60,8 @@ impl Shard {
         let counters = showtime.orders[left as usize..progress.left as usize].to_vec();
         for counter in counters.into_iter().rev() {
             let found = self.orders.get(counter).expect("a showtime lists orders that exist");
-            let (order, user) = (found.order, found.user);
+            let order = found.order;
+            let user = found.user;
             let done = match found.state {
                 OrderState::PendingPayment => self.cancel_order(&CancelOrder { order, user }, events),
                 OrderState::Completed => {

@@ -31,7 +31,8 @@ impl Shard {
         phases: &[SalePhase],
         events: &mut Events,
     ) -> Result<(), Refusal> {
-        let (rules, showtime) = (self.state.rules(), &self.showtimes[&id]);
+        let rules = self.state.rules();
+        let showtime = &self.showtimes[&id];
         if phases.len() > PHASES_MAX {
             return Err(Refusal::out_of_bounds("upcoming", format!("there are more than {PHASES_MAX} phases")));
         }
@@ -61,7 +62,8 @@ impl Shard {
 
         let options = &mut self.attributes.get_or_default(id).options;
         let [before, after] = [options.phases.first(), phases.first()].map(|first| first.map(|it| it.starts_at));
-        (options.phase_name, options.phases) = (name.to_owned(), phases.to_vec());
+        options.phase_name = name.to_owned();
+        options.phases = phases.to_vec();
         self.deadlines.replace(before, after, Due::Phase(id));
         events.push(id, Event::PricingChanged);
         Ok(())

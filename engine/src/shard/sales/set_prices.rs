@@ -9,7 +9,8 @@ impl Shard {
     pub(crate) fn set_prices(&mut self, args: &SetPrices, events: &mut Events) -> Result<Outcome, Refusal> {
         check_each_price(&args.prices.iter().flatten().copied().collect::<Vec<_>>())?;
         let showtime = self.showtime(args.showtime)?;
-        let (before, nothing) = (showtime.prices().to_vec(), showtime.zero_amount());
+        let before = showtime.prices().to_vec();
+        let nothing = showtime.zero_amount();
         let kept = before.iter().chain(std::iter::repeat(&nothing));
         let prices: Vec<Money> = args.prices.iter().zip(kept).map(|(new, old)| new.unwrap_or(*old)).collect();
         if prices.iter().any(|price| price.currency != nothing.currency) {

@@ -46,7 +46,8 @@ impl Shard {
         ] {
             self.deadlines.replace(from, to, due);
         }
-        let (rules, now) = (self.state.rules(), self.state.now);
+        let rules = self.state.rules();
+        let now = self.state.now;
         if sale != before {
             let showtime = self.showtime_mut(id);
             showtime.queue.accrue_credit(now, &before);

@@ -54,7 +54,8 @@ impl BestRuns {
                 let stretch = 64 * word + bits.trailing_zeros() as usize;
                 bits &= bits - 1;
                 let run = find(stretch).unwrap_or(Run { distance: u64::MAX, first: 0 });
-                (self.distances[stretch], self.firsts[stretch]) = (run.distance, run.first);
+                self.distances[stretch] = run.distance;
+                self.firsts[stretch] = run.first;
             }
         }
     }

@@ -105,7 +105,8 @@ impl Layout {
     pub(crate) fn new(map: &SeatMap, seats_by_place: bool) -> Self {
         let (focus_x, focus_y) = focus(map);
         let distance = |x: i32, y: i32| {
-            let (dx, dy) = (i64::from(x).abs_diff(focus_x), i64::from(y).abs_diff(focus_y));
+            let dx = i64::from(x).abs_diff(focus_x);
+            let dy = i64::from(y).abs_diff(focus_y);
             (dx * dx + dy * dy).isqrt()
         };
         let count = map.seat_count();
@@ -127,7 +128,9 @@ impl Layout {
         };
         layout.sums.push(0);
         let mut seat_at = Vec::with_capacity(count);
-        let (mut row_number, mut sum, mut first_seat) = (0, 0, 0);
+        let mut row_number = 0;
+        let mut sum = 0;
+        let mut first_seat = 0;
         for (index, section) in map.sections.iter().enumerate() {
             let section_number = u16::try_from(index).expect("bounded by SeatMap::check");
             let original_section = map.original_section(index) as u16;
@@ -153,8 +156,11 @@ impl Layout {
                         layout.removed[usize::from(seat.category.0)] += u32::from(seat.is_removed());
                     }
                     seat_at.extend(part.iter().map(|&(seat, _)| SeatId(first_seats[placed.row] + seat as u32)));
-                    let (len, word, rank) = (part.len() as u32, 0, 0);
-                    let (section, row) = (section_number, row_number);
+                    let len = part.len() as u32;
+                    let word = 0;
+                    let rank = 0;
+                    let section = section_number;
+                    let row = row_number;
                     let category = listed[part[0].0].category.0;
                     let category = seats().all(|seat| seat.category.0 == category).then_some(category);
                     layout.stretches.push(Stretch {

@@ -162,13 +162,15 @@ impl Seats {
     /// Changes to a layout that has at least the same seats, in any categories. Further seats are available.
     pub(crate) fn extend_to(&mut self, layout: Arc<Layout>) {
         for seat in (0..self.len() as u32).map(SeatId) {
-            let (category, state) = (self.category(seat), self.state(seat));
+            let category = self.category(seat);
+            let state = self.state(seat);
             self.counts[category].0[state as usize] -= 1;
         }
         self.seats.resize(layout.len(), Seat::default());
         self.set_layout(layout);
         for seat in (0..self.len() as u32).map(SeatId) {
-            let (category, state) = (self.category(seat), self.state(seat));
+            let category = self.category(seat);
+            let state = self.state(seat);
             self.counts[category].add(state, 1);
         }
         self.dirty = PageSet::full(self.len().div_ceil(PAGE_LEN));

@@ -45,7 +45,8 @@ impl Shard {
     pub(in crate::shard) fn mark_changed(&mut self, id: OrderId) {
         let counter = id.counter();
         let showtime = self.orders.get(counter).expect("the caller found the order").showtime;
-        let (organisation, changes) = (self.showtimes[&showtime].organisation(), &mut self.changes);
+        let organisation = self.showtimes[&showtime].organisation();
+        let changes = &mut self.changes;
         let mut position = changes.position_of(counter);
         // `last_number` is derived from the stored positions, so a purge must not delete any of them.
         if self.state.rules().tracks_order_changes && !showtime.is_rehearsal() {
@@ -78,7 +79,8 @@ impl Shard {
         let is_early = after.number == 0 && self.changes.tracked_since.get(&[]).is_some_and(|since| after.at <= *since);
         let after = if is_early { ChangePosition::default() } else { after };
         let later = self.changes.index.range((Bound::Excluded((organisation, after)), Bound::Unbounded));
-        let (mut page, mut budget) = (OrderChanges::default(), QueryBudget::new(&self.state.bounds));
+        let mut page = OrderChanges::default();
+        let mut budget = QueryBudget::new(&self.state.bounds);
         for (&(_, position), &counter) in later.take_while(|((owner, _), _)| *owner == organisation) {
             if budget.is_spent() || page.orders.len() >= limit.max(1) as usize {
                 page.has_more = true;

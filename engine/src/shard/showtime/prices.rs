@@ -33,7 +33,8 @@ impl Showtime {
     /// The total price of `places` in a hold. Corrupt rows may list any number of places, so the sum saturates and the
     /// check of the total detects the corruption.
     pub(crate) fn price_of(&self, hold: HoldId, places: &Places) -> Money {
-        let (prices, mut total) = (self.prices_of(hold), self.zero_amount());
+        let prices = self.prices_of(hold);
+        let mut total = self.zero_amount();
         for (category, count) in self.categories_of(places) {
             let price = prices[usize::from(category.0)].amount;
             total.amount = total.amount.saturating_add(price.saturating_mul(i64::from(count)));

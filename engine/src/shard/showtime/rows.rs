@@ -69,7 +69,9 @@ struct Progress {
 impl Showtime {
     pub(in crate::shard) fn set_seat_map(&mut self, shared: SharedLayout) {
         self.former_map_chunks = self.former_map_chunks.max(chunk_count(&self.seat_map));
-        (self.seat_map, self.map_digest, self.is_new) = (shared.map, shared.digest, true);
+        self.seat_map = shared.map;
+        self.map_digest = shared.digest;
+        self.is_new = true;
         self.seats.extend_to(shared.layout);
     }
 
@@ -78,7 +80,8 @@ impl Showtime {
     }
 
     fn progress_row(&self) -> Option<Vec<u8>> {
-        let (chain, updated_at) = (self.chain, self.updated_at);
+        let chain = self.chain;
+        let updated_at = self.updated_at;
         Some(row_value(&Progress { chain, updated_at, line: self.queue.head.clone() }))
     }
 

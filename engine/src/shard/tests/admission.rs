@@ -416,11 +416,14 @@ fn rate_and_capacity_are_never_exceeded() {
             view.cursor
         };
         args(&mut shard, 0, create_showtime_command(sale));
-        let (mut at, mut state, mut called) = (0_u64, 7_u64, vec![(0_u64, 0_u64)]);
+        let mut at = 0_u64;
+        let mut state = 7_u64;
+        let mut called = vec![(0_u64, 0_u64)];
         for user in 1..700_u64 {
             state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
             at += [0, 0, 1, 20, 333, 5_000, 130_000][(state >> 61) as usize % 7];
-            let (showtime, user) = (showtime_id(), UserId(user.into()));
+            let showtime = showtime_id();
+            let user = UserId(user.into());
             let due = shard.next_due().map_or(at, |due| due.0.max(at));
             let cursor = match state >> 40 & 3 {
                 0 => {
@@ -440,7 +443,8 @@ fn rate_and_capacity_are_never_exceeded() {
         let burst = u64::from(rate / 60).max(1);
         for (index, &(from, before)) in called.iter().enumerate() {
             for &(to, after) in &called[index..] {
-                let (span, count) = (to - from, after - before);
+                let span = to - from;
+                let count = after - before;
                 let bound = u128::from(rate) * u128::from(span) + u128::from(burst + 1) * 60_000;
                 assert!(u128::from(count) * 60_000 < bound, "{count} called in {span} ms at {rate} a minute");
             }

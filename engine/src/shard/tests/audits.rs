@@ -145,7 +145,8 @@ fn audit_checks_holdings_and_payments() {
             // Both totals match their payments, so that only the comparison between the totals can fail.
             let order = order(shard);
             let mut refund = order.payments.iter().find(|payment| payment.refund).unwrap().clone();
-            (refund.payment, refund.amount) = (PaymentId(5), Money { amount: 301, currency: Currency(*b"USD") });
+            refund.payment = PaymentId(5);
+            refund.amount = Money { amount: 301, currency: Currency(*b"USD") };
             order.payments.push(refund);
             order.foreign[0].refunded.amount = 301;
         }),
@@ -206,7 +207,8 @@ fn audit_checks_totals_and_timestamps() {
         ("a completed order's total", |shard| order(shard, 1).total.amount -= 1),
         ("a canceled order's total", |shard| order(shard, 3).total.amount += 1),
         ("a payment begun for no order", |shard| {
-            let (payment, begun_at) = (PaymentId(1), Timestamp(0));
+            let payment = PaymentId(1);
+            let begun_at = Timestamp(0);
             shard.pending_payments.insert(99, PaymentUnderWay { payment, begun_at });
         }),
         ("what no order was refunded", |shard| shard.refunded.insert(99, Places::default())),
@@ -234,7 +236,8 @@ fn audit_checks_totals_and_timestamps() {
         ("when it changed", |shard| showtime(shard).updated_at = LATER),
         ("when the last event was", |shard| shard.state.now = Timestamp(999)),
         ("offers", |shard| {
-            let (at, due) = (Some(Timestamp(99_000)), crate::shard::Due::Offers(showtime_id()));
+            let at = Some(Timestamp(99_000));
+            let due = crate::shard::Due::Offers(showtime_id());
             showtime(shard).set_offers_due(at);
             shard.deadlines.replace(None, at, due);
         }),
@@ -276,7 +279,8 @@ fn spurious_or_missing_planned_refunds_are_detected() {
 fn offers_cannot_be_due_before_the_queue_opens() {
     let mut world = World::with_bounds(Bounds::SMALL);
     world.run("0s org sale fifo opens=60s waitlist=yes");
-    let (at, due) = (Some(Timestamp(10)), crate::shard::Due::Offers(showtime_id()));
+    let at = Some(Timestamp(10));
+    let due = crate::shard::Due::Offers(showtime_id());
     world.shard.showtimes.get_mut(&showtime_id()).unwrap().set_offers_due(at);
     world.shard.deadlines.replace(None, at, due);
     assert!(world.shard.audit().is_err());
@@ -299,7 +303,8 @@ fn order_with_two_holds_fails_to_load() {
     let mut shard = world.shard;
     let first = shard.holds.get(1).unwrap().clone();
     let second = shard.holds.get_mut(2).unwrap();
-    (second.order, second.expires_at) = (first.order, first.expires_at);
+    second.order = first.order;
+    second.expires_at = first.expires_at;
     let error = load(Bounds::SMALL, shard.rows()).unwrap_err();
     assert!(error.reason.ends_with("contradict each other"), "{error}");
 }

@@ -29,7 +29,8 @@ fn shuffle<T>(things: &mut [T], dice: &mut RandomSource<'_>) {
         order.swap(last, other);
     }
     let place_of = |thing: usize| order.iter().position(|&other| other == thing).unwrap();
-    let (first, last) = (place_of(0), place_of(things.len() - 1));
+    let first = place_of(0);
+    let last = place_of(things.len() - 1);
     if first > last {
         things.swap(first, last);
     }
@@ -39,7 +40,9 @@ fn shuffle<T>(things: &mut [T], dice: &mut RandomSource<'_>) {
 /// contradict it. If it follows coordinates, the plan shuffles some rows and seats and marks no aisles there.
 fn random_venue(by_place: bool, dice: &mut RandomSource<'_>) -> (SeatMap, Vec<OracleSeat>) {
     let category = |name: &str| Category { name: name.into(), color: String::new() };
-    let (mut places, mut guid, mut part) = (Vec::new(), 0, 0);
+    let mut places = Vec::new();
+    let mut guid = 0;
+    let mut part = 0;
     let mut sections = Vec::new();
     for section in 0..1 + dice(2) as usize {
         let mut rows = Vec::new();
@@ -52,7 +55,9 @@ fn random_venue(by_place: bool, dice: &mut RandomSource<'_>) -> (SeatMap, Vec<Or
             let whole = (dice(2) == 0).then(|| dice(2));
             let reserved_one_in = 3 + dice(12);
             let is_shuffled = len > 4 && dice(3) == 0;
-            let (mut seats, mut x, mut had_gap) = (Vec::new(), 0, true);
+            let mut seats = Vec::new();
+            let mut x = 0;
+            let mut had_gap = true;
             part += 1;
             for number in 1..=len {
                 guid += 1;
@@ -79,7 +84,9 @@ fn random_venue(by_place: bool, dice: &mut RandomSource<'_>) -> (SeatMap, Vec<Or
                     flags |= SEAT_GAP_AFTER;
                     part += 1;
                 }
-                let (category, number, guid) = (CategoryId(category), number.to_string(), guid.to_string());
+                let category = CategoryId(category);
+                let number = number.to_string();
+                let guid = guid.to_string();
                 seats.push(Seat { number, guid, x, y: 1_000 * row as i32, category, flags });
                 // Positions are coarse, so that many candidates are equally far away.
                 x += if is_wide { 2_000 } else { 1_000 };
@@ -104,13 +111,16 @@ fn random_venue(by_place: bool, dice: &mut RandomSource<'_>) -> (SeatMap, Vec<Or
     let map = SeatMap::new("Drawn".into(), vec![category("C0"), category("C1")], sections, Vec::new()).unwrap();
 
     let xs = || map.seats().map(|seat| seat.x);
-    let (min, max) = (xs().min().unwrap(), xs().max().unwrap());
+    let min = xs().min().unwrap();
+    let max = xs().max().unwrap();
     let focus = (i64::from(min) + i64::from(max - min) / 2, i64::from(map.seats().map(|seat| seat.y).min().unwrap()));
     for (seat, id) in map.seats().zip(0..) {
         // The GUIDs number the seats in physical order.
         let place = &mut places[seat.guid.parse::<usize>().unwrap() - 1];
-        let (dx, dy) = (i64::from(seat.x) - focus.0, i64::from(seat.y) - focus.1);
-        (place.seat, place.distance) = (SeatId(id), ((dx * dx + dy * dy) as u64).isqrt());
+        let dx = i64::from(seat.x) - focus.0;
+        let dy = i64::from(seat.y) - focus.1;
+        place.seat = SeatId(id);
+        place.distance = ((dx * dx + dy * dy) as u64).isqrt();
     }
     (map, places)
 }
@@ -150,7 +160,8 @@ fn exhaustive_best(places: &[OracleSeat], best: &BestSeats, with_channel: bool) 
         runs.filter(is_run).collect::<Vec<_>>()
     };
     let leaves_none_alone = |run: &Vec<usize>| {
-        let (first, last) = (run[0], run[run.len() - 1]);
+        let first = run[0];
+        let last = run[run.len() - 1];
         let open = |from: usize, to: Option<usize>| {
             to.is_some_and(|to| to < places.len() && places[to].part == places[from].part && is_free(to))
         };
@@ -173,7 +184,8 @@ fn exhaustive_best(places: &[OracleSeat], best: &BestSeats, with_channel: bool) 
         let mut splits = Vec::new();
         for large in runs(larger) {
             for small in runs(quantity - larger) {
-                let (a, b) = (&places[large[0]], &places[small[0]]);
+                let a = &places[large[0]];
+                let b = &places[small[0]];
                 if a.section == b.section && a.row.abs_diff(b.row) == 1 && (has_need(&large) || has_need(&small)) {
                     let mut seats = [large.clone(), small].concat();
                     seats.sort_unstable();
@@ -202,7 +214,9 @@ fn random_sale(map: &SeatMap, places: &mut [OracleSeat], by_place: bool, dice: &
     let mut shard = Shard::new(GROUP);
     let showtime = showtime_id();
     let taken_of_ten = dice(7);
-    let (mut held, mut blocked, mut kept) = (Vec::new(), Vec::new(), Vec::new());
+    let mut held = Vec::new();
+    let mut blocked = Vec::new();
+    let mut kept = Vec::new();
     for place in places {
         if dice(10) >= taken_of_ten {
             continue;
@@ -256,7 +270,10 @@ fn random_sale(map: &SeatMap, places: &mut [OracleSeat], by_place: bool, dice: &
 fn best_seats_match_exhaustive_search() {
     let mut random = ChaCha8Rng::seed_from_u64(0x6265_7374);
     let mut dice = |bound: u64| random.next_u64() % bound;
-    let (mut found, mut refused, mut scattered, mut reserved) = (0, 0, 0, 0);
+    let mut found = 0;
+    let mut refused = 0;
+    let mut scattered = 0;
+    let mut reserved = 0;
     for venue in 0..400 {
         let by_place = venue % 2 == 0;
         let (map, mut places) = random_venue(by_place, &mut dice);

@@ -32,7 +32,9 @@ impl MachineAndModel {
             seats_per_buyer_max: 100,
             ..Sale::default()
         };
-        let (showtime, organisation, prices) = (showtime_id(), OrganisationId(1), vec![eur(1)]);
+        let showtime = showtime_id();
+        let organisation = OrganisationId(1);
+        let prices = vec![eur(1)];
         pair.apply_ok(ShardCommand::CreateShowtime(CreateShowtime {
             showtime,
             organisation,
@@ -82,7 +84,8 @@ fn idempotency_records_are_limited_in_bytes() {
     let mut pair = MachineAndModel::new();
     for user in 0..5_u32 {
         let choice = SeatChoice::Named((user * 100..(user + 1) * 100).map(SeatId).collect());
-        let (showtime, user) = (showtime_id(), UserId(user.into()));
+        let showtime = showtime_id();
+        let user = UserId(user.into());
         pair.apply_ok(ShardCommand::HoldSeats(HoldSeats { showtime, user, ticket: None, channel: None, choice }));
     }
     let reply = pair.apply(Some(0), block(first_seats(500)));

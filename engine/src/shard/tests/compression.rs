@@ -23,7 +23,8 @@ fn send(shard: &mut Shard, at: u64, command: ShardCommand) -> Result<Outcome, Re
 }
 
 fn pay(number: u64) -> ShardCommand {
-    let (order, payment) = (OrderId::new(GROUP, number), PaymentId(number));
+    let order = OrderId::new(GROUP, number);
+    let payment = PaymentId(number);
     ShardCommand::RecordPayment(RecordPayment {
         order,
         payment,
@@ -38,8 +39,10 @@ fn old_show() -> Shard {
 }
 
 fn old_show_at(level: crate::Level) -> Shard {
-    let (mut shard, showtime) = (Shard::new(GROUP), showtime_id());
-    let (opens_at, closes_at) = (Some(Timestamp(5)), Some(Timestamp(DAY)));
+    let mut shard = Shard::new(GROUP);
+    let showtime = showtime_id();
+    let opens_at = Some(Timestamp(5));
+    let closes_at = Some(Timestamp(DAY));
     let mut map = Arc::unwrap_or_clone(small_venue());
     map.areas[0].capacity = 1_000;
     let create = CreateShowtime {
@@ -53,7 +56,8 @@ fn old_show_at(level: crate::Level) -> Shard {
     send(&mut shard, 0, ShardCommand::RaiseLevel(RaiseLevel { to: level, history: 1 })).unwrap();
     send(&mut shard, 1, ShardCommand::CreateShowtime(create)).unwrap();
     for number in 1..=ORDERS {
-        let (user, choice) = (UserId(number.into()), SeatChoice::Area { area: AreaId(0), quantity: 1 });
+        let user = UserId(number.into());
+        let choice = SeatChoice::Area { area: AreaId(0), quantity: 1 };
         let hold = HoldSeats { showtime, user, ticket: None, channel: None, choice };
         send(&mut shard, 10, ShardCommand::HoldSeats(hold)).unwrap();
         let order = PlaceOrder { hold: HoldId::new(GROUP, number), user, email: "ann@example.org".into() };
@@ -101,7 +105,8 @@ fn old_data_is_compressed_and_decompressed_on_demand() {
 
 #[test]
 fn late_payment_is_independent_of_compression() {
-    let (mut compressed, mut plain) = (old_show(), old_show());
+    let mut compressed = old_show();
+    let mut plain = old_show();
     compress_all(&mut compressed);
     let replies = [&mut compressed, &mut plain].map(|shard| send(shard, 400 * DAY, pay(1)).unwrap());
     assert_eq!(replies[0], replies[1]);
@@ -155,7 +160,8 @@ fn idle_group_reports_when_pruning_is_due() {
 
 #[test]
 fn nearest_opening_ignores_ended_sales() {
-    let (mut shard, showtime) = (old_show(), ShowtimeId::new(GROUP, 2));
+    let mut shard = old_show();
+    let showtime = ShowtimeId::new(GROUP, 2);
     assert_eq!(shard.opening_near(Timestamp(DAY)), None);
     let create = CreateShowtime {
         showtime,

@@ -48,7 +48,9 @@ fn assert_equal(got: &RunOutput, wanted: &RunOutput, what: &str) {
 
 #[test]
 fn state_is_independent_of_hash_seeds_and_batching() {
-    let (mut reordered, mut replayed, mut kinds) = (0, 0, BTreeMap::<&str, u32>::new());
+    let mut reordered = 0;
+    let mut replayed = 0;
+    let mut kinds = BTreeMap::<&str, u32>::new();
     for number in 0..60 {
         let steps = random_log(10_000 + number, 500);
         let (wanted, buyers) = apply_log(&steps, 1);

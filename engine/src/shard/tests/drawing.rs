@@ -273,7 +273,8 @@ fn opened_queue(count: u64, leaver: u64, bounds: Bounds) -> Shard {
     let mut batch = vec![ShardCommand::CreateShowtime(create)];
     batch.extend((1..=count).map(|user| ShardCommand::JoinQueue(JoinQueue { showtime, user: UserId(user.into()) })));
     batch.extend((1..=count).filter(|number| number % leaver == 0).map(|number| {
-        let (user, ticket) = (UserId(number.into()), TicketNumber(number));
+        let user = UserId(number.into());
+        let ticket = TicketNumber(number);
         ShardCommand::LeaveQueue(LeaveQueue { showtime, user, ticket })
     }));
     let batch: Vec<_> = batch.into_iter().map(|command| Envelope { request: None, command }).collect();
@@ -296,7 +297,8 @@ fn inclusion_proofs_span_pages() {
         let query = ShardQuery::Receipt { showtime, number };
         if number.0 % 97 == 1 || number.0 > 2_990 {
             let ShardAnswer::Receipt(Some(receipt)) = shard.query(&query) else { panic!() };
-            let (index, root) = (number.0 - 1, &bundle.merkle_root);
+            let index = number.0 - 1;
+            let root = &bundle.merkle_root;
             assert!(merkle::verify(&receipt.leaf, index, 3_000, &receipt.proof, root), "{number}");
         }
         let ShardAnswer::Ticket(Some(view)) = shard.query(&ShardQuery::Ticket { showtime, number }) else { panic!() };
@@ -351,7 +353,8 @@ fn departed_entrants_are_located_incrementally() {
         let ShardAnswer::Showtime(Some(view)) = shard.query(&ShardQuery::Showtime(showtime_id())) else { panic!() };
         view.active
     };
-    let (mut before, mut most) = (0, Vec::new());
+    let mut before = 0;
+    let mut most = Vec::new();
     while active(&shard) < 150 {
         most.push(active(&shard) - before);
         before = active(&shard);

@@ -143,7 +143,9 @@ fn shard_with_pending_offers() -> Shard {
 #[test]
 fn row_encoding_matches_version_1() {
     let tables = |shard: &Shard| -> BTreeSet<u8> { shard.rows().iter().map(|row| row.key[0]).collect() };
-    let (full, small, offering) = (populated_shard(), small_shard(), shard_with_pending_offers());
+    let full = populated_shard();
+    let small = small_shard();
+    let offering = shard_with_pending_offers();
     let wanted =
         [0x01, 0x02, 0x10, 0x11, 0x12, 0x13, 0x14, 0x15, 0x16, 0x20, 0x21, 0x22, 0x30, 0x31, 0x32, 0x33, 0x70, 0x71];
     let all: BTreeSet<u8> = [&full, &small, &offering].into_iter().flat_map(tables).collect();
@@ -168,7 +170,8 @@ fn version_1_rows_load() {
 #[test]
 fn commands_report_their_minimum_level() {
     for command in samples() {
-        let (number, needs) = (codec::encode(&command)[0], Shard::needs(&command));
+        let number = codec::encode(&command)[0];
+        let needs = Shard::needs(&command);
         assert_eq!(number >= 28, needs.program >= 2, "{command:?} needs {needs:?}");
     }
 }

@@ -12,7 +12,8 @@ fn shard(method: Method) -> Shard {
 
 #[test]
 fn mutated_commands_never_panic() {
-    let (samples, mut decoded) = (samples(), 0);
+    let samples = samples();
+    let mut decoded = 0;
     for (method, stride) in [(Method::Fifo, 1), (Method::Passthrough, 3), (Method::Draw, 7)] {
         // Apply each sample with one byte mutated, after the samples that precede it.
         for (index, sample) in samples.iter().enumerate() {

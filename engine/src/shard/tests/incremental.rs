@@ -45,7 +45,8 @@ fn run_query(shard: &Shard, query: &ShardQuery) -> (usize, ShardAnswer) {
 #[test]
 fn no_query_reads_many_orders_at_once() {
     let shard = busy_shard();
-    let (showtime, organisation) = (showtime_id(), OrganisationId(1));
+    let showtime = showtime_id();
+    let organisation = OrganisationId(1);
     let filter = OrderFilter { organisation, limit: 1_000, ..OrderFilter::default() };
     let long = [
         ShardQuery::Report(showtime),
@@ -76,7 +77,8 @@ fn no_query_reads_many_orders_at_once() {
 fn orders_placed_during_a_query_are_counted_once() {
     let mut shard = busy_shard();
     let QueryStep::More(rest) = shard.look(&ShardQuery::Report(showtime_id())) else { panic!("it is short") };
-    let (user, choice) = (UserId(1), SeatChoice::Area { area: AreaId(0), quantity: 1 });
+    let user = UserId(1);
+    let choice = SeatChoice::Area { area: AreaId(0), quantity: 1 };
     let hold = HoldSeats { showtime: showtime_id(), user, ticket: None, channel: None, choice };
     let order = PlaceOrder { hold: HoldId::new(GROUP, 2 * ORDERS + 1), user, email: "ann@example.org".into() };
     for command in [ShardCommand::HoldSeats(hold), ShardCommand::PlaceOrder(order)] {
@@ -99,10 +101,12 @@ fn growing_queue_of_a_million_is_counted_incrementally() {
         assert!(shard.apply(Timestamp(0), &batch).iter().all(|reply| reply.result.is_ok()));
     };
     (0..1_000).for_each(|batch| join(&mut shard, batch * 1_000..(batch + 1) * 1_000));
-    let (mut step, mut step_count) = (shard.look(&ShardQuery::Demand(showtime_id())), 0);
+    let mut step = shard.look(&ShardQuery::Demand(showtime_id()));
+    let mut step_count = 0;
     while let QueryStep::More(rest) = step {
         join(&mut shard, 1_000_000 + step_count..1_000_001 + step_count);
-        (step, step_count) = (rest(&shard), step_count + 1);
+        step = rest(&shard);
+        step_count = step_count + 1;
     }
     let QueryStep::Answer(ShardAnswer::Demand(Some(demand))) = step else { panic!("another answer") };
     let line = demand.line.unwrap();

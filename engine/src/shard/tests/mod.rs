@@ -230,7 +230,10 @@ impl World {
         let planned = self.shard.due_refunds.get(1).map(|due| format!("r{}", due.refund.0)).unwrap_or_default();
         let words: Vec<&str> =
             left.split_whitespace().map(|word| if word == "planned" { &planned } else { word }).collect();
-        let (at, who, verb, mut words) = (parse_time(words[0]), words[1], words[2], words[3..].to_vec());
+        let at = parse_time(words[0]);
+        let who = words[1];
+        let verb = words[2];
+        let mut words = words[3..].to_vec();
         let mut request = None;
         if let Some(index) = words.iter().position(|word| word.starts_with("key=")) {
             let key = words.remove(index);
@@ -487,7 +490,8 @@ impl World {
                         let bundle = view.bundle.unwrap();
                         let data = merkle::leaf_data(number, &merkle::subject_hash(user));
                         assert_eq!(receipt.leaf, merkle::leaf_hash(&data));
-                        let (index, root) = (number.0 - 1, &bundle.merkle_root);
+                        let index = number.0 - 1;
+                        let root = &bundle.merkle_root;
                         assert!(merkle::verify(&receipt.leaf, index, bundle.entrants, &receipt.proof, root));
                         let shuffle = draw::Shuffle::new(bundle.seed, bundle.entrants);
                         assert_eq!(shuffle.position_of(index), Some(receipt.place - 1));
@@ -614,7 +618,8 @@ fn ticket_text(view: &TicketView) -> String {
 
 fn hold_text(view: &HoldView) -> String {
     let order = view.order.map_or(String::new(), |order| format!(" for o{}", order.counter()));
-    let (hold, places) = (view.hold.counter(), places_name(&view.places));
+    let hold = view.hold.counter();
+    let places = places_name(&view.places);
     format!(
         "h{hold} of {}: {places}, {} until {}{order}",
         user_name(view.user),
@@ -683,7 +688,8 @@ fn outcome_text(outcome: &Outcome) -> String {
 /// bounds and the small bounds must give the same answers.
 #[track_caller]
 fn check(expect: Expect) {
-    let (mut world, mut small) = (World::new(), World::with_bounds(Bounds::SMALL));
+    let mut world = World::new();
+    let mut small = World::with_bounds(Bounds::SMALL);
     crate::testing::transcript::check(expect, |left| {
         let answer = world.run(left);
         assert_eq!(small.run(left), answer, "small bounds give another answer to {left}");

@@ -333,7 +333,8 @@ fn order_size_is_bounded_under_repeated_payments() {
     for line in ["0s org sale passthrough", "0s ann hold A1", "0s ann order h1"] {
         world.run(line);
     }
-    let (mut lens, mut order_lens) = (Vec::new(), Vec::new());
+    let mut lens = Vec::new();
+    let mut order_lens = Vec::new();
     for number in 100..300 {
         world.run(&format!("1s ann pay o1 p{number} ok 5000"));
         let query = ShardQuery::Order(OrderId::new(GROUP, 1));

@@ -16,7 +16,8 @@ impl World {
     /// Renders the `lines` of the first order, the showtime's `passlist`, `arrivals` or waitlist `demand`, or the
     /// `passevents` since the last call.
     pub(super) fn show_passes(&mut self, what: &str) -> String {
-        let (shard, id) = (&self.shard, showtime_id());
+        let shard = &self.shard;
+        let id = showtime_id();
         match what {
             "lines" => {
                 let all = shard.order_lines(OrderId::new(GROUP, 1)).unwrap();

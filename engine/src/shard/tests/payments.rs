@@ -346,7 +346,8 @@ impl OrderUnderTest {
             actual.block(channel);
         }
         actual.hold(UserId(1), vec![SeatId(0), SeatId(1)]);
-        let (hold, user) = (HoldId::new(GROUP, 1), UserId(1));
+        let hold = HoldId::new(GROUP, 1);
+        let user = UserId(1);
         actual.submit(ShardCommand::PlaceOrder(PlaceOrder { hold, user, email: "a@b".into() })).unwrap();
         actual
     }
@@ -356,7 +357,8 @@ impl OrderUnderTest {
     }
 
     fn block(&mut self, channel: &str) {
-        let (seats, channel) = (vec![SeatId(0), SeatId(1)], Some(channel.to_owned()));
+        let seats = vec![SeatId(0), SeatId(1)];
+        let channel = Some(channel.to_owned());
         let block = BlockSeats { showtime: showtime_id(), seats, reason: "kept".into(), channel };
         self.submit(ShardCommand::BlockSeats(block)).unwrap();
     }
@@ -458,7 +460,8 @@ fn run_sequence(
     assert_eq!(got, (state.as_str(), *captured, *owed, *refunded, *foreign_owed), "{sequence:?} through {channel:?}");
     actual.shard.audit_showtimes().unwrap();
     // In every state a payment of 0 is refused.
-    let (id, sequence_len) = (PaymentId(50), actual.shard.last_sequence());
+    let id = PaymentId(50);
+    let sequence_len = actual.shard.last_sequence();
     let nothing = RecordPayment { order: order.order, payment: id, outcome: PaymentOutcome::Succeeded, amount: eur(0) };
     let refusal = actual.submit(ShardCommand::RecordPayment(nothing)).unwrap_err();
     assert!(matches!(refusal, Refusal::OutOfBounds { .. }), "{refusal} after {sequence:?}");

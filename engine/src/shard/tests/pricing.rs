@@ -29,7 +29,8 @@ impl World {
         let number = || words[1][1..].parse().unwrap();
         let query = match words[0] {
             "quote" => {
-                let (hold, selection) = (HoldId::new(GROUP, number()), parse_selection(words));
+                let hold = HoldId::new(GROUP, number());
+                let selection = parse_selection(words);
                 ShardQuery::Quote(Box::new(QuoteRequest { hold, user, selection }))
             }
             "exchange" => ShardQuery::ExchangeQuote(Box::new(parse_exchange(&words[1..], user))),

@@ -228,7 +228,8 @@ fn mutated_commands_keep_the_invariants() {
     let first =
         crate::testing::precedence::variants::<ShardCommand>().iter().position(|name| *name == "SetTicketTypes");
     for case in cases().into_iter().filter(|it| Some(usize::from(codec::encode(&it.command)[0])) >= first).take(10) {
-        let (mut world, bytes) = (base_state(), codec::encode(&case.command));
+        let mut world = base_state();
+        let bytes = codec::encode(&case.command);
         (case.prepare)(&mut world);
         let rows = world.shard.rows();
         for (position, byte) in (1..bytes.len()).flat_map(|at| [0, 1, 2, 0xfa, bytes[at] ^ 1].map(|it| (at, it))) {

@@ -24,7 +24,8 @@ fn two_restores_of_one_backup_issue_different_ids_and_codes() {
     let [first, second] = [100, 101].map(|at| {
         let mut world = restore(&backup());
         script(&mut world, &format!("{at}s bob hold B1; {at}s bob order h2; {at}s ann give o1 A1 cy@b.example"));
-        let (order, generation) = (world.shard.counters.order, generations(&world)[0]);
+        let order = world.shard.counters.order;
+        let generation = generations(&world)[0];
         assert!(order > 1_000 && generation > 64, "{order}, {generation}");
         // Within one epoch, both count on by one. An unchanged ticket keeps its code.
         world.shard = Shard::load(GROUP, world.shard.rows().into_iter()).unwrap();

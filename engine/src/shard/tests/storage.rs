@@ -17,7 +17,8 @@ fn mixed_commands() -> Vec<(Timestamp, Envelope<ShardCommand>)> {
         }),
     )];
     for buyer in 1..=40 {
-        let (user, ticket) = (UserId(buyer), TicketNumber(buyer as u64));
+        let user = UserId(buyer);
+        let ticket = TicketNumber(buyer as u64);
         let at = buyer as u64 * 50;
         commands.push((at, ShardCommand::JoinQueue(JoinQueue { showtime, user })));
         commands.push((at + 1_000, ShardCommand::ClaimAdmission(ClaimAdmission { showtime, user, ticket })));

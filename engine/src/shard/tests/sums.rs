@@ -21,7 +21,8 @@ struct Case {
 
 impl Case {
     fn new(seed: u64, code: &str, decimals: u32) -> Self {
-        let (mut dice, currency) = (SeededRng::new(seed), Currency::new(code).unwrap());
+        let mut dice = SeededRng::new(seed);
+        let currency = Currency::new(code).unwrap();
         // Tiny prices make rounding matter, and huge ones would overflow.
         let limit = dice.pick(&[4, 10_u64.pow(decimals) * 5, 10_u64.pow(decimals) * 500, PRICE_MAX as u64]);
         let prices = (0..4).map(|_| (0..3).map(|_| dice.below(limit + 1) as i64).collect()).collect();
@@ -39,7 +40,8 @@ impl Case {
     }
 
     fn create_showtime(&mut self, limit: u64) {
-        let (showtime, dice) = (showtime_id(), &mut self.dice);
+        let showtime = showtime_id();
+        let dice = &mut self.dice;
         let mut rate = || [0, 7_000, 8_875, 19_000, 100_000, dice.below(30_000) as u32][dice.below(6) as usize];
         let types = self.prices[1..].iter().zip(["A", "B", "C"]).map(|(prices, name)| TicketType {
             name: name.into(),
@@ -50,7 +52,8 @@ impl Case {
             tax_rate: Some(TaxRate(rate())),
             is_retired: false,
         });
-        let (types, terms) = (types.collect(), tax(showtime, rate(), "R"));
+        let types = types.collect();
+        let terms = tax(showtime, rate(), "R");
         let effects =
             [PromoEffect::Percent(1 + dice.below(100) as u8), PromoEffect::Amount(1 + dice.below(limit) as i64)];
         let promo = PromoCode { code: "OFF".into(), effect: dice.pick(&effects), uses_max: None, until: None };
@@ -74,7 +77,8 @@ impl Case {
         let seats = SeatChoice::Named((0..=self.dice.below(4)).map(|_| SeatId(self.dice.below(16) as u32)).collect());
         let standing = SeatChoice::Area { area: AreaId(0), quantity: 1 + self.dice.below(3) as u32 };
         let held = [seats, standing].into_iter().take(1 + self.dice.below(2) as usize).filter_map(|choice| {
-            let (showtime, add) = (showtime_id(), Some(choice));
+            let showtime = showtime_id();
+            let add = Some(choice);
             let args = HoldAtCounter { showtime, customer: CUSTOMER, add, remove: None, channel: None };
             self.apply(ShardCommand::HoldAtCounter(Box::new(args))).ok()
         });
@@ -91,7 +95,8 @@ impl Case {
         let request = QuoteRequest { hold, user: CUSTOMER, selection: selection.clone() };
         let ShardAnswer::Quote(Ok(quote)) = self.shard.query(&ShardQuery::Quote(Box::new(request))) else { panic!() };
         let listed = |it: &QuotedLine| self.prices[usize::from(it.ticket_type.0)][usize::from(it.category.0)];
-        let (subtotal, discount) = (quote.lines.iter().map(listed).sum::<i64>(), quote.discount.amount);
+        let subtotal = quote.lines.iter().map(listed).sum::<i64>();
+        let discount = quote.discount.amount;
         assert_eq!(quote.total, self.money(subtotal - discount));
         assert_eq!(quote.lines.iter().map(|it| it.discount).sum::<i64>(), discount);
         match quote.promo.as_ref().unwrap().effect {
@@ -106,8 +111,13 @@ impl Case {
                 i128::from(line.discount) * i128::from(subtotal) - i128::from(discount) * i128::from(listed(line));
             assert!(error.abs() < i128::from(subtotal.max(1)), "a share is a whole unit from its due");
         }
-        let (payment, payment_id, expected_total) = (CounterPayment::Now(Tender::Cash), PaymentId(0), quote.total);
-        let (customer, clerk, email, name) = (CUSTOMER, UserId(1), None, None);
+        let payment = CounterPayment::Now(Tender::Cash);
+        let payment_id = PaymentId(0);
+        let expected_total = quote.total;
+        let customer = CUSTOMER;
+        let clerk = UserId(1);
+        let email = None;
+        let name = None;
         let sale = SellAtCounter { hold, customer, clerk, selection, expected_total, payment, payment_id, email, name };
         self.apply(ShardCommand::SellAtCounter(Box::new(sale))).unwrap();
         self.kept = expected_total.amount;
@@ -151,7 +161,8 @@ impl Case {
         };
         let settlement = self.dice.pick(&[Settlement::Waive, Settlement::Now(Tender::Cash)]);
         let sum = |case: &Self| case.live_lines().iter().map(|it| it.price.amount).sum::<i64>();
-        let (before, expected_difference) = (sum(self), quote.difference);
+        let before = sum(self);
+        let expected_difference = quote.difference;
         let args = ExchangeSeats { exchange, clerk: UserId(1), expected_difference, settlement, payment_id };
         self.apply(ShardCommand::ExchangeSeats(Box::new(args))).unwrap();
         let change = if settlement == Settlement::Waive { 0 } else { quote.new.total.amount - line.price.amount };

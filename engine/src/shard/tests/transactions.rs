@@ -219,7 +219,8 @@ fn stale_report_does_not_complete_a_failed_refund() {
 
 #[test]
 fn refund_stays_in_the_ledger_when_its_id_is_reused_in_another_currency() {
-    let (mut world, order) = (World::new(), OrderId::new(GROUP, 1));
+    let mut world = World::new();
+    let order = OrderId::new(GROUP, 1);
     let lines = "0s org sale passthrough; 1s ann hold A1; 1s ann order h1; 2s ann pay o1 p1 ok 5000 USD; \
                  3s ann pay o1 p2 ok 5000; 4s ann pay o1 p3 ok 5000; 4s org raise 3";
     for line in lines.split("; ") {

@@ -20,7 +20,9 @@ fn counts_do_not_depend_on_which_door_syncs_first() {
         let mut dice = SeededRng::new(seed);
         let mut doors = [const { Vec::new() }; 3];
         for nonce in 1..=10 {
-            let (door, action, at) = (dice.below(3) as usize, dice.pick(&["", "out"]), 10 + nonce / 2);
+            let door = dice.below(3) as usize;
+            let action = dice.pick(&["", "out"]);
+            let at = 10 + nonce / 2;
             let code = format!("o1 A1 n{nonce} gen={}", dice.pick(&[1, 1, 1, 2]));
             doors[door].push(format!("99s door{door} scan {code} {action} offline={at}s"));
             if action.is_empty() && dice.one_in(5) {

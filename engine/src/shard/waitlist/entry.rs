@@ -65,7 +65,8 @@ impl Shard {
 
     /// Whether a new entry would not overtake the queue unfairly. The showtime must exist.
     fn is_waitlist_open(&self, id: ShowtimeId) -> bool {
-        let (showtime, settings) = (&self.showtimes[&id], self.waitlist_records.settings_of(id));
+        let showtime = &self.showtimes[&id];
+        let settings = self.waitlist_records.settings_of(id);
         showtime.queue.waiting() == 0
             || showtime.is_sold_out()
             || settings.has_sold_out
@@ -78,7 +79,8 @@ impl Shard {
         events: &mut Events,
     ) -> Result<Outcome, Refusal> {
         args.contact.as_ref().map_or(Ok(()), check_contact)?;
-        let (id, user) = (args.request.showtime, args.request.user);
+        let id = args.request.showtime;
+        let user = args.request.user;
         let address = args.contact.as_ref().and_then(|contact| contact.email.as_deref()).map(ExactAddress::of);
         if address.is_some_and(|address| self.has_other_entry(id, user, address)) {
             return Err(Refusal::AlreadyExists);
@@ -86,7 +88,8 @@ impl Shard {
         let is_open = self.showtime(id).is_ok() && self.is_waitlist_open(id);
         let outcome = self.join_waitlist(&args.request, is_open, events)?;
 
-        let (showtime, records) = (&self.showtimes[&id], &mut self.waitlist_records);
+        let showtime = &self.showtimes[&id];
+        let records = &mut self.waitlist_records;
         let counter = showtime.waitlist.by_user[&user].counter;
         if showtime.is_sold_out() && !records.settings_of(id).has_sold_out {
             records.settings.insert([id.0], Settings { has_sold_out: true, ..records.settings_of(id) });
@@ -141,7 +144,8 @@ impl Shard {
     }
 
     pub(in crate::shard) fn waitlist_offers(&self, after: Option<OfferId>) -> WaitlistOffers {
-        let (mut page, mut budget) = (WaitlistOffers::default(), QueryBudget::new(&self.state.bounds));
+        let mut page = WaitlistOffers::default();
+        let mut budget = QueryBudget::new(&self.state.bounds);
         for (counter, entry) in self.entries.iter_from(after.map_or(0, |id| id.counter().saturating_add(1))) {
             let id = OfferId::new(self.state.group, counter);
             page.entries.extend(entry.hold.and_then(|_| self.waitlist_entry(id)));

@@ -271,7 +271,8 @@ impl Shard {
 
     /// Ends one batch of waiting entries, because a closed queue makes no more offers. Later steps end the rest.
     pub(super) fn expire_waiting_entries(&mut self, id: ShowtimeId, events: &mut Events) {
-        let (now, count) = (self.state.now, self.state.bounds.ended_per_step);
+        let now = self.state.now;
+        let count = self.state.bounds.ended_per_step;
         if self.waitlist_kept_until(id) > Some(now) {
             return;
         }

@@ -25,7 +25,8 @@ impl Shard {
     /// The caller has already removed the deadline. After a cancellation, this ends only the offers, because the closed
     /// queue ends the waiting entries.
     pub(in crate::shard) fn inform_waitlist_batch(&mut self, id: ShowtimeId, events: &mut Events) {
-        let (showtime, notice) = (&self.showtimes[&id], &mut self.attributes.get_or_default(id).waitlist_notice);
+        let showtime = &self.showtimes[&id];
+        let notice = &mut self.attributes.get_or_default(id).waitlist_notice;
         let mut rest = showtime.waitlist.by_user.range(notice.map_or(UserId(0), |(_, from)| from)..);
         let batch: Vec<_> =
             rest.by_ref().take(self.state.bounds.ended_per_step).map(|(&user, it)| (user, it.counter)).collect();
@@ -46,7 +47,8 @@ impl Shard {
     /// Call this before an entry ends. Its contact is kept like that of a queued buyer, so that relays can still find it.
     pub(super) fn inform_if_cancelled(&mut self, counter: u64, events: &mut Events) {
         let entry = self.entries.get(counter).expect("the caller found the entry");
-        let (id, user) = (entry.showtime, entry.user);
+        let id = entry.showtime;
+        let user = entry.user;
         if self.state.rules().informs_waitlists
             && self.seated_showtime(id).is_ok_and(|it| it.require_not_cancelled().is_err())
         {

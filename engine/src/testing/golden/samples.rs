@@ -235,10 +235,22 @@ pub(super) fn events() -> Vec<Event> {
         seed: [6; 32],
         rounds: 90,
     };
-    let (order, payment, refund, entry, hold, ticket, user) = (ORDER, PAYMENT, PAYMENT, ENTRY, HOLD, TICKET, USER);
+    let order = ORDER;
+    let payment = PAYMENT;
+    let refund = PAYMENT;
+    let entry = ENTRY;
+    let hold = HOLD;
+    let ticket = TICKET;
+    let user = USER;
     let one_seat = Places { seats: vec![SeatId(9)].into(), areas: Vec::new() };
-    let (places, total, amount, expires_at) = (places(), eur(1_000), eur(-2), AT);
-    let (organisation, venue, event, showtime) = (OrganisationId(1), VenueId(2), EventId(3), SHOWTIME);
+    let places = places();
+    let total = eur(1_000);
+    let amount = eur(-2);
+    let expires_at = AT;
+    let organisation = OrganisationId(1);
+    let venue = VenueId(2);
+    let event = EventId(3);
+    let showtime = SHOWTIME;
     vec![
         Event::ShowtimeCreated { organisation, commitment: [1; 32] },
         Event::SaleUpdated,

@@ -48,7 +48,10 @@ pub(super) struct MutableDetails {
 
 impl MutableDetails {
     pub(super) fn new(record: &ShowtimeRecord, name: &str, city: &str) -> Self {
-        let (venue, organisation, name, city) = (record.venue, record.organisation, name.to_owned(), city.to_owned());
+        let venue = record.venue;
+        let organisation = record.organisation;
+        let name = name.to_owned();
+        let city = city.to_owned();
         let venue = VenueDetails { venue, organisation, name, city, country: String::new(), time_zone: None };
         Self {
             schedule: Cached::unread(ShowtimeSchedule { starts_at: record.starts_at, moved: None, venue }),
@@ -61,7 +64,8 @@ impl MutableDetails {
 
 /// The terms of a showtime as first scheduled.
 pub(in crate::cache) fn initial_terms(record: &ShowtimeRecord) -> ShowtimeTerms {
-    let (prices, updated_at) = (record.prices.clone(), Timestamp(0));
+    let prices = record.prices.clone();
+    let updated_at = Timestamp(0);
     ShowtimeTerms {
         prices,
         earlier: Vec::new(),
@@ -189,7 +193,8 @@ impl Showtime {
 
     /// The price of these places by the cached price list of a hold.
     pub(crate) fn list_price_of(&self, hold: HoldId, places: &Places) -> i64 {
-        let (terms, layout) = (self.terms(), &self.layout);
+        let terms = self.terms();
+        let layout = &self.layout;
         let seats = places.seats.iter().filter_map(|&seat| Some((layout.index.category(seat)?, 1)));
         let areas = places.areas.iter().filter_map(|&(area, count)| Some((layout.map.area(area)?.category, count)));
         let prices = terms.prices_of(hold);

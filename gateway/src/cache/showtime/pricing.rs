@@ -40,7 +40,8 @@ type Read<T> = fn(ClusterCalls, ShowtimeId) -> BoxFuture<'static, Result<Arc<T>,
 impl<T: Clone + Send + Sync + 'static> Cached<T> {
     /// Returns a stale value while the group is unavailable.
     async fn get(&self, of: &Showtime, read: Read<T>) -> Result<Arc<T>, ServiceError> {
-        let (Entry { generation, value, fresh_until }, now) = (self.entry.lock().clone(), Instant::now());
+        let Entry { generation, value, fresh_until } = self.entry.lock().clone();
+        let now = Instant::now();
         if let Some(value) = &value
             && (fresh_until.is_some_and(|until| now < until) || of.cluster.is_silent(of.group()))
         {
@@ -52,14 +53,16 @@ impl<T: Clone + Send + Sync + 'static> Cached<T> {
         };
         let mut entry = self.entry.lock();
         if entry.generation == generation {
-            (entry.value, entry.fresh_until) = (Some(Arc::clone(&found)), Some(now + TTL));
+            entry.value = Some(Arc::clone(&found));
+            entry.fresh_until = Some(now + TTL);
         }
         Ok(found)
     }
 
     fn invalidate(&self) {
         let mut entry = self.entry.lock();
-        (entry.generation, entry.fresh_until) = (entry.generation + 1, None);
+        entry.generation = entry.generation + 1;
+        entry.fresh_until = None;
     }
 }
 

@@ -27,7 +27,8 @@ impl Showtime {
 
     /// A hash of what the waiting page shows, but its script cannot update from the status.
     pub(super) fn details_version(&self, view: &ShowtimeView, history: u64) -> u32 {
-        let (sale, categories) = (&view.sale, &view.availability);
+        let sale = &view.sale;
+        let categories = &view.availability;
         let left: usize = categories.iter().map(|counts| counts.available as usize).sum();
         let is_sold_out = left == 0 && categories.iter().all(|counts| counts.held == 0);
         let is_only_accessible = (1..=self.layout.accessible.len()).contains(&left) && self.has_only_accessible();

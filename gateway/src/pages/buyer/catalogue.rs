@@ -196,7 +196,8 @@ pub(crate) async fn event(Id(id): Id<EventId>, mut visit: Visit, headers: Header
     let app = visit.app.clone();
     let cached_event = app.ctx.cached_event(id).await?;
     let now = app.ctx.clock.now();
-    let (mut showtimes, mut notice) = (Vec::new(), None);
+    let mut showtimes = Vec::new();
+    let mut notice = None;
     // Past showtimes come last.
     let (later, earlier): (Vec<_>, Vec<_>) =
         cached_event.on_offer().partition(|showtime| cached_event.is_current(showtime, now));
@@ -230,7 +231,8 @@ pub(crate) async fn event(Id(id): Id<EventId>, mut visit: Visit, headers: Header
     visit.add_picture(&cached_event);
     visit.details.brand.clone_from(&cached_event.brand);
     let about = &mut visit.details.about;
-    (about.seller, about.facts) = (Some(seller(&cached_event)), event_facts(&cached_event));
+    about.seller = Some(seller(&cached_event));
+    about.facts = event_facts(&cached_event);
     about.url = Some(app.ctx.site().url(&format!("/events/{id}")));
     let details = &cached_event.event.details;
     let view = EventPage {

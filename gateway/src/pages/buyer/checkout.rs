@@ -40,7 +40,8 @@ pub(super) async fn checkout(
     let mut hold_view = hold_view(context, hold);
     if let Some((entry, _)) = context.offer() {
         let offer = WaitlistOffer::new(entry.view.entry.to_string(), context.moment(hold.expires_at));
-        (visit.details.waitlist.offer, hold_view.extend_seconds) = (Some(offer), None);
+        visit.details.waitlist.offer = Some(offer);
+        hold_view.extend_seconds = None;
         let is_typed = refused.is_some() || visit.saved_buyer.as_ref().is_some_and(|saved| !saved.email.is_empty());
         if let Some(email) = entry.contact.as_ref().and_then(|contact| contact.email.clone()).filter(|_| !is_typed) {
             pay.email.value = email;
@@ -68,7 +69,8 @@ async fn prefilled_form(visit: &Visit) -> Pay {
         && let Ok(Ok(SignedIn { account, .. })) =
             timeout(ACCOUNT_TIMEOUT, visit.app.sessions.get_own_account(caller).boxed()).await
     {
-        (pay.name.value, pay.email.value) = (account.wishes.name, account.email.unwrap_or_default());
+        pay.name.value = account.wishes.name;
+        pay.email.value = account.email.unwrap_or_default();
     }
     pay
 }

@@ -33,11 +33,12 @@ pub(crate) async fn show_page(Id(id): Id<ShowtimeId>, visit: Visit, query: Query
 
 /// `POST /showtimes/{id}/contact`
 pub(crate) async fn save(Id(id): Id<ShowtimeId>, visit: Visit, form: Form) -> Result<Response, Problem> {
-    let (app, caller) = (visit.app.clone(), visit.require_caller()?);
+    let app = visit.app.clone();
+    let caller = visit.require_caller()?;
     let ticket = form.parsed::<TicketId>("ticket").filter(|ticket| ticket.showtime == id).ok_or_else(no_such_ticket)?;
     let typed = |name| Some(form.text(name)).filter(|text| !text.is_empty() && !form.has("remove"));
-    let (methods, mut forms) =
-        (ContactMethods { email: typed("email"), phone: typed("phone"), push: None }, Forms::default());
+    let methods = ContactMethods { email: typed("email"), phone: typed("phone"), push: None };
+    let mut forms = Forms::default();
     forms.values = ["email", "phone"].map(|name| (name.to_owned(), form.text(name).to_owned())).into();
     if methods.email.or(methods.phone).is_none() && !form.has("remove") {
         forms.wrong.insert(if form.has("email") { "email" } else { "phone" }.to_owned(), "needed");
@@ -63,7 +64,8 @@ async fn render_page(
     mut forms: Forms,
     problem: Option<Problem>,
 ) -> Result<Response, Problem> {
-    let (app, caller) = (visit.app.clone(), visit.require_caller()?);
+    let app = visit.app.clone();
+    let caller = visit.require_caller()?;
     let contact = with_retry(|| app.queue.get_queue_contact(caller, ticket)).await?;
     let methods = contact.into_iter().flat_map(|contact| [("email", contact.email), ("phone", contact.phone)]);
     forms.saved = methods.filter_map(|(name, address)| Some((name.to_owned(), address?))).collect();
@@ -73,8 +75,8 @@ async fn render_page(
     let showtime = app.ctx.cache.showtime(ticket.showtime).await?;
     let cached_event = load_event(&app, &showtime).await;
     visit.add_showtime_info(&showtime, cached_event.as_deref());
-    (visit.path, visit.details.channels) =
-        (path(ticket), app.notifications.cached_relay_capabilities(showtime.group()).await);
+    visit.path = path(ticket);
+    visit.details.channels = app.notifications.cached_relay_capabilities(showtime.group()).await;
     let usual = if forms.wrong.is_empty() { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY };
     let page = NotificationsPage::Contact {
         show: show(&showtime, cached_event.as_deref()),

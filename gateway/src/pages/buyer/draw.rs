@@ -30,7 +30,8 @@ pub(crate) async fn show_draw(Id(id): Id<ShowtimeId>, mut visit: Visit) -> Resul
     let cached_event = load_event(&app, &showtime).await;
     let show = show(&showtime, cached_event.as_deref());
     let zone = show.starts_at.zone.clone();
-    let (details, at) = (&mut visit.details.draw, |at| moment(at, zone.as_deref()));
+    let details = &mut visit.details.draw;
+    let at = |at| moment(at, zone.as_deref());
     details.closed_at = draw.times.closed_at.map(at);
     details.moved =
         draw.times.moved.filter(|_| is_drawn).map(|moved| MovedDraw { from: at(moved.from), at: at(moved.at) });

@@ -52,7 +52,8 @@ pub(super) fn end_reason(form: &Form, now: Timestamp) -> Option<Loss> {
 
 /// Holds the seats named in the form. Returns the log index of the change.
 pub(super) async fn hold_again(visit: &Visit, id: ShowtimeId, form: &Form) -> Result<u64, Problem> {
-    let (app, caller) = (visit.app.clone(), visit.require_caller()?);
+    let app = visit.app.clone();
+    let caller = visit.require_caller()?;
     let channel = app.inventory.channel_from_cookie(id, visit.code_for(id)).await?;
     let labels = form.all("seats");
     // A buyer who held a wheelchair space has already confirmed that they need it.

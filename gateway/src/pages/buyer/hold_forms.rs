@@ -30,7 +30,8 @@ pub(crate) async fn hold(
 
 /// `POST /holds/{hold}/change`: adds, swaps or removes seats or standing places.
 pub(crate) async fn change(Id(id): Id<HoldId>, visit: Visit, form: Form) -> Result<Response, Problem> {
-    let (app, caller) = (visit.app.clone(), visit.require_caller()?);
+    let app = visit.app.clone();
+    let caller = visit.require_caller()?;
     let showtime = visit.showtime_of(id).await?;
     let Some(back) = parse_removal(&form) else {
         return choose_seats(showtime, caller, visit, &Query::default(), &form).await;
@@ -141,7 +142,8 @@ async fn remove_from_hold(
 
 /// `POST /holds/{hold}/extend`
 pub(crate) async fn extend(Id(id): Id<HoldId>, visit: Visit, form: Form) -> Result<Response, Problem> {
-    let (app, caller) = (visit.app.clone(), visit.require_caller()?);
+    let app = visit.app.clone();
+    let caller = visit.require_caller()?;
     let showtime = visit.showtime_of(id).await?;
     match with_retry(|| app.checkout.extend_hold(caller, id, &form.key)).await {
         Ok(written) => {
@@ -157,7 +159,8 @@ pub(crate) async fn extend(Id(id): Id<HoldId>, visit: Visit, form: Form) -> Resu
 
 /// `POST /holds/{hold}/release`
 pub(crate) async fn release(Id(id): Id<HoldId>, visit: Visit, form: Form) -> Result<Response, Problem> {
-    let (app, caller) = (visit.app.clone(), visit.require_caller()?);
+    let app = visit.app.clone();
+    let caller = visit.require_caller()?;
     let showtime = visit.showtime_of(id).await?;
     match with_retry(|| app.checkout.release_hold(caller, id, &form.key)).await {
         Ok(written) => {

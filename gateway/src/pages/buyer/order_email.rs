@@ -12,7 +12,9 @@ use vestibule_engine::OrderId;
 
 /// `POST /orders/{order}/email`
 pub(crate) async fn correct(Id(id): Id<OrderId>, mut visit: Visit, form: Form) -> Result<Response, Problem> {
-    let (app, caller, email) = (visit.app.clone(), visit.require_caller()?, form.text("email"));
+    let app = visit.app.clone();
+    let caller = visit.require_caller()?;
+    let email = form.text("email");
     let problem = match with_retry(|| app.checkout.correct_email(caller, id, email, &form.key)).await {
         Ok(index) => {
             return visit.redirect(&format!("{}?corrected=1", order_path(id)), Some((id.group(), index)), None);
@@ -24,7 +26,8 @@ pub(crate) async fn correct(Id(id): Id<OrderId>, mut visit: Visit, form: Form) -
         Some("email") => form_state.rejected = Some(email.to_owned()),
         Some("order") => form_state.is_refused = true,
         _ if problem.code() == Code::AddressLimit => {
-            (form_state.rejected, form_state.is_over_limit) = (Some(email.to_owned()), true);
+            form_state.rejected = Some(email.to_owned());
+            form_state.is_over_limit = true;
         }
         _ => return Err(problem),
     }

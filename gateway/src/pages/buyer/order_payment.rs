@@ -17,7 +17,8 @@ pub(super) async fn load_status(
     here: &OrderWithShowtime,
     is_leaving: bool,
 ) -> Result<Option<OrderPaymentStatus>, Problem> {
-    let (app, order) = (&visit.app, &here.order);
+    let app = &visit.app;
+    let order = &here.order;
     let is_unpaid = order.state == OrderState::PendingPayment;
     if order.state == OrderState::Completed && order.refund_due.amount == 0 {
         return Ok(None);
@@ -46,7 +47,8 @@ pub(super) async fn add_status(
     zone: Option<&str>,
     is_leaving: bool,
 ) -> Option<Notice> {
-    let (order, payment_history) = (&found.view.order, &found.view.dealings);
+    let order = &found.view.order;
+    let payment_history = &found.view.dealings;
     if order.state != OrderState::PendingPayment {
         visit.details.pay.unbought = unfulfilled_reason(visit, found).await;
         visit.details.pay.may_arrive = found.view.payment.is_some() || payment_history.awaits_transfer;
@@ -77,7 +79,8 @@ pub(super) async fn add_status(
 
 /// Why a payment bought no tickets, if that is the reason for its refund.
 async fn unfulfilled_reason(visit: &Visit, found: &OrderPaymentStatus) -> Option<&'static str> {
-    let (order, payment_history) = (&found.view.order, &found.view.dealings);
+    let order = &found.view.order;
+    let payment_history = &found.view.dealings;
     if order.state == OrderState::Completed || payment_history.transactions.is_empty() {
         return None;
     }

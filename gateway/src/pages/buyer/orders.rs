@@ -83,7 +83,8 @@ impl Visit {
 
 /// `GET /orders/{order}`
 pub(crate) async fn show_order(Id(id): Id<OrderId>, mut visit: Visit, query: Query) -> Result<Response, Problem> {
-    let (app, caller) = (visit.app.clone(), visit.require_caller()?);
+    let app = visit.app.clone();
+    let caller = visit.require_caller()?;
     let here = with_retry(|| app.checkout.get_order(caller, id)).await?;
     if let Some(payment) = visit.unknown_payment_for(id)
         && here.order.state == State::PendingPayment
@@ -92,7 +93,8 @@ pub(crate) async fn show_order(Id(id): Id<OrderId>, mut visit: Visit, query: Que
         return render_payment_unknown(visit, id, StatusCode::OK).await;
     }
     let ticket = &mut visit.details.ticket;
-    (ticket.gift, ticket.renewed) = (query.text("gift").is_some(), query.text("renewed").is_some());
+    ticket.gift = query.text("gift").is_some();
+    ticket.renewed = query.text("renewed").is_some();
     ticket.passes.done = confirmation(&query);
     visit.details.pay.email_form.is_saved = query.text("corrected").is_some();
     let opened = OrderAccess::during_payment(&query).unwrap_or(OrderAccess::ByOwner);
@@ -126,7 +128,8 @@ pub(super) async fn render_order_error(
     form: &Form,
 ) -> Result<Response, Problem> {
     visit.path = visit.order_path(id);
-    let (app, caller) = (visit.app.clone(), visit.require_caller()?);
+    let app = visit.app.clone();
+    let caller = visit.require_caller()?;
     // If the order cannot be read, the problem is all that can be shown.
     let here = with_retry(|| app.checkout.get_order(caller, id)).await.map_err(|_| problem.clone())?;
     order_page(visit, &here, OrderAccess::ByOwner, Some((form, &problem))).await
@@ -139,7 +142,8 @@ pub(super) fn order_page<'a>(
     refused: Option<(&'a Form, &'a Problem)>,
 ) -> BoxFuture<'a, Result<Response, Problem>> {
     Box::pin(async move {
-        let (app, is_leaving) = (visit.app.clone(), matches!(opened, OrderAccess::BeforeRedirect));
+        let app = visit.app.clone();
+        let is_leaving = matches!(opened, OrderAccess::BeforeRedirect);
         let found = order_payment::load_status(&visit, here, is_leaving).await?;
         // Querying the provider may have updated the order.
         let order = found.as_ref().map_or_else(|| here.order.clone(), |found| Box::new(found.view.order.clone()));
@@ -164,7 +168,8 @@ pub(super) fn order_page<'a>(
         // Neither message applies to a cancelled showtime: its buyers did have tickets, and a late payment cannot buy
         // seats.
         if is_cancelled {
-            (visit.details.pay.unbought, visit.details.pay.may_arrive) = (None, false);
+            visit.details.pay.unbought = None;
+            visit.details.pay.may_arrive = false;
         }
         let mut back = list_refunds(order);
         visit.details.ticket.by_link = visit.order_link.is_some() || matches!(opened, OrderAccess::ByLink { .. });
@@ -292,7 +297,8 @@ async fn passes(
     opened: OrderAccess,
     cached_event: Option<&CachedEvent>,
 ) -> Vec<Pass> {
-    let (app, id) = (visit.app.clone(), here.order.order);
+    let app = visit.app.clone();
+    let id = here.order.order;
     let (code, mut found) = match (opened, visit.caller) {
         (OrderAccess::ByLink { code, passes }, _) => {
             visit.details.ticket.passes.base = Some(short_link(&code));
@@ -340,8 +346,8 @@ pub(super) fn add_ticket_info(
     cached_event: Option<&CachedEvent>,
 ) {
     let ticket = &mut visit.details.ticket;
-    (ticket.number, ticket.keep_seconds) =
-        (order_number(order.order), offline_ttl_secs(showtime, visit.app.ctx.clock.now()));
+    ticket.number = order_number(order.order);
+    ticket.keep_seconds = offline_ttl_secs(showtime, visit.app.ctx.clock.now());
     let Some(cached_event) = cached_event else { return };
     let doors_at = |minutes| Timestamp(showtime.starts_at().0.saturating_sub(u64::from(minutes) * 60_000));
     let doors = event_facts(cached_event).doors.filter(|minutes| *minutes > 0);

@@ -78,7 +78,8 @@ impl HolderVisit {
     ) -> BoxFuture<'_, Result<Response, Problem>> {
         Box::pin(async move {
             let Self { mut visit, base, .. } = self;
-            let (app, showtime) = (visit.app.clone(), &here.showtime);
+            let app = visit.app.clone();
+            let showtime = &here.showtime;
             let cached_event = load_event(&app, showtime).await;
             visit.add_showtime_info(showtime, cached_event.as_deref());
             visit.details.channels = app.notifications.cached_relay_capabilities(showtime.group()).await;

@@ -27,7 +27,8 @@ pub(crate) async fn show_form(holder: HolderVisit, query: Query) -> Result<Respo
 
 /// `POST …/send`
 pub(crate) async fn send(mut holder: HolderVisit, form: Form) -> Result<Response, Problem> {
-    let (app, pass) = (holder.visit.app.clone(), parse_pass(&holder, form.text("pass"))?);
+    let app = holder.visit.app.clone();
+    let pass = parse_pass(&holder, form.text("pass"))?;
     let recipient = (form.text("email"), holder.visit.language);
     let sent = match form.suggested_email() {
         Some(_) => Err(out_of_bounds("email", "the address looks mistyped").into()),
@@ -51,7 +52,8 @@ pub(crate) async fn send(mut holder: HolderVisit, form: Form) -> Result<Response
 
 /// `POST …/take-back`
 pub(crate) async fn take_back(mut holder: HolderVisit, form: Form) -> Result<Response, Problem> {
-    let (app, pass) = (holder.visit.app.clone(), parse_pass(&holder, form.text("pass"))?);
+    let app = holder.visit.app.clone();
+    let pass = parse_pass(&holder, form.text("pass"))?;
     let status = match with_retry(|| app.passes.cancel_pass_transfer(&holder.access, pass.spot, &form.key)).await {
         Ok(written) => return holder.confirm("taken-back", written.index),
         Err(problem) => holder.explain(problem)?,

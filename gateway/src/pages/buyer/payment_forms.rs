@@ -31,8 +31,10 @@ pub(crate) async fn order(Id(id): Id<HoldId>, mut visit: Visit, form: Form) -> R
             return render_checkout_error(showtime, visit, no_such_hold().into(), &form).await;
         }
     }
-    let (app, caller) = (visit.app.clone(), visit.require_caller()?);
-    let (place, pay) = (form.key.step("order"), form.key.step("pay"));
+    let app = visit.app.clone();
+    let caller = visit.require_caller()?;
+    let place = form.key.step("order");
+    let pay = form.key.step("pay");
     // Another tab may have changed the seats since the buyer saw them.
     let here = if form.has("seen") { with_retry(|| app.checkout.get_hold(caller, id)).await.ok() } else { None };
     let has_changed = here.as_ref().is_some_and(|here| hold_fingerprint(&here.hold) != form.text("seen"));
@@ -111,7 +113,8 @@ pub(crate) async fn handle_checkout_action(
         visit.save_buyer_details(&form)?;
         return visit.redirect(&path_of(id), None, None);
     }
-    let (app, hold) = (visit.app.clone(), form.parsed::<HoldId>("hold").filter(|hold| hold.group() == id.group()));
+    let app = visit.app.clone();
+    let hold = form.parsed::<HoldId>("hold").filter(|hold| hold.group() == id.group());
     let Some((caller, hold)) = visit.caller.zip(hold) else {
         return render_checkout_error(id, visit, no_such_hold().into(), &form).await;
     };
@@ -154,7 +157,8 @@ pub(crate) async fn pay(Id(id): Id<OrderId>, visit: Visit, form: Form) -> Result
 
 /// `POST /orders/{order}/cancel`
 pub(crate) async fn cancel(Id(id): Id<OrderId>, visit: Visit, form: Form) -> Result<Response, Problem> {
-    let (app, caller) = (visit.app.clone(), visit.require_caller()?);
+    let app = visit.app.clone();
+    let caller = visit.require_caller()?;
     match with_retry(|| app.checkout.cancel_order(caller, id, &form.key)).await {
         Ok(written) => visit.redirect_to_order(id, "", Some(written.index), Some(Confirmation::Canceled)),
         Err(problem) => render_order_error(visit, id, problem, &form).await,
@@ -163,7 +167,8 @@ pub(crate) async fn cancel(Id(id): Id<OrderId>, visit: Visit, form: Form) -> Res
 
 /// Pays with the selected payment method and shows the result.
 async fn charge(visit: Visit, id: OrderId, form: &Form, key: &IdempotencyKey) -> Result<Response, Problem> {
-    let (app, caller) = (visit.app.clone(), visit.require_caller()?);
+    let app = visit.app.clone();
+    let caller = visit.require_caller()?;
     match parse_payment_method(form) {
         Ok("page") => redirect_to_provider(visit, id, form, key).await,
         Ok("transfer") => match with_retry(|| app.bank_transfers.await_transfer(caller, id)).await {
@@ -193,7 +198,8 @@ async fn redirect_to_provider(
     form: &Form,
     key: &IdempotencyKey,
 ) -> Result<Response, Problem> {
-    let (app, caller) = (visit.app.clone(), visit.require_caller()?);
+    let app = visit.app.clone();
+    let caller = visit.require_caller()?;
     let sent = with_provider_deadline(
         &visit,
         ServiceError::ProviderUnavailable,
@@ -215,7 +221,9 @@ async fn redirect_to_provider(
 }
 
 async fn charge_card(mut visit: Visit, id: OrderId, form: &Form, key: &IdempotencyKey) -> Result<Response, Problem> {
-    let (app, caller, card) = (visit.app.clone(), visit.require_caller()?, form.text("card"));
+    let app = visit.app.clone();
+    let caller = visit.require_caller()?;
+    let card = form.text("card");
     match with_provider_deadline(
         &visit,
         ServiceError::ProviderTimeout,

@@ -105,7 +105,8 @@ fn replacement_sale_path(context: &ShowtimeContext) -> Option<String> {
 
 /// Builds the additional template data of the queue page.
 pub(super) fn details(context: &ShowtimeContext) -> QueuePageDetails {
-    let (status, ticket) = (&context.status.view, context.standing.ticket.as_ref());
+    let status = &context.status.view;
+    let ticket = context.standing.ticket.as_ref();
     let has_place = |ticket: &TicketView| {
         is_in_queue(ticket) || matches!(ticket.state, TicketState::Closed | TicketState::Shopping)
     };
@@ -132,13 +133,16 @@ pub(super) fn details(context: &ShowtimeContext) -> QueuePageDetails {
 
 /// `None` unless the public status says everything about this visitor: it does not cover missed calls or waitlist offers.
 fn live_queue(context: &ShowtimeContext) -> Option<LiveQueue> {
-    let (status, ticket) = (&context.status.view, context.standing.ticket.as_ref()?);
+    let status = &context.status.view;
+    let ticket = context.standing.ticket.as_ref()?;
     let is_waiting = matches!(ticket.state, TicketState::Prequeue | TicketState::Waiting)
         && ticket.place.is_none_or(|place| place > status.cursor);
     let is_running = status.state != QueueState::Closed && status.method() != Method::Reject;
     let mut live = LiveQueue::default();
-    (live.version, live.sequence) = (context.status.details_version, status.sequence);
-    (live.history, live.cursor) = (history_name(context.status.history), status.cursor);
+    live.version = context.status.details_version;
+    live.sequence = status.sequence;
+    live.history = history_name(context.status.history);
+    live.cursor = status.cursor;
     live.opens_at = status.sale.opens_at.map(|at| at.0);
     live.claim_seconds = status.sale.admission.claim_ttl.0 / 1_000;
     (is_waiting && is_running && context.status.stale_age().is_none() && context.standing.entry.is_none())
@@ -187,7 +191,8 @@ fn lottery_window(context: &ShowtimeContext) -> Option<Lots> {
 
 /// The page state for a visitor who has no queue ticket, or has already used it.
 fn not_queued_state(context: &ShowtimeContext) -> (QueueViewState, Option<u32>) {
-    let (status, sale) = (&context.status.view, &context.status.view.sale);
+    let status = &context.status.view;
+    let sale = &context.status.view.sale;
     let opens_at = opening(context);
     if status.state == QueueState::Scheduled {
         let joins_at = sale.prequeue_at.or(sale.opens_at);
@@ -213,7 +218,8 @@ fn not_queued_state(context: &ShowtimeContext) -> (QueueViewState, Option<u32>) 
 
 /// The page state for a visitor in the queue.
 fn queued_state(context: &ShowtimeContext, ticket: &TicketView) -> (QueueViewState, Option<u32>) {
-    let (status, sale) = (&context.status.view, &context.status.view.sale);
+    let status = &context.status.view;
+    let sale = &context.status.view.sale;
     let secs = |span: Millis| span.0 / 1_000;
     let opens_at = opening(context);
     let eta_secs = estimate_wait(ticket, status);
@@ -302,7 +308,8 @@ pub(super) async fn render_unavailable(visit: Visit, showtime: &Showtime, show: 
     let last = visit.caller.and_then(|caller| visit.app.queue.cached_buyer_state(caller, showtime.id()));
     let last = last.and_then(|(standing, at)| {
         let ticket = standing.ticket.as_ref()?;
-        let (place, ahead) = (ticket.place?, ticket.ahead?);
+        let place = ticket.place?;
+        let ahead = ticket.ahead?;
         let called = place.saturating_sub(ahead);
         let place = Place { place, ahead: positions_between(called, place), called, number: None };
         Some((place, moment(at, show.starts_at.zone.as_deref())))

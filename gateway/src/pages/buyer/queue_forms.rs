@@ -54,7 +54,9 @@ pub(crate) async fn join(Id(id): Id<ShowtimeId>, mut visit: Visit, form: Form) -
 
 /// `POST /showtimes/{id}/claim`
 pub(crate) async fn claim(Id(id): Id<ShowtimeId>, mut visit: Visit, form: Form) -> Result<Response, Problem> {
-    let (app, caller, ticket) = (visit.app.clone(), visit.require_caller()?, parse_ticket_id(id, &form)?);
+    let app = visit.app.clone();
+    let caller = visit.require_caller()?;
+    let ticket = parse_ticket_id(id, &form)?;
     match with_retry(|| app.queue.claim_admission(caller, ticket, &form.key)).await {
         Ok(done) => {
             set_admission_cookie(&mut visit, caller, ticket, done.value).await;
@@ -66,7 +68,9 @@ pub(crate) async fn claim(Id(id): Id<ShowtimeId>, mut visit: Visit, form: Form) 
 
 /// `POST /showtimes/{id}/leave`
 pub(crate) async fn leave(Id(id): Id<ShowtimeId>, visit: Visit, form: Form) -> Result<Response, Problem> {
-    let (app, caller, ticket) = (visit.app.clone(), visit.require_caller()?, parse_ticket_id(id, &form)?);
+    let app = visit.app.clone();
+    let caller = visit.require_caller()?;
+    let ticket = parse_ticket_id(id, &form)?;
     match with_retry(|| app.queue.leave_queue(caller, ticket, &form.key)).await {
         Ok(done) => visit.redirect(&path_of(id), Some((id.group(), done.index)), Some(Confirmation::Left)),
         Err(problem) => render_form_error(id, visit, &Query::default(), RejectedForm { problem, form: &form }).await,
@@ -75,7 +79,9 @@ pub(crate) async fn leave(Id(id): Id<ShowtimeId>, visit: Visit, form: Form) -> R
 
 /// `POST /showtimes/{id}/stay`: extends the time for choosing seats.
 pub(crate) async fn extend_session(Id(id): Id<ShowtimeId>, mut visit: Visit, form: Form) -> Result<Response, Problem> {
-    let (app, caller, ticket) = (visit.app.clone(), visit.require_caller()?, parse_ticket_id(id, &form)?);
+    let app = visit.app.clone();
+    let caller = visit.require_caller()?;
+    let ticket = parse_ticket_id(id, &form)?;
     match with_retry(|| app.queue.extend_session(caller, ticket, &form.key)).await {
         Ok(done) => {
             set_admission_cookie(&mut visit, caller, ticket, done.value).await;

@@ -106,7 +106,8 @@ async fn cancel(visit: Visit, query: &Query, sessions: &[(&str, &str)]) -> Resul
 /// `GET /queue-it/status/integrationconfig/secure/{customer}`: a configuration that protects every page. It contains
 /// no secret, so the connector's API key is ignored.
 async fn integration_config(State(app): State<Arc<AppState>>, Path(id): Path<String>) -> Result<Json<Value>, Problem> {
-    let (room, site) = (room_of(&app, Some(&id)).await?, app.ctx.site());
+    let room = room_of(&app, Some(&id)).await?;
+    let site = app.ctx.site();
     let host = site.origin.split_once("://").map_or("", |(_, host)| host);
     Ok(Json(json!({
         "Version": room.record.version,
@@ -139,7 +140,8 @@ async fn integration_config(State(app): State<Arc<AppState>>, Path(id): Path<Str
 /// The known-user token. `cv` fixes the cookie's lifetime in minutes, so that the connector sends the visitor back
 /// for a renewal. Without it, the connector extends its cookie with every request, as it does with Queue-it.
 fn token(room: &Room, session: &Session, address: Option<IpAddr>, now: Timestamp) -> String {
-    let (id, now) = (room.record.room, unix_secs(now));
+    let id = room.record.room;
+    let now = unix_secs(now);
     let minutes = session.renews_at.saturating_sub(now).div_ceil(60).max(1);
     let number = session.ticket.parse::<TicketId>().map_or(TicketNumber(0), |ticket| ticket.number);
     let queue_id = queue_id(&room.secret, TicketId { showtime: room.record.run, number });

@@ -32,11 +32,13 @@ pub(crate) async fn show(mut holder: HolderVisit, headers: HeaderMap, query: Que
         SavedLinks::add(&mut holder.visit, &headers, &holder.base)?;
     }
     holder.visit.details.ticket.passes.sender = holder.access.sender_name();
-    let (code, layout) = (pass.pass.code.clone().filter(|_| state == "accepted"), &here.showtime.layout);
+    let code = pass.pass.code.clone().filter(|_| state == "accepted");
+    let layout = &here.showtime.layout;
     let kind = transfer.spot.as_seat().and_then(|seat| seats::kind_of(&layout.map, &layout.index, seat));
     let ticket = &mut holder.visit.details.ticket;
     ticket.marks = vec![kind.map(|kind| if kind == SeatKind::Wheelchair { "wheelchair" } else { "companion" })];
-    (ticket.passes.rows, ticket.passes.done) = (vec![holder_row(pass, layout)], confirmation(&query));
+    ticket.passes.rows = vec![holder_row(pass, layout)];
+    ticket.passes.done = confirmation(&query);
     holder.visit.add_entry_windows(&here.showtime, &found.passes).await;
     holder.render(&here, PassPage::Received { state, code }, StatusCode::OK).await
 }

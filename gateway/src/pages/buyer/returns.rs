@@ -23,7 +23,8 @@ pub(crate) async fn show_form(mut holder: HolderVisit, query: Query) -> Result<R
 
 /// `POST …/return`: shows the refund, and returns the tickets once the form confirms its `amount`.
 pub(crate) async fn submit(mut holder: HolderVisit, form: Form) -> Result<Response, Problem> {
-    let (app, confirmed) = (holder.visit.app.clone(), form.parsed::<i64>("amount"));
+    let app = holder.visit.app.clone();
+    let confirmed = form.parsed::<i64>("amount");
     let Ok(line_ids) = parse_pass_ids(holder.access.order(), &form.all("pass")) else {
         let status = holder.explain(Problem::new(Code::NothingChosen, "no tickets were selected"))?;
         return render_form(holder, None, status).await;
@@ -54,7 +55,8 @@ async fn render_form(
 ) -> Result<Response, Problem> {
     let app = holder.visit.app.clone();
     let (here, mut found) = with_retry(|| app.passes.get_passes(&holder.access)).await?;
-    let (layout, cached_event) = (&here.showtime.layout, load_event(&app, &here.showtime).await);
+    let layout = &here.showtime.layout;
+    let cached_event = load_event(&app, &here.showtime).await;
     let zone = cached_event.as_deref().and_then(|cached_event| cached_event.zone(here.showtime.info.venue));
     sort_passes(&mut found.passes, layout);
     holder.visit.details.pay.returns =

@@ -53,7 +53,8 @@ pub(crate) async fn enter(
     }
     match state {
         Some(Some(state)) => {
-            let (entry, text) = (format!("{}?state={}", exit_path_of(id), state.encode()), id.to_string());
+            let entry = format!("{}?state={}", exit_path_of(id), state.encode());
+            let text = id.to_string();
             let exit = |session: &Session| {
                 let now = app.ctx.clock.now();
                 state.callback_url(session, signer(&room, &text, now), unix_secs(now))
@@ -89,7 +90,8 @@ pub(super) async fn admit_or_queue(
     if !allows(room, url) {
         return render_failure(visit, room, RoomExitKind::InvalidLink, None).await;
     }
-    let (app, now) = (visit.app.clone(), visit.app.ctx.clock.now());
+    let app = visit.app.clone();
+    let now = visit.app.ctx.clock.now();
     let session = if lets_everybody_in(room, now) {
         let expires_at = unix_secs(now)
             + if room.options.enabled { FAIL_OPEN_SESSION_SECS } else { room.sale.admission.session_ttl.0 / 1_000 };
@@ -128,7 +130,8 @@ pub(super) async fn admit_or_queue(
 
 /// The visitor's session if they are admitted, extended if it is about to end. During an outage the queue page explains the wait.
 async fn current_session(visit: &Visit, room: &Room) -> Result<Option<Session>, Problem> {
-    let (app, run) = (&visit.app, room.record.run);
+    let app = &visit.app;
+    let run = room.record.run;
     let Some(caller) = visit.caller else { return Ok(None) };
     let showtime = app.ctx.cache.showtime_or_run(run).await?;
     let state = async {
@@ -143,7 +146,8 @@ async fn current_session(visit: &Visit, room: &Room) -> Result<Option<Session>, 
     let Some(ticket) = state.ticket.as_ref().filter(|ticket| ticket.state == TicketState::Shopping) else {
         return Ok(None);
     };
-    let (id, now) = (TicketId { showtime: run, number: ticket.number }, app.ctx.clock.now());
+    let id = TicketId { showtime: run, number: ticket.number };
+    let now = app.ctx.clock.now();
     let mut until = ticket.session_expires_at.unwrap_or(now);
     // The site asks for a renewal in the last quarter of a session. It is granted in the whole second half, so that a
     // site whose clock is ahead does not ask in a loop.

@@ -25,7 +25,8 @@ pub(super) async fn render(
     query: &Query,
     refused: Option<Problem>,
 ) -> Result<Response, Problem> {
-    let (app, id) = (Arc::clone(&visit.app), run.id());
+    let app = Arc::clone(&visit.app);
+    let id = run.id();
     // Every visitor gets the same page, so its forms and links lack the tab's query. It is restored from `Referer`.
     let path = std::mem::replace(&mut visit.path, path_of(id));
     let own = entry_query(&path, id);
@@ -45,13 +46,16 @@ pub(super) async fn render(
     let known = app.rooms.room(room).await.ok();
     // The visitors of a run that was replaced, switched off or has ended continue at the room's entry.
     if known.as_ref().is_some_and(|room| {
-        let (current, ends_at) = (room.record.run, room.record.ends_at());
+        let current = room.record.run;
+        let ends_at = room.record.ends_at();
         !room.options.enabled || current.counter() > id.counter() || current == id && ends_at <= app.ctx.clock.now()
     }) {
         return visit.redirect(&exit, None, None);
     }
     visit.add_showtime_info(&run, None);
-    let (show, caller, index_min) = (show(&run, None), visit.caller, visit.index_min(id.group()));
+    let show = show(&run, None);
+    let caller = visit.caller;
+    let index_min = visit.index_min(id.group());
     let loaded = async {
         let status = run.status().await?;
         if status.stale_age().is_some() {

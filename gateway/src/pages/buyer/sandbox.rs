@@ -43,7 +43,8 @@ async fn render_page(reference: &str, visit: Visit, asked: Option<&Form>) -> Res
         (Status::Open, Some(_)) => "bank",
         _ => "over",
     };
-    let (number, back_href) = (order_number(found.order), return_path(found.order, found.payment));
+    let number = order_number(found.order);
+    let back_href = return_path(found.order, found.payment);
     let page = Page::Sandbox(SandboxPage { number, amount: money(found.amount), step, notices, refunds, back_href });
     visit.render(StatusCode::OK, &page, FrameSettings::default()).await
 }

@@ -79,7 +79,8 @@ pub(crate) async fn open_entered_code(visit: Visit, query: Query) -> Result<Resp
 
 /// `POST /orders/{order}/link`: the buyer replaces the link.
 pub(crate) async fn renew(Id(id): Id<OrderId>, visit: Visit, form: Form) -> Result<Response, Problem> {
-    let (app, caller) = (visit.app.clone(), visit.require_caller()?);
+    let app = visit.app.clone();
+    let caller = visit.require_caller()?;
     let written = with_retry(|| app.checkout.renew_ticket_link(caller, id, form.has("reissue"), &form.key)).await?;
     visit.redirect(&format!("{}?renewed=1#link", order_path(id)), Some((id.group(), written.index)), None)
 }

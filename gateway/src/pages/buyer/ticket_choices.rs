@@ -63,7 +63,8 @@ pub(super) async fn add_choices(
     choices.promo_code = selection.promo_code.clone().unwrap_or_default();
     choices.takes_code = options.has_promo_codes || selection.promo_code.is_some();
     choices.refusal = refused.and_then(pricing_refusal).filter(|refusal| *refusal == "amount_changed");
-    let (now, mut limits) = (visit.app.ctx.clock.now(), showtime.options().await.unwrap_or_default());
+    let now = visit.app.ctx.clock.now();
+    let mut limits = showtime.options().await.unwrap_or_default();
     // In a rush, a tier sells out faster than the cache expires.
     if !limits.type_limits.is_empty()
         && let Ok(current) = showtime.options_now().await
@@ -79,7 +80,8 @@ pub(super) async fn add_choices(
     let promo = quote.as_ref().and_then(|quote| quote.promo.as_ref());
     choices.is_code_accepted = promo.is_some();
 
-    let (layout, terms) = (&showtime.layout, showtime.terms());
+    let layout = &showtime.layout;
+    let terms = showtime.terms();
     let is_wheelchair =
         |line_id: LineId| line_id.as_seat().is_some_and(|seat| layout.flags(seat) & SEAT_WHEELCHAIR != 0);
     let has_wheelchair = line_ids.iter().copied().any(is_wheelchair);
@@ -120,7 +122,8 @@ pub(super) async fn add_choices(
 
 /// Removes the choices for which no tickets are left, and returns whether there were any.
 fn drop_sold_out(selection: &mut TicketSelection, limits: &ShowtimeOptions, now: Timestamp) -> bool {
-    let (before, mut counts) = (selection.types.len(), BTreeMap::new());
+    let before = selection.types.len();
+    let mut counts = BTreeMap::new();
     selection.types.retain(|&(_, id)| {
         let count = counts.entry(id).and_modify(|it| *it += 1).or_insert(1);
         limits.tickets_left(id, now).is_none_or(|left| *count <= left)
@@ -136,7 +139,8 @@ fn preselect(
     types: &[TicketType],
     tiers: &[(TicketTypeId, &TicketType, u32)],
 ) {
-    let (terms, mut line_ids) = (showtime.terms(), hold.places.line_ids());
+    let terms = showtime.terms();
+    let mut line_ids = hold.places.line_ids();
     let has = |line_id: &LineId, flag| line_id.as_seat().is_some_and(|seat| showtime.layout.flags(seat) & flag != 0);
     let is_companion = |it: &TicketType| it.audience == TicketAudience::Companion && !it.is_retired;
     let spaces = line_ids.iter().filter(|it| has(it, SEAT_WHEELCHAIR)).count();
@@ -179,7 +183,8 @@ async fn quote_accepted_part(
             selection.promo_code.take()?;
         } else {
             let max = problem.member("max").and_then(|max| max.as_u64()).unwrap_or_default();
-            (choices.refusal, choices.max) = (Some(refusal), max as u32);
+            choices.refusal = Some(refusal);
+            choices.max = max as u32;
             selection.types.pop()?;
             selection.types.clear();
         }

@@ -77,8 +77,10 @@ pub(super) async fn list(mut visit: Visit, headers: &HeaderMap, status: StatusCo
         }
     }
 
-    let (mut waiting, mut cards, mut cached_events, now) =
-        (BTreeSet::new(), Vec::new(), Vec::new(), app.ctx.clock.now());
+    let mut waiting = BTreeSet::new();
+    let mut cards = Vec::new();
+    let mut cached_events = Vec::new();
+    let now = app.ctx.clock.now();
     // Canceled and expired orders are not shown.
     for order in
         holdings.orders.iter().filter(|order| !matches!(order.state, OrderState::Canceled | OrderState::Expired))

@@ -41,7 +41,8 @@ pub(crate) async fn join(
     headers: HeaderMap,
     form: Form,
 ) -> Result<Response, Problem> {
-    let (app, caller) = (visit.app.clone(), visit.caller_or_new_guest(&form).await?);
+    let app = visit.app.clone();
+    let caller = visit.caller_or_new_guest(&form).await?;
     let typed = |name| Some(form.text(name)).filter(|text| !text.is_empty());
     let request = WaitlistRequest {
         quantity: form.parsed("quantity").unwrap_or(0),
@@ -88,7 +89,8 @@ pub(crate) async fn join(
 /// `POST /showtimes/{id}/waitlist/leave`: leaves the waitlist, or declines an offer.
 pub(crate) async fn leave(Id(id): Id<ShowtimeId>, mut visit: Visit, form: Form) -> Result<Response, Problem> {
     visit.accept_offer_link(&form).await?;
-    let (app, left) = (visit.app.clone(), format!("{}?done=left", waitlist_path_of(id)));
+    let app = visit.app.clone();
+    let left = format!("{}?done=left", waitlist_path_of(id));
     if let Some((caller, entry)) = visit.caller.zip(form.parsed::<OfferId>("entry")) {
         match with_retry(|| app.queue.leave_waitlist(caller, id, entry)).await {
             Ok(written) => return visit.redirect(&left, Some((id.group(), written.index)), None),

@@ -21,6 +21,8 @@ pub(crate) async fn open(Path(code): Path<String>, mut visit: Visit) -> Result<R
         return visit.redirect(&offer_ended_path_of(link.showtime), None, None);
     };
     // Details that somebody typed in this browser must not replace the buyer's address.
-    (visit.caller, visit.saved_buyer, visit.details.waitlist.link_code) = (Some(buyer), None, Some(code));
+    visit.caller = Some(buyer);
+    visit.saved_buyer = None;
+    visit.details.waitlist.link_code = Some(code);
     render_checkout(link.showtime, visit).await
 }

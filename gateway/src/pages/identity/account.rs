@@ -85,7 +85,9 @@ pub(crate) async fn handle_action(mut visit: Visit, headers: HeaderMap, form: Fo
 }
 
 async fn change(app: &AppState, caller: Caller, headers: &HeaderMap, form: &Form) -> Result<ActionOutcome, Problem> {
-    let (id, saved, removed) = (form.text("id"), ActionOutcome::Message("saved"), ActionOutcome::Message("removed"));
+    let id = form.text("id");
+    let saved = ActionOutcome::Message("saved");
+    let removed = ActionOutcome::Message("removed");
     let (changed, did): (Result<(), ServiceError>, _) = match form.text("do") {
         "wishes" => {
             let mails = ["reminders", "messages"].map(|name| Some(form.has(name)));

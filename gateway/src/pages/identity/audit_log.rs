@@ -80,13 +80,16 @@ fn changes(audit_entry: &AuditEntry, words: Words, zone: &str) -> Vec<AuditChang
     let notes = audit_entry.subjects.iter().filter_map(|subject| Note::parse(subject));
     let changes = notes.filter(|note| note.field != audit_notes::ACTION).map(|note| {
         let mut change = AuditChange::default();
-        (change.field, change.label) = (note.field.to_owned(), note.label.to_owned());
-        (change.before, change.after) = (value(note.field, note.before), value(note.field, note.after));
+        change.field = note.field.to_owned();
+        change.label = note.label.to_owned();
+        change.before = value(note.field, note.before);
+        change.after = value(note.field, note.after);
         change
     });
     let (reasons, mut changes): (Vec<AuditChange>, Vec<_>) = changes.partition(|it| it.field == "reason");
     if let Some(mut reason) = reasons.first().cloned() {
-        (reason.label, reason.after) = (String::new(), reasons.into_iter().map(|it| it.label).collect());
+        reason.label = String::new();
+        reason.after = reasons.into_iter().map(|it| it.label).collect();
         changes.push(reason);
     }
     changes
@@ -152,7 +155,9 @@ async fn search(
 
 /// `GET /organiser/log`, or with `format` all matching entries as a file.
 pub(crate) async fn show(caller: Caller, mut visit: Visit, query: Query) -> PageResult {
-    let (app, organisation, format) = (visit.app.clone(), caller.organiser()?.organisation()?, parse_format(&query)?);
+    let app = visit.app.clone();
+    let organisation = caller.organiser()?.organisation()?;
+    let format = parse_format(&query)?;
     let zone = with_retry(|| app.ctx.organisation_time_zone(organisation)).await?.unwrap_or_else(|| "UTC".to_owned());
     let filter = Filter {
         category: query.text("category").map(str::to_owned),
@@ -167,8 +172,11 @@ pub(crate) async fn show(caller: Caller, mut visit: Visit, query: Query) -> Page
     };
     let (found, next) = search(&app, organisation, &filter, query.parsed("before")?, limits).await?;
 
-    let (language, until) = (visit.language, Instant::now() + NAME_LOOKUP_TIMEOUT);
-    let (words, mut rows, mut known) = (Words::of(language), Vec::new(), BTreeMap::new());
+    let language = visit.language;
+    let until = Instant::now() + NAME_LOOKUP_TIMEOUT;
+    let words = Words::of(language);
+    let mut rows = Vec::new();
+    let mut known = BTreeMap::new();
     for audit_entry in found {
         let ids: Vec<String> = audit_entry.subjects.iter().filter(|id| Note::parse(id).is_none()).cloned().collect();
         let mut subjects = Vec::new();
@@ -180,7 +188,8 @@ pub(crate) async fn show(caller: Caller, mut visit: Visit, query: Query) -> Page
             }
             subjects.extend(known.get(id).cloned());
         }
-        let (changes, more) = (changes(&audit_entry, words, &zone), ids.len().saturating_sub(subjects_max) as u64);
+        let changes = changes(&audit_entry, words, &zone);
+        let more = ids.len().saturating_sub(subjects_max) as u64;
         rows.push((AuditEntryRow { subjects, more, ..row(audit_entry, Some(&zone)) }, changes));
     }
     if let Some(format) = format {
@@ -195,13 +204,16 @@ pub(crate) async fn show(caller: Caller, mut visit: Visit, query: Query) -> Page
     let older = next.map(|before| format!("{url}before={before}"));
     let (deeds, changes) = rows.into_iter().unzip();
     let details = &mut visit.details.organiser.audit_log;
-    (details.changes, details.time_zone, details.url) = (changes, zone, url);
+    details.changes = changes;
+    details.time_zone = zone;
+    details.url = url;
     visit.render_identity_page(Topic::Log { deeds, older }, forms).await
 }
 
 /// Builds the export. Programs should read the action's identifier, because its description may be reworded.
 fn table(entries: Vec<(AuditEntryRow, Vec<AuditChange>)>, zone: &str, language: Language) -> Table {
-    let (words, time_zone) = (Words::of(language), time_zones::named(Some(zone)));
+    let words = Words::of(language);
+    let time_zone = time_zones::named(Some(zone));
     let rows = entries.into_iter().map(|(row, changes)| {
         let at = Timestamp(u64::try_from(row.at.millis).unwrap_or_default());
         let at = time_zones::local(at, &time_zone).unwrap_or_default();

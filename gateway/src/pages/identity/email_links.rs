@@ -51,7 +51,8 @@ pub(crate) async fn show_confirm(Path(token): Path<String>, visit: Visit) -> Pag
 
 /// `POST /account/confirm/{token}`. A user who confirms with their password is also signed in.
 pub(crate) async fn confirm(Path(token): Path<String>, mut visit: Visit, headers: HeaderMap, form: Form) -> PageResult {
-    let (app, password) = (visit.app.clone(), password(&form));
+    let app = visit.app.clone();
+    let password = password(&form);
     let (user, account) = match with_retry(|| app.sessions.verify_email_link(&token, Purpose::Confirm)).await {
         Ok(found) => found,
         Err(problem) => return visit.render_expired_link(problem).await,
@@ -90,7 +91,8 @@ pub(crate) async fn redeem_magic_link(
     headers: HeaderMap,
     form: Form,
 ) -> PageResult {
-    let (app, arrival) = (visit.app.clone(), visit.login_context(&headers, &form).await?);
+    let app = visit.app.clone();
+    let arrival = visit.login_context(&headers, &form).await?;
     match with_retry(|| app.sessions.log_in_by_magic_link(&token, None, &arrival)).await {
         Ok(entered) => visit.complete_login(&entered, ACCOUNT).await,
         Err(problem) => visit.render_expired_link(problem).await,

@@ -96,8 +96,10 @@ async fn render_gate(
         .values
         .extend(form_with_values(&[("admits", &admits), ("work", if view.gate.needs_work { "1" } else { "" })]).values);
     visit.add_schedule_change(&showtime, Some(&cached_event));
-    (visit.path, visit.details.site_url) = (format!("/organiser{}", entry_path_of(id)), app.ctx.site().url(""));
-    let (show, providers) = (show(&showtime, Some(&cached_event)), providers(&app));
+    visit.path = format!("/organiser{}", entry_path_of(id));
+    visit.details.site_url = app.ctx.site().url("");
+    let show = show(&showtime, Some(&cached_event));
+    let providers = providers(&app);
     visit
         .render_identity_page(Topic::Gate { show, providers, codes: view.codes, used: view.codes_used, made }, forms)
         .await
@@ -112,7 +114,8 @@ pub(crate) async fn show_entry(Id(id): Id<ShowtimeId>, visit: Visit, query: Quer
 
 /// `POST /showtimes/{id}/entry`: passes the gate, and joins the queue if joining has begun.
 pub(crate) async fn pass_gate(Id(id): Id<ShowtimeId>, mut visit: Visit, mut form: Form) -> PageResult {
-    let (app, caller) = (visit.app.clone(), visit.caller_or_new_guest(&form).await?);
+    let app = visit.app.clone();
+    let caller = visit.caller_or_new_guest(&form).await?;
     let [code, altcha] = ["invitation", "altcha"].map(|name| Some(form.text(name)).filter(|text| !text.is_empty()));
     match with_retry(|| app.queue.pass_gate(caller, id, GateProofs { code, altcha })).await {
         Ok(()) => visit.record_gate_passed(id).await?,
@@ -158,7 +161,8 @@ async fn missing_requirement(
 }
 
 async fn render_entry(id: ShowtimeId, mut visit: Visit, mut forms: Forms) -> PageResult {
-    let (app, here) = (visit.app.clone(), visit.path.clone());
+    let app = visit.app.clone();
+    let here = visit.path.clone();
     let showtime = app.ctx.cache.showtime(id).await?;
     let mut gate = with_retry(|| app.queue.get_gate(id, false)).await?.gate;
     if gate == Gate::default() {
@@ -168,8 +172,8 @@ async fn render_entry(id: ShowtimeId, mut visit: Visit, mut forms: Forms) -> Pag
     if gate == Gate::default() {
         return visit.redirect_to(&path_of(id));
     }
-    let (cached_event, lacks) =
-        (load_event(&app, &showtime).await, missing_requirement(&visit, &gate, showtime.info.organisation).await?);
+    let cached_event = load_event(&app, &showtime).await;
+    let lacks = missing_requirement(&visit, &gate, showtime.info.organisation).await?;
     visit.add_showtime_info(&showtime, cached_event.as_deref());
     if let SaleAudience::Provider(name) = &gate.admits {
         forms.values.insert("url".to_owned(), with_next_param(&format!("/account/with/{name}"), &here));

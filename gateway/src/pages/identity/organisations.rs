@@ -20,7 +20,9 @@ pub(crate) async fn show(visit: Visit, query: Query) -> PageResult {
 
 /// `POST /cluster/organisations`
 pub(crate) async fn change(caller: Caller, visit: Visit, form: Form) -> PageResult {
-    let (app, name, what) = (visit.app.clone(), form.text("name"), form.text("do"));
+    let app = visit.app.clone();
+    let name = form.text("name");
+    let what = form.text("do");
     let changed = match (what, form.parsed("id")) {
         ("make", _) => with_retry(|| app.organisations.create_organisation(caller, name, &form.key)).await,
         ("rename", Some(id)) => {

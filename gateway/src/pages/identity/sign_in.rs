@@ -31,7 +31,9 @@ pub(crate) async fn submit(
     headers: HeaderMap,
     form: Form,
 ) -> PageResult {
-    let (app, email, next) = (visit.app.clone(), form.text("email"), visit.next_path());
+    let app = visit.app.clone();
+    let email = form.text("email");
+    let next = visit.next_path();
     if let Some(Extension(PasswordsThrottled { wait })) = throttled
         && !matches!(form.text("do"), "link" | "passkey")
     {
@@ -41,7 +43,8 @@ pub(crate) async fn submit(
         response.headers_mut().insert(header::RETRY_AFTER, (wait.as_secs() + 1).into());
         return Ok(response);
     }
-    let (arrival, password) = (visit.login_context(&headers, &form).await?, password(&form));
+    let arrival = visit.login_context(&headers, &form).await?;
+    let password = password(&form);
     let (entered, refusal) = match form.text("do") {
         "link" => match app.sessions.request_email_link(email, Purpose::SignIn).await {
             Ok(()) => return visit.render_step("mailed", form_with_values(&[("email", email)])).await,
@@ -84,8 +87,11 @@ pub(crate) async fn show_register(visit: Visit) -> PageResult {
 
 /// `POST /account/register`
 pub(crate) async fn register(mut visit: Visit, headers: HeaderMap, form: Form) -> PageResult {
-    let (app, email, password) = (visit.app.clone(), form.text("email"), password(&form));
-    let (arrival, next) = (visit.login_context(&headers, &form).await?, visit.next_path());
+    let app = visit.app.clone();
+    let email = form.text("email");
+    let password = password(&form);
+    let arrival = visit.login_context(&headers, &form).await?;
+    let next = visit.next_path();
     match with_retry(|| app.sessions.register_account(email, &password, form.text("name"), &arrival)).await {
         Ok(entered) => {
             visit.set_session_cookies(&entered).await?;

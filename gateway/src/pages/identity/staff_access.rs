@@ -101,7 +101,8 @@ pub(crate) async fn show_invitation(Path(token): Path<String>, visit: Visit) -> 
 
 /// `POST /invitations/{token}`
 pub(crate) async fn accept(Path(token): Path<String>, mut visit: Visit, headers: HeaderMap, form: Form) -> PageResult {
-    let (app, here) = (visit.app.clone(), visit.path.clone());
+    let app = visit.app.clone();
+    let here = visit.path.clone();
     let invited = match with_retry(|| app.organisations.get_invitation(&token)).await {
         Ok(invited) => invited,
         Err(problem) => return visit.render_expired_link(problem).await,
@@ -129,7 +130,9 @@ pub(crate) async fn accept(Path(token): Path<String>, mut visit: Visit, headers:
 }
 
 async fn render_invitation(visit: Visit, invited: &VerifiedInvitation, mut forms: Forms) -> PageResult {
-    let (step, here, invitation) = (invitation_step(&visit, invited).await?, visit.path.clone(), &invited.invitation);
+    let step = invitation_step(&visit, invited).await?;
+    let here = visit.path.clone();
+    let invitation = &invited.invitation;
     let reported =
         [("house", &*invited.organisation_name), ("email", &invitation.email), ("role", invitation.rank.as_str())];
     forms.values.extend(form_with_values(&reported).values);

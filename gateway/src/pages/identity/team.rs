@@ -34,13 +34,15 @@ pub(crate) async fn show_team(caller: Caller, visit: Visit, query: Query) -> Pag
 
 /// `POST /organiser/team`
 pub(crate) async fn change_team(caller: Caller, visit: Visit, form: Form) -> PageResult {
-    let (app, organisation) = (visit.app.clone(), caller.organiser()?.organisation()?);
+    let app = visit.app.clone();
+    let organisation = caller.organiser()?.organisation()?;
     let rank = || MemberRole::named(form.text("role")).ok_or_else(unknown_action);
     let member = || form.parsed("id").ok_or_else(unknown_action);
     let change = async |change: TeamChange| with_retry(|| app.organisations.change_team(caller, change.clone())).await;
     let (changed, written) = match form.text("do") {
         "invite" => {
-            let (whom, language) = ((form.text("email"), rank()?), parse_language(&form).unwrap_or(visit.language));
+            let whom = (form.text("email"), rank()?);
+            let language = parse_language(&form).unwrap_or(visit.language);
             (
                 with_retry(|| app.organisations.invite_member(caller, organisation, whom, language, &form.key))
                     .await
@@ -83,11 +85,13 @@ pub(crate) async fn change_team(caller: Caller, visit: Visit, form: Form) -> Pag
 async fn render_team(caller: Caller, mut visit: Visit, forms: Forms) -> PageResult {
     let team = *with_retry(|| visit.app.organisations.get_team(caller)).await?;
     let members = team.members.into_iter().map(|(user, member)| {
-        let (role, is_marked) = (member.rank.as_str(), user == caller.user);
+        let role = member.rank.as_str();
+        let is_marked = user == caller.user;
         Listed { id: user.to_string(), name: member.name, email: member.email, role, at: None, is_marked }
     });
     let invitations = team.invitations.into_iter().map(|(id, it)| {
-        let (role, at) = (it.rank.as_str(), Some(moment(it.ends_at, None)));
+        let role = it.rank.as_str();
+        let at = Some(moment(it.ends_at, None));
         Listed { id: id.to_string(), email: it.email, role, at, ..Listed::default() }
     });
     let [mut members, mut invitations]: [Vec<_>; 2] = [members.collect(), invitations.collect()];
@@ -163,8 +167,8 @@ async fn render_keys(
     ticked: &[String],
     made: Option<(String, String)>,
 ) -> PageResult {
-    let (organisation, team) =
-        (caller.organiser()?.organisation()?, *with_retry(|| visit.app.organisations.get_team(caller)).await?);
+    let organisation = caller.organiser()?.organisation()?;
+    let team = *with_retry(|| visit.app.organisations.get_team(caller)).await?;
     let row = |(id, key): (u64, ApiKey)| KeyRow {
         id: KeyId(organisation, id).to_string(),
         name: key.name,

@@ -41,7 +41,8 @@ pub(crate) async fn show_verify(visit: Visit, headers: HeaderMap) -> PageResult 
 
 /// `POST /account/verify`
 pub(crate) async fn verify(mut visit: Visit, headers: HeaderMap, form: Form) -> PageResult {
-    let (app, next) = (visit.app.clone(), visit.next_path());
+    let app = visit.app.clone();
+    let next = visit.next_path();
     let Some((caller, account)) = session_to_verify(&visit, &headers).await? else {
         return visit.redirect_to(&with_next_param(SIGN_IN, &next));
     };
@@ -73,7 +74,8 @@ async fn render_verify(visit: Visit, caller: Caller, account: &Account, forms: F
     } else {
         Some(visit.app.accounts.create_passkey_challenge(Some(caller)).await?)
     };
-    let (has_app, has_password) = (account.authenticator.is_some(), account.password.is_some());
+    let has_app = account.authenticator.is_some();
+    let has_password = account.password.is_some();
     visit
         .render_identity_page(
             Topic::Verify { has_factor: account.has_factor(), has_app, has_password, challenge },

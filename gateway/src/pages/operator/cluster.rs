@@ -57,7 +57,8 @@ async fn render_page(
     let seen = app.operations.get_cluster_overview().await?;
     let cluster = change(cluster(&seen, app.operations.may_change_cluster()));
     visit.path = PATH.to_owned();
-    let (overview, details) = (&seen.overview, &mut visit.details.cluster);
+    let overview = &seen.overview;
+    let details = &mut visit.details.cluster;
     details.zones = overview.answers().filter(|it| !it.zone.is_empty()).map(|it| (it.node, it.zone.clone())).collect();
     details.running = app.operations.node_control.get().map(|control| control.running()).unwrap_or_default();
     details.advice = overview.advice().iter().map(ToString::to_string).collect();
@@ -230,7 +231,8 @@ fn percent(used: u64, of: u64) -> u64 {
 }
 
 fn disk_usage(report: &ReportBody) -> Option<DiskRoom> {
-    let (free, size) = (report.disk_free_bytes?, report.disk_size_bytes?);
+    let free = report.disk_free_bytes?;
+    let size = report.disk_size_bytes?;
     let used = size.saturating_sub(free);
     Some(DiskRoom { percent: percent(used, size), free: free / 1_000_000_000 })
 }
@@ -239,7 +241,8 @@ fn node(node: &NodeBody, groups: &[GroupBody]) -> ClusterNode {
     // Without a leader, it is not known whether the group could do without the node.
     let needs = |group: &&GroupBody| group.led.as_ref().is_none_or(|led| led.voters.contains(&node.id));
     let left = groups.iter().filter(needs).count() as u64;
-    let (is_draining, is_leaving) = (node.state == "draining", node.state == "leaving");
+    let is_draining = node.state == "draining";
+    let is_leaving = node.state == "leaving";
     let state = match &node.report {
         None => NodeState::Silent,
         Some(_) if is_leaving => NodeState::Leaving { left },

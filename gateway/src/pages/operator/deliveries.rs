@@ -18,8 +18,8 @@ const PATH: &str = "/cluster/deliveries";
 
 /// `GET /cluster/deliveries`
 pub(crate) async fn show_page(visit: Visit, query: Query) -> Result<Response, Problem> {
-    let (body, now) =
-        (dead_letters_body(visit.app.notifications.list_dead_letters().await?), visit.app.ctx.clock.now());
+    let body = dead_letters_body(visit.app.notifications.list_dead_letters().await?);
+    let now = visit.app.ctx.clock.now();
     let sink = |SinkBody { sink, waiting_since, parked, given_up }| SinkRow {
         name: sink,
         delay: waiting_since.map_or(0, |since| now.0.saturating_sub(since.0.0) / 1_000),
@@ -38,14 +38,16 @@ pub(crate) async fn show_page(visit: Visit, query: Query) -> Result<Response, Pr
     };
     let written =
         ["retried", "dropped", "removed"].into_iter().find_map(|what| Some((what, query.parsed(what).ok()??)));
-    let (sinks, lanes) = (body.sinks.into_iter().map(sink).collect(), body.lanes.into_iter().map(lane).collect());
+    let sinks = body.sinks.into_iter().map(sink).collect();
+    let lanes = body.lanes.into_iter().map(lane).collect();
     let page = NotificationsPage::Deliveries { sinks, lanes, silent: body.silent_groups.len() as u64, done: written };
     visit.render(StatusCode::OK, &Page::Notifications(page), FrameSettings::default()).await
 }
 
 /// `POST /cluster/deliveries`
 pub(crate) async fn apply_dead_letter_action(visit: Visit, form: Form) -> Result<Response, Problem> {
-    let (app, sink) = (visit.app.clone(), form.text("sink"));
+    let app = visit.app.clone();
+    let sink = form.text("sink");
     let lane: Option<DeadLetterLaneId> = form.has("lane").then(|| form.text("lane").parse()).transpose()?;
     let (what, count) = match (form.text("do"), lane) {
         ("retry", _) => {

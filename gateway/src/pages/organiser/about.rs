@@ -172,7 +172,8 @@ async fn render_page(
     let (showtime, cached_event) = with_retry(|| app.sales.reload_own_showtime(caller, id)).await?;
     visit.path = format!("/organiser/showtimes/{id}/about");
     visit.add_picture(&cached_event);
-    let (event, details) = (ProfileOf::Event(showtime.info.event), &cached_event.event.details);
+    let event = ProfileOf::Event(showtime.info.event);
+    let details = &cached_event.event.details;
     let zone = VenueTimeZone::of(cached_event.zone(showtime.info.venue));
     let mut saved: BTreeMap<String, String> = [
         ("title", details.title.clone()),
@@ -197,6 +198,7 @@ async fn render_page(
         forms: form_state(saved, refused, written),
         zones: Vec::new(),
     };
-    let (heading, notice) = (Some(cached_event.seller.clone()), problem.as_ref().and_then(error_notice));
+    let heading = Some(cached_event.seller.clone());
+    let notice = problem.as_ref().and_then(error_notice);
     visit.render(status, &Page::EventDetails(view), FrameSettings { heading, refresh_secs: None, notice }).await
 }

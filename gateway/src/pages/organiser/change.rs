@@ -164,7 +164,8 @@ pub(crate) async fn cancel(
     visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
-    let (app, reason) = (visit.app.clone(), form.text("reason"));
+    let app = visit.app.clone();
+    let reason = form.text("reason");
     if reason.is_empty() {
         return render_field_error(id, caller, visit, &form, "reason", "needed").await;
     }
@@ -242,7 +243,8 @@ async fn render_page(
     visit.details.ticket.passes.returns_until =
         returns.map(|terms| moment(terms.until, cached_event.zone(showtime.info.venue)));
     visit.details.channels = app.notifications.cached_relay_capabilities(showtime.group()).await;
-    let (terms, currency) = (showtime.terms(), back.returned.currency.to_string());
+    let terms = showtime.terms();
+    let currency = back.returned.currency.to_string();
     let written =
         |(at, price): (usize, &Money)| (format!("price-{at}"), format_amount(price.amount, minor_digits(&currency)));
     let mut saved: BTreeMap<_, _> = terms.prices.iter().enumerate().map(written).collect();
@@ -285,7 +287,8 @@ async fn render_page(
             by_hand,
         },
     };
-    let (heading, notice) = (Some(cached_event.seller.clone()), problem.as_ref().and_then(error_notice));
+    let heading = Some(cached_event.seller.clone());
+    let notice = problem.as_ref().and_then(error_notice);
     let settings = FrameSettings { heading, refresh_secs: is_moving.then_some(REFRESH_SECS), notice };
     visit.render(status, &Page::ChangeShowtime(view), settings).await
 }

@@ -43,7 +43,8 @@ impl Extras<'_> {
 /// The fields of the admission rate form and of the message form.
 fn fields(view: &ShowtimeView) -> (Vec<Field>, Vec<Field>) {
     let admission = &view.sale.admission;
-    let (rate, inside) = (admission.rate_per_minute.to_string(), admission.active_max.to_string());
+    let rate = admission.rate_per_minute.to_string();
+    let inside = admission.active_max.to_string();
     let message = view.message.clone().unwrap_or_default();
     (vec![Field::new("rate", &rate), Field::new("inside", &inside)], vec![Field::new("text", &message)])
 }
@@ -133,7 +134,8 @@ async fn render_page(
         app.payments.provider_capabilities(showtime.info.organisation).per_minute;
     visit.details.channels = app.notifications.cached_relay_capabilities(id.group()).await;
     visit.details.organiser.console.successor = successor.map(|successor| successor.to_string());
-    (visit.details.form.version, visit.details.form.conflicts) = (seen, conflicts);
+    visit.details.form.version = seen;
+    visit.details.form.conflicts = conflicts;
     let status = match (&refused, form) {
         (Some(problem), _) => problem.status(),
         (None, Some(_)) => StatusCode::PRECONDITION_FAILED,
@@ -264,7 +266,8 @@ pub(crate) async fn set_admission_rate(
     };
     match written {
         Ok(index) => {
-            let (rate, inside) = (before.rate_per_minute.to_string(), before.active_max.to_string());
+            let rate = before.rate_per_minute.to_string();
+            let inside = before.active_max.to_string();
             redirect_with_undo(visit, &form, id, index, &[("did", "pace"), ("rate", &rate), ("inside", &inside)])
         }
         Err(problem) => render_page(id, caller, visit, Extras::refused(problem)).await,

@@ -78,14 +78,17 @@ async fn choices(app: &AppState, organisation: OrganisationId) -> Result<Vec<(Sh
     let all = app.ctx.performances_by_date(organisation, Period::Around(app.ctx.clock.now()), CHOICES_MAX).await?;
     let offered = all.into_iter().filter(|it| it.0.state != vestibule_engine::ShowtimeState::Archived);
     let choices = offered.map(|(ShowtimeRecord { starts_at: at, showtime: id, venue, .. }, cached_event)| {
-        let (title, starts_at) = (cached_event.event.details.title.clone(), moment(at, cached_event.zone(venue)));
+        let title = cached_event.event.details.title.clone();
+        let starts_at = moment(at, cached_event.zone(venue));
         (id, ShowChoice { showtime: id.to_string(), title, starts_at, is_chosen: false })
     });
     Ok(choices.collect())
 }
 
 async fn demand_stats(found: &DemandReport) -> ShowtimeStatsView {
-    let (showtime, demand, steps) = (&found.showtime, &found.demand, found.steps());
+    let showtime = &found.showtime;
+    let demand = &found.demand;
+    let steps = found.steps();
     let all = steps.first().map_or(0, |step| step.reached);
     let steps = steps.iter().map(|step| FunnelStep {
         name: step.name.to_owned(),

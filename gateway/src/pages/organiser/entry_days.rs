@@ -82,9 +82,10 @@ async fn render(
     let app = visit.app.clone();
     let (showtime, event) = with_retry(|| app.sales.reload_own_showtime(caller, id)).await?;
 
-    let (options, clock) =
-        (with_retry(|| showtime.options_now()).await?, VenueTimeZone::of(event.zone(showtime.info.venue)));
-    let (mut saved, mut page) = (Vec::new(), RunPage::default());
+    let options = with_retry(|| showtime.options_now()).await?;
+    let clock = VenueTimeZone::of(event.zone(showtime.info.venue));
+    let mut saved = Vec::new();
+    let mut page = RunPage::default();
     for (row, it) in options.windows.iter().enumerate() {
         saved
             .extend([(format!("from-{row}"), clock.format(it.from)), (format!("until-{row}"), clock.format(it.until))]);

@@ -18,7 +18,9 @@ pub(super) fn form_state(
     written: Option<&str>,
 ) -> Forms {
     let mut forms = Forms::default();
-    (forms.values, forms.saved, forms.done) = (saved.clone(), saved, written.map(str::to_owned));
+    forms.values = saved.clone();
+    forms.saved = saved;
+    forms.done = written.map(str::to_owned);
     if let Some(RejectedForm { form, errors }) = refused {
         let reader = FormReader::new(form);
         for (name, _) in form.fields_with_prefix("") {

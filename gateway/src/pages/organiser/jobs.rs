@@ -10,7 +10,8 @@ const JOBS_SHOWN_MAX: usize = 10;
 const TIMEOUT: Duration = Duration::from_secs(1);
 
 pub(super) async fn add_unfinished_jobs(visit: &mut Visit, caller: Caller) {
-    let (app, shown) = (&visit.app, &mut visit.details.jobs);
+    let app = &visit.app;
+    let shown = &mut visit.details.jobs;
     let add = async {
         let jobs = app.jobs.list_jobs(caller).await.ok().filter(|jobs| !jobs.is_empty())?;
         let zone = app.ctx.organisation_time_zone(caller.organiser().ok()?.organisation().ok()?).await.ok()?;

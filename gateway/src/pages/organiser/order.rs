@@ -94,9 +94,11 @@ pub(crate) async fn show_one(
 /// request only shows what would be refunded, and asks for confirmation.
 pub(crate) async fn refund(Id(id): Id<OrderId>, caller: Caller, visit: Visit, form: Form) -> Result<Response, Problem> {
     let app = visit.app.clone();
-    let (is_amount, is_confirmed) = (form.text("part") == "amount", !form.text("sure").is_empty());
+    let is_amount = form.text("part") == "amount";
+    let is_confirmed = !form.text("sure").is_empty();
     let keeps_places = is_amount || !form.text("keep").is_empty();
-    let (mut index, mut refused) = (0, None);
+    let mut index = 0;
+    let mut refused = None;
     let left = refundable_amount(&with_retry(|| app.ctx.get_organisation_order(caller, id)).await?.0.order);
     // Amounts and standing places have no ids, so only the remaining amount reveals a concurrent refund.
     if (is_amount || !is_confirmed) && form.parsed::<i64>("left").is_some_and(|seen| left.amount < seen) {
@@ -173,7 +175,8 @@ fn parse_refund_parts(form: &Form) -> Vec<RefundSelection> {
         return line_ids.map(RefundSelection::Lines).into_iter().collect();
     }
     let seats = Some(form.all("seat")).filter(|seats| !seats.is_empty());
-    let (areas, places) = (form.all("area"), form.all("places"));
+    let areas = form.all("area");
+    let places = form.all("places");
     if areas.len() != places.len() {
         // A field is missing, and it is unclear which: the quantities could be applied to the wrong areas.
         return Vec::new();
@@ -206,7 +209,8 @@ pub(crate) async fn change_buyer(
     }
     let form = both;
     // An empty name means no change, since an order may have none.
-    let (email, name) = (form.text("email"), Some(form.text("name")).filter(|name| !name.is_empty()));
+    let email = form.text("email");
+    let name = Some(form.text("name")).filter(|name| !name.is_empty());
     // A counter sale may stay without an address.
     let address = Some(email).filter(|email| !email.is_empty() || name.is_none() || !contact_email(&order).is_empty());
     match with_retry(|| app.back_office.update_order_buyer(caller, id, (address, name), &form.key)).await {
@@ -334,7 +338,8 @@ pub(super) fn render_order(
             extras.typed.unwrap_or_else(|| (contact_email(&order).to_owned(), name.clone().unwrap_or_default()));
         let field =
             |field: &str, value: String| FormField { problem: (wrong == field).then(|| error(field, &value)), value };
-        let (email, called) = (field("email", email), field("name", called));
+        let email = field("email", email);
+        let called = field("name", called);
         let is_over_limit = extras.refused.as_ref().is_some_and(|problem| problem.code() == Code::AddressLimit);
         visit.details.organiser.order.is_over_email_limit = is_over_limit;
         let is_beside = email.problem.is_some() || called.problem.is_some() || is_over_limit;
@@ -345,8 +350,8 @@ pub(super) fn render_order(
         visit.details.organiser.order.is_refunded_before =
             extras.is_outdated || extras.refused.as_ref().is_some_and(is_gone);
         let notes = with_retry(|| app.back_office.list_order_notes(&order)).await?;
-        (visit.details.organiser.order.bounce, visit.details.channels) =
-            (last_bounce(&notes, &order.email), app.notifications.cached_relay_capabilities(id.group()).await);
+        visit.details.organiser.order.bounce = last_bounce(&notes, &order.email);
+        visit.details.channels = app.notifications.cached_relay_capabilities(id.group()).await;
         visit.details.organiser.order.notes =
             notes.into_iter().filter_map(|note| note_view(note, &order, &history, &at)).collect();
         let is_beside = is_beside || visit.details.organiser.order.is_refunded_before;

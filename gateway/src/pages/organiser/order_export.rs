@@ -42,7 +42,8 @@ pub(super) async fn export_orders(
         return Err(ServiceError::TooManyOrders.into());
     }
     let lines = with_retry(|| app.ctx.get_all_priced_lines(&list.orders)).await?;
-    let (mut performances, mut checked_in) = (BTreeMap::new(), BTreeMap::new());
+    let mut performances = BTreeMap::new();
+    let mut checked_in = BTreeMap::new();
     for OrderWithShowtime { order, showtime, .. } in &list.orders {
         if let Entry::Vacant(entry) = performances.entry(order.showtime) {
             checked_in.extend(with_retry(|| app.back_office.count_check_ins(order.showtime)).await?);
@@ -67,7 +68,8 @@ fn table(
     accounts: &BTreeMap<OrderId, OrderAccount>,
     language: Language,
 ) -> Table {
-    let (zone, mut words) = (time_zones::named(Some(&list.zone)), BTreeMap::new());
+    let zone = time_zones::named(Some(&list.zone));
+    let mut words = BTreeMap::new();
     let mut rows = Vec::with_capacity(list.orders.len());
     for OrderWithShowtime { order, name, showtime } in &list.orders {
         let placed = time_zones::local(order.placed_at, &zone).unwrap_or_default();

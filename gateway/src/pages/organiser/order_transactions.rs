@@ -37,7 +37,8 @@ pub(super) fn order_status_view(order: &OrderView, total: Money) -> OrderStatusV
 pub(super) fn booking_fingerprint(found: &OrderPaymentStatus) -> String {
     let order = &found.view.order;
     let foreign = |amount: fn(&ForeignMoney) -> i64| order.foreign.iter().map(amount).fold(0, i64::wrapping_add);
-    let (captured, refunded) = (foreign(|it| it.captured.amount), foreign(|it| it.refunded.amount));
+    let captured = foreign(|it| it.captured.amount);
+    let refunded = foreign(|it| it.refunded.amount);
     format!("{}-{}-{captured}-{refunded}", order.captured.amount, order.refunded.amount)
 }
 
@@ -71,7 +72,8 @@ pub(super) fn transactions_view(
     refused: Option<RejectedForm<'_>>,
     done: Option<&str>,
 ) -> OrderFinances {
-    let (order, payment_history) = (&found.view.order, &found.view.dealings);
+    let order = &found.view.order;
+    let payment_history = &found.view.dealings;
     let missing = found.transfer.as_ref().map_or(order.total, |transfer| transfer.amount);
     let may_arrive = matches!(order.state, OrderState::PendingPayment | OrderState::Expired | OrderState::Canceled);
     let transfer = (payment_history.awaits_transfer && may_arrive)
@@ -89,7 +91,8 @@ pub(super) fn transactions_view(
 }
 
 pub(super) fn corrections_view(found: &OrderPaymentStatus) -> OrderCorrections {
-    let (order, all) = (&found.view.order, &found.view.dealings.transactions);
+    let order = &found.view.order;
+    let all = &found.view.dealings.transactions;
     let foreign =
         order.foreign.iter().map(|it| Money { amount: it.captured.amount - it.refunded.amount, ..it.captured });
     let next = outstanding_refund(found).map(|owed| owed.currency);

@@ -97,7 +97,8 @@ struct Extras {
 /// `GET /organiser/orders`: the page, or with `format` a file of all matching orders.
 pub(crate) async fn list(caller: Caller, visit: Visit, query: Query) -> Result<Response, Problem> {
     let typed = |name: &str| query.text(name).unwrap_or_default().to_owned();
-    let (filters, cursor) = (Filters::read(typed), typed("cursor"));
+    let filters = Filters::read(typed);
+    let cursor = typed("cursor");
     match parse_format(&query)? {
         Some(format) => export_orders(caller, &visit.app, &filters.parse(), format, visit.language).await,
         None => render_page(caller, visit, filters, Extras { cursor, ..Extras::default() }).await,
@@ -121,12 +122,14 @@ pub(crate) async fn refund_all(caller: Caller, mut visit: Visit, form: Form) -> 
     }
     if form.has("more") || form.has("tick") {
         let cursor = typed(if form.has("more") { "more" } else { "cursor" });
-        let (ticked, ticks_all) =
-            (if form.text("tick") == "none" { Vec::new() } else { orders }, form.text("tick") == "all");
+        let ticked = if form.text("tick") == "none" { Vec::new() } else { orders };
+        let ticks_all = form.text("tick") == "all";
         visit.path = filters.path(&cursor);
         return render_page(caller, visit, filters, Extras { cursor, ticked, ticks_all, ..Extras::default() }).await;
     }
-    let (app, form, reason) = (&app, &form, &reason);
+    let app = &app;
+    let form = &form;
+    let reason = &reason;
     if orders.is_empty() {
         visit.path = "/organiser/orders".to_owned();
         let refused = Problem::new(Code::NothingChosen, "no orders were selected");
@@ -187,9 +190,13 @@ async fn render_page(
     summary.methods = methods.into_iter().map(|(id, method)| (id.to_string(), method)).collect();
     let refunded = outcomes.iter().filter_map(|outcome| outcome.order.parse::<OrderId>().ok());
     summary.numbers = ids.into_iter().chain(refunded).map(order_id_and_number).collect();
-    (summary.count, summary.is_cut) = (found.orders.len() as u64, !found.is_complete);
-    (summary.from, summary.to, summary.sort) = (filters.from.clone(), filters.to.clone(), filters.sort.clone());
-    (summary.zone, summary.path) = (found.zone.clone(), filters.path(""));
+    summary.count = found.orders.len() as u64;
+    summary.is_cut = !found.is_complete;
+    summary.from = filters.from.clone();
+    summary.to = filters.to.clone();
+    summary.sort = filters.sort.clone();
+    summary.zone = found.zone.clone();
+    summary.path = filters.path("");
     summary.is_range_invalid = wanted.days.is_empty();
     let mut ticked: Vec<String> = ticked.iter().map(ToString::to_string).collect();
     let mut elsewhere = ticked.clone();

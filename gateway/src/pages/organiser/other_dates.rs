@@ -80,16 +80,19 @@ async fn render(
     let (showtime, event) = with_retry(|| visit.app.sales.reload_own_showtime(caller, id)).await?;
     let starts: BTreeMap<_, _> =
         event.on_offer().map(|it| (it.showtime, moment(it.starts_at, event.zone(it.venue)))).collect();
-    let (mut page, mut differing) = (RunPage::default(), BTreeSet::new());
+    let mut page = RunPage::default();
+    let mut differing = BTreeSet::new();
     settings.sort_by_key(|it| !chosen.contains(&it.name));
     for setting in settings.into_iter().take(SETTINGS_MAX) {
         let mut preview = SettingPreview::default();
-        (preview.version, preview.is_chosen, preview.name) =
-            (setting.version(), chosen.contains(&setting.name), setting.name);
+        preview.version = setting.version();
+        preview.is_chosen = chosen.contains(&setting.name);
+        preview.name = setting.name;
         for (date, it) in setting.dates {
             let (Some(start), mut change) = (starts.get(&date).cloned(), SettingChange::default()) else { continue };
             change.parts = [it.current, it.new].map(|facts| parts(facts, &showtime.layout, start.zone.as_deref()));
-            (change.conflict, change.is_possible) = (it.conflict, it.is_possible);
+            change.conflict = it.conflict;
+            change.is_possible = it.is_possible;
             differing.insert((start.millis, date));
             match preview.changes.iter_mut().find(|it| it.0 == change) {
                 Some((_, all)) => all.push(start),

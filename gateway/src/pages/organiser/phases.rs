@@ -118,8 +118,8 @@ async fn render(
     let app = visit.app.clone();
     let (showtime, event) = with_retry(|| app.sales.reload_own_showtime(caller, id)).await?;
 
-    let (options, clock) =
-        (with_retry(|| showtime.options_now()).await?, VenueTimeZone::of(event.zone(showtime.info.venue)));
+    let options = with_retry(|| showtime.options_now()).await?;
+    let clock = VenueTimeZone::of(event.zone(showtime.info.venue));
     let digits = minor_digits(&showtime.info.currency.to_string());
     let admits = |gate: &Gate| match &gate.admits {
         SaleAudience::Provider(name) => format!("provider:{name}"),
@@ -139,9 +139,10 @@ async fn render(
             it.prices.iter().map(|(band, &amount)| (format!("price-{}-{row}", band.0), format_amount(amount, digits))),
         );
     }
-    let (mut forms, mut page) = (form_values(saved, submitted, done), RunPage::default());
-    let (gate, status) =
-        (with_retry(|| app.queue.get_gate(id, true)).await?.gate, with_retry(|| showtime.status()).await?);
+    let mut forms = form_values(saved, submitted, done);
+    let mut page = RunPage::default();
+    let gate = with_retry(|| app.queue.get_gate(id, true)).await?.gate;
+    let status = with_retry(|| showtime.status()).await?;
     forms.values.extend([
         ("admits".to_owned(), admits(&gate)),
         ("max".to_owned(), status.view.sale.seats_per_buyer_max.to_string()),

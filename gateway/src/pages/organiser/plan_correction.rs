@@ -40,7 +40,8 @@ fn parse(form: &Form, layout: &Layout) -> Option<Correction> {
             Correction::Change(seats()?, None, Some(SEAT_MARKS.iter().filter(|it| form.has(it.0)).map(|it| it.1).sum()))
         }
         "add" => {
-            let (section, typed) = (form.text("fix-section").to_owned(), form.text("fix-row"));
+            let section = form.text("fix-section").to_owned();
+            let typed = form.text("fix-row");
             let rows = layout.map.rows().filter(|it| it.section.name == section).map(|it| it.row.name.as_str());
             let row = rows
                 .filter(|it| it.eq_ignore_ascii_case(typed))
@@ -65,7 +66,8 @@ pub(crate) async fn save(
     mut visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
-    let (app, mut errors) = (visit.app.clone(), FieldErrors::new());
+    let app = visit.app.clone();
+    let mut errors = FieldErrors::new();
     let (venue, _) = with_retry(|| app.catalogue.get_own_venue(caller, id)).await?;
     let layout = with_retry(|| app.ctx.cache.latest_layout(id, Duration::ZERO)).await?;
     let checked = match parse(&form, &layout) {

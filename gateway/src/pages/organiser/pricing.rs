@@ -77,14 +77,15 @@ pub(crate) async fn save_type(
     visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
-    let (app, state) = (visit.app.clone(), PageState::of_form("type", &form));
+    let app = visit.app.clone();
+    let state = PageState::of_form("type", &form);
     let (showtime, event) = with_retry(|| app.sales.reload_own_showtime(caller, id)).await?;
     let spec = match parse_type(&form, &showtime, &VenueTimeZone::of(event.zone(showtime.info.venue))) {
         Ok(spec) => spec,
         Err(wrong) => return render(id, caller, visit, PageState { wrong, ..state }).await,
     };
-    let (version, edited) =
-        (form.parsed::<u64>("version").unwrap_or_default(), form.parsed("edited").map(TicketTypeId));
+    let version = form.parsed::<u64>("version").unwrap_or_default();
+    let edited = form.parsed("edited").map(TicketTypeId);
     if let Err(problem) = with_retry(|| app.pricing.save_ticket_type(caller, id, version, edited, &spec)).await {
         return render(id, caller, visit, state.with_problem(problem)).await;
     }
@@ -98,7 +99,8 @@ pub(crate) async fn save_code(
     visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
-    let (app, mut state) = (visit.app.clone(), PageState::of_form("code", &form));
+    let app = visit.app.clone();
+    let mut state = PageState::of_form("code", &form);
     let (showtime, event) = with_retry(|| app.sales.reload_own_showtime(caller, id)).await?;
 
     if form.has("end") {
@@ -130,7 +132,8 @@ pub(crate) async fn save_rate(
     visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
-    let (app, state) = (visit.app.clone(), PageState { submitted: Some(&form), ..PageState::default() });
+    let app = visit.app.clone();
+    let state = PageState { submitted: Some(&form), ..PageState::default() };
     let typed = Some(form.text("own-rate").trim_end_matches(['%', ' '])).filter(|it| !it.is_empty());
     let saved = match typed.map(|it| it.parse::<TaxPercent>().map(|it| it.0)).transpose() {
         Ok(rate) => {
@@ -157,7 +160,9 @@ async fn render(id: ShowtimeId, caller: Caller, mut visit: Visit, state: PageSta
     with_retry(|| app.ctx.level.require(Feature::Pricing)).await?;
     let (_, options) = with_retry(|| app.pricing.get_ticket_types(caller, id)).await?;
     let codes = with_retry(|| app.pricing.list_promo_codes(caller, id)).await?;
-    let (currency, zone, now) = (showtime.info.currency, event.zone(showtime.info.venue), app.ctx.clock.now());
+    let currency = showtime.info.currency;
+    let zone = event.zone(showtime.info.venue);
+    let now = app.ctx.clock.now();
     let (kind, edited) = state.editor.unwrap_or_default();
     let edited_type = edited.parse().ok().and_then(|number| TicketTypeId(number).find_in(&options.types));
 
@@ -199,7 +204,8 @@ async fn render(id: ShowtimeId, caller: Caller, mut visit: Visit, state: PageSta
         }
     }
     forms.values.extend(options.tax.as_ref().map(|it| ("usual-rate".to_owned(), TaxPercent(it.rate).to_string())));
-    (forms.wrong, forms.done) = (state.wrong, state.done.map(str::to_owned));
+    forms.wrong = state.wrong;
+    forms.done = state.done.map(str::to_owned);
     let price = |amount: i64| money(Money { amount, currency });
     let type_row = |it: &TicketType| TicketTypeRow {
         name: it.name.clone(),

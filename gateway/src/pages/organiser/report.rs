@@ -40,8 +40,8 @@ pub(crate) async fn show_sales(Id(id): Id<ShowtimeId>, caller: Caller, mut visit
     let show = show(&showtime, cached_event.as_deref());
     visit.add_schedule_change(&showtime, cached_event.as_deref());
     let work = move || (revenue_tables(&movements), movements.amounts(movements.total()));
-    let amounts;
-    (visit.details.organiser.report, amounts) = app.ctx.file_pool.run(work).await?;
+    let (report, amounts) = app.ctx.file_pool.run(work).await?;
+    visit.details.organiser.report = report;
     match with_retry(|| app.back_office.get_sales_breakdown(caller, id)).await {
         Err(problem) if problem.code() == Code::Upgrading => {}
         found => visit.details.organiser.report.breakdown = breakdown_tables(&found?),
@@ -79,7 +79,8 @@ fn revenue_tables(movements: &RevenueReport) -> ReportDetails {
     };
     // Amounts without a category come last.
     let categories = movements.totals_by(|it| (it.category.is_none(), it.category)).into_iter();
-    let (days, channels) = (movements.totals_by(|it| it.day), movements.totals_by(|it| it.channel.clone()));
+    let days = movements.totals_by(|it| it.day);
+    let channels = movements.totals_by(|it| it.channel.clone());
     let tables = RevenueTables {
         categories: categories
             .map(|((_, at), sums)| row("categories", SoldBy::Category { name: movements.category(at) }, sums))
@@ -89,7 +90,8 @@ fn revenue_tables(movements: &RevenueReport) -> ReportDetails {
         total: row("total", SoldBy::Channel { name: None }, movements.total()),
     };
     let mut details = ReportDetails::default();
-    (details.revenue, details.outstanding) = (Some(tables), held);
+    details.revenue = Some(tables);
+    details.outstanding = held;
     details
 }
 
@@ -112,7 +114,9 @@ fn breakdown_tables(ShowtimeBreakdown { showtime, sales, pricing }: &ShowtimeBre
     }
     tables.codes.extend(sales.by_promo_code.iter().map(|(code, sums)| row(code, None, sums)));
     if sales.at_counter.quantity > 0 {
-        let (all, counter, mut online) = (sales.by_type.values(), &sales.at_counter, TypeSales::default());
+        let all = sales.by_type.values();
+        let counter = &sales.at_counter;
+        let mut online = TypeSales::default();
         online.quantity = all.clone().map(|it| it.quantity).sum::<u64>().saturating_sub(counter.quantity);
         online.revenue = all.clone().map(|it| it.revenue).fold(-counter.revenue, i64::saturating_add);
         online.discount = all.map(|it| it.discount).fold(-counter.discount, i64::saturating_add);
@@ -134,7 +138,8 @@ pub(crate) async fn show_guests(Id(id): Id<ShowtimeId>, caller: Caller, mut visi
         with_retry(|| app.back_office.get_seat_states(caller, id))
     )?;
     visit.add_schedule_change(&guests.showtime, guests.cached_event.as_deref());
-    let (now, heading) = (app.ctx.clock.now(), app.ctx.organisation_name(guests.showtime.info.organisation).await);
+    let now = app.ctx.clock.now();
+    let heading = app.ctx.organisation_name(guests.showtime.info.organisation).await;
     // Drawing the plan and sorting the list take long, and would hold up other requests.
     let (_, blocks) = with_retry(|| app.inventory.list_seat_blocks(caller, id)).await?;
     let sent = guests.list.iter().take(PRINTED_MAX).map(|guest| u64::from(quantity(&guest.sent)));
@@ -142,9 +147,9 @@ pub(crate) async fn show_guests(Id(id): Id<ShowtimeId>, caller: Caller, mut visi
     let types = guests.list.iter().take(PRINTED_MAX).map(|guest| guest.ticket_types.clone());
     visit.details.organiser.guest_list.ticket_types = types.collect();
     let work = move || (guest_list(&guests, &states, now), guest_highlights(&guests), reserved_seats(blocks, &guests));
-    let view;
-    (view, visit.details.organiser.guest_list.marks, visit.details.organiser.guest_list.blocks) =
-        app.ctx.file_pool.run(work).await?;
+    let (view, marks, blocks) = app.ctx.file_pool.run(work).await?;
+    visit.details.organiser.guest_list.marks = marks;
+    visit.details.organiser.guest_list.blocks = blocks;
     visit.details.areas =
         with_retry(|| app.inventory.list_areas(caller, id)).await?.into_iter().map(area_places).collect();
     visit.details.organiser.guest_list.replaced_showtimes =

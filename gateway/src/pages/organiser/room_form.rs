@@ -37,7 +37,8 @@ pub(super) fn default_values() -> BTreeMap<String, String> {
 }
 
 pub(super) fn saved_values(room: &Room) -> BTreeMap<String, String> {
-    let (settings, sale) = (&room.record.settings, &room.sale);
+    let settings = &room.record.settings;
+    let sale = &room.sale;
     let minutes = |span: Millis| span.0.div_ceil(60_000).to_string();
     let time = |at: Option<Timestamp>| at.map(|at| VenueTimeZone::of(None).format(at)).unwrap_or_default();
     let checkbox = |is_on| if is_on { "1" } else { "" }.to_owned();

@@ -127,7 +127,8 @@ async fn render(
     let (status, page, organisation) = if let Some(id) = id {
         let room = with_retry(|| app.rooms.get_room(caller, id)).await?;
         let mut page = RoomPage::default();
-        (page.room, page.setup) = (summary(&room, now), setup(&room, now));
+        page.room = summary(&room, now);
+        page.setup = setup(&room, now);
         page.forms.saved = saved_values(&room);
         page.forms.values.clone_from(&page.forms.saved);
         (apply_feedback(feedback, &mut page.forms), Page::Room(page), room.record.organisation)
@@ -164,9 +165,12 @@ fn apply_feedback(feedback: Feedback<'_>, forms: &mut Forms) -> StatusCode {
 }
 
 fn summary(room: &Room, now: Timestamp) -> RoomSummary {
-    let (record, mut summary) = (&room.record, RoomSummary::default());
-    (summary.id, summary.run) = (record.room.to_string(), record.run.to_string());
-    (summary.name, summary.return_urls) = (record.settings.name.clone(), record.settings.return_urls.clone());
+    let record = &room.record;
+    let mut summary = RoomSummary::default();
+    summary.id = record.room.to_string();
+    summary.run = record.run.to_string();
+    summary.name = record.settings.name.clone();
+    summary.return_urls = record.settings.return_urls.clone();
     summary.ends_at = (record.ends_at() > now).then(|| moment(record.ends_at(), None));
     summary.is_off = !room.options.enabled;
     summary.state = room.state.map(|state| state.to_string());

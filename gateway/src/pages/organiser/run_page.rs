@@ -22,7 +22,9 @@ pub(super) fn form_values(
 ) -> Forms {
     let (values, wrong) = submitted.map_or((saved, FieldErrors::new()), |(form, wrong)| (form.to_resend(), wrong));
     let mut forms = Forms::default();
-    (forms.values, forms.wrong, forms.done) = (values.into_iter().collect(), wrong, done.map(str::to_owned));
+    forms.values = values.into_iter().collect();
+    forms.wrong = wrong;
+    forms.done = done.map(str::to_owned);
     forms
 }
 

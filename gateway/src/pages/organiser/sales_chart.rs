@@ -28,7 +28,8 @@ pub(super) async fn build_sales_chart(
     calls: Option<&Calls>,
     zone: Option<&str>,
 ) -> Result<Option<SalesChart>, Problem> {
-    let (sale, now) = (&status.view.sale, app.ctx.clock.now());
+    let sale = &status.view.sale;
+    let now = app.ctx.clock.now();
     if matches!(status.view.state, QueueState::Scheduled | QueueState::Prequeue) {
         return Ok(None);
     }
@@ -47,7 +48,9 @@ pub(super) async fn build_sales_chart(
             break;
         }
         from = begin;
-        (sold, step) = sold_between(app, showtime, from, until.0).await?;
+        let (counts, interval) = sold_between(app, showtime, from, until.0).await?;
+        sold = counts;
+        step = interval;
     }
     let mut sum = 0;
     for count in &mut sold {
@@ -91,7 +94,8 @@ async fn sold_between(app: &AppState, showtime: &Showtime, from: u64, until: u64
 /// Milliseconds until the sale sells out at its recent rate. `None` if the buyers in its queue are too few to buy the
 /// remaining seats at the average order size.
 fn millis_until_sold_out(sold: &[u64], step: u32, figures: &SaleStatsView) -> Option<u64> {
-    let (last, before) = (*sold.last()?, *sold.get(sold.len().checked_sub(RATE_WINDOW_POINTS + 1)?)?);
+    let last = *sold.last()?;
+    let before = *sold.get(sold.len().checked_sub(RATE_WINDOW_POINTS + 1)?)?;
     let left = figures.seats.saturating_sub(figures.sold + figures.blocked);
     if figures.state != SaleState::Selling || left == 0 || last <= before {
         return None;

@@ -14,8 +14,10 @@ const FREE: u8 = 0;
 /// Draws a venue with its seats in these states; `None` if it has no seats.
 pub(super) fn draw(layout: &Layout, states: &[u8]) -> Option<VenuePlanView> {
     let seats = || layout.display_map.seats();
-    let (left, top) = (seats().map(|seat| seat.x).min()?, seats().map(|seat| seat.y).min()?);
-    let (right, bottom) = (seats().map(|seat| seat.x).max()?, seats().map(|seat| seat.y).max()?);
+    let left = seats().map(|seat| seat.x).min()?;
+    let top = seats().map(|seat| seat.y).min()?;
+    let right = seats().map(|seat| seat.x).max()?;
+    let bottom = seats().map(|seat| seat.y).max()?;
     let scale = PITCH / pitch(layout);
     // Room for the names above sections and to the left of rows.
     let across = |x: i32| ((f64::from(x) - f64::from(left)) * scale + 3.0 * PITCH).round() as i64;

@@ -290,7 +290,8 @@ async fn render_result(
 }
 
 pub(super) fn area_places(StandingAreaStatus { name, size, counts }: StandingAreaStatus) -> AreaPlaces {
-    let (taken, free) = (counts.held + counts.sold, counts.available());
+    let taken = counts.held + counts.sold;
+    let free = counts.available();
     AreaPlaces { name, capacity: size.capacity, kept_back: size.kept_back, taken, free }
 }
 
@@ -366,8 +367,9 @@ async fn render_page(id: ShowtimeId, caller: Caller, mut visit: Visit, extras: E
         show,
         typed: extras.typed,
     };
-    (visit.details.organiser.blocked_seats.undo, visit.details.form.version, visit.details.form.conflicts) =
-        (undo.collect(), seen, extras.conflicts);
+    visit.details.organiser.blocked_seats.undo = undo.collect();
+    visit.details.form.version = seen;
+    visit.details.form.conflicts = extras.conflicts;
     let status = match &extras.refused {
         Some(problem) => problem.status(),
         None if visit.details.form.conflicts.is_some() => StatusCode::PRECONDITION_FAILED,

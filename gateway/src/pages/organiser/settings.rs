@@ -40,7 +40,8 @@ async fn save_profile(
     form_id: &str,
     fields: &[(&str, ProfileFieldKind)],
 ) -> Result<Response, Problem> {
-    let (app, organisation) = (visit.app.clone(), caller.organiser()?.organisation()?);
+    let app = visit.app.clone();
+    let organisation = caller.organiser()?.organisation()?;
     let mut reader = FormReader::new(form);
     let texts = read_profile(&mut reader, fields, &[]);
     if let Err(errors) = reader.finish(()) {

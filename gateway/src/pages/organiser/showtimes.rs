@@ -50,11 +50,14 @@ pub(crate) async fn list(caller: Caller, mut visit: Visit, query: Query) -> Resu
             .await;
     }
     let past = query.text("past").is_some();
-    let (offset, now) = (query.parsed::<usize>("cursor").ok().flatten().unwrap_or(0), app.ctx.clock.now());
-    let (app, only) = (&app, query.parsed::<EventId>("event")?);
+    let offset = query.parsed::<usize>("cursor").ok().flatten().unwrap_or(0);
+    let now = app.ctx.clock.now();
+    let app = &app;
+    let only = query.parsed::<EventId>("event")?;
     let period = if past { Period::Past(now) } else { Period::Current(now) };
     let (listed, next) = with_retry(|| select_rows(app, caller, period, only, offset)).await?;
-    let (mut rows, mut shown) = (Vec::new(), Vec::new());
+    let mut rows = Vec::new();
+    let mut shown = Vec::new();
     for (event, dates) in listed {
         let counted: Vec<_> = dates.iter().take(SHOWTIMES_MAX).map(|it| it.showtime).collect();
         let found = stream::iter(counted).map(|id| load_date(app, caller, id, &event)).buffered(CONCURRENCY);
@@ -66,11 +69,13 @@ pub(crate) async fn list(caller: Caller, mut visit: Visit, query: Query) -> Resu
         else {
             continue;
         };
-        let (mut figures, mut summed) = (own.clone(), 1);
+        let mut figures = own.clone();
+        let mut summed = 1;
         for (other, more) in found.iter().filter(|it| it.0.id() != lead.id()) {
             let (Some(sum), Some(more)) = (&mut figures, more) else { continue };
             if sum.paid.currency == more.paid.currency {
-                (sum.sold, sum.paid.amount) = (sum.sold + more.sold, sum.paid.amount.saturating_add(more.paid.amount));
+                sum.sold = sum.sold + more.sold;
+                sum.paid.amount = sum.paid.amount.saturating_add(more.paid.amount);
                 sum.seats += if is_offered(other) && other.terms().cancellation.is_none() { more.seats } else { 0 };
                 summed += usize::from(is_offered(other));
             }
@@ -121,7 +126,8 @@ async fn select_rows(
         return Ok((rows.collect(), Some(offset.saturating_add(EVENTS_MAX)).filter(|next| *next < dates.len())));
     }
     let ids = app.ctx.events_by_date(caller.organiser()?.organisation()?, period, usize::MAX).await?;
-    let (mut rows, mut count) = (Vec::new(), 0);
+    let mut rows = Vec::new();
+    let mut count = 0;
     for (position, &id) in ids.iter().enumerate().skip(offset) {
         if rows.len() == EVENTS_MAX || count >= SHOWTIMES_MAX {
             return Ok((rows, Some(position)));

@@ -26,7 +26,9 @@ pub(super) async fn sale_stats(
     let sum = |of: fn(&vestibule_engine::CategoryCounts) -> u32| -> u64 {
         report.categories.iter().map(|category| u64::from(of(category))).sum()
     };
-    let (available, held, sold) = (sum(|c| c.available), sum(|c| c.held), sum(|c| c.sold));
+    let available = sum(|c| c.available);
+    let held = sum(|c| c.held);
+    let sold = sum(|c| c.sold);
     let blocked = sum(|c| c.blocked);
     let state = match view.state {
         QueueState::Scheduled | QueueState::Prequeue => SaleState::Soon,
@@ -35,7 +37,8 @@ pub(super) async fn sale_stats(
         QueueState::Paused => SaleState::Paused,
         QueueState::Open => SaleState::Selling,
     };
-    let (queue, admission) = (&report.queue, &view.sale.admission);
+    let queue = &report.queue;
+    let admission = &view.sale.admission;
     let line = matches!(view.sale.method, Method::Draw | Method::Fifo).then(|| QueueStatsView {
         // Tickets that were given up before their turn may still be counted as waiting.
         waiting: view.joined.saturating_sub(view.cursor.max(queue.left)),

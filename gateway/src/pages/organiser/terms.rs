@@ -147,7 +147,8 @@ pub(crate) async fn set_limit_by_email(
     visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
-    let (app, counts) = (visit.app.clone(), Some(form.text("count") == "yes"));
+    let app = visit.app.clone();
+    let counts = Some(form.text("count") == "yes");
     match with_retry(|| app.sales.update_email_limit(caller, id, &form.key, counts)).await {
         Ok(_) => visit.redirect(&format!("/organiser/showtimes/{id}/sale?done=1"), None, None),
         Err(problem) => {
@@ -163,7 +164,8 @@ pub(crate) async fn set_dedicated_group(
     visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
-    let (app, own) = (visit.app.clone(), form.text("rush") == "yes");
+    let app = visit.app.clone();
+    let own = form.text("rush") == "yes";
     match with_retry(|| app.sales.set_dedicated_group(caller, id, &form.key, own)).await {
         Ok(DedicatedGroupStatus { showtime, .. }) => {
             let did = if showtime == id { "done" } else { "moved" };
@@ -244,7 +246,8 @@ fn parse_sale_patch(
     now: Timestamp,
     wrong: &mut PlannerErrors,
 ) -> Map<String, Value> {
-    let (sale, before) = (&status.view.sale, terms(status, clock));
+    let sale = &status.view.sale;
+    let before = terms(status, clock);
     let is_new = |name: &str, before: &str| form.text(name) != before;
     let mut body = Map::new();
     let mut time = |name: &str, before: &str, is_fixed: bool| {
@@ -264,7 +267,8 @@ fn parse_sale_patch(
     let closes = time("closes", &before.closes, status.view.state == QueueState::Closed);
     // A sale without an end closes when the show begins.
     let closes = closes.map(|at| at.unwrap_or(showtime.starts_at()));
-    let (opens_at, closes_at) = (opens.unwrap_or(sale.opens_at), closes.or(sale.closes_at));
+    let opens_at = opens.unwrap_or(sale.opens_at);
+    let closes_at = closes.or(sale.closes_at);
     if (opens.is_some() || closes.is_some()) && opens_at.zip(closes_at).is_some_and(|(opens, closes)| opens >= closes) {
         wrong.entry(if closes.is_some() { "closes" } else { "opens" }.to_owned()).or_insert(PlannerFieldError::Order);
     }
@@ -300,7 +304,8 @@ fn parse_sale_patch(
 
 /// Whether the opening can no longer be changed: it has passed, or entrants of a draw rely on it.
 fn is_opening_fixed(status: &Status) -> bool {
-    let (view, sale) = (&status.view, &status.view.sale);
+    let view = &status.view;
+    let sale = &status.view.sale;
     let is_ahead = matches!(view.state, QueueState::Scheduled | QueueState::Prequeue);
     let has_plan = sale.method == Method::Draw && sale.beacon.is_some();
     !is_ahead || has_plan && (view.joined > 0 || view.entrants > 0)
@@ -356,7 +361,8 @@ async fn render_page(
     let cached_event = load_event(&app, &showtime).await;
     let zone = cached_event.as_deref().and_then(|cached_event| cached_event.zone(showtime.info.venue));
     let clock = VenueTimeZone::of(zone);
-    let (sale, now) = (&status.view.sale, terms(&status, &clock));
+    let sale = &status.view.sale;
+    let now = terms(&status, &clock);
     let fixed = |is_fixed: bool, at: Option<Timestamp>| is_fixed.then(|| Fixed { at: at.map(|at| moment(at, zone)) });
     let status_code = match &problem {
         Some(problem) => problem.status(),
@@ -391,8 +397,8 @@ async fn render_page(
         visit.details.organiser.terms.returns = Some(return_terms::fields(terms, context, returns, are_returns_saved));
     }
     visit.details.organiser.terms.has_email_limit = with_retry(|| app.sales.has_email_limit(id)).await?;
-    (visit.details.form.version, visit.details.form.conflicts) =
-        (field_fingerprints(&fields(&status, &clock)), conflicts);
+    visit.details.form.version = field_fingerprints(&fields(&status, &clock));
+    visit.details.form.conflicts = conflicts;
     let notice = problem.as_ref().filter(|_| view.wrong.is_empty()).and_then(error_notice);
     let heading = app.ctx.organisation_name(showtime.info.organisation).await;
     visit

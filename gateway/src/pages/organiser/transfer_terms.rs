@@ -38,7 +38,8 @@ pub(super) fn fields(
     is_done: bool,
 ) -> Forms {
     let usual = default_transfer_terms(showtime.starts_at());
-    let (TransferTerms { days, until }, offered) = (terms.unwrap_or(usual), if terms.is_some() { "yes" } else { "" });
+    let TransferTerms { days, until } = terms.unwrap_or(usual);
+    let offered = if terms.is_some() { "yes" } else { "" };
     let mut forms = form_state(BTreeMap::new(), refused, is_done.then_some("transfers"));
     for (name, text) in [("days", days.to_string()), ("until", clock.format(until)), ("offered", offered.to_owned())] {
         forms.values.entry(name.to_owned()).or_insert(text);

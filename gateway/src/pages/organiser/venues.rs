@@ -48,7 +48,8 @@ pub(crate) async fn create(caller: Caller, visit: Visit, request: Request) -> Re
     let app = visit.app.clone();
     let (form, file) = Form::with_file(request, &app).await?;
     let mut now = new_venue_fields(Some(&form), String::new(), String::new());
-    let (mut upload, mut wrong) = (PlannerDetails::default(), PlannerErrors::new());
+    let mut upload = PlannerDetails::default();
+    let mut wrong = PlannerErrors::new();
     let Some(parsed) = parse_new_venue(&app, &form, file, (&mut now, &mut upload), &mut wrong).await? else {
         let is_refused = !wrong.is_empty();
         let page = SettingsPage::NewVenue { now: Box::new(now), wrong, upload: Box::new(upload) };
@@ -120,7 +121,8 @@ pub(super) async fn render_venue(
     for &(name, _) in VENUE_PROFILE_FIELDS {
         saved.insert(name.to_owned(), profile.get(name).cloned().unwrap_or_default());
     }
-    let (taken, (drawing, labels)) = (Some(summarise(&layout)), draw_venue(&layout.corrected_map, &profile));
+    let taken = Some(summarise(&layout));
+    let (drawing, labels) = draw_venue(&layout.corrected_map, &profile);
     let is_refused = refused.is_some();
     let page = SettingsPage::Venue {
         id: id.to_string(),

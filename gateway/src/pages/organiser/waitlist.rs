@@ -41,7 +41,8 @@ pub(crate) async fn show_page(
         ("open-early".to_owned(), checkbox(waitlist.terms.is_open)),
         ("offer-seconds".to_owned(), offer_secs.to_string()),
     ]);
-    (forms.values, forms.done) = (forms.saved.clone(), query.text("done").map(str::to_owned));
+    forms.values = forms.saved.clone();
+    forms.done = query.text("done").map(str::to_owned);
     let choices: BTreeSet<u64> = OFFER_MINUTES.iter().map(|minutes| minutes * 60).chain([offer_secs]).collect();
     let page = WaitlistPage::Organiser {
         is_accepting: waitlist.status.is_accepting,

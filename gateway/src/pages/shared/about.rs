@@ -67,11 +67,13 @@ impl Visit {
     }
 
     pub(crate) fn add_picture(&mut self, cached_event: &CachedEvent) {
-        let (event, of) = (cached_event.event.event, ProfileOf::Event(cached_event.event.event));
+        let event = cached_event.event.event;
+        let of = ProfileOf::Event(cached_event.event.event);
         if let Some(name) = cached_event.text(of, PICTURE_FIELD).and_then(PictureName::parse) {
-            let (small, large) = (name.path(event, "small"), name.path(event, "large"));
-            let (url, text) =
-                (self.app.ctx.site().url(&large), cached_event.text(of, "pictureText").unwrap_or_default().to_owned());
+            let small = name.path(event, "small");
+            let large = name.path(event, "large");
+            let url = self.app.ctx.site().url(&large);
+            let text = cached_event.text(of, "pictureText").unwrap_or_default().to_owned();
             self.details.about.pictures.insert(event.to_string(), Picture { small, large, url, text });
         }
     }
@@ -92,7 +94,9 @@ pub(crate) fn seller(cached_event: &CachedEvent) -> Seller {
         |name| cached_event.text(ProfileOf::Organisation(cached_event.event.organisation), name).map(str::to_owned);
     let mut seller = Seller::default();
     seller.name.clone_from(&cached_event.seller);
-    (seller.email, seller.phone, seller.returns) = (text("email"), text("phone"), text("returns"));
+    seller.email = text("email");
+    seller.phone = text("phone");
+    seller.returns = text("returns");
     seller.consent = text("consentText");
     seller.links = LINKS.into_iter().filter_map(|(what, name)| Some((what, text(name)?))).collect();
     seller
@@ -101,15 +105,18 @@ pub(crate) fn seller(cached_event: &CachedEvent) -> Seller {
 pub(crate) fn event_facts(cached_event: &CachedEvent) -> Facts {
     let number = |name| cached_event.text(ProfileOf::Event(cached_event.event.event), name)?.parse().ok();
     let mut facts = Facts::default();
-    (facts.length, facts.interval) = (number("lengthMinutes"), number("intervalMinutes"));
-    (facts.doors, facts.age) = (number("doorsMinutes"), number("ageMin"));
+    facts.length = number("lengthMinutes");
+    facts.interval = number("intervalMinutes");
+    facts.doors = number("doorsMinutes");
+    facts.age = number("ageMin");
     facts
 }
 
 pub(crate) fn venue_directions(cached_event: &CachedEvent, showtime: &Showtime) -> VenueAccess {
     let text = |name| cached_event.text(ProfileOf::Venue(showtime.info.venue), name).map(str::to_owned);
     let mut directions = VenueAccess::default();
-    (directions.address, directions.access) = (text("address"), text("access"));
+    directions.address = text("address");
+    directions.access = text("access");
     directions.map = directions.address.as_ref().map(|address| {
         let place = format!("{address}, {}", showtime.schedule().venue.city);
         format!(

@@ -8,9 +8,14 @@ const FIELDS: [&str; 5] = ["line1", "line2", "postalCode", "city", "country"];
 
 /// `None` if all fields are empty.
 pub(crate) fn parse(form: &Form, prefix: &str) -> Option<PostalAddress> {
-    let mut it = PostalAddress::default();
-    [it.line1, it.line2, it.postal_code, it.city, it.country] =
+    let [line1, line2, postal_code, city, country] =
         FIELDS.map(|name| form.text(&format!("{prefix}-{name}")).to_owned());
+    let mut it = PostalAddress::default();
+    it.line1 = line1;
+    it.line2 = line2;
+    it.postal_code = postal_code;
+    it.city = city;
+    it.country = country;
     (it != PostalAddress::default()).then_some(it)
 }
 

@@ -83,7 +83,8 @@ impl Form {
         if !kind.to_ascii_lowercase().starts_with("multipart/") {
             return Ok((Self::from_request(request, app).await?, Bytes::new()));
         }
-        let (kind, path) = (kind.to_owned(), request.uri().path().to_owned());
+        let kind = kind.to_owned();
+        let path = request.uri().path().to_owned();
         let body = read_body(request, app, app.ctx.config.plan_len_max).await?;
         let parts =
             parse_multipart(&kind, body).await.ok_or_else(|| Problem::malformed("invalid multipart/form-data body"))?;

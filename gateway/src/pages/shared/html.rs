@@ -27,7 +27,8 @@ pub(crate) fn html(status: StatusCode, page: impl Into<Body>, is_https: bool) ->
         set(header::STRICT_TRANSPORT_SECURITY, HSTS);
     }
     let mut response = Response::new(page.into());
-    (*response.status_mut(), *response.headers_mut()) = (status, headers);
+    *response.status_mut() = status;
+    *response.headers_mut() = headers;
     response.extensions_mut().insert(RenderedPage);
     response
 }

@@ -24,7 +24,8 @@ pub(crate) async fn save(
     form: &Form,
 ) -> Result<Option<u64>, Problem> {
     let [name, address, tax_id] = BILLING_FIELDS.map(|(field, _)| form.text(field).to_owned());
-    let (app, billing) = (visit.app.clone(), BillingAddress { name, address, tax_id });
+    let app = visit.app.clone();
+    let billing = BillingAddress { name, address, tax_id };
     let fields = address_form::parse(form, "billing");
     let problem =
         match with_retry(|| app.receipts.set_billing_address(order, by, &form.key, (billing.clone(), fields.clone())))

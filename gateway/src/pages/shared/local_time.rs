@@ -86,7 +86,8 @@ mod tests {
 
     #[test]
     fn times_use_venue_time_zone() {
-        let (vienna, utc) = (VenueTimeZone::of(Some("Europe/Vienna")), VenueTimeZone::of(None));
+        let vienna = VenueTimeZone::of(Some("Europe/Vienna"));
+        let utc = VenueTimeZone::of(None);
         let read = |text| vienna.parse(text, "", &[]);
         let at = read("2027-07-13T19:30").unwrap();
         assert_eq!((vienna.format(at), utc.format(at)), ("2027-07-13T19:30".to_owned(), "2027-07-13T17:30".to_owned()));

@@ -24,8 +24,10 @@ fn row(place: PassPlace, line: Option<&OrderLine>, sent: Option<&PassTransfer>, 
         PassPlace::InArea(area, _) => row.area = layout.map.area(area).map(|area| area.name.clone()),
     }
     let Some(line) = line else { return row };
-    (row.is_valid, row.is_used) = (line.state.is_valid(), line.is_used);
-    (row.type_name, row.condition) = (line.type_name.clone(), line.condition.clone());
+    row.is_valid = line.state.is_valid();
+    row.is_used = line.is_used;
+    row.type_name = line.type_name.clone();
+    row.condition = line.condition.clone();
     row.is_exchanged = line.is_exchanged;
     row.sent_to = sent.filter(|_| row.is_valid).map(|transfer| transfer.email.clone());
     row.is_recipient_erased = row.sent_to.as_deref() == Some(ERASED_ADDRESS);

@@ -29,7 +29,8 @@ pub(crate) async fn load_performance_nav(app: &AppState, caller: Caller, path: &
     let position = event.on_offer().position(|record| record.showtime == showtime.id()).unwrap_or_default();
     let records = event.on_offer().skip(position.saturating_sub(DATES_MAX / 2)).take(DATES_MAX);
     let dates = records.map(|record| (record.showtime.to_string(), moment(record.starts_at, event.zone(record.venue))));
-    let (dates, is_canceled) = (dates.collect(), showtime.terms().cancellation.is_some());
+    let dates = dates.collect();
+    let is_canceled = showtime.terms().cancellation.is_some();
     // If the query fails, the link stays, and its page reports the failure.
     let has_pricing = app.ctx.level.supports(Feature::Pricing).await.unwrap_or(true);
     Some(PerformanceNav { show: show(&showtime, Some(&event)), is_canceled, has_pricing, dates })

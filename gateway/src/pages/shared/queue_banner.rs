@@ -85,8 +85,8 @@ async fn load_queue_status(
     let Some(ticket) = ticket else { return Ok(None) };
     Ok(match (ticket.state, queue_position(ticket, &status.view)) {
         (TicketState::Waiting, Some(place)) => {
-            let (paused, full) =
-                (status.view.state == QueueState::Paused, showtime_context::available_count(&status.view) == 0);
+            let paused = status.view.state == QueueState::Paused;
+            let full = showtime_context::available_count(&status.view) == 0;
             Some(Turn::Waiting { show, place, paused, full })
         }
         (TicketState::Prequeue | TicketState::Waiting, _) => Some(Turn::Before { show }),

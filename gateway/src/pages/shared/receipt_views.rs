@@ -33,7 +33,8 @@ pub(crate) async fn add_receipts(
     base: String,
     zone: Option<&str>,
 ) {
-    let (app, rejected) = (visit.app.clone(), visit.details.ticket.receipts.take());
+    let app = visit.app.clone();
+    let rejected = visit.details.ticket.receipts.take();
     if !app.ctx.pricing_options(showtime).await.is_ok_and(|options| options.tax.is_some()) {
         return;
     }
@@ -42,7 +43,8 @@ pub(crate) async fn add_receipts(
         return;
     }
     let mut view = rejected.unwrap_or_default();
-    (view.base, view.rows) = (base, found.receipts.iter().map(|(receipt, _)| row(receipt, zone)).collect());
+    view.base = base;
+    view.rows = found.receipts.iter().map(|(receipt, _)| row(receipt, zone)).collect();
     view.can_change = found.invoice.as_ref().is_none_or(|invoice| invoice.corrections < INVOICE_CORRECTIONS_MAX);
     if let Some(invoice) = found.invoice {
         let values = [invoice.billing.name, invoice.billing.address, invoice.billing.tax_id];
@@ -61,7 +63,8 @@ pub(crate) async fn add_receipts(
 
 /// `None` if there are no documents.
 pub(crate) fn journal_view(journal: &ReceiptJournal, language: Language) -> Option<Box<ReceiptJournalView>> {
-    let (period, mut view) = (&journal.period, Box::<ReceiptJournalView>::default());
+    let period = &journal.period;
+    let mut view = Box::<ReceiptJournalView>::default();
     view.query = format!("from={}&to={}", period.from, period.to);
     for (currency, total) in journal.totals() {
         view.totals.push((rate_text(total.rate, language), tax_columns(currency, &total).map(money)));

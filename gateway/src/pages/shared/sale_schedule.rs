@@ -31,7 +31,8 @@ pub(crate) fn open_tiers<'a>(
 
 impl Visit {
     pub(crate) async fn add_sale_schedule(&mut self, showtime: &Showtime, event: Option<&CachedEvent>) {
-        let (now, mut schedule) = (self.app.ctx.clock.now(), SaleSchedule::default());
+        let now = self.app.ctx.clock.now();
+        let mut schedule = SaleSchedule::default();
         let local = |at| moment(at, event.and_then(|it| it.zone(showtime.info.venue)));
         schedule.ends_at = event.and_then(CachedEvent::length).map(|length| local(showtime.starts_at() + length));
         if let Ok(Ok(options)) = timeout(TIMEOUT, showtime.options()).await {
@@ -79,7 +80,8 @@ impl Visit {
 
     /// Gives the rows of these passes their entry windows.
     pub(crate) async fn add_entry_windows(&mut self, showtime: &Showtime, passes: &[OrderPass]) {
-        let (options, schedule) = (showtime.options().await.unwrap_or_default(), showtime.schedule());
+        let options = showtime.options().await.unwrap_or_default();
+        let schedule = showtime.schedule();
         for (row, pass) in self.details.ticket.passes.rows.iter_mut().zip(passes) {
             let windows = pass.line.iter().flat_map(|line| options.windows_of(line.category));
             row.windows = windows

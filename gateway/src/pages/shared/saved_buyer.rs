@@ -30,7 +30,8 @@ impl SavedBuyer {
     pub(crate) fn read(headers: &HeaderMap, site: &Site) -> Option<Self> {
         let cookie = session::cookie(headers, COOKIE, site)?;
         let mut fields = cookie.split('.').map(|field| BASE64_URL_SAFE_NO_PAD.decode(field).ok());
-        let (name, email) = (String::from_utf8(fields.next()??).ok()?, String::from_utf8(fields.next()??).ok()?);
+        let name = String::from_utf8(fields.next()??).ok()?;
+        let email = String::from_utf8(fields.next()??).ok()?;
         let selection = fields.next().flatten().and_then(|bytes| codec::decode(&bytes).ok());
         let consent = fields.next().flatten().and_then(|bytes| codec::decode(&bytes).ok());
         Some(Self { name, email, selection, consent })

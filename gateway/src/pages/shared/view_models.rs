@@ -27,9 +27,11 @@ pub(crate) fn secs_until(at: Timestamp, now: Timestamp) -> u64 {
 
 /// The event, time and venue of a showtime. Without the cached event, the title and time zone are missing.
 pub(crate) fn show(showtime: &Showtime, cached_event: Option<&CachedEvent>) -> Show {
-    let (info, billing) = (&showtime.info, showtime.schedule());
+    let info = &showtime.info;
+    let billing = showtime.schedule();
     if info.room.is_some() {
-        let (title, starts_at) = (billing.venue.name.clone(), moment(billing.starts_at, None));
+        let title = billing.venue.name.clone();
+        let starts_at = moment(billing.starts_at, None);
         return Show { showtime: info.showtime.to_string(), event: None, title, starts_at, venue: None, city: None };
     }
     Show {
@@ -90,7 +92,8 @@ pub(crate) fn total(items: &[HoldItem]) -> Option<Money> {
 
 /// Seats and places with the prices that they have in a hold, or would have in a new one.
 pub(crate) fn items(places: &Places, hold: Option<HoldId>, showtime: &Showtime) -> Vec<HoldItem> {
-    let (layout, terms) = (&showtime.layout, showtime.terms());
+    let layout = &showtime.layout;
+    let terms = showtime.terms();
     let prices = hold.map_or(&*terms.prices, |hold| terms.prices_of(hold));
     let mut seats = places.seats.clone();
     seats.sort_by_cached_key(|&seat| seat_sort_key(layout, seat));
@@ -113,7 +116,8 @@ pub(crate) fn items(places: &Places, hold: Option<HoldId>, showtime: &Showtime) 
 
 /// Like [`items`], with the prices of an order's own lines.
 pub(crate) fn line_items(places: &Places, all: &OrderLines, layout: &Layout) -> Vec<HoldItem> {
-    let (mut lines, mut items) = (current_lines(places, all), Vec::new());
+    let mut lines = current_lines(places, all);
+    let mut items = Vec::new();
     lines.sort_by_cached_key(|line| line_sort_key(layout, line.spot));
     for item in lines.iter().filter_map(|line| line_item(layout, line.spot, line.price)) {
         match (items.last_mut(), item) {
@@ -154,7 +158,8 @@ pub(crate) fn current_total(order: &vestibule_engine::OrderView, all: Option<&Or
 
 /// The summary of an order's lines, without exchanged ones.
 pub(crate) fn priced_order(layout: &Layout, order: &vestibule_engine::OrderView, all: &OrderLines) -> PricedItems {
-    let (mut discount, mut lines) = (vestibule_engine::Money::zero(order.total.currency), Vec::new());
+    let mut discount = vestibule_engine::Money::zero(order.total.currency);
+    let mut lines = Vec::new();
     for line in all.lines.iter().filter(|line| !line.is_exchanged) {
         discount.amount += line.discount.amount;
         let listed = vestibule_engine::Money { amount: line.price.amount + line.discount.amount, ..line.price };
@@ -176,7 +181,8 @@ pub(crate) fn priced_items(
         .into_iter()
         .filter_map(|(line_id, price, name)| Some((line_item(layout, line_id, price)?, name)))
         .collect();
-    (priced.discount, priced.promo_code) = ((discount.amount > 0).then(|| money(discount)), promo_code);
+    priced.discount = (discount.amount > 0).then(|| money(discount));
+    priced.promo_code = promo_code;
     priced
 }
 
@@ -185,7 +191,8 @@ pub(crate) fn pass(pass: OrderPass, OrderWithShowtime { order, name, showtime }:
     // A pass that was sent to somebody else is shown like a used one: without a code, but not as refunded.
     let without_code = if pass.is_valid() { PassState::Used } else { PassState::Void };
     let OrderPass { pass, line, .. } = pass;
-    let (layout, terms) = (&showtime.layout, showtime.terms());
+    let layout = &showtime.layout;
+    let terms = showtime.terms();
     let prices = terms.prices_of(order.hold);
     let (seat, area, category) = match pass.spot {
         PassPlace::Seat(id) => (seat_name(layout, id), None, layout.index.category(id)),

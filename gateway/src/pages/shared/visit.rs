@@ -130,7 +130,8 @@ impl FromRequestParts<Arc<AppState>> for Visit {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, app: &Arc<AppState>) -> Result<Self, Problem> {
-        let (site, began) = (app.ctx.site(), Instant::now());
+        let site = app.ctx.site();
+        let began = Instant::now();
         let mut cookies = Vec::new();
         let mut session = Session::default();
         let caller = if parts.headers.contains_key(header::AUTHORIZATION) {

@@ -108,7 +108,9 @@ async fn serve_until(mut listener: Box<dyn AnyListener>, gateway: Gateway, mut s
         let io = FirstBytes::new(with_write_timeout(io, config.write_timeout));
         let protocol_known = io.flag();
         let io = FinalResponse::new(io, Arc::clone(&gateway.edge));
-        let (edge, router, carried) = (Arc::clone(&gateway.edge), router.clone(), connection.clone());
+        let edge = Arc::clone(&gateway.edge);
+        let router = router.clone();
+        let carried = connection.clone();
         let service = service_fn(move |mut request: Request<Incoming>| {
             if let Some(response) = edge.try_fast_path(&request, peer) {
                 return Either::Left(ready(Ok(response)));

@@ -107,8 +107,8 @@ impl Quota {
 impl AddressLimits {
     /// `salt` must be secret.
     pub(crate) fn new(per_minute: u32, failed_sign_ins_per_hour: u32, proxies: TrustedProxies, salt: u64) -> Self {
-        let (quota, guessed) =
-            (Quota::new("address", per_minute, salt), RateLimiter::new(LINK_GUESSES_PER_MINUTE, salt));
+        let quota = Quota::new("address", per_minute, salt);
+        let guessed = RateLimiter::new(LINK_GUESSES_PER_MINUTE, salt);
         let failed = (failed_sign_ins_per_hour > 0)
             .then(|| RateLimiter::with_window(Duration::from_secs(60 * 60), failed_sign_ins_per_hour, salt));
         let key_lookups = RateLimiter::new(KEY_LOOKUPS_PER_MINUTE, salt);
@@ -243,7 +243,8 @@ impl<'a> Charges<'a> {
             && let Some(address) =
                 peer_of(&request.extensions).and_then(|peer| limits.client_ip(peer, &request.headers))
         {
-            let (key, path) = (address_key(address), request.uri.path());
+            let key = address_key(address);
+            let path = request.uri.path();
             let failures = limits.failure_limiter(&request.method, path);
             if let Some(Err(QuotaExceeded { wait, .. })) = failures.map(|(limiter, _)| limiter.check(key)) {
                 if path != SIGN_IN_PAGE {
@@ -253,7 +254,8 @@ impl<'a> Charges<'a> {
             }
             if let Sender::Other(caller) = shops::identify(app, path, &request.headers, &limits.key_lookups, key).await
             {
-                (verified, self.failures) = (caller, failures.map(|(limiter, statuses)| (limiter, statuses, key)));
+                verified = caller;
+                self.failures = failures.map(|(limiter, statuses)| (limiter, statuses, key));
                 if let Some(wait) = limits.quota.take(key, cost, &mut self.address) {
                     limits.warn_if_proxy(address, &request.headers);
                     return Some(too_many_requests(app, wait, "rate limit exceeded for this address".to_owned()));

@@ -85,7 +85,8 @@ mod tests {
     fn only_entries_from_trusted_proxies_are_used() {
         let named = ["10.0.0.0/8", "2001:db8::7"];
         let of = |peer, lines: &[(&'static str, &str)]| sender(&named, peer, lines);
-        let (ours, theirs) = (Some("203.0.113.9".to_owned()), Some("198.51.100.4".to_owned()));
+        let ours = Some("203.0.113.9".to_owned());
+        let theirs = Some("198.51.100.4".to_owned());
         let xff = "x-forwarded-for";
         assert_eq!(of("198.51.100.4", &[(xff, "203.0.113.9")]), theirs, "the header of an untrusted peer is ignored");
         assert_eq!(of("10.0.0.1", &[(xff, "203.0.113.9")]), ours);

@@ -81,10 +81,8 @@ impl AccountService {
     }
 
     pub(super) async fn verify_account_password(&self, account: &Account, password: &str) -> Result<(), ServiceError> {
-        let (turn, key) = (
-            self.sessions.password_pool().turn()?,
-            AddressKey::of_mail(account.email.as_deref().ok_or(Denial::Credentials)?),
-        );
+        let turn = self.sessions.password_pool().turn()?;
+        let key = AddressKey::of_mail(account.email.as_deref().ok_or(Denial::Credentials)?);
         let is_attempt_allowed = extract_number(self.sessions.send_address_step(key, AddressStep::Try).await?)? == 1;
         turn.find(password, [account.password.clone().filter(|_| is_attempt_allowed)])
             .await?

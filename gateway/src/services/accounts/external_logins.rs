@@ -75,8 +75,8 @@ impl SsoService {
         next: &str,
         link_to: Option<Caller>,
     ) -> Result<(String, String), ServiceError> {
-        let ((provider, callback_url), secret) =
-            (self.login_provider(name)?, format!("{:032x}{:032x}", self.ctx.ids.draw(), self.ctx.ids.draw()));
+        let (provider, callback_url) = self.login_provider(name)?;
+        let secret = format!("{:032x}{:032x}", self.ctx.ids.draw(), self.ctx.ids.draw());
         let session = match link_to {
             Some(caller) => Some(self.sessions.require_recent_auth(caller).await.map(|own| (own.user, own.session))?),
             None => None,

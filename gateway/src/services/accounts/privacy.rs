@@ -187,7 +187,8 @@ impl AccountService {
         if needs_upgrade {
             is_complete &= self.ctx.level.supports(Feature::ErasureOfMentions).await?;
         }
-        let (mut all, is_delayed) = (0, !is_complete);
+        let mut all = 0;
+        let is_delayed = !is_complete;
         for group in groups {
             loop {
                 // The clock of this gateway may be a little behind log time.

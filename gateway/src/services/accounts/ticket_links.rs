@@ -36,7 +36,8 @@ impl AccountService {
     /// Emails an address the links of its orders and of the tickets sent to it. Returns whether all groups were
     /// searched. The response does not reveal whether there are any tickets.
     pub(crate) async fn email_ticket_links(&self, email: &str, language: Language) -> Result<bool, ServiceError> {
-        let (address, language) = (ExactAddress::of(&validation::parse_stored_email(email)?), language_code(language));
+        let address = ExactAddress::of(&validation::parse_stored_email(email)?);
+        let language = language_code(language);
         let key = quota_key("ticket search", address);
         self.notifications.require_email_relay(self.sessions.address_home_group(key).await?).await?;
         // An empty list only counts against the quota, so that a request beyond it costs no search.
@@ -70,7 +71,8 @@ impl AccountService {
     /// goes to the order's own address.
     pub(super) async fn prepare_closure_notices(&self, caller: Caller) -> Result<Vec<PendingNotice>, ServiceError> {
         let SignedIn { account, .. } = self.sessions.get_own_account(caller).await?;
-        let (found, language) = (self.list_all_own_tickets(caller).await?, account.wishes.language);
+        let found = self.list_all_own_tickets(caller).await?;
+        let language = account.wishes.language;
         if let Some(email) = account.confirmed() {
             let notice = AccountNotice::Closed(email.to_owned(), language, self.select_tickets(&found).await);
             return Ok(vec![(AddressKey::of_mail(email), notice)]);
@@ -121,7 +123,8 @@ impl AccountService {
         for (received, _) in &found.received {
             tickets.push((received.showtime, TicketRef::Transfer(received.order, received.transfer.number)));
         }
-        let (now, mut sorted) = (self.ctx.clock.now(), Vec::new());
+        let now = self.ctx.clock.now();
+        let mut sorted = Vec::new();
         for (showtime, ticket) in tickets {
             let starts_at = self.ctx.cache.showtime(showtime).await.map_or(now, |showtime| showtime.starts_at());
             sorted.push(((starts_at < now, starts_at.0.abs_diff(now.0)), ticket));

@@ -186,7 +186,9 @@ impl BackOfficeService {
         key: &OrderKey,
         group_cursor: OrderId,
     ) -> Result<(Vec<BoughtView>, OrderId), ServiceError> {
-        let (mut found, mut group_cursor, limit) = (Vec::new(), group_cursor, filter.limit as usize);
+        let mut found = Vec::new();
+        let mut group_cursor = group_cursor;
+        let limit = filter.limit as usize;
         for _ in 0..QUERIES_MAX {
             if found.len() >= limit || group_cursor.counter() == 0 {
                 break;

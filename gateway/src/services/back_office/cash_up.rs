@@ -108,7 +108,8 @@ impl CashUp {
 
     /// Builds an export table with one row for each entry.
     pub(crate) fn table(&self, language: Language) -> Table {
-        let (zone, mut words) = (time_zones::named(Some(&self.zone)), BTreeMap::<String, String>::new());
+        let zone = time_zones::named(Some(&self.zone));
+        let mut words = BTreeMap::<String, String>::new();
         let mut word = |key: String| {
             Cell::Text(words.entry(key).or_insert_with_key(|key| export_text("cash-up", key, language)).clone())
         };
@@ -157,7 +158,8 @@ impl BackOfficeService {
         let name = self.ctx.organisation_time_zone(organisation).await?.unwrap_or_else(|| "UTC".to_owned());
         let zone = time_zones::named(Some(&name));
         let begin = |day: Date| time_zones::instant(day.at(start_hour as i8, 0, 0, 0), &zone);
-        let (now, today) = (self.ctx.clock.now(), time_zones::day(self.ctx.clock.now(), &zone));
+        let now = self.ctx.clock.now();
+        let today = time_zones::day(self.ctx.clock.now(), &zone);
         let day = day.or(today.yesterday().ok().filter(|_| begin(today) > Some(now))).unwrap_or(today);
         let Some((from, until)) = begin(day).zip(day.tomorrow().ok().and_then(begin)) else {
             return Err(out_of_bounds("day", "must be between 1971 and 9998"));

@@ -46,7 +46,8 @@ pub(crate) fn debt_totals(debts: &[Debt]) -> Vec<Amounts> {
 impl BackOfficeService {
     /// Every debt of the caller's organisation, by order.
     pub(crate) async fn list_debts(&self, caller: Caller) -> Result<Vec<Debt>, ServiceError> {
-        let (organisation, mut all) = (caller.organiser()?.organisation()?, Vec::new());
+        let organisation = caller.organiser()?.organisation()?;
+        let mut all = Vec::new();
         let groups = stream::iter(self.ctx.organisation_groups(organisation).await?);
         let mut groups = groups.map(|group| self.debts_in_group(group, organisation)).buffered(CONCURRENCY);
         while let Some(more) = groups.try_next().await? {

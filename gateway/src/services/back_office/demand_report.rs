@@ -108,7 +108,9 @@ impl DemandReport {
     }
 
     fn row(&self) -> Vec<Cell> {
-        let (info, demand, steps) = (&self.showtime.info, &self.demand, self.steps());
+        let info = &self.showtime.info;
+        let demand = &self.demand;
+        let steps = self.steps();
         let number = |count: Option<u64>| match count.and_then(|count| i64::try_from(count).ok()) {
             Some(count) => Cell::Number(count),
             None => Cell::Text(String::new()),

@@ -106,7 +106,8 @@ pub(crate) fn ledger_line_reference(line: &LedgerLine) -> String {
 
 /// A bounce or a counter-entry has the opposite sign, so it reduces the sum that its first line increased.
 fn line_totals(line: &LedgerLine) -> Totals {
-    let (amount, zero) = (line.amount.amount, Totals::default());
+    let amount = line.amount.amount;
+    let zero = Totals::default();
     match line.kind {
         TransactionKind::Payment => Totals { gross: amount, ..zero },
         TransactionKind::Refund => Totals { refunded: -amount, ..zero },
@@ -140,9 +141,11 @@ impl Ledger {
 
     /// Builds an export table with the same labels as the page.
     pub(crate) fn table(&self, language: Language) -> Table {
-        let (zone, mut words) = (time_zones::named(Some(&self.zone)), BTreeMap::new());
+        let zone = time_zones::named(Some(&self.zone));
+        let mut words = BTreeMap::new();
         let rows = self.lines.iter().map(|line| {
-            let (local, kind) = (time_zones::local(line.at, &zone).unwrap_or_default(), ledger_line_kind(line));
+            let local = time_zones::local(line.at, &zone).unwrap_or_default();
+            let kind = ledger_line_kind(line);
             let sums = ledger_columns(line_totals(line), line.amount.currency);
             let title = self.titles.get(&line.showtime).cloned().unwrap_or_else(|| line.showtime.to_string());
             let texts = [
@@ -223,7 +226,8 @@ impl BackOfficeService {
         until: Timestamp,
     ) -> Result<Vec<LedgerLine>, ServiceError> {
         let of_group = async |group| {
-            let (mut filter, mut lines) = (LedgerFilter { organisation, from, until, before: None }, Vec::new());
+            let mut filter = LedgerFilter { organisation, from, until, before: None };
+            let mut lines = Vec::new();
             loop {
                 let (page, next) = self.ctx.cluster.ledger(group, filter).await?;
                 lines.extend(page);

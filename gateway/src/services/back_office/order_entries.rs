@@ -83,7 +83,8 @@ impl PricedOrder<'_> {
     }
 
     fn payment_entries(&self, totals: Totals) -> Vec<Entry> {
-        let (mut payments, price) = (self.movements(false, totals.gross), self.sold_value());
+        let mut payments = self.movements(false, totals.gross);
+        let price = self.sold_value();
         // The sale is dated by the payment that completed it, and takes its price out of that payment.
         let mut paid = 0_i64;
         let completing = payments.iter().position(|&(_, amount)| amount == self.order.total.amount).or_else(|| {
@@ -156,7 +157,9 @@ impl PricedOrder<'_> {
         {
             return None;
         }
-        let (mut shares, mut left, mut at) = (vec![BTreeMap::<_, Share>::new(); payouts.len()], payouts.to_vec(), 0);
+        let mut shares = vec![BTreeMap::<_, Share>::new(); payouts.len()];
+        let mut left = payouts.to_vec();
+        let mut at = 0;
         let parts = self
             .recorded
             .iter()
@@ -165,10 +168,13 @@ impl PricedOrder<'_> {
         for (category, Share { seats, mut amount }) in parts {
             while amount > *left.get(at)? {
                 shares[at].entry(category).or_default().amount += left[at];
-                (amount, at) = (amount - left[at], at + 1);
+                amount = amount - left[at];
+                at = at + 1;
             }
             let share = shares[at].entry(category).or_default();
-            (share.amount, share.seats, left[at]) = (share.amount + amount, share.seats + seats, left[at] - amount);
+            share.amount = share.amount + amount;
+            share.seats = share.seats + seats;
+            left[at] = left[at] - amount;
         }
         Some(shares)
     }

@@ -61,7 +61,8 @@ impl BackOfficeService {
         let categories: Vec<usize> = showtime.layout.map.seats().map(|seat| seat.category.0.into()).collect();
         let organisation = showtime.info.organisation;
         let mut filter = OrderFilter { organisation, showtime: Some(id), limit: PAGE_LEN, ..OrderFilter::default() };
-        let (mut report, now) = (RevenueReport { showtime, entries: Vec::new() }, self.ctx.clock.now());
+        let mut report = RevenueReport { showtime, entries: Vec::new() };
+        let now = self.ctx.clock.now();
         for _ in 0..PAGES_MAX {
             let (orders, next) = self.ctx.cluster.orders(id.group(), filter.clone()).await?;
             // Read the prices after the orders, so that they cover every order.
@@ -127,8 +128,9 @@ fn entries_at_line_prices(
     now: Timestamp,
 ) -> Vec<(Entry, String)> {
     // Each combination of category, price and ticket type is counted like a category of its own.
-    let (mut groups, mut sold, mut returned) =
-        (Vec::<(usize, Money, &str)>::new(), SeatCounts::new(), SeatCounts::new());
+    let mut groups = Vec::<(usize, Money, &str)>::new();
+    let mut sold = SeatCounts::new();
+    let mut returned = SeatCounts::new();
     let mut recorded: Vec<_> = refunds.iter().map(|it| (it.0, SeatCounts::new())).collect();
     for line in lines.iter().filter(|line| !line.is_exchanged) {
         let group = (usize::from(line.category.0), line.price, line.type_name.as_str());

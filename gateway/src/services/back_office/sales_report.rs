@@ -115,7 +115,8 @@ impl BackOfficeService {
         let days = days_until(self.ctx.clock.now(), &zone)?;
         let (found, worth) = self.sales_with_revenue(&showtime, days.iter().map(|(_, at)| *at).collect()).await?;
         let sold = found.sold.into_iter().zip(worth).filter_map(|(sold, revenue)| {
-            let (day, category) = (days.get(sold.day as usize)?.0, usize::from(sold.category.0));
+            let day = days.get(sold.day as usize)?.0;
+            let category = usize::from(sold.category.0);
             Some(DailySales { day, channel: sold.channel, category, quantity: sold.quantity, revenue })
         });
         // The shard counts part payments as due for refund, under the day and channel of their orders.
@@ -158,7 +159,8 @@ impl BackOfficeService {
             return Ok(takings);
         }
         // The cluster is being upgraded, so no price has changed yet.
-        let (sales, terms) = (self.ctx.cluster.sales(showtime.id(), begins).await?, showtime.terms());
+        let sales = self.ctx.cluster.sales(showtime.id(), begins).await?;
+        let terms = showtime.terms();
         let worth = sales.sold.iter().map(|sold| {
             let price = terms.prices.get(usize::from(sold.category.0)).map_or(0, |price| price.amount);
             let amount = price.saturating_mul(i64::try_from(sold.quantity).unwrap_or(i64::MAX));
@@ -208,7 +210,8 @@ impl BackOfficeService {
             limit: PAGE_LEN,
             ..OrderFilter::default()
         };
-        let (mut list, mut is_complete) = (Vec::new(), false);
+        let mut list = Vec::new();
+        let mut is_complete = false;
         for _ in 0..QUERIES_MAX {
             let (mut orders, next) = self.ctx.cluster.orders(id.group(), filter.clone()).await?;
             if is_cancelled {
@@ -248,9 +251,11 @@ impl BackOfficeService {
                 .iter()
                 .map(|it| (it.order, (count_ticket_types(&it.lines), it.promo_code.clone().unwrap_or_default())))
                 .collect();
-            list.iter_mut().for_each(|guest| {
-                (guest.ticket_types, guest.promo_code) = types.remove(&guest.order).unwrap_or_default()
-            });
+            for guest in &mut list {
+                let (ticket_types, promo_code) = types.remove(&guest.order).unwrap_or_default();
+                guest.ticket_types = ticket_types;
+                guest.promo_code = promo_code;
+            }
         }
         // Sorted outside the async workers: a long list would hold up other requests.
         let list = self.ctx.file_pool.run(move || {
@@ -278,7 +283,8 @@ impl BackOfficeService {
 
     /// How many tickets of each order were scanned, whether or not their holders have left again.
     pub(crate) async fn count_check_ins(&self, id: ShowtimeId) -> Result<BTreeMap<OrderId, i64>, ServiceError> {
-        let (mut all, mut next) = (BTreeMap::new(), Some(0));
+        let mut all = BTreeMap::new();
+        let mut next = Some(0);
         while let Some(from) = next {
             let page = self.ctx.cluster.check_in_counts(id, from).await?;
             all.extend(page.0.into_iter().map(|(order, count)| (order, i64::from(count))));

@@ -38,7 +38,8 @@ impl Totals {
     pub(super) fn of_order(order: &OrderView) -> Self {
         let owed = order.refund_due.amount;
         let unallocated = if order.state == OrderState::PendingPayment { owed } else { 0 };
-        let (gross, refunded) = (order.captured.amount, order.refunded.amount);
+        let gross = order.captured.amount;
+        let refunded = order.refunded.amount;
         Self { gross, refunded, refund_due: owed - unallocated, unallocated, withdrawn: 0 }
     }
 
@@ -87,7 +88,8 @@ impl BackOfficeService {
         id: ShowtimeId,
     ) -> Result<(Box<Report>, Amounts), ServiceError> {
         let report = self.sales.get_showtime_report(caller, id).await?;
-        let (owed, mut unallocated) = (report.refund_due.amount, 0_i64);
+        let owed = report.refund_due.amount;
+        let mut unallocated = 0_i64;
         if owed > 0 && report.orders.get(&OrderState::PendingPayment).is_some_and(|count| *count > 0) {
             let (_, showtime) = self.ctx.get_own_showtime(caller, id).await?;
             for order in self.ctx.list_pending_orders(&showtime).await? {
@@ -96,7 +98,8 @@ impl BackOfficeService {
         }
         // A part payment may have arrived between the two reads.
         let unallocated = unallocated.min(owed);
-        let (gross, refunded) = (report.captured.amount, report.refunded.amount);
+        let gross = report.captured.amount;
+        let refunded = report.refunded.amount;
         let totals = Totals { gross, refunded, refund_due: owed - unallocated, unallocated, withdrawn: 0 };
         let amounts = totals.amounts(report.captured.currency);
         Ok((report, amounts))

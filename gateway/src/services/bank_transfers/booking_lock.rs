@@ -27,7 +27,8 @@ pub(super) struct BookingLock {
 impl BankTransferService {
     /// Waits for the lock, for at most half of the request's time.
     pub(super) async fn lock_bookings(&self, organisation: OrganisationId) -> Result<BookingLock, ServiceError> {
-        let (deadline, mut pause) = (Instant::now() + self.ctx.config.request_timeout / 2, RETRY_PAUSE_MIN);
+        let deadline = Instant::now() + self.ctx.config.request_timeout / 2;
+        let mut pause = RETRY_PAUSE_MIN;
         let begin = Task::BookStatement.begin(organisation, None, vec![JobOption::Exclusive])?;
         while Instant::now() < deadline {
             // The lock is no change for the audit log.

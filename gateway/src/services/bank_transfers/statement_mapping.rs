@@ -39,7 +39,8 @@ pub(crate) fn parse_mapping<'a>(parameter: impl Fn(&str) -> &'a str) -> Result<M
         let error = || out_of_bounds(name, format!("expected {expected}"));
         Some(text).filter(|text| !text.is_empty()).map(|text| parse(text).ok_or_else(error)).transpose()
     }
-    let (mut mapping, named) = (Mapping::default(), |name| (name, parameter(name)));
+    let mut mapping = Mapping::default();
+    let named = |name| (name, parameter(name));
     for (name, column) in columns(&mut mapping) {
         let number = |text: &str| text.parse().ok().filter(|&number| number <= COLUMN_MAX);
         *column = optional(named(name), &format!("a column number from 1 to {COLUMN_MAX}, or 0 for none"), number)?;

@@ -189,7 +189,8 @@ impl Matcher {
         line: &mut StatementLine,
         file: &BTreeSet<String>,
     ) -> Result<StatementLineStatus, ReviewReason> {
-        let (entry, bookings) = (&line.entry, self.bookings.get(&line.id).cloned().unwrap_or_default());
+        let entry = &line.entry;
+        let bookings = self.bookings.get(&line.id).cloned().unwrap_or_default();
         let booked: Vec<_> = bookings.iter().filter(|it| !it.is_reversed).map(|it| it.order).collect();
         let mut views: Vec<_> = entry.orders.iter().filter_map(|&order| self.view(order)).collect();
         line.orders = views.iter().map(|view| view.order.order).collect();
@@ -246,8 +247,10 @@ impl Matcher {
     fn is_date_certain(&self, entry: &Entry, order: &OrderView) -> bool {
         // The bank may be in another time zone than the organisation.
         let days = |at: Timestamp| [&self.zone, &TimeZone::UTC].map(|zone| time_zones::day(at, zone));
-        let ([placed, placed_utc], [today, today_utc]) = (days(order.placed_at), days(self.now));
-        let (first, last) = (placed.min(placed_utc), today.max(today_utc));
+        let [placed, placed_utc] = days(order.placed_at);
+        let [today, today_utc] = days(self.now);
+        let first = placed.min(placed_utc);
+        let last = today.max(today_utc);
         match entry.swapped_day {
             Some(swapped) => (first..=last).contains(&entry.day) && !(first..=last).contains(&swapped),
             None => (first.saturating_sub(BACKDATED_DAYS_MAX.days())..=last).contains(&entry.day),
@@ -283,7 +286,8 @@ impl Matcher {
         let outstanding = outstanding_amount(order);
         if outstanding > 0 && share.amount.currency == order.total.currency {
             if share.amount.amount >= outstanding {
-                (order.state, order.refund_due.amount) = (OrderState::Completed, share.amount.amount - outstanding);
+                order.state = OrderState::Completed;
+                order.refund_due.amount = share.amount.amount - outstanding;
             } else {
                 order.refund_due.amount += share.amount.amount;
             }

@@ -119,7 +119,8 @@ impl BankTransferService {
         if deadline.is_none() && !self.payments.get_order_transactions(id).await?.dealings.awaits_transfer {
             return Err(out_of_bounds("method", "this sale takes no transfers now"));
         }
-        let (user, pay_by) = (loaded.order.user, deadline.unwrap_or(loaded.order.pay_by));
+        let user = loaded.order.user;
+        let pay_by = deadline.unwrap_or(loaded.order.pay_by);
         // The command is idempotent, so it needs no idempotency key.
         let submit = |command| self.ctx.cluster.shard(id.group(), RequestId(self.ctx.ids.draw()), command);
         let send = async || {
@@ -150,7 +151,8 @@ impl BankTransferService {
     ) -> Result<WriteResult<()>, ServiceError> {
         let (OrderWithShowtime { order, showtime, .. }, _) = self.ctx.get_organisation_order(caller, id).await?;
         let cached_event = self.ctx.cached_event(showtime.info.event).await?;
-        let (zone, starts_at) = (time_zones::named(cached_event.zone(showtime.info.venue)), showtime.starts_at());
+        let zone = time_zones::named(cached_event.zone(showtime.info.venue));
+        let starts_at = showtime.starts_at();
         let pay_by = time_zones::instant(day.at(23, 59, 0, 0), &zone)
             .map(|end| end.min(starts_at))
             .filter(|pay_by| *pay_by >= order.pay_by && day <= time_zones::day(starts_at, &zone))
@@ -323,7 +325,8 @@ impl BankTransferService {
         key: &IdempotencyKey,
         command: ShardCommand,
     ) -> Result<WriteResult<OrderWithShowtime>, ServiceError> {
-        let (order, request) = (loaded.order.order, key.request_id(&*self.ctx.ids, caller.user));
+        let order = loaded.order.order;
+        let request = key.request_id(&*self.ctx.ids, caller.user);
         self.report_manual_transaction(caller, loaded, self.ctx.cluster.shard(order.group(), request, command).await?)
     }
 
@@ -333,7 +336,8 @@ impl BankTransferService {
         loaded: OrderWithShowtime,
         applied: Applied,
     ) -> Result<WriteResult<OrderWithShowtime>, ServiceError> {
-        let (order, written) = (loaded.order.order, applied.into_write_result(None, extract_recorded_order)?);
+        let order = loaded.order.order;
+        let written = applied.into_write_result(None, extract_recorded_order)?;
         tracing::info!(event = "manual_transaction_recorded", %order, by = %caller.user, "manual transaction recorded");
         self.payments.expedite_refund(&written.value);
         Ok(written.map(|order| OrderWithShowtime { order, ..loaded }))

@@ -27,7 +27,8 @@ impl CatalogueService {
         file: Option<Bytes>,
     ) -> Result<WriteResult<()>, ServiceError> {
         let organiser = caller.organiser()?;
-        let (by, organisation) = (organiser.user, organiser.organisation()?);
+        let by = organiser.user;
+        let organisation = organiser.organisation()?;
         let mut picture = self.prepare_picture(file).await?;
         // A logo is never shown large.
         if let Some(picture) = &mut picture {

@@ -42,7 +42,8 @@ impl CatalogueService {
     ) -> Result<WriteResult<(EventId, u64)>, ServiceError> {
         let organiser = caller.organiser()?;
         check_event_details(&details)?;
-        let (by, organisation) = (organiser.user, organiser.organisation()?);
+        let by = organiser.user;
+        let organisation = organiser.organisation()?;
         let command = DirectoryCommand::CreateEvent(CreateEvent { by, organisation, details });
         self.ctx.cluster.directory(key.request_id(&*self.ctx.ids, by), command).await?.into_write_result(
             None,

@@ -89,7 +89,8 @@ pub(crate) const ACCOUNTING_FIELDS: &[(&str, ProfileFieldKind)] = &[
 impl ProfileFieldKind {
     /// Validates and normalises a value for storage. An empty value clears the field.
     pub(crate) fn validate(self, name: &str, text: &str) -> Result<String, ServiceError> {
-        let (text, refuse) = (text.trim(), |reason: &str| Err(out_of_bounds(name, reason)));
+        let text = text.trim();
+        let refuse = |reason: &str| Err(out_of_bounds(name, reason));
         if text.chars().count() > PROFILE_TEXT_LEN_MAX {
             return refuse("must be at most 1,000 characters");
         }
@@ -199,7 +200,8 @@ impl CatalogueService {
         OwnEvent { id, .. }: OwnEvent,
         minutes: &str,
     ) -> Result<(), ServiceError> {
-        let (event, now) = (self.ctx.event_cache.refresh(&self.ctx.cluster, id).await?, self.ctx.clock.now());
+        let event = self.ctx.event_cache.refresh(&self.ctx.cluster, id).await?;
+        let now = self.ctx.clock.now();
         for record in event.on_offer() {
             let end = running_time::end_of(record.starts_at, running_time::stated(Some(minutes)));
             if end.max(now) < event.end_of(record.starts_at)
@@ -252,7 +254,8 @@ impl CatalogueService {
             )
             .await?;
         }
-        let (by, of) = (organiser.user, ProfileOf::Organisation(organisation));
+        let by = organiser.user;
+        let of = ProfileOf::Organisation(organisation);
         if let Some(limit) = texts.get("counterLimit") {
             audit_notes::change(
                 "counter-limit",
@@ -263,8 +266,8 @@ impl CatalogueService {
         if !texts.contains_key("timeZone") {
             return self.update_profile(by, key, of, texts).await;
         }
-        let (request, first) =
-            (key.request_id(&*self.ctx.ids, by), FirstCommand::ChangeProfile(ChangeProfile { by, of, texts }));
+        let request = key.request_id(&*self.ctx.ids, by);
+        let first = FirstCommand::ChangeProfile(ChangeProfile { by, of, texts });
         self.evict_after(
             self.ctx.change_document_details(organisation, DocumentScope::Organisation, request, first).await?,
         )
@@ -308,15 +311,16 @@ impl CatalogueService {
         venue: VenueId,
         change: VenueChange,
     ) -> Result<Option<(Option<String>, AmendVenue)>, ServiceError> {
-        let ((before, profile), VenueChange { name, city, texts, .. }) =
-            (self.get_own_venue(caller, venue).await?, change.clone());
+        let (before, profile) = self.get_own_venue(caller, venue).await?;
+        let VenueChange { name, city, texts, .. } = change.clone();
         let zone = change.time_zone.as_deref().map(time_zone).transpose()?;
         if zone.is_none() || zone == before.time_zone {
             return Ok(None);
         }
         check_name("name", name.as_deref().unwrap_or_default())?;
         check_line("city", city.as_deref().unwrap_or_default())?;
-        let (expected_digest, texts) = (Some(venue_digest(&before, &profile)), validate(VENUE_PROFILE_FIELDS, &texts)?);
+        let expected_digest = Some(venue_digest(&before, &profile));
+        let texts = validate(VENUE_PROFILE_FIELDS, &texts)?;
         Ok(Some((
             before.time_zone,
             AmendVenue { by: caller.user, venue, expected_digest, name, city, time_zone: zone, texts },

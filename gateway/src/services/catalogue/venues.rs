@@ -101,7 +101,8 @@ fn parse_seat_list(file: &[u8], answers: &Answers) -> Result<VenueFile, Error> {
         Err(_) => (None, list.problems),
     };
     let plan = Some(RawValue::from_string(list.plan)?);
-    let (prices, ticket_types) = (list.prices, list.ticket_types);
+    let prices = list.prices;
+    let ticket_types = list.ticket_types;
     Ok(VenueFile { map, prices, ticket_types, problems, warnings: list.warnings, questions: list.questions, plan })
 }
 
@@ -146,7 +147,8 @@ impl CatalogueService {
         map: Arc<SeatMap>,
     ) -> Result<WriteResult<(VenueId, u32)>, ServiceError> {
         let organiser = caller.organiser()?;
-        let (by, organisation) = (organiser.user, organiser.organisation()?);
+        let by = organiser.user;
+        let organisation = organiser.organisation()?;
         let NewVenue { name, city, country, time_zone } = new;
         let request = key.request_id(&*self.ctx.ids, by);
         let create = DirectoryCommand::CreateVenue(CreateVenue { by, organisation, name, city, country, map });

@@ -30,10 +30,12 @@ impl CheckInService {
     async fn read_offline_list(&self, ids: Vec<ShowtimeId>) -> Result<Arc<TaggedBody>, ServiceError> {
         let key = |(number, key): (u8, &[u8])| OfflineKeyBody { number, public_key: BASE64_STANDARD.encode(key) };
         let keys = self.verifier().await?.public_keys().map(key).collect();
-        let (mut showtimes, mut windows) = (Vec::with_capacity(ids.len()), Vec::new());
+        let mut showtimes = Vec::with_capacity(ids.len());
+        let mut windows = Vec::new();
         for id in ids {
             // This comes before the passes, so that guests of an ended window never count for the next one.
-            let (details, showtime) = (self.ctx.cluster.pricing_details(id).await?, self.ctx.cache.showtime(id).await?);
+            let details = self.ctx.cluster.pricing_details(id).await?;
+            let showtime = self.ctx.cache.showtime(id).await?;
             windows.extend(OfflineWindowBody::list(id, &details, &showtime.layout.map));
             showtimes.push(self.read_listed_passes(id).await?);
         }
@@ -42,14 +44,16 @@ impl CheckInService {
     }
 
     async fn read_listed_passes(&self, id: ShowtimeId) -> Result<OfflineShowtimeBody, ServiceError> {
-        let (mut encoder, mut from) = (PassEncoder::default(), 0);
+        let mut encoder = PassEncoder::default();
+        let mut from = 0;
         for _ in 0..QUERIES_MAX {
             let page = self.ctx.cluster.pass_page(id, from).await?.ok_or_else(no_such_showtime)?;
             for ListedPass { order, spot: line_id, generation, state, is_inside, ticket_type, .. } in page.passes {
                 encoder.push(order.counter(), line_id.0, status(ticket_type, generation, state, is_inside))?;
             }
             let Some(next) = page.next else {
-                let (showtime_id, canceled) = (id.to_string(), page.is_cancelled);
+                let showtime_id = id.to_string();
+                let canceled = page.is_cancelled;
                 // The types are read last, so that they include the type of every pass.
                 let types = self.ctx.cluster.pricing_options(id).await?.types.into_iter();
                 let mut types: Vec<_> = types.map(|it| (it.name, it.condition)).collect();

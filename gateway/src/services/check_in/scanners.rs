@@ -38,7 +38,8 @@ impl CheckInService {
         if matches!(caller.via, AuthSource::Key(_)) {
             return Err(ServiceError::WrongRole("an API key cannot create other keys: pair scanners as a member"));
         }
-        let (door, now) = (parse_door(door)?.to_owned(), self.ctx.clock.now());
+        let door = parse_door(door)?.to_owned();
+        let now = self.ctx.clock.now();
         let expires_at = scanner_key_expiry(
             showtime.starts_at() + self.ctx.cached_event(showtime.info.event).await?.length().unwrap_or_default(),
             now,
@@ -50,7 +51,8 @@ impl CheckInService {
             redirect_uris: Vec::new(),
             ends_at: expires_at,
         };
-        let (organisation, request) = (showtime.info.organisation, key.step(&format!("scanner {id}")));
+        let organisation = showtime.info.organisation;
+        let request = key.step(&format!("scanner {id}"));
         let (key_id, key) = self.organisations.add_api_key(caller, organisation, params, &request).await?;
         let mut fragment = form_urlencoded::Serializer::new(String::new());
         let fragment = fragment.append_pair("key", &key).append_pair("door", &door).finish();
@@ -61,7 +63,8 @@ impl CheckInService {
     /// The devices whose keys have not expired, sorted by door.
     pub(crate) async fn list_scanners(&self, caller: Caller, id: ShowtimeId) -> Result<Vec<Scanner>, ServiceError> {
         let organisation = self.ctx.get_own_showtime(caller, id).await?.1.info.organisation;
-        let (keys, now) = (self.ctx.cluster.team(organisation).await?.keys, self.ctx.clock.now());
+        let keys = self.ctx.cluster.team(organisation).await?.keys;
+        let now = self.ctx.clock.now();
         let mut ids = self.ctx.cache.former_ids(id).await?;
         ids.push(id);
         let mut scanners: Vec<_> = keys

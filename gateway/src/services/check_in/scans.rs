@@ -79,7 +79,8 @@ impl CheckInService {
             // Pass ids can be guessed, so a paired device must present signed codes.
             caller.require_scope(Scope::Door)?;
         }
-        let (verifier, is_small) = (self.verifier().await?, inputs.len() <= INLINE_SCANS_MAX);
+        let verifier = self.verifier().await?;
+        let is_small = inputs.len() <= INLINE_SCANS_MAX;
         let verify = move || inputs.iter().map(|input| verify_scan(&verifier, input)).collect::<Result<Vec<_>, _>>();
         let verified = if is_small { verify() } else { self.ctx.blocking_pool.run(verify).await? }?;
 

@@ -38,7 +38,8 @@ impl CheckInService {
         id: ShowtimeId,
         text: &str,
     ) -> Result<Vec<FoundPass>, ServiceError> {
-        let (showtimes, text) = (self.admitted_showtimes(caller, id).await?, text.trim());
+        let showtimes = self.admitted_showtimes(caller, id).await?;
+        let text = text.trim();
         if !(TEXT_LEN_MIN..=TEXT_LEN_MAX).contains(&text.chars().count()) {
             return Err(out_of_bounds("q", format!("expected {TEXT_LEN_MIN} to {TEXT_LEN_MAX} characters")));
         }
@@ -50,7 +51,8 @@ impl CheckInService {
             },
             None => None,
         };
-        let (mut found, mut orders_left) = (Vec::new(), ORDERS_MAX);
+        let mut found = Vec::new();
+        let mut orders_left = ORDERS_MAX;
         for showtime in &showtimes {
             if text.contains('@') {
                 found.extend(self.find_received_passes(showtime, text).await?);
@@ -86,12 +88,14 @@ impl CheckInService {
     }
 
     async fn find_received_passes(&self, showtime: &Showtime, email: &str) -> Result<Vec<FoundPass>, ServiceError> {
-        let (cluster, address) = (&self.ctx.cluster, ExactAddress::of(email));
+        let cluster = &self.ctx.cluster;
+        let address = ExactAddress::of(email);
         let records = cluster.address_records(showtime.group(), address, Consistency::Linearizable).await?;
         let received = records.transfers.into_iter().filter(|it| it.showtime == showtime.id() && it.is_current);
         let mut found = Vec::new();
         for it in received.take(ORDERS_MAX) {
-            let (holder, all) = (PassHolder::Recipient(it.transfer.number), cluster.order_lines(it.order).await?);
+            let holder = PassHolder::Recipient(it.transfer.number);
+            let all = cluster.order_lines(it.order).await?;
             let mut lines = all.iter().flat_map(|all| &all.lines);
             let Some(line) = lines.find(|line| line.holder == holder && line.state.is_valid()) else { continue };
             found.extend(PassPlace::new(&showtime.layout, it.order, line.spot).map(|place| FoundPass {
@@ -112,7 +116,8 @@ impl CheckInService {
         seats: &[SeatId],
         limit: usize,
     ) -> Result<Vec<BoughtView>, ServiceError> {
-        let (mut found, mut before) = (Vec::new(), None);
+        let mut found = Vec::new();
+        let mut before = None;
         for _ in 0..QUERIES_MAX {
             if found.len() >= limit {
                 break;

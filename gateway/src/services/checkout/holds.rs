@@ -108,7 +108,8 @@ impl CheckoutService {
         ticket: QueueTicket,
         request: RequestId,
     ) -> Result<Applied, ServiceError> {
-        let (cluster, group) = (&self.ctx.cluster, hold.showtime.group());
+        let cluster = &self.ctx.cluster;
+        let group = hold.showtime.group();
         if let QueueTicket::Given(ticket) = ticket {
             return Ok(cluster.shard(group, request, ShardCommand::HoldSeats(hold.with_ticket(ticket))).await?);
         }

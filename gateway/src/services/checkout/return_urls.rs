@@ -41,7 +41,8 @@ impl CheckoutService {
                 format!("expected a percent-encoded URL of at most {RETURN_URL_LEN_MAX} bytes, with no fragment");
             return Err(out_of_bounds("returnUrl", reason));
         }
-        let (team, now) = (self.ctx.cluster.team(organisation).await?, self.ctx.clock.now());
+        let team = self.ctx.cluster.team(organisation).await?;
+        let now = self.ctx.clock.now();
         let mut allowed = team.keys.values().filter(|key| now < key.ends_at).flat_map(|key| &key.redirect_uris);
         if allowed.any(|uri| without_query(uri) == without_query(url)) {
             return Ok(());

@@ -35,7 +35,8 @@ impl CheckoutService {
         key: &IdempotencyKey,
     ) -> Result<WriteResult<String>, ServiceError> {
         self.get_order(caller, id).await?;
-        let (link_key, request) = (self.ctx.link_key().await?, key.request_id(&*self.ctx.ids, caller.user));
+        let link_key = self.ctx.link_key().await?;
+        let request = key.request_id(&*self.ctx.ids, caller.user);
         let command = match reissues_codes {
             true => ShardCommand::AmendOrder(Box::new(AmendOrder::new(id, OrderAmendment::RenewLinkAndCodes))),
             false => ShardCommand::RenewLink(RenewLink { order: id }),

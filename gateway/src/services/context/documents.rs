@@ -33,11 +33,16 @@ impl Context {
                 return Err(Refusal::NoSuchVenue.into());
             };
             let mut it = Box::<DocumentDetails>::default();
-            (it.title, it.starts_at) = (event.details.title, record.starts_at);
-            (it.venue, it.city, it.venue_zone) = (venue.name, venue.city, venue.time_zone);
+            it.title = event.details.title;
+            it.starts_at = record.starts_at;
+            it.venue = venue.name;
+            it.city = venue.city;
+            it.venue_zone = venue.time_zone;
             it.issue_zone = self.organisation_time_zone(record.organisation).await?;
-            (it.exemption_note, it.seller_address) =
-                tax.map(|it| (it.exemption_note.clone(), it.postal_address.clone())).unwrap_or_default();
+            if let Some(tax) = tax {
+                it.exemption_note.clone_from(&tax.exemption_note);
+                it.seller_address.clone_from(&tax.postal_address);
+            }
             Ok(it)
         })
     }

@@ -46,7 +46,8 @@ impl Context {
         &self,
         orders: &[OrderWithShowtime],
     ) -> Result<BTreeMap<OrderId, OrderLines>, ServiceError> {
-        let (mut groups, mut found) = (BTreeMap::<GroupId, Vec<OrderId>>::new(), BTreeMap::new());
+        let mut groups = BTreeMap::<GroupId, Vec<OrderId>>::new();
+        let mut found = BTreeMap::new();
         orders.iter().for_each(|it| groups.entry(it.showtime.group()).or_default().push(it.order.order));
         for (group, ids) in groups {
             found.extend(self.cluster.priced_orders(group, &ids).await?.into_iter().map(|it| (it.order, it)));

@@ -96,7 +96,8 @@ impl Context {
     /// have been unreachable for a long time are skipped.
     pub(crate) async fn get_buyer_holdings(&self, caller: Caller) -> Result<(BuyerHoldings, bool), ServiceError> {
         let user = caller.buyer()?;
-        let (mut all, mut is_complete) = (BuyerHoldings::default(), true);
+        let mut all = BuyerHoldings::default();
+        let mut is_complete = true;
         let groups = stream::iter(1..=self.cache.group_count().await?);
         let mut answers = groups.map(|group| self.cluster.holdings(GroupId(group), user)).buffered(GROUP_CONCURRENCY);
         while let Some(answer) = answers.next().await {
@@ -121,7 +122,8 @@ impl Context {
         let mut by_group: BTreeMap<GroupId, Vec<OrderId>> = BTreeMap::new();
         orders.into_iter().for_each(|order| by_group.entry(order.group()).or_default().push(order));
         let answers = stream::iter(by_group).map(|(group, orders)| self.cluster.shop_data(group, orders));
-        let (mut answers, mut all) = (answers.buffered(GROUP_CONCURRENCY), BTreeMap::new());
+        let mut answers = answers.buffered(GROUP_CONCURRENCY);
+        let mut all = BTreeMap::new();
         while let Some(answer) = answers.next().await {
             all.extend(answer?);
         }

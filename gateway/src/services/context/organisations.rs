@@ -49,7 +49,8 @@ impl Context {
         &self,
         organisation: OrganisationId,
     ) -> Result<Vec<EventId>, ServiceError> {
-        let (mut all, mut after) = (Vec::new(), None);
+        let mut all = Vec::new();
+        let mut after = None;
         loop {
             let organisation = Some(organisation);
             let filter = EventFilter { organisation, after, limit: EVENTS_PAGE_LEN, ..EventFilter::default() };

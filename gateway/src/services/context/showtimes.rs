@@ -65,7 +65,8 @@ impl Context {
         &self,
         id: ShowtimeId,
     ) -> Result<Vec<Arc<Showtime>>, ServiceError> {
-        let (mut found, mut open) = (Vec::new(), vec![id]);
+        let mut found = Vec::new();
+        let mut open = vec![id];
         while let Some(id) = open.pop() {
             for old in self.cluster.succession(id).await?.0 {
                 if found.len() == REPLACED_SALES_MAX {

@@ -38,7 +38,8 @@ impl IntoWriteResult for Applied {
         layout: Option<&Layout>,
         pick: impl FnOnce(Outcome) -> Result<T, Outcome>,
     ) -> Result<WriteResult<T>, ServiceError> {
-        let (replayed, index) = (self.replayed, self.position.index);
+        let replayed = self.replayed;
+        let index = self.position.index;
         let outcome = self
             .result
             .map_err(|refusal| ServiceError::refused(refusal, layout.map(|layout| &layout.index), replayed))?;

@@ -21,7 +21,8 @@ impl CounterService {
     }
 
     pub(crate) async fn list_shortfalls(&self, caller: Caller) -> Result<Vec<OrderAccount>, ServiceError> {
-        let (organisation, mut all) = (caller.organiser()?.organisation()?, Vec::new());
+        let organisation = caller.organiser()?.organisation()?;
+        let mut all = Vec::new();
         for group in self.ctx.organisation_groups(organisation).await? {
             all.extend(self.ctx.cluster.shortfalls(group, organisation).await?);
         }

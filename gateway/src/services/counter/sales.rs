@@ -88,7 +88,8 @@ impl CounterService {
         if let CounterPayment::Complimentary { reason } = &payment {
             validation::check_name("reason", reason)?;
         }
-        let (request, has_email) = (key.request_id(&*self.ctx.ids, caller.user), email.is_some());
+        let request = key.request_id(&*self.ctx.ids, caller.user);
+        let has_email = email.is_some();
         let is_complimentary = matches!(payment, CounterPayment::Complimentary { .. });
         let command = Box::new(SellAtCounter {
             hold,
@@ -101,8 +102,8 @@ impl CounterService {
             email,
             name: name.clone(),
         });
-        let (query, estimate) =
-            (ShardQuery::GivenAwayBySale(command.clone()), expected_total.amount * i64::from(is_complimentary));
+        let query = ShardQuery::GivenAwayBySale(command.clone());
+        let estimate = expected_total.amount * i64::from(is_complimentary);
         let given_away = self.given_away((hold.group(), request), query, estimate).await?.unwrap_or(0);
         let sale = Box::pin(async {
             // The order stores the reason, where an erasure reaches it.

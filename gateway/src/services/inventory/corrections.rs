@@ -73,7 +73,8 @@ impl Correction {
         };
         let seats = BTreeSet::from_iter(seats);
         map.change_seats(&seats, |it| {
-            (it.category, it.flags) = (category.unwrap_or(it.category), it.flags & !cleared | set)
+            it.category = category.unwrap_or(it.category);
+            it.flags = it.flags & !cleared | set;
         });
         Ok(seats)
     }
@@ -86,7 +87,8 @@ impl InventoryService {
         venue: VenueId,
         correction: Correction,
     ) -> Result<CheckedCorrection, ServiceError> {
-        let (organiser, cluster) = (caller.organiser()?, &self.ctx.cluster);
+        let organiser = caller.organiser()?;
+        let cluster = &self.ctx.cluster;
         let DirectoryAnswer::Venue(Some(current)) =
             cluster.ask_directory(&DirectoryQuery::Venue(venue), Consistency::Linearizable).await?
         else {
@@ -111,14 +113,17 @@ impl InventoryService {
         let changed: Vec<SeatId> = changed.map(|it| SeatId(it.1)).collect();
 
         let mut events = BTreeSet::new();
-        let (mut dates, mut conflicts, now) = (Vec::new(), Vec::new(), self.ctx.clock.now());
+        let mut dates = Vec::new();
+        let mut conflicts = Vec::new();
+        let now = self.ctx.clock.now();
         for record in settled_showtimes(&self.sales, current.organisation, venue).await?.into_iter().rev() {
             let is_recent = record.starts_at + Millis::from_secs(u64::from(LENGTH_MINUTES_MAX) * 60) > now;
             if !is_recent || !self.ctx.cached_event(record.event).await?.is_current(&record, now) {
                 continue;
             }
             // The tickets of a replaced sale stay valid, so its seats count too.
-            let (id, query) = (record.showtime, ShardQuery::Seats(record.showtime));
+            let id = record.showtime;
+            let query = ShardQuery::Seats(record.showtime);
             let (ShardAnswer::Seats(Some(view)), _) =
                 cluster.ask_shard(id.group(), &query, Consistency::Linearizable).await?
             else {
@@ -141,20 +146,22 @@ impl InventoryService {
         if dates.len() > DATES_MAX {
             return Err(out_of_bounds("venueId", format!("the venue has more than {DATES_MAX} current performances")));
         }
-        let (by, expected_version) = (organiser.user, Some(current.version));
+        let by = organiser.user;
+        let expected_version = Some(current.version);
         let update = UpdateVenue { by, venue, expected_version, name: None, city: None, country: None, map: Some(map) };
         Ok(CheckedCorrection { update, seats: seats.len(), dates, events, conflicts })
     }
 
     /// Refuses a correction that has conflicts.
     pub(crate) async fn correct_plan(&self, caller: Caller, checked: CheckedCorrection) -> Result<(), ServiceError> {
-        let (organisation, CheckedCorrection { update, dates, conflicts, .. }) =
-            (caller.organiser()?.organisation()?, checked);
+        let organisation = caller.organiser()?.organisation()?;
+        let CheckedCorrection { update, dates, conflicts, .. } = checked;
         if let Some((showtime, seats)) = conflicts.first() {
             let labels = showtime.layout.labels(&seats[..seats.len().min(20)]).join(", ");
             return Err(out_of_bounds("seats", format!("held or sold in {}: {labels}", showtime.id())));
         }
-        let (venue, options) = (update.venue, dates.iter().copied().map(JobOption::Showtime).collect());
+        let venue = update.venue;
+        let options = dates.iter().copied().map(JobOption::Showtime).collect();
         let begin = Task::CorrectPlan.begin(organisation, Some(FirstCommand::UpdateVenue(update)), options)?;
         self.ctx.begin_job(RequestId(self.ctx.ids.draw()), begin).await?.ok_or(CallError::Upgrading)?.outcome()?;
         self.ctx.cache.evict_layout(venue);

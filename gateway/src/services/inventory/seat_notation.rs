@@ -15,7 +15,8 @@ const SEATS_NAMED_MAX: usize = 1_000_000;
 pub(crate) fn parse_seats(text: &str, layout: &Layout) -> Result<Vec<SeatId>, ServiceError> {
     let refused =
         |line: &str, reason: &str| ServiceError::InvalidSeatList { line: line.to_owned(), reason: reason.to_owned() };
-    let (mut seats, mut named) = (BTreeSet::new(), 0);
+    let mut seats = BTreeSet::new();
+    let mut named = 0;
     for (index, line) in text.lines().map(str::trim).filter(|line| !line.is_empty()).enumerate() {
         if index == LINES_MAX {
             return Err(refused(line, &format!("there are more than {LINES_MAX} lines")));
@@ -40,8 +41,9 @@ pub(crate) fn parse_seats(text: &str, layout: &Layout) -> Result<Vec<SeatId>, Se
 /// Finds the seats that match a search text. If the text has no section, all sections are searched.
 pub(crate) fn find(text: &str, layout: &Layout) -> Vec<SeatId> {
     parse_seats(text, layout).unwrap_or_else(|_| {
-        let (text, mut rows, mut found) =
-            (strip_row_and_seat_words(&format!(", {text}")), layout.index.rows(), Vec::new());
+        let text = strip_row_and_seat_words(&format!(", {text}"));
+        let mut rows = layout.index.rows();
+        let mut found = Vec::new();
         let text = text.trim_start_matches([',', ' ']);
         for section in layout.map.sections.iter().filter(|_| text.contains(' ')) {
             let (spans, others) = rows.split_at(section.rows.len());
@@ -86,7 +88,8 @@ fn interpretations(line: &str, layout: &Layout) -> BTreeSet<Vec<SeatId>> {
         // Possibly an API seat label with different capitalisation.
         line = line.replace('-', " ");
     }
-    let (mut found, mut added) = (BTreeSet::new(), Vec::new());
+    let mut found = BTreeSet::new();
+    let mut added = Vec::new();
     let mut rows = layout.index.rows();
     for section in &layout.map.sections {
         let (spans, others) = rows.split_at(section.rows.len());
@@ -133,7 +136,8 @@ fn parse_in_row(text: &str, row: &SeatRow, first: SeatId) -> Option<Vec<SeatId>>
             continue;
         }
         let (from, to) = part.split_once('-')?;
-        let (from_position, to_position) = (position(from)?, position(to)?);
+        let from_position = position(from)?;
+        let to_position = position(to)?;
         match (from.parse::<u32>(), to.parse::<u32>()) {
             (Ok(from), Ok(to)) => {
                 let is_between =
@@ -240,7 +244,8 @@ mod tests {
         let mut row = |name: &str, numbers: &[&str]| {
             let seats = numbers.iter().map(|number| {
                 guid += 1;
-                let (number, guid) = ((*number).to_owned(), guid.to_string());
+                let number = (*number).to_owned();
+                let guid = guid.to_string();
                 Seat { number, x: guid.len() as i32, guid, y: 0, category: CategoryId(0), flags: 0 }
             });
             SeatRow { name: name.to_owned(), seats: seats.collect() }

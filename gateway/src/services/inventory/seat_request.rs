@@ -47,7 +47,8 @@ impl SeatRequest {
 
 /// Resolves seat labels to ids.
 pub(crate) fn seat_ids(labels: &[String], layout: &Layout) -> Result<Vec<SeatId>, ServiceError> {
-    let (mut seats, mut unknown) = (Vec::with_capacity(labels.len()), Vec::new());
+    let mut seats = Vec::with_capacity(labels.len());
+    let mut unknown = Vec::new();
     for label in labels {
         match layout.index.seat_id(label) {
             Some(seat) => seats.push(seat),

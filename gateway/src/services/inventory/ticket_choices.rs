@@ -12,9 +12,11 @@ pub(crate) fn ticket_types_by_line(
     choices: &[TicketChoice],
     layout: &Layout,
 ) -> Result<Vec<(LineId, TicketTypeId)>, ServiceError> {
-    let (mut types, mut assigned) = (Vec::new(), BTreeMap::<AreaId, u16>::new());
+    let mut types = Vec::new();
+    let mut assigned = BTreeMap::<AreaId, u16>::new();
     for choice in choices {
-        let (ticket_type, quantity) = (TicketTypeId(choice.ticket_type), choice.quantity.unwrap_or(1));
+        let ticket_type = TicketTypeId(choice.ticket_type);
+        let quantity = choice.quantity.unwrap_or(1);
         if quantity == 0 || quantity.saturating_add(types.len() as u32) > SEATS_PER_HOLD_MAX {
             let reason = format!("each quantity must be positive, and their sum at most {SEATS_PER_HOLD_MAX}");
             return Err(out_of_bounds("tickets", reason));

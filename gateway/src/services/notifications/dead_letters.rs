@@ -66,13 +66,15 @@ fn accumulate_sink(sum: &mut SinkView, view: &SinkView) {
     sum.waits_since = sum.waits_since.into_iter().chain(view.waits_since).min();
     sum.next_at = sum.next_at.into_iter().chain(view.next_at).min();
     sum.leased_until = sum.leased_until.max(view.leased_until);
-    (sum.parked, sum.given_up) = (sum.parked + view.parked, sum.given_up + view.given_up);
+    sum.parked = sum.parked + view.parked;
+    sum.given_up = sum.given_up + view.given_up;
 }
 
 impl NotificationService {
     pub(crate) async fn list_dead_letters(&self) -> Result<DeadLetters, ServiceError> {
         let of_group = async |group| (group, self.ctx.cluster.sinks(group, None, Consistency::AppliedMin(0)).await);
-        let (mut found, mut sums) = (DeadLetters::default(), BTreeMap::<String, (SinkView, usize)>::new());
+        let mut found = DeadLetters::default();
+        let mut sums = BTreeMap::<String, (SinkView, usize)>::new();
         for (group, view) in join_all(self.ctx.all_groups().await?.map(of_group)).await {
             found.unreachable_groups.extend(view.is_err().then_some(group));
             for sink in view.into_iter().flat_map(|view| view.sinks) {

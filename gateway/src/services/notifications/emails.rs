@@ -33,7 +33,8 @@ pub(crate) fn validate_email_template(
     subject: &str,
     text: &str,
 ) -> Result<EmailTemplate, ServiceError> {
-    let (subject, text) = (subject.trim().to_owned(), text.trim().replace("\r\n", "\n"));
+    let subject = subject.trim().to_owned();
+    let text = text.trim().replace("\r\n", "\n");
     check_name("subject", &subject)?;
     check_lines("text", &text)?;
     let known = EmailKind::placeholders(kind);
@@ -234,8 +235,8 @@ impl NotificationService {
         let messages = self.ctx.cluster.messages(id).await?;
         // Each message also went to the sales that this one replaced, after any messages of their own.
         for old in self.ctx.list_replaced_showtimes(id).await? {
-            let (theirs, their_counts) =
-                (self.ctx.cluster.messages(old.id()).await?, self.ctx.cluster.message_recipients(old.id()).await?);
+            let theirs = self.ctx.cluster.messages(old.id()).await?;
+            let their_counts = self.ctx.cluster.message_recipients(old.id()).await?;
             let mut copies: Vec<_> = theirs.into_iter().zip(their_counts).collect();
             for (message, count) in messages.iter().zip(&mut counts).rev() {
                 let copy = copies.iter().rposition(|(it, _)| it.subject == message.subject && it.text == message.text);

@@ -49,8 +49,11 @@ impl NotificationService {
         };
         let has = |name| view.sinks.iter().any(|sink| sink.sink == name);
         let mut relayed = EnabledChannels::default();
-        (relayed.mail, relayed.sms, relayed.push) = (has(sinks::MAIL), has(sinks::SMS), has(sinks::PUSH));
-        (relayed.webhooks, relayed.mailbox) = (has(sinks::WEBHOOKS), self.mailbox.get().is_some());
+        relayed.mail = has(sinks::MAIL);
+        relayed.sms = has(sinks::SMS);
+        relayed.push = has(sinks::PUSH);
+        relayed.webhooks = has(sinks::WEBHOOKS);
+        relayed.mailbox = self.mailbox.get().is_some();
         let now = self.ctx.clock.now();
         let is_stalled =
             |sink: &SinkView| sink.leased_until < now && sink.waits_since.is_some_and(|at| at + STALLED_AFTER < now);

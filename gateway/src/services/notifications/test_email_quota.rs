@@ -24,7 +24,8 @@ impl NotificationService {
             let expected_version = Some(setting.as_ref().map_or(0, |setting| setting.version));
             let mut sent: Vec<(u64, u64)> =
                 setting.and_then(|setting| serde_json::from_str(&setting.value.0).ok()).unwrap_or_default();
-            let (now, id) = (self.ctx.clock.now().0, request.0 as u64);
+            let now = self.ctx.clock.now().0;
+            let id = request.0 as u64;
             let millis_left = |at: u64| at.saturating_add(HOUR_MILLIS).saturating_sub(now).min(HOUR_MILLIS);
             sent.retain(|&(at, _)| millis_left(at) > 0);
             if sent.iter().any(|&(_, known)| known == id) {

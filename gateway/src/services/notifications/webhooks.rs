@@ -92,11 +92,10 @@ impl NotificationService {
         events: Vec<String>,
     ) -> Result<WriteResult<Endpoint>, ServiceError> {
         audit_notes::action("webhook-add");
-        let (url, events) = (self.validate_webhook_url(url)?, validate_event_types(events)?);
-        let (organisation, id) = (
-            self.get_notification_settings(caller).await?,
-            request_marker(key.request_id(&*self.ctx.ids, caller.user)),
-        );
+        let url = self.validate_webhook_url(url)?;
+        let events = validate_event_types(events)?;
+        let organisation = self.get_notification_settings(caller).await?;
+        let id = request_marker(key.request_id(&*self.ctx.ids, caller.user));
         match organisation.endpoint(id) {
             Some(made) if (&made.url, &made.events, made.made_by) == (&url, &events, id) => {
                 return Ok(WriteResult { value: made.clone(), replayed: true, index: 0 });
@@ -107,7 +106,8 @@ impl NotificationService {
             }
             None => {}
         }
-        let (created_at, secret) = (self.ctx.clock.now(), Endpoint::draw_secret(&*self.ctx.ids));
+        let created_at = self.ctx.clock.now();
+        let secret = Endpoint::draw_secret(&*self.ctx.ids);
         let made = Endpoint {
             id,
             version: 0,
@@ -213,8 +213,8 @@ impl NotificationService {
         ends_now: bool,
     ) -> Result<WriteResult<Endpoint>, ServiceError> {
         audit_notes::action("webhook-secret");
-        let (made_by, secret) =
-            (request_marker(key.request_id(&*self.ctx.ids, caller.user)), Endpoint::draw_secret(&*self.ctx.ids));
+        let made_by = request_marker(key.request_id(&*self.ctx.ids, caller.user));
+        let secret = Endpoint::draw_secret(&*self.ctx.ids);
         let renew = |endpoint: &mut Endpoint| {
             if std::mem::replace(&mut endpoint.made_by, made_by) != made_by {
                 let former = std::mem::replace(&mut endpoint.secret, secret.clone());
@@ -255,7 +255,8 @@ impl NotificationService {
         endpoint: &Endpoint,
     ) -> Result<(Vec<WebhookLogEntry>, Vec<LaneView>), ServiceError> {
         let of_group = async |group| {
-            let (sink, lanes) = (WEBHOOKS.to_owned(), Lanes::Of(endpoint.id));
+            let sink = WEBHOOKS.to_owned();
+            let lanes = Lanes::Of(endpoint.id);
             let log = self.webhook_log_in_group(group, endpoint.id).await?;
             // Listing the lanes wakes the group, so first ask a replica whether there can be any.
             let may_have_lanes = !log.is_empty() || {
@@ -282,7 +283,8 @@ impl NotificationService {
             self.ctx.cluster.history(group, Consistency::AppliedMin(0)).await?
         };
         let logged = |attempt: DeliveryAttempt| {
-            let ((sequence, part), record) = (attempt.parcel.id(), &attempt.parcel.record);
+            let (sequence, part) = attempt.parcel.id();
+            let record = &attempt.parcel.record;
             let event = Since::new(history.map_or(0, |(history, _)| history), sequence);
             let event = if part == 0 { event.to_string() } else { format!("{event}-{part}") };
             let kind = if record.showtime.is_none() { TRIAL_TYPE } else { record.event.kind() };
@@ -328,8 +330,8 @@ impl NotificationService {
         key: &IdempotencyKey,
     ) -> Result<WriteResult<()>, ServiceError> {
         audit_notes::action("webhook-resend");
-        let (endpoint, missing) =
-            (self.get_webhook_endpoint(caller, name).await?, || ServiceError::from(Refusal::NoSuchDelivery));
+        let endpoint = self.get_webhook_endpoint(caller, name).await?;
+        let missing = || ServiceError::from(Refusal::NoSuchDelivery);
         let numbers: Option<Vec<u64>> = delivery.split('-').map(|number| number.parse().ok()).collect();
         let Some(&[group, sequence, part]) = numbers.as_deref() else { return Err(missing()) };
         let group = GroupId(group.try_into().map_err(|_| missing())?);

@@ -63,7 +63,8 @@ impl ClusterAdminClient {
         if let Some(seen) = self.cached_within(OVERVIEW_TTL) {
             return Ok(seen);
         }
-        let (operators, clock) = (Arc::clone(self), Arc::clone(clock));
+        let operators = Arc::clone(self);
+        let clock = Arc::clone(clock);
         let next = self.in_flight.start((), || async move { Ok(operators.refresh(&*clock).await) });
         match self.cached_within(STALE_AGE_MAX) {
             Some(old) => Ok(timeout(REFRESH_WAIT_MAX, next.wait()).await.ok().and_then(Result::ok).unwrap_or(old)),
@@ -72,7 +73,8 @@ impl ClusterAdminClient {
     }
 
     async fn refresh(&self, clock: &dyn Clock) -> Arc<ClusterOverview> {
-        let (since, at) = (Instant::now(), clock.now());
+        let since = Instant::now();
+        let at = clock.now();
         let seen = Arc::new(ClusterOverview { overview: self.reads.quick_overview().await, at, since });
         self.cache.lock().last = Some(Arc::clone(&seen));
         seen

@@ -172,7 +172,8 @@ fn has_enough_clock_samples(nodes: &[NodeReach]) -> bool {
 
 /// Measures and compensates for clock skew until the gateway is dropped. Logs when skew appears and when it clears.
 pub(crate) async fn monitor_clock_skew(service: Weak<OperationsService>) {
-    let (mut was_off, mut waited_checks) = (false, 0_u8);
+    let mut was_off = false;
+    let mut waited_checks = 0_u8;
     loop {
         tokio::time::sleep(CLOCK_CHECK_INTERVAL).await;
         let Some(service) = service.upgrade() else { return };
@@ -208,9 +209,12 @@ mod tests {
     /// Regression test for simulator seed 904247: the node with the correct time did not yet trust its own clock.
     #[test]
     fn one_trusted_clock_confirms_but_does_not_correct() {
-        let (early, now) = (Timestamp(1_000), Timestamp(61_000));
+        let early = Timestamp(1_000);
+        let now = Timestamp(61_000);
         let mut nodes = [1, 2, 3].map(|id| NodeReach::new(id, ""));
-        (nodes[0].clock, nodes[1].clock, nodes[1].is_clock_untrusted) = (Some(early), Some(now), true);
+        nodes[0].clock = Some(early);
+        nodes[1].clock = Some(now);
+        nodes[1].is_clock_untrusted = true;
         assert_eq!(initial_skew_ms(now, &nodes), None);
         assert_eq!(initial_skew_ms(early, &nodes), Some(0));
         assert_eq!(confirmed_skew_ms(now, &nodes), Some(0), "without a third node, the local clock decides");
@@ -222,7 +226,8 @@ mod tests {
 
     #[test]
     fn node_with_two_addresses_counts_once_in_the_median() {
-        let (early, now) = (Timestamp(1_000), Timestamp(61_000));
+        let early = Timestamp(1_000);
+        let now = Timestamp(61_000);
         let nodes = [(1, early), (1, early), (2, now)].map(|(id, clock)| {
             let mut node = NodeReach::new(id, "");
             node.clock = Some(clock);

@@ -33,10 +33,8 @@ impl OrganisationService {
 
     /// All organisations, the oldest first.
     pub(crate) async fn list_organisations(&self) -> Result<Vec<OrganisationRow>, ServiceError> {
-        let (teams, all) = (
-            self.list_team_summaries().await?,
-            self.ctx.cluster.ask_directory(&DirectoryQuery::Organisations, Consistency::Linearizable).await?,
-        );
+        let teams = self.list_team_summaries().await?;
+        let all = self.ctx.cluster.ask_directory(&DirectoryQuery::Organisations, Consistency::Linearizable).await?;
         let DirectoryAnswer::Organisations(all) = all else { return Ok(Vec::new()) };
         let row = |record: vestibule_engine::OrganisationRecord| {
             let (members, is_closed) =
@@ -127,7 +125,8 @@ impl OrganisationService {
         &self,
         from: Timestamp,
     ) -> Result<BTreeMap<ShowtimeId, Timestamp>, ServiceError> {
-        let (mut all, mut after) = (BTreeMap::new(), None);
+        let mut all = BTreeMap::new();
+        let mut after = None;
         loop {
             let page = self.ctx.cluster.starts(from, after).await?;
             all.extend(page.starts.iter().map(|start| (start.showtime, start.starts_at)));

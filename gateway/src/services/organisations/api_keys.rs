@@ -45,8 +45,11 @@ impl OrganisationService {
         &self,
         caller: Caller,
     ) -> Result<BTreeMap<UserId, Vec<(u64, String)>>, ServiceError> {
-        let (team, organisation) = (*self.get_team(caller).await?, caller.organiser()?.organisation()?);
-        let (mut found, mut unknown, mut before) = (BTreeMap::<UserId, Vec<_>>::new(), Vec::new(), None);
+        let team = *self.get_team(caller).await?;
+        let organisation = caller.organiser()?.organisation()?;
+        let mut found = BTreeMap::<UserId, Vec<_>>::new();
+        let mut unknown = Vec::new();
+        let mut before = None;
         let tags: BTreeMap<u64, UserId> = team.members.keys().map(|&user| (creator_tag(user), user)).collect();
         for (id, key) in team.keys.into_iter().filter(|(_, key)| self.ctx.clock.now() < key.ends_at) {
             tags.get(&(id >> RANDOM_ID_BITS))
@@ -146,10 +149,8 @@ impl OrganisationService {
             })?;
         }
         let parts: &[&[u8]] = &[b"key", &organisation.0.to_be_bytes(), &caller.user.0.to_be_bytes(), name.as_bytes()];
-        let ([high, low], [id, _]) = (
-            self.sessions.derive_secrets(key, parts).await?,
-            self.sessions.derive_secrets(&key.step("id"), parts).await?,
-        );
+        let [high, low] = self.sessions.derive_secrets(key, parts).await?;
+        let [id, _] = self.sessions.derive_secrets(&key.step("id"), parts).await?;
         let id = KeyId(
             organisation,
             creator_tag(caller.user) << RANDOM_ID_BITS | (id.expose() as u64 % (1 << RANDOM_ID_BITS)),
@@ -196,7 +197,8 @@ impl OrganisationService {
 
     /// The suspended keys of all organisations that have not expired, each with whether it belongs to a scanner.
     pub(crate) async fn list_all_suspended_keys(&self) -> Result<Vec<(KeyId, bool)>, ServiceError> {
-        let (mut all, now) = (Vec::new(), self.ctx.clock.now());
+        let mut all = Vec::new();
+        let now = self.ctx.clock.now();
         for organisation in self.list_team_summaries().await?.into_keys() {
             let suspended = self.ctx.cluster.suspended_keys(organisation).await?;
             if !suspended.is_empty() {

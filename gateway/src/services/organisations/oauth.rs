@@ -187,9 +187,12 @@ impl OrganisationService {
             return Err(INVALID_GRANT);
         }
         self.sessions.change_account(user, AccountChange::UseGrant(RawSecret::new(secret).fingerprint())).await?;
-        let (mut claims, now) = (self.oidc_claims(user, &scope).await?, self.ctx.tokens.now_secs());
-        (claims["iss"], claims["aud"]) = (self.ctx.tokens.issuer().into(), client.to_string().into());
-        (claims["iat"], claims["exp"]) = (now.into(), (now + TOKEN_TTL_SECS).into());
+        let mut claims = self.oidc_claims(user, &scope).await?;
+        let now = self.ctx.tokens.now_secs();
+        claims["iss"] = self.ctx.tokens.issuer().into();
+        claims["aud"] = client.to_string().into();
+        claims["iat"] = now.into();
+        claims["exp"] = (now + TOKEN_TTL_SECS).into();
         nonce.into_iter().for_each(|nonce| claims["nonce"] = nonce.into());
         let access =
             self.ctx.tokens.sign_payload("userinfo", (user, &scope), Millis::from_secs(TOKEN_TTL_SECS)).await?;
@@ -209,10 +212,11 @@ impl OrganisationService {
     }
 
     async fn oidc_claims(&self, user: UserId, scope: &str) -> Result<Value, ServiceError> {
-        let (account, mut claims) =
-            (self.sessions.read_account(user).await?.ok_or(INVALID_GRANT)?, json!({"sub": user.to_string()}));
+        let account = self.sessions.read_account(user).await?.ok_or(INVALID_GRANT)?;
+        let mut claims = json!({"sub": user.to_string()});
         if let Some(email) = account.email.as_deref().filter(|_| scope.contains("email")) {
-            (claims["email"], claims["email_verified"]) = (email.into(), account.is_confirmed.into());
+            claims["email"] = email.into();
+            claims["email_verified"] = account.is_confirmed.into();
         }
         if scope.contains("profile") {
             claims["name"] = account.wishes.name.into();

@@ -66,7 +66,8 @@ impl OrganisationService {
 
     /// The team of the caller's organisation, without expired invitations and API keys.
     pub(crate) async fn get_team(&self, caller: Caller) -> Result<Box<Team>, ServiceError> {
-        let (mut team, now) = (self.ctx.cluster.team(caller.organiser()?.organisation()?).await?, self.ctx.clock.now());
+        let mut team = self.ctx.cluster.team(caller.organiser()?.organisation()?).await?;
+        let now = self.ctx.clock.now();
         team.invitations.retain(|_, invitation| now < invitation.ends_at);
         team.keys.retain(|_, key| now < key.ends_at);
         Ok(team)
@@ -100,7 +101,8 @@ impl OrganisationService {
         key: &IdempotencyKey,
     ) -> Result<u64, ServiceError> {
         caller.require_scope(Scope::Team)?.require_owner(organisation)?;
-        let (email, group) = (validation::parse_email(email)?, self.ctx.organisation_home_group(organisation).await?);
+        let email = validation::parse_email(email)?;
+        let group = self.ctx.organisation_home_group(organisation).await?;
         self.notifications.require_email_relay(group).await?;
         // The engine compares addresses as they are stored, and an earlier release may have stored another spelling.
         let email = if email_spellings(&email).len() > 1 {
@@ -134,7 +136,8 @@ impl OrganisationService {
         if self.ctx.cluster.team(organisation).await?.members.values().any(|it| is_same_email(&it.email, &email)) {
             return Ok(None);
         }
-        let (id, secret) = (self.ctx.ids.draw() as u64, self.ctx.ids.draw());
+        let id = self.ctx.ids.draw() as u64;
+        let secret = self.ctx.ids.draw();
         let invite = TeamChange::Invite(id, email, MemberRole::Admin, language_code(Language::English));
         for change in [invite, TeamChange::Seal(id, RawSecret::new(secret).fingerprint())] {
             self.send_team_change(organisation, Actor::Operator, change).await?;
@@ -145,7 +148,8 @@ impl OrganisationService {
     /// Returns the invitation for a link that is still valid.
     pub(crate) async fn get_invitation(&self, token: &str) -> Result<VerifiedInvitation, ServiceError> {
         let [ids, secret] = decode_token(token).ok_or(ServiceError::SignInLinkExpired)?;
-        let (organisation, id) = (OrganisationId((ids >> 64) as u64), ids as u64);
+        let organisation = OrganisationId((ids >> 64) as u64);
+        let id = ids as u64;
         let secret_hash = RawSecret::new(secret).fingerprint();
         let invitation = self.ctx.cluster.team(organisation).await?.invitations.remove(&id);
         let invitation = invitation
@@ -169,8 +173,8 @@ impl OrganisationService {
         caller: Caller,
         token: &str,
     ) -> Result<VerifiedInvitation, ServiceError> {
-        let (invited, SignedIn { user, account, .. }) =
-            (self.get_invitation(token).await?, self.sessions.get_own_account(caller).await?);
+        let invited = self.get_invitation(token).await?;
+        let SignedIn { user, account, .. } = self.sessions.get_own_account(caller).await?;
         let email = account.confirmed().ok_or(Denial::OtherAddress)?.to_owned();
         let name = Some(account.wishes.name).filter(|name| !name.is_empty()).unwrap_or_else(|| email.clone());
         // The engine requires the spelling of the invitation.
@@ -193,7 +197,8 @@ impl OrganisationService {
         password: &str,
         sign_in: &SignInContext,
     ) -> Result<IssuedSession, ServiceError> {
-        let (invited, name) = (self.get_invitation(token).await?, validation::parse_buyer_name(name)?);
+        let invited = self.get_invitation(token).await?;
+        let name = validation::parse_buyer_name(name)?;
         let email = self.ctx.cluster.account_spelling(&invited.invitation.email).await?;
         self.sessions.check_password_policy(password, &[&email, &name, &invited.organisation_name])?;
         let issued = self
@@ -226,8 +231,8 @@ impl OrganisationService {
         caller: Caller,
         organisation: OrganisationId,
     ) -> Result<(Caller, u64), ServiceError> {
-        let (SignedIn { user, session: id, account }, now) =
-            (self.sessions.get_own_account(caller).await?, self.ctx.clock.now());
+        let SignedIn { user, session: id, account } = self.sessions.get_own_account(caller).await?;
+        let now = self.ctx.clock.now();
         let team = self.sessions.get_team_subset(TeamSubsetKey::member(organisation, user), true).await?;
         let member = team.members.get(&user).ok_or(ServiceError::WrongOrganisation)?;
         let session =

@@ -101,7 +101,8 @@ impl PassService {
         language: Language,
     ) -> Result<File, ServiceError> {
         let transfer = access.received().ok_or_else(|| refused(PassRefusal::NotFound))?;
-        let (composer, lines) = (self.notifications.email_composer(), self.order_lines(access.order()).await?);
+        let composer = self.notifications.email_composer();
+        let lines = self.order_lines(access.order()).await?;
         let facts = composer.recipient_facts(&access.bought, &lines, transfer, language).await?;
         if !facts.has_tickets() {
             return Err(refused(PassRefusal::NotValid));

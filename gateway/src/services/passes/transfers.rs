@@ -35,7 +35,8 @@ impl PassService {
         (email, language): (&str, Language),
         key: &IdempotencyKey,
     ) -> Result<WriteResult<()>, ServiceError> {
-        let (order, email) = (access.order(), parse_email(email)?);
+        let order = access.order();
+        let email = parse_email(email)?;
         self.notifications.require_email_relay(order.group()).await?;
         let all = self.order_lines(order).await?;
         // With a pending transfer the command is a retry or will be refused, so it sends no email.
@@ -54,7 +55,8 @@ impl PassService {
         line_id: LineId,
         key: &IdempotencyKey,
     ) -> Result<WriteResult<()>, ServiceError> {
-        let (order, by) = (access.order(), access.holder());
+        let order = access.order();
+        let by = access.holder();
         let latest =
             self.order_lines(order).await?.transfers.into_iter().rfind(|it| it.spot == line_id && it.from == by);
         let transfer = latest.ok_or_else(|| refused(PassRefusal::NotFound))?.number;

@@ -56,7 +56,8 @@ impl AccountLimits {
     /// Waits until an unknown payment may be looked up. Returns `false` at once if too many lookups are waiting.
     pub(super) async fn await_lookup_slot(&self) -> bool {
         let slot = {
-            let (now, mut next) = (Instant::now(), self.next_lookup_at.lock());
+            let now = Instant::now();
+            let mut next = self.next_lookup_at.lock();
             let slot = now.max(*next);
             if slot > now + LOOKUP_WAIT_MAX {
                 return false;
@@ -70,7 +71,8 @@ impl AccountLimits {
 
     /// Whether a background call may start. An open breaker allows one probe per interval.
     pub(super) fn allows_call(&self) -> bool {
-        let (now, mut breaker) = (Instant::now(), self.breaker.lock());
+        let now = Instant::now();
+        let mut breaker = self.breaker.lock();
         let Some(next_probe_at) = &mut breaker.next_probe_at else { return true };
         let is_time = *next_probe_at <= now;
         if is_time {

@@ -88,9 +88,12 @@ impl PaymentService {
         if !is_known {
             self.begin_payment(order, payment, &account).await?;
         }
-        let (id, amount, service) = (order.order, order.total, Arc::clone(self));
+        let id = order.order;
+        let amount = order.total;
+        let service = Arc::clone(self);
         let (title, email, return_url, notice_url) = Default::default();
-        let (begun_at, token) = (order.placed_at, Some(card.to_owned()));
+        let begun_at = order.placed_at;
+        let token = Some(card.to_owned());
         let begin = BeginRequest { order: id, payment, begun_at, amount, token, title, email, return_url, notice_url };
         let mut charging = Box::pin(async move {
             match service.await_provider(&account, PROVIDER_CALL_MAX, account.provider.begin(&begin)).await {

@@ -19,7 +19,10 @@ const LOOK_BACK_MS: u64 = 3 * DAY_MS;
 /// Never returns.
 pub(crate) async fn run_daily_checks(payments: &PaymentService) {
     let today = || payments.ctx.clock.now().0.saturating_sub(TIME_OF_DAY_MS) / DAY_MS;
-    let (mut reconciled_on, mut read_on, mut needed, mut missing) = (today(), None, BTreeSet::new(), Vec::new());
+    let mut reconciled_on = today();
+    let mut read_on = None;
+    let mut needed = BTreeSet::new();
+    let mut missing = Vec::new();
     loop {
         tokio::time::sleep(INTERVAL).await;
         let day = today();
@@ -28,7 +31,8 @@ pub(crate) async fn run_daily_checks(payments: &PaymentService) {
         }
         if read_on != Some(day) {
             let (found, error) = read_provider_use(payments).await;
-            (needed, read_on) = (found.methods, error.is_none().then_some(day));
+            needed = found.methods;
+            read_on = error.is_none().then_some(day);
         }
         let is_missing = |name: &&String| !is_staff_method(name) && payments.payment_account_by_name(name).is_none();
         let before = std::mem::replace(&mut missing, needed.iter().filter(is_missing).cloned().collect());

@@ -120,7 +120,8 @@ impl PaymentService {
         loaded: &OrderWithShowtime,
         open: &Transaction,
     ) -> Result<PaymentStage, ServiceError> {
-        let (order, id) = (loaded.order.order, open.id);
+        let order = loaded.order.order;
+        let id = open.id;
         let account = self.payment_account_by_name(&open.way).ok_or(ServiceError::ProviderUnavailable)?;
         let cached_event = self.ctx.cached_event(loaded.showtime.info.event).await?;
         let begin = self.hosted_page_request(&loaded.order, open, &cached_event.event.details.title, &account);
@@ -159,7 +160,8 @@ impl PaymentService {
         title: &str,
         account: &Account,
     ) -> BeginRequest {
-        let (site, title) = (self.ctx.site(), title.chars().take(TITLE_LEN_MAX).collect::<String>());
+        let site = self.ctx.site();
+        let title = title.chars().take(TITLE_LEN_MAX).collect::<String>();
         BeginRequest {
             order: order.order,
             payment: open.id,

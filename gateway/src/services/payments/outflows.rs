@@ -62,8 +62,10 @@ impl Outflow<'_> {
         if self.reason.chars().count() > MEMO_LEN_MAX {
             return Err(out_of_bounds("reason", format!("must have at most {MEMO_LEN_MAX} characters")));
         }
-        let (ctx, currency) = (&payments.ctx, showtime.info.currency);
-        let (refunded, given_away) = (self.refunded.map_or(0, |it| it.amount.max(0)), self.given_away);
+        let ctx = &payments.ctx;
+        let currency = showtime.info.currency;
+        let refunded = self.refunded.map_or(0, |it| it.amount.max(0));
+        let given_away = self.given_away;
         for (field, money) in [
             ("refund", self.refunded),
             ("given-away", Some(Money { amount: given_away, currency })),

@@ -56,7 +56,9 @@ impl PaymentService {
         action: PollAction,
         timeout: Duration,
     ) -> Result<Option<ReconcileOutcome>, ServiceError> {
-        let (order, known, payment) = (view.order.order, view.dealings.get(id), provider_payment(view, id));
+        let order = view.order.order;
+        let known = view.dealings.get(id);
+        let payment = provider_payment(view, id);
         let account = self.payment_account_for_transaction(self.ctx.order_organisation(view).await?, known);
         let has_page = !payment.reference.is_empty();
         let ends =
@@ -140,7 +142,8 @@ impl PaymentService {
         };
         let view = match self.get_order_transactions(order.order).await {
             Err(ServiceError::Cluster(CallError::Upgrading)) => {
-                let (order, payment_history) = (order.clone(), PaymentHistory::default());
+                let order = order.clone();
+                let payment_history = PaymentHistory::default();
                 MoneyView { order, dealings: payment_history, payment: Some((payment, begun_at)), refund: None }
             }
             view => view?,
@@ -161,7 +164,8 @@ impl PaymentService {
         if !self.provider_capabilities(loaded.showtime.info.organisation).has_page {
             return;
         }
-        let (service, order) = (Arc::clone(self), loaded.order.order);
+        let service = Arc::clone(self);
+        let order = loaded.order.order;
         self.spawn_payment_task(async move {
             if let Ok(view @ MoneyView { payment: Some((payment, _)), .. }) =
                 service.get_order_transactions(order).await

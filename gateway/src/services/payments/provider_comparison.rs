@@ -69,7 +69,8 @@ pub enum ReconcileAction {
 
 /// Compares every payment account. An account that fails does not prevent the others.
 pub(crate) async fn compare_with_providers(payments: &PaymentService, since: Timestamp) -> Reconciliation {
-    let (accounts, mut result) = (payments.providers.accounts.read().clone(), Reconciliation::default());
+    let accounts = payments.providers.accounts.read().clone();
+    let mut result = Reconciliation::default();
     for account in accounts.names().filter_map(|name| accounts.named(name)) {
         let mut comparison = AccountComparison { payments, account, items: &mut result.items };
         if let Err(error) = Box::pin(comparison.run(since)).await {
@@ -130,7 +131,8 @@ impl AccountComparison<'_> {
         returns: &mut BTreeMap<String, Vec<ListedReturn>>,
     ) -> Result<(), ServiceError> {
         let unmatched = UnmatchedPayments(self.payments);
-        let (view, mut organisation) = (unmatched.find_order(taken.order).await?, taken.organisation);
+        let view = unmatched.find_order(taken.order).await?;
+        let mut organisation = taken.organisation;
         let mut action = ReconcileAction::None;
         match &view {
             Some(view) if find_payment(view, self.account, &taken.reference).is_some() => {
@@ -180,7 +182,8 @@ impl AccountComparison<'_> {
     }
 
     async fn find_orders(&self, references: Vec<String>) -> Result<BTreeMap<String, OrderId>, ServiceError> {
-        let (ctx, mut orders) = (&self.payments.ctx, BTreeMap::new());
+        let ctx = &self.payments.ctx;
+        let mut orders = BTreeMap::new();
         for group in ctx.all_groups().await? {
             for chunk in references.chunks(REFERENCES_MAX) {
                 let found = ctx.cluster.referenced(group, chunk.to_vec()).await?;
@@ -234,7 +237,9 @@ impl AccountComparison<'_> {
 pub(super) async fn read_provider_use(payments: &PaymentService) -> (ProviderUse, Option<ServiceError>) {
     /// Card networks accept no dispute of an older payment.
     const AGE_MAX_MS: u64 = 540 * 86_400_000;
-    let (ctx, mut all, mut failure) = (&payments.ctx, ProviderUse::default(), None);
+    let ctx = &payments.ctx;
+    let mut all = ProviderUse::default();
+    let mut failure = None;
     let since = Timestamp(ctx.clock.now().0.saturating_sub(AGE_MAX_MS));
     let groups = match ctx.all_groups().await {
         Ok(groups) => groups,

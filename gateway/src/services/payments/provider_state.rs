@@ -93,7 +93,8 @@ impl PaymentProviderState {
     }
 
     pub(super) fn may_warn(&self) -> bool {
-        let (now, mut warned_at) = (Instant::now(), self.warned_at.lock());
+        let now = Instant::now();
+        let mut warned_at = self.warned_at.lock();
         let is_time = warned_at.is_none_or(|at| now >= at + WARNING_INTERVAL_MIN);
         *warned_at = if is_time { Some(now) } else { *warned_at };
         is_time

@@ -43,7 +43,8 @@ impl PaymentService {
     /// Checks an order's payments, refunds and disputes at its providers, at the request of staff.
     pub(crate) async fn sync_order(&self, caller: Caller, id: OrderId) -> Result<(), ServiceError> {
         self.ctx.get_organisation_order(caller, id).await?;
-        let (view, timeout) = (self.get_order_transactions(id).await?, self.ctx.config.provider_timeout());
+        let view = self.get_order_transactions(id).await?;
+        let timeout = self.ctx.config.provider_timeout();
         let attempts = view.dealings.transactions.iter().rev().filter(|it| {
             it.kind == TransactionKind::Payment && it.state != Done && !it.is_manual() && !it.reference.is_empty()
         });
@@ -71,7 +72,8 @@ impl PaymentService {
             synced => synced?,
         };
         let view = self.record_offset(view).await?;
-        let (owed, withdrawn) = (super::refund_routing::owed_in(&view, amount), Withdrawn::of(&view, amount.currency));
+        let owed = super::refund_routing::owed_in(&view, amount);
+        let withdrawn = Withdrawn::of(&view, amount.currency);
         let pending = view.dealings.transactions.iter().find(|it| Withdrawn::counts(it) && it.is_under_way());
         match pending.filter(|_| (owed - withdrawn.pending + 1..=owed).contains(&amount.amount)) {
             Some(it) => {
@@ -101,12 +103,14 @@ impl PaymentService {
         (account, of): (&Account, PaymentId),
         timeout: Duration,
     ) -> Result<MoneyView, ServiceError> {
-        let (order, payment) = (view.order.order, provider_payment(view, of));
+        let order = view.order.order;
+        let payment = provider_payment(view, of);
         self.providers.remember_references(order, [&payment.reference, &payment.charge]);
         let all = self.await_provider(account, timeout, account.provider.returns(&payment)).await;
         let all = all.map_err(|_| ServiceError::ProviderUnavailable)?;
         // Reload the order: a refund opened during the provider call must not be mistaken for an external one.
-        let (mut view, mut has_changed) = (self.get_order_transactions(order).await?, false);
+        let mut view = self.get_order_transactions(order).await?;
+        let mut has_changed = false;
         for reported in all {
             let ours = if let Cause::Refund(id) = reported.cause { view.dealings.get(id) } else { None };
             if let Some(known) = ours.filter(|known| known.state != Ended) {
@@ -124,7 +128,8 @@ impl PaymentService {
                 ReturnState::Failed => Ended,
             };
             if view.dealings.get(id).map_or(state != Ended || is_dispute, |it| it.state != state) {
-                let (amount, reference) = (reported.amount, reported.reference);
+                let amount = reported.amount;
+                let reference = reported.reference;
                 let note = NoteWithdrawal { order, id, of, kind, state, amount, reference };
                 self.send_transaction_command(order, ShardCommand::NoteWithdrawal(note)).await?;
                 has_changed = true;

@@ -89,7 +89,8 @@ impl PaymentService {
     async fn find_order_by_reference(&self, reference: &str) -> Result<Option<OrderId>, ServiceError> {
         let groups = stream::iter(1..=self.ctx.cache.group_count().await?);
         let answers = groups.map(|group| self.ctx.cluster.referenced(GroupId(group), vec![reference.to_owned()]));
-        let (mut answers, mut nothing) = (answers.buffer_unordered(CONCURRENCY), Ok(None));
+        let mut answers = answers.buffer_unordered(CONCURRENCY);
+        let mut nothing = Ok(None);
         while let Some(answer) = answers.next().await {
             match answer.map(|found| found.into_iter().flatten().next()) {
                 Ok(Some((order, _))) => return Ok(Some(order)),

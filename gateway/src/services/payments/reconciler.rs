@@ -66,14 +66,19 @@ impl PaymentService {
 impl Reconciler<'_> {
     async fn run(&self) {
         let (sender, mut receiver) = mpsc::unbounded_channel::<Job>();
-        let (mut rounds, mut scans) = (FuturesUnordered::new(), FuturesUnordered::new());
-        let (mut readers, mut jobs) = (FuturesUnordered::new(), FuturesUnordered::new());
+        let mut rounds = FuturesUnordered::new();
+        let mut scans = FuturesUnordered::new();
+        let mut readers = FuturesUnordered::new();
+        let mut jobs = FuturesUnordered::new();
         // The groups awaiting a scan, each with whether work is known to be due.
         let mut waiting = BTreeMap::<GroupId, bool>::new();
         // The sources being read, each with whether more became due meanwhile.
         let mut reading = BTreeMap::<Source, bool>::new();
-        let (mut scanning, mut running, mut owing) = (BTreeSet::new(), BTreeSet::new(), BTreeMap::new());
-        let (mut next_round, mut last) = (Instant::now(), GroupId::DIRECTORY);
+        let mut scanning = BTreeSet::new();
+        let mut running = BTreeSet::new();
+        let mut owing = BTreeMap::new();
+        let mut next_round = Instant::now();
+        let mut last = GroupId::DIRECTORY;
         let read = |source| {
             let sender = &sender;
             Box::pin(async move { (source, self.read_source(source, sender).await) })

@@ -46,7 +46,8 @@ impl Reconciler<'_> {
             (Some((id, begun_at)), _) => (id, Box::pin(self.reconcile_payment(view, id, begun_at)).await),
             _ => return,
         };
-        let (order, payment) = (view.order.order, id);
+        let order = view.order.order;
+        let payment = id;
         let reconciled = match result {
             Ok(None) => return,
             Ok(Some(reconciled)) => {
@@ -76,7 +77,9 @@ impl Reconciler<'_> {
         id: PaymentId,
         begun_at: Timestamp,
     ) -> Result<Option<ReconcileOutcome>, ServiceError> {
-        let (order, now, known) = (view.order.order, self.ctx.clock.now(), view.dealings.get(id));
+        let order = view.order.order;
+        let now = self.ctx.clock.now();
+        let known = view.dealings.get(id);
         let page = known.filter(|known| !known.reference.is_empty());
         if page.is_none() && now < begun_at + POLL_AFTER {
             return Ok(None);
@@ -99,7 +102,8 @@ impl Reconciler<'_> {
                     payment = %id,
                     "payment abandoned: the provider never reported an outcome"
                 );
-                let (reference, state) = (page.reference.clone(), Some(TransactionState::Ended));
+                let reference = page.reference.clone();
+                let state = Some(TransactionState::Ended);
                 self.payments
                     .update_transaction(NoteTransaction { order, id, reference, state, ..Default::default() })
                     .await?;
@@ -114,7 +118,8 @@ impl Reconciler<'_> {
         view: &MoneyView,
         due: DueRefund,
     ) -> Result<Option<ReconcileOutcome>, ServiceError> {
-        let (order, now) = (view.order.order, self.ctx.clock.now());
+        let order = view.order.order;
+        let now = self.ctx.clock.now();
         let route = self.payments.refund_route(self.ctx.order_organisation(view).await?, view, &due);
         let is_slow = match route {
             _ if now < due.from => return Ok(None),

@@ -44,7 +44,9 @@ impl PaymentService {
         refund: PaymentId,
         amount: Money,
     ) -> Result<bool, ServiceError> {
-        let (order, payment_method, at) = (view.order.order, OFFSET_METHOD.to_owned(), self.ctx.clock.now());
+        let order = view.order.order;
+        let payment_method = OFFSET_METHOD.to_owned();
+        let at = self.ctx.clock.now();
         let record = ShardCommand::RecordOwnRefund(RecordOwnRefund {
             order,
             refund,
@@ -62,7 +64,8 @@ impl PaymentService {
 
     /// Requests an order's next refund from the provider, or polls its status on a retry, and records the result.
     async fn issue_refund(&self, view: &MoneyView, due: DueRefund) -> Result<Option<ReconcileOutcome>, ServiceError> {
-        let (order, id) = (view.order.order, due.refund);
+        let order = view.order.order;
+        let id = due.refund;
         let (account, of, amount) = match self.refund_route(self.ctx.order_organisation(view).await?, view, &due) {
             RefundRoute::Provider { account, of, amount } => (account, of, amount),
             RefundRoute::Offset(refund, amount) => {
@@ -107,7 +110,9 @@ impl PaymentService {
                 return Ok(Some(ReconcileOutcome::Unanswered));
             }
             if Box::pin(self.is_superseded(view, &open)).await? {
-                let (reference, cause, amount) = (String::new(), Cause::Refund(id), open.amount);
+                let reference = String::new();
+                let cause = Cause::Refund(id);
+                let amount = open.amount;
                 let failed = Return { reference, cause, amount, state: ReturnState::Failed };
                 return self.record_refund_status(view, &open, failed, Some(SUPERSEDED.to_owned())).await;
             }
@@ -115,7 +120,9 @@ impl PaymentService {
         match self.await_provider(&account, PROVIDER_CALL_MAX, account.provider.refund(&repay)).await {
             Ok(made) => self.record_refund_status(view, &open, made, None).await,
             Err(ProviderError::Refused(reason) | ProviderError::BadAmount(reason)) => {
-                let (reference, cause, amount) = (String::new(), Cause::Refund(id), open.amount);
+                let reference = String::new();
+                let cause = Cause::Refund(id);
+                let amount = open.amount;
                 let failed = Return { reference, cause, amount, state: ReturnState::Failed };
                 let recorded =
                     self.record_refund_status(view, &open, failed, Some(reason).filter(|_| is_stored)).await?;
@@ -164,11 +171,14 @@ impl PaymentService {
         reported: Return,
         refusal: Option<String>,
     ) -> Result<Option<ReconcileOutcome>, ServiceError> {
-        let (order, id, is_pending) = (view.order.order, known.id, reported.state == ReturnState::Pending);
+        let order = view.order.order;
+        let id = known.id;
+        let is_pending = reported.state == ReturnState::Pending;
         if known.is_under_way() && (reported.reference != known.reference || is_pending && known.state == Open) {
             let poll_at =
                 is_pending.then(|| poll_schedule::next_refund_poll(known.begun_at, true, self.ctx.clock.now()));
-            let (reference, state) = (reported.reference, is_pending.then_some(Pending));
+            let reference = reported.reference;
+            let state = is_pending.then_some(Pending);
             self.update_transaction(NoteTransaction {
                 order,
                 id,
@@ -199,7 +209,8 @@ impl PaymentService {
         known: &Transaction,
         refusal: Option<String>,
     ) -> Result<(), ServiceError> {
-        let (order, id) = (view.order.order, known.id);
+        let order = view.order.order;
+        let id = known.id;
         let reason = match (refusal, known.of.zip(self.payment_account_by_name(&known.way))) {
             (Some(refusal), _) => refusal,
             (None, Some((of, account))) => {

@@ -102,7 +102,8 @@ pub(super) fn successful_payments<'a>(
 /// The payments with a refundable balance, and those balances. Newest first, because an overpayment is the money that
 /// arrived last.
 fn refundable_payments(view: &MoneyView, due: &DueRefund) -> Vec<(PaymentId, i64)> {
-    let (all, known) = (successful_payments(view, due), |id| view.dealings.get(id));
+    let all = successful_payments(view, due);
+    let known = |id| view.dealings.get(id);
     let gone = |id| {
         let from_it =
             view.dealings.transactions.iter().filter(|it| it.of == Some(id) && !matches!(it.state, Failed | Ended));
@@ -120,7 +121,8 @@ fn refundable_payments(view: &MoneyView, due: &DueRefund) -> Vec<(PaymentId, i64
         for only_alike in [true, false] {
             for (_, left) in left.iter_mut().filter(|(id, _)| !only_alike || needs_staff(view, *id) == are_manual) {
                 let taken = rest.min(*left).max(0);
-                (*left, rest) = (*left - taken, rest - taken);
+                *left = *left - taken;
+                rest = rest - taken;
             }
         }
     }
@@ -199,7 +201,8 @@ impl PaymentService {
             return through(Some(open), open.of, open.amount);
         }
         // Money that the buyer has received in another way must not be returned twice.
-        let (owed, withdrawn) = (owed_in(view, due.amount), Withdrawn::of(view, due.amount.currency));
+        let owed = owed_in(view, due.amount);
+        let withdrawn = Withdrawn::of(view, due.amount.currency);
         let money = |amount| Money { amount, ..due.amount };
         if withdrawn.not_offset > 0 {
             let offsets = view.dealings.transactions.iter().filter(|it| it.way == OFFSET_METHOD);
@@ -224,7 +227,8 @@ impl PaymentService {
             // A provider that charges card tokens chooses which payment to refund.
             return through(paid.next().flatten(), None, due.amount);
         }
-        let (mut sources, mut payable) = (refundable_payments(view, due), payable);
+        let mut sources = refundable_payments(view, due);
+        let mut payable = payable;
         // A provider's share does not wait until the buyer has collected a surcharge at the counter.
         let count = sources.iter().take_while(|(id, _)| is_counter_payment(view, *id)).count();
         let at_counter: i64 = sources.iter().take(count).map(|(_, left)| left).sum();

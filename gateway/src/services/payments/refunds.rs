@@ -89,7 +89,9 @@ impl PaymentService {
     ) -> Result<RefundPreview, ServiceError> {
         let (loaded, _) = self.ctx.get_organisation_order(caller, id).await?;
         let layout = &loaded.showtime.layout;
-        let (mut places, mut line_ids, mut sum) = (Places::default(), Vec::new(), 0_i64);
+        let mut places = Places::default();
+        let mut line_ids = Vec::new();
+        let mut sum = 0_i64;
         for part in parts {
             let request = match part.clone().resolve(id, layout, keeps_places, reason.to_owned())? {
                 Refund::Part(request) => request,

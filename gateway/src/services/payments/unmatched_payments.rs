@@ -29,7 +29,8 @@ impl UnmatchedPayments<'_> {
         if !payments.providers.limits(&account.name).await_lookup_slot().await {
             return Err(ServiceError::ProviderUnavailable);
         }
-        let (timeout, call) = (payments.ctx.config.provider_timeout() / 2, account.provider.find_taken(reference));
+        let timeout = payments.ctx.config.provider_timeout() / 2;
+        let call = account.provider.find_taken(reference);
         let found = payments.await_provider(account, timeout, call).await;
         let Some(taken) = found.map_err(|_| ServiceError::ProviderUnavailable)? else { return Ok(()) };
         // Only the provider's answer is trusted to name the order.
@@ -61,7 +62,8 @@ impl UnmatchedPayments<'_> {
         };
         // The owner of an account can write any metadata, and must not reach another organisation's page with it.
         let seller = named.filter(|&seller| self.0.payment_account_name(seller).as_ref() == Some(&account.name));
-        let (mut recorded, mut is_new) = (Recorded { seller: None, is_resolved: false }, true);
+        let mut recorded = Recorded { seller: None, is_resolved: false };
+        let mut is_new = true;
         if let Some(organisation) = seller {
             let TakenPayment { reference, order, amount, begun_at, .. } = taken.clone();
             let payment = UnmatchedPayment { account: account.name.clone(), reference, order, amount, begun_at };
@@ -79,7 +81,9 @@ impl UnmatchedPayments<'_> {
         }
         if is_new {
             ctx.metrics.record_unmatched_payment(&account.name);
-            let (account, reference, order) = (&account.name, &taken.reference, taken.order);
+            let account = &account.name;
+            let reference = &taken.reference;
+            let order = taken.order;
             let amount = format!("{} {}", vestibule_payments::decimal(taken.amount), taken.amount.currency);
             tracing::warn!(
                 event = "payment_unmatched",

@@ -82,10 +82,8 @@ impl PricingService {
             let reason = "expected 1 to 100 percent, a positive amount, or one of the showtime's ticket types";
             return Err(out_of_bounds(field, reason));
         }
-        let (request, had_limits) = (
-            key.request_id(&*self.ctx.ids, organiser.user),
-            self.list_promo_limits(caller, id).await?.contains_key(&promo.code),
-        );
+        let request = key.request_id(&*self.ctx.ids, organiser.user);
+        let had_limits = self.list_promo_limits(caller, id).await?.contains_key(&promo.code);
         // Two kinds of command must not share a request id, and a retry may find the limits removed.
         let written = if had_limits || *limits != PromoLimits::default() {
             let request = key.step("limits").request_id(&*self.ctx.ids, organiser.user);
@@ -106,7 +104,8 @@ impl PricingService {
 
     /// Ends a code now, unless the showtime lacks it or it has ended.
     pub(crate) async fn end_promo_code(&self, caller: Caller, id: ShowtimeId, code: &str) -> Result<(), ServiceError> {
-        let (codes, now) = (self.list_promo_codes(caller, id).await?, self.ctx.clock.now());
+        let codes = self.list_promo_codes(caller, id).await?;
+        let now = self.ctx.clock.now();
         let is_running = |promo: &PromoCode| promo.code == code && promo.until.is_none_or(|until| until > now);
         let Some(promo) = codes.into_iter().map(|view| view.promo).find(is_running) else { return Ok(()) };
         audit_notes::action("promo-code-end");

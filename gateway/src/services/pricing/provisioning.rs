@@ -54,9 +54,10 @@ impl PricingService {
     ) -> Result<Vec<ShowtimeChange>, ServiceError> {
         let cluster = &self.ctx.cluster;
         let stored = cluster.pricing_options(record.showtime).await?.types;
-        let (mut types, mut codes) =
-            (if stored.is_empty() { publication.ticket_types.clone() } else { stored }, BTreeMap::new());
-        let (mut limited, mut own_tax) = (Vec::new(), None);
+        let mut types = if stored.is_empty() { publication.ticket_types.clone() } else { stored };
+        let mut codes = BTreeMap::new();
+        let mut limited = Vec::new();
+        let mut own_tax = None;
         let mut limits = publication.type_limits.clone();
         for &old in replaced {
             let currency = self.ctx.cache.showtime(old).await?.info.currency;

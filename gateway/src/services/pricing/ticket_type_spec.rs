@@ -56,7 +56,8 @@ impl TicketTypeSpec {
 
     pub(crate) fn limits(&self) -> TypeLimits {
         let mut limits = TypeLimits::default();
-        (limits.quota, limits.until) = (self.quota, self.until);
+        limits.quota = self.quota;
+        limits.until = self.until;
         limits
     }
 
@@ -78,7 +79,8 @@ impl TicketTypeSpec {
 
     /// Validates the type for a seat map and a currency. The engine's checks come too late for a draft.
     pub(crate) fn resolve(&self, map: &SeatMap, currency: Currency) -> Result<TicketType, ServiceError> {
-        let (name, condition) = (self.name.trim(), self.condition.trim());
+        let name = self.name.trim();
+        let condition = self.condition.trim();
         check_name("name", name)?;
         check_line("condition", condition)?;
         if !(1..=TICKET_TYPE_NAME_LEN_MAX).contains(&name.chars().count()) {

@@ -41,7 +41,8 @@ impl PricingService {
         specs: &[TicketTypeSpec],
     ) -> Result<WriteResult<()>, ServiceError> {
         let (showtime, before) = self.get_ticket_types(caller, id).await?;
-        let (map, currency) = (&showtime.layout.map, showtime.info.currency);
+        let map = &showtime.layout.map;
+        let currency = showtime.info.currency;
         let types = TicketTypeSpec::resolve_all(specs, map, currency)?;
         let request = key.request_id(&*self.ctx.ids, caller.organiser()?.user);
         let command = ShardCommand::SetTicketTypes(SetTicketTypes { showtime: id, version, types: types.clone() });

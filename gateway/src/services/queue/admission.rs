@@ -78,7 +78,8 @@ impl QueueService {
             return Err(ServiceError::WrongToken("an access token is required"));
         }
         let id = TicketId { showtime: ticket.showtime, number: ticket.number };
-        let (position, starts_at) = (self.ctx.cache.ticket_log_index(id), showtime.starts_at());
+        let position = self.ctx.cache.ticket_log_index(id);
+        let starts_at = showtime.starts_at();
         Ok(PlaceGrant { owner: caller, ticket: id, position, starts_at })
     }
 
@@ -143,7 +144,8 @@ impl QueueService {
         key: &IdempotencyKey,
         command: ShardCommand,
     ) -> Result<WriteResult<Timestamp>, ServiceError> {
-        let (showtime, user) = (ticket.showtime, caller.holder_of(ticket)?);
+        let showtime = ticket.showtime;
+        let user = caller.holder_of(ticket)?;
         self.ctx.cache.check_group(showtime.group(), no_such_ticket).await?;
         let applied = self.ctx.cluster.shard(showtime.group(), key.request_id(&*self.ctx.ids, user), command).await?;
         self.ctx.cache.record_ticket_change(ticket, applied.position.index);

@@ -168,14 +168,16 @@ mod tests {
 
     #[test]
     fn overdue_round_is_reported_once() {
-        let (chain, round) = (&Chain::KNOWN[0], 34_120_622);
+        let chain = &Chain::KNOWN[0];
+        let round = 34_120_622;
         let published_at = chain.published_at(round);
         let planned = |counter, source: String| PlannedBeacon {
             showtime: ShowtimeId::new(GroupId(1), counter),
             opens_at: Some(published_at),
             plan: BeaconPlan { source, round },
         };
-        let (drand, other) = (planned(1, chain.source()), planned(2, "a lottery".to_owned()));
+        let drand = planned(1, chain.source());
+        let other = planned(2, "a lottery".to_owned());
         let named = vec![(drand.showtime, (chain.name, round))];
         let mut watch = BeaconWatcher::default();
         watch.planned.insert(GroupId(1), vec![drand, other]);

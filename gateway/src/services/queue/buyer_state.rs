@@ -49,11 +49,14 @@ impl QueueService {
             _ => {
                 let (mut state, index) = self.fetch_buyer_state(key, index_min).await?;
                 if may_have_entry(&state, &status.view.sale, self.ctx.clock.now()) {
-                    let (owner, consistency) = (entry_owner(caller), Consistency::AppliedMin(index));
+                    let owner = entry_owner(caller);
+                    let consistency = Consistency::AppliedMin(index);
                     let found = self.ctx.cluster.waitlist_entry_of(showtime.id(), owner, consistency).await?;
                     state.entry = found.map(|(entry, _)| Box::new(entry));
                 }
-                let (state, read_at, at) = (Arc::new(state), Instant::now(), self.ctx.clock.now());
+                let state = Arc::new(state);
+                let read_at = Instant::now();
+                let at = self.ctx.clock.now();
                 self.ctx
                     .buyer_states
                     .0

@@ -18,7 +18,8 @@ pub(crate) struct DrawInclusionProof {
 
 impl QueueService {
     pub(crate) async fn get_draw(&self, showtime: &Arc<Showtime>) -> Result<PublicDraw, ServiceError> {
-        let (id, group) = (showtime.id(), showtime.group());
+        let id = showtime.id();
+        let group = showtime.group();
         let pick = |answer| if let ShardAnswer::Draw(draw) = answer { draw } else { None };
         let found = self.ctx.cluster.find_in_shard(group, &ShardQuery::Draw(id), 0, pick).await?;
         let (draw, _) = found.ok_or_else(no_such_showtime)?;
@@ -28,7 +29,9 @@ impl QueueService {
         };
         // These settings cannot change after the first buyer joins, so the cached status is sufficient.
         let sale = &showtime.status().await?.view.sale;
-        let (plan, opens_at, lots_until) = (sale.beacon.clone(), sale.opens_at, sale.lots_until());
+        let plan = sale.beacon.clone();
+        let opens_at = sale.opens_at;
+        let lots_until = sale.lots_until();
         let times = self.ctx.cluster.draw_times(id).await?;
         let DrawView { commitment, bundle } = draw;
         Ok(PublicDraw { commitment, plan, opens_at, lots_until, times, entrants, bundle })

@@ -157,8 +157,8 @@ impl QueueService {
         id: ShowtimeId,
         user: UserId,
     ) -> Result<serde_json::Value, ServiceError> {
-        let (random, until) =
-            ([self.ctx.ids.draw(), self.ctx.ids.draw()], self.ctx.tokens.now_secs() + CHALLENGE_TTL_SECS);
+        let random = [self.ctx.ids.draw(), self.ctx.ids.draw()];
+        let until = self.ctx.tokens.now_secs() + CHALLENGE_TTL_SECS;
         proof_of_work::challenge(&self.proof_of_work_secret(id, user).await?, random, until)
             .ok_or_else(|| ServiceError::internal("failed to create a proof-of-work challenge"))
     }
@@ -190,7 +190,8 @@ impl QueueService {
         self.ctx.cache.check_group(showtime.group(), no_such_showtime).await?;
         let has_worked = match proofs.altcha.map(str::to_owned) {
             Some(solution) => {
-                let (secret, now) = (self.proof_of_work_secret(showtime, user).await?, self.ctx.tokens.now_secs());
+                let secret = self.proof_of_work_secret(showtime, user).await?;
+                let now = self.ctx.tokens.now_secs();
                 self.ctx.blocking_pool.run(move || proof_of_work::is_solved(&secret, &solution, now)).await?
             }
             None => false,

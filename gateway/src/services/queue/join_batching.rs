@@ -25,7 +25,8 @@ impl JoinBatching {
     }
 
     fn next_batch(&self) -> Instant {
-        let (now, mut due) = (Instant::now(), self.0.lock());
+        let now = Instant::now();
+        let mut due = self.0.lock();
         due.take_if(|due| *due <= now);
         *due.get_or_insert(now + LINGER)
     }
@@ -37,7 +38,8 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn only_a_crowd_waits_and_it_leaves_together() {
-        let (batching, began) = (JoinBatching::default(), Instant::now());
+        let batching = JoinBatching::default();
+        let began = Instant::now();
         let join = async |millis| {
             sleep_until(began + Duration::from_millis(millis)).await;
             (batching.wait().await, began.elapsed().as_millis())

@@ -35,9 +35,11 @@ fn phone(typed: &str) -> Result<String, ServiceError> {
 impl ContactMethods<'_> {
     /// Validates the details. `None` if no contact method is given.
     pub(super) fn parse(self, language: Language) -> Result<Option<Contact>, ServiceError> {
-        let (email, phone) = (self.email.map(validation::parse_email).transpose()?, self.phone.map(phone).transpose()?);
+        let email = self.email.map(validation::parse_email).transpose()?;
+        let phone = self.phone.map(phone).transpose()?;
         self.push.map(|push| check_line("push", push)).transpose()?;
-        let (language, push) = (to_language_code(language), self.push.map(str::to_owned));
+        let language = to_language_code(language);
+        let push = self.push.map(str::to_owned);
         let is_given = email.is_some() || phone.is_some() || push.is_some();
         Ok(is_given.then(|| Contact { language, email, phone, push, place_code: String::new() }))
     }
@@ -81,7 +83,8 @@ impl QueueService {
     ) -> Result<WriteResult<Option<Contact>>, ServiceError> {
         let mut contact = methods.parse(language)?;
         // The notification links to the queue position, so the caller needs permission to create that link.
-        let (grant, group) = (self.share_queue_ticket(caller, ticket).await?, ticket.showtime.group());
+        let grant = self.share_queue_ticket(caller, ticket).await?;
+        let group = ticket.showtime.group();
         self.require_relayed(group, methods).await?;
         if let Some(contact) = &mut contact {
             // A retry must produce an identical command, on any gateway and at any time.

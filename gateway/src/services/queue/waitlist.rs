@@ -137,8 +137,8 @@ impl QueueService {
         if let Some(caller) = self.open_offer_link(link).await? {
             return Ok(Some(caller));
         }
-        let (orders, now) =
-            (self.ctx.cluster.holdings(link.hold.group(), link.user).await?.orders, self.ctx.clock.now());
+        let orders = self.ctx.cluster.holdings(link.hold.group(), link.user).await?.orders;
+        let now = self.ctx.clock.now();
         let is_ordered = orders.iter().any(|it| {
             it.hold == link.hold && (it.state == OrderState::PendingPayment || now < it.placed_at + RESUBMISSION_WINDOW)
         });

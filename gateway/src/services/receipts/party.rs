@@ -9,7 +9,9 @@ const ADDRESS_LINES_MAX: usize = 8;
 /// Trims the texts and drops the empty lines of the address. Errors call the name `name_field`.
 pub(super) fn parse_party(name_field: &str, party: &BillingAddress) -> Result<BillingAddress, ServiceError> {
     let lines: Vec<_> = party.address.lines().map(str::trim).filter(|line| !line.is_empty()).collect();
-    let (name, address, tax_id) = (party.name.trim(), lines.join("\n"), party.tax_id.trim());
+    let name = party.name.trim();
+    let address = lines.join("\n");
+    let tax_id = party.tax_id.trim();
     for (field, text, len_min, len_max) in
         [(name_field, name, 1, 200), ("address", &*address, 1, 500), ("taxId", tax_id, 0, 50)]
     {

@@ -45,7 +45,8 @@ impl ReceiptService {
                 .document_details(&record, self.ctx.organisation_tax_terms(record.organisation).await?.as_ref())
                 .await?;
         }
-        let (words, layout) = (Words::of(language), showtime.layout.clone());
+        let words = Words::of(language);
+        let layout = showtime.layout.clone();
         let render = move || {
             let word = |((receipt, terms), content): (&(TaxReceipt, TaxTerms), &DocumentContent)| {
                 Wording::new(language, content.details.as_ref().unwrap_or(&current))
@@ -98,8 +99,8 @@ impl Wording {
     fn new(language: Language, details: &DocumentDetails) -> Self {
         let starts_at =
             Moment { millis: i64::try_from(details.starts_at.0).unwrap_or(i64::MAX), zone: details.venue_zone.clone() };
-        let (words, place) =
-            (Words::of(language), [&details.venue, &details.city].map(|text| isolate(text.clone())).join(", "));
+        let words = Words::of(language);
+        let place = [&details.venue, &details.city].map(|text| isolate(text.clone())).join(", ");
         let subject = vec![
             details.title.clone(),
             words.say("export-receipt-performance", &[("date", &words.date(&starts_at))]),
@@ -115,14 +116,16 @@ impl Wording {
     }
 
     fn receipt(&self, stored: &TaxReceipt, terms: &TaxTerms, content: &DocumentContent, layout: &Layout) -> Receipt {
-        let (invoice, is_sale) = (content.invoice.as_ref(), stored.kind == ReceiptKind::Sale);
+        let invoice = content.invoice.as_ref();
+        let is_sale = stored.kind == ReceiptKind::Sale;
         let kind = match (stored.kind, invoice) {
             (ReceiptKind::CreditNote, _) => "creditNote",
             (ReceiptKind::Sale, Some(_)) => "invoice",
             (ReceiptKind::Sale, None) => "receipt",
         };
         let mut receipt = Receipt::default();
-        (receipt.heading, receipt.number) = (self.text(kind), stored.number.clone());
+        receipt.heading = self.text(kind);
+        receipt.number = stored.number.clone();
         receipt.seller = self.party(&terms.seller, &terms.address, &terms.tax_id);
         let facts =
             [("number", stored.number.clone()), ("date", self.day(stored.at)), ("order", order_number(stored.order))];
@@ -200,7 +203,8 @@ impl Wording {
             let [net, tax, gross] = amounts.map(|amount| self.money(amount, stored.currency));
             [label, net, tax, gross]
         };
-        let (mut rows, mut sums) = (vec![["vat-rate", "net", "tax", "gross"].map(|key| self.text(key))], [0_i64; 3]);
+        let mut rows = vec![["vat-rate", "net", "tax", "gross"].map(|key| self.text(key))];
+        let mut sums = [0_i64; 3];
         for total in &stored.taxes {
             let amounts = tax_columns(stored.currency, total).map(|it| it.amount);
             sums = [0, 1, 2].map(|column| sums[column].saturating_add(amounts[column]));
@@ -217,7 +221,8 @@ impl Wording {
 
     fn day(&self, at: Timestamp) -> String {
         let day = time_zones::day(at, &self.zone);
-        let (month, year) = (self.words.word(&format!("month-{}", day.month())), day.year().to_string());
+        let month = self.words.word(&format!("month-{}", day.month()));
+        let year = day.year().to_string();
         self.words.say("export-receipt-day", &[("day", &day.day().to_string()), ("month", &month), ("year", &year)])
     }
 

@@ -174,7 +174,8 @@ impl ReceiptService {
         (rate, note): (Option<TaxRate>, &str),
         key: &IdempotencyKey,
     ) -> Result<WriteResult<()>, ServiceError> {
-        let ((_, showtime), note) = (self.ctx.get_own_showtime(caller, id).await?, parse_note(note)?);
+        let (_, showtime) = self.ctx.get_own_showtime(caller, id).await?;
+        let note = parse_note(note)?;
         if rate == Some(TaxRate(0)) && note.is_empty() {
             return Err(out_of_bounds("exemptionNote", "rate 0 requires the reason for the exemption"));
         }

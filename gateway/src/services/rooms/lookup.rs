@@ -99,7 +99,8 @@ impl RoomService {
     async fn read_run(&self, room: &mut Room, is_linearizable: bool) -> Result<(), ServiceError> {
         let run = self.ctx.cache.showtime_or_run(room.record.run).await?;
         let status = if is_linearizable { run.status_now().await? } else { run.status().await? };
-        (room.sale, room.waiting) = (status.view.sale.clone(), status.view.joined.saturating_sub(status.view.cursor));
+        room.sale = status.view.sale.clone();
+        room.waiting = status.view.joined.saturating_sub(status.view.cursor);
         room.state = Some(status.view.state).filter(|_| status.stale_age().is_none());
         Ok(())
     }

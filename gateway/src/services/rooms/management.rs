@@ -36,7 +36,8 @@ impl RoomService {
         let request = key.request_id(&*self.ctx.ids, caller.user);
         // A retry arrives at the same id.
         let id = RoomId(step(request, "room").0 as u64);
-        let (secret, draw_secret) = (RoomSecret(self.generate_secret()), self.generate_secret());
+        let secret = RoomSecret(self.generate_secret());
+        let draw_secret = self.generate_secret();
         let change = RoomChange::Create { settings, secret, sale, draw_secret };
         audit_notes::created(id);
         let replayed = self.send_change(request, (organisation, id), change).await?.replayed;
@@ -67,7 +68,8 @@ impl RoomService {
         input: &RoomInput,
         expected_version: Option<u64>,
     ) -> Written {
-        let (mut request, mut attempts) = (key.request_id(&*self.ctx.ids, caller.user), 1);
+        let mut request = key.request_id(&*self.ctx.ids, caller.user);
+        let mut attempts = 1;
         loop {
             match self.try_update(caller, id, request, input, expected_version).await {
                 Err(error)
@@ -75,7 +77,8 @@ impl RoomService {
                         && expected_version.is_none()
                         && attempts < ATTEMPTS_MAX =>
                 {
-                    (request, attempts) = (step(request, "again"), attempts + 1);
+                    request = step(request, "again");
+                    attempts = attempts + 1;
                 }
                 result => return result,
             }
@@ -90,12 +93,15 @@ impl RoomService {
         input: &RoomInput,
         expected_version: Option<u64>,
     ) -> Written {
-        let (room, now) = (self.get_room(caller, id).await?, self.ctx.clock.now());
-        let (before, run) = (&room.record, room.record.run);
+        let room = self.get_room(caller, id).await?;
+        let now = self.ctx.clock.now();
+        let before = &room.record;
+        let run = room.record.run;
         let settings = changed_settings(&before.settings, input)?;
         self.check_options(input).await?;
         let patch = queue_patch(&room.sale, input, now)?;
-        let (sale, expected) = (patch.apply(&room.sale), expected_version.unwrap_or(before.version));
+        let sale = patch.apply(&room.sale);
+        let expected = expected_version.unwrap_or(before.version);
         let mut index = 0;
         // The run comes first, because only its group knows which changes are too late.
         if expected == before.version && sale != room.sale && before.ends_at() > now {

@@ -40,11 +40,12 @@ impl RoomService {
     ) -> Result<(RoomOptions, u64), ServiceError> {
         let consistency = if is_linearizable { Consistency::Linearizable } else { Consistency::AppliedMin(0) };
         let (stored, version): (Stored, _) = self.ctx.read_setting(room.organisation, SETTING, consistency).await?;
-        let [enabled, others @ ..] = NAMES.map(|name| Some(stored.get(&room.room.0)?.get(name)?.1));
+        let [enabled, renew, cross_site, auto_admit] = NAMES.map(|name| Some(stored.get(&room.room.0)?.get(name)?.1));
         let mut options = RoomOptions::default();
         options.enabled = enabled.unwrap_or(true);
-        [options.renew_on_activity, options.cross_site_cookie, options.auto_admit] =
-            others.map(Option::unwrap_or_default);
+        options.renew_on_activity = renew.unwrap_or(false);
+        options.cross_site_cookie = cross_site.unwrap_or(false);
+        options.auto_admit = auto_admit.unwrap_or(false);
         Ok((options, version))
     }
 

@@ -61,7 +61,8 @@ impl RoomService {
         length: Millis,
         before: Timestamp,
     ) -> Result<Timestamp, ServiceError> {
-        let (extended, now) = (self.extend_if_due(ticket, length).await, self.ctx.clock.now());
+        let extended = self.extend_if_due(ticket, length).await;
+        let now = self.ctx.clock.now();
         let renewal = match extended.map(|ends_at| Renewal::new(ends_at, length)) {
             Ok(renewal) if now < renewal.due_at => renewal,
             // The session has ended, or has reached its total.

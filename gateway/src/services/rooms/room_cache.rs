@@ -34,7 +34,8 @@ impl Default for RoomCache {
 impl RoomCache {
     /// Stores a room, unless a later version is cached. Returns the cached room.
     pub(super) fn put(&self, room: Room) -> Arc<Room> {
-        let (id, room) = (room.record.room, Arc::new(room));
+        let id = room.record.room;
+        let room = Arc::new(room);
         self.absent.lock().pop(&id);
         let mut rooms = self.rooms.write();
         if rooms.len() >= ROOMS_MAX && !rooms.contains_key(&id) {

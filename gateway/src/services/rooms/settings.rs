@@ -30,8 +30,10 @@ pub(super) fn new_room(input: &RoomInput, now: Timestamp) -> Result<(RoomSetting
     sale.admission.session_ttl = Millis::from_secs(SESSION_SECS_DEFAULT);
     sale.hold_total_max = Millis::from_secs(session_secs.saturating_mul(SESSIONS_TOTAL_DEFAULT).min(DAY_SECS));
     let mut schedule = RoomRunInput::default();
-    (schedule.method, schedule.prequeue_at) = (input.method, input.prequeue_at.flatten());
-    (schedule.opens_at, schedule.closes_at) = (input.opens_at, input.closes_at);
+    schedule.method = input.method;
+    schedule.prequeue_at = input.prequeue_at.flatten();
+    schedule.opens_at = input.opens_at;
+    schedule.closes_at = input.closes_at;
     Ok((settings, new_run(&limits_patch(&sale, input)?.apply(&sale), &schedule, now)?))
 }
 
@@ -44,7 +46,9 @@ pub(super) fn new_run(before: &Sale, input: &RoomRunInput, now: Timestamp) -> Re
     }
     let closes_at = input.closes_at.map_or(opens_at.max(now) + RUN_LEN_DEFAULT, |at| at.0);
     check_end(closes_at, now)?;
-    let (prequeue_at, opens_at, closes_at) = (input.prequeue_at.map(|at| at.0), Some(opens_at), Some(closes_at));
+    let prequeue_at = input.prequeue_at.map(|at| at.0);
+    let opens_at = Some(opens_at);
+    let closes_at = Some(closes_at);
     let sale = Sale { method, prequeue_at, opens_at, closes_at, ..before.clone() };
     sale.validate_for_room()?;
     Ok(sale)
@@ -104,7 +108,8 @@ fn limits_patch(before: &Sale, input: &RoomInput) -> Result<SalePatch, ServiceEr
         let reason = format!("must be at least admission.sessionSeconds, and at most {DAY_SECS}");
         return Err(out_of_bounds("sessionTotalSeconds", reason));
     }
-    (patch.hold_ttl, patch.hold_total_max) = (Some(session), Some(total));
+    patch.hold_ttl = Some(session);
+    patch.hold_total_max = Some(total);
     Ok(patch)
 }
 

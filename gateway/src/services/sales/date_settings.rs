@@ -43,7 +43,8 @@ pub(super) struct DateSettings {
 impl DateSettings {
     pub(super) fn read(ctx: &Context, id: ShowtimeId) -> BoxFuture<'_, Result<Box<Self>, ServiceError>> {
         Box::pin(async move {
-            let (cluster, latest) = (&ctx.cluster, Consistency::Linearizable);
+            let cluster = &ctx.cluster;
+            let latest = Consistency::Linearizable;
             let ask = |query| async move { cluster.ask_shard(id.group(), &query, latest).await.map(|it| it.0) };
             let record = *cluster.showtime_record(id).await?.ok_or_else(no_such_showtime)?;
             let (ShardAnswer::Showtime(Some(view)), ShardAnswer::Seats(Some(seats))) =
@@ -51,8 +52,8 @@ impl DateSettings {
             else {
                 return Err(no_such_showtime());
             };
-            let (schedule, terms) =
-                (cluster.showtime_schedule(id, latest).await?, cluster.showtime_terms(id, latest).await?);
+            let schedule = cluster.showtime_schedule(id, latest).await?;
+            let terms = cluster.showtime_terms(id, latest).await?;
             let gate = match cluster.ask_people(id.group(), IdentityQuery::Gate(id), latest).await {
                 Ok(IdentityAnswer::Gate(view)) => view.gate,
                 Ok(_) | Err(CallError::Upgrading) => Gate::default(),

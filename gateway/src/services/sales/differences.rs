@@ -206,7 +206,8 @@ impl<'a> Comparison<'a> {
     }
 
     fn compare_prices(&mut self) {
-        let (types, mut prices) = (self.to.ticket_types(), vec![None; self.to.view.availability.len()]);
+        let types = self.to.ticket_types();
+        let mut prices = vec![None; self.to.view.availability.len()];
         for band in &self.from.view.availability {
             let Some(there) = self.to.view.availability.iter().find(|it| it.name == band.name) else { continue };
             let mut reduced = types.iter().filter(|it| !it.is_retired).filter_map(|it| it.prices.get(&band.name));
@@ -221,10 +222,12 @@ impl<'a> Comparison<'a> {
 
     /// Returns the types that the date will have.
     fn compare_types(&mut self) -> Vec<TicketType> {
-        let (from, to, current) = (self.from, self.to, self.to.ticket_types());
+        let from = self.from;
+        let to = self.to;
+        let current = self.to.ticket_types();
         let before: Vec<_> = to.pricing.types.iter().cloned().zip(current.iter().map(TicketTypeSpec::limits)).collect();
-        let (mut all, position) =
-            (before.clone(), |types, name: &str| find_by_name(types, name).map(|it| usize::from(it.0) - 1));
+        let mut all = before.clone();
+        let position = |types, name: &str| find_by_name(types, name).map(|it| usize::from(it.0) - 1);
         for (index, spec) in from.ticket_types().iter().enumerate() {
             // A type that differs only in its name was renamed.
             let is_renamed = |it: &TicketTypeSpec| {
@@ -257,7 +260,8 @@ impl<'a> Comparison<'a> {
     }
 
     fn compare_codes(&mut self, types: &[TicketType]) {
-        let (from, to) = (self.from, self.to);
+        let from = self.from;
+        let to = self.to;
         let known: BTreeMap<_, _> = to.codes.iter().map(|it| (&it.promo.code, it)).collect();
         for PromoCodeView { promo, .. } in &from.codes {
             let there = known.get(&promo.code);
@@ -287,7 +291,9 @@ impl<'a> Comparison<'a> {
     }
 
     fn compare_schedule(&mut self) {
-        let (from, to, options) = (self.from, self.to, &self.from.details.options);
+        let from = self.from;
+        let to = self.to;
+        let options = &self.from.details.options;
         let lacks_codes = from.gate.admits == SaleAudience::Invited && to.gate.admits != SaleAudience::Invited;
         let gate = Ok((vec![ShowtimeChange::Gate(from.gate.clone())], lacks_codes.then_some("invitations")));
         self.add_plain("access", |it| gate_facts(&it.gate), gate);
@@ -344,7 +350,8 @@ impl<'a> Comparison<'a> {
     }
 
     fn compare_terms(&mut self) {
-        let (from, to) = (self.from, self.to);
+        let from = self.from;
+        let to = self.to;
         let returns = from.returns.map(|it| ReturnTerms { until: self.shift(it.until), ..it });
         let facts = |it: ReturnTerms| {
             present([
@@ -394,7 +401,9 @@ impl<'a> Comparison<'a> {
     }
 
     fn compare_limits(&mut self) {
-        let (from, sale, unchanged) = (self.from, &self.from.view.sale, SalePatch::default);
+        let from = self.from;
+        let sale = &self.from.view.sale;
+        let unchanged = SalePatch::default;
         let mut add = |name, facts: fn(&Sale) -> Facts, patch| {
             self.add(name, [&self.to.view.sale, sale].map(facts), settings(patch, None, None));
         };
@@ -464,7 +473,9 @@ impl<'a> Comparison<'a> {
 
     /// Seats and sizes mean the same only on one plan. The blocks of a replacement also guard seats that were sold before.
     fn compare_holds(&mut self) {
-        let (from, to, none) = (self.from, self.to, BTreeSet::new());
+        let from = self.from;
+        let to = self.to;
+        let none = BTreeSet::new();
         if (from.record.venue, from.record.seat_map_version) != (to.record.venue, to.record.seat_map_version) {
             return;
         }

@@ -131,7 +131,8 @@ impl Outline {
         if weekdays.is_empty() || weekdays.iter().any(|it| !(1..=7).contains(it)) {
             return Err(out_of_bounds("weekdays", "expected days from 1 for Monday to 7 for Sunday"));
         }
-        let (zone, mut all) = (time_zones::named(zone), BTreeSet::from_iter(self.dates.iter().copied()));
+        let zone = time_zones::named(zone);
+        let mut all = BTreeSet::from_iter(self.dates.iter().copied());
         if all.first().is_none_or(|&first| time_zones::day(first, &zone) > last_day) {
             return Err(out_of_bounds("lastDay", "the draft needs a date on or before this day"));
         }
@@ -258,7 +259,8 @@ mod tests {
 
     #[test]
     fn closing_time_shifts_with_each_date() {
-        let (first, second) = (Timestamp(100 * HOUR), Timestamp(124 * HOUR));
+        let first = Timestamp(100 * HOUR);
+        let second = Timestamp(124 * HOUR);
         let outline = |closes_at: Option<u64>| Outline {
             dates: vec![first, second],
             sale: Sale { closes_at: closes_at.map(Timestamp), ..Sale::default() },
@@ -273,7 +275,8 @@ mod tests {
     fn closing_time_keeps_local_time_across_dst() {
         let at = |text| vestibule_api::time::parse_time(text).unwrap();
         let sale = Sale { closes_at: Some(at("2027-03-20T12:00:00+01:00")), ..Sale::default() };
-        let (dates, zone) = (vec![at("2027-03-21T19:30:00+01:00")], Some("Europe/Vienna".to_owned()));
+        let dates = vec![at("2027-03-21T19:30:00+01:00")];
+        let zone = Some("Europe/Vienna".to_owned());
         let second = Outline { dates, zone, sale, ..Outline::default() }.sale_for_date(at("2027-03-28T19:30:00+02:00"));
         assert_eq!(second.closes_at, Some(at("2027-03-27T12:00:00+01:00")));
     }

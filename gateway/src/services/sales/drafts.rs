@@ -228,7 +228,8 @@ impl SalesService {
             }
             draft => draft?,
         };
-        let (outline, now) = (&self.with_venue_time_zone(draft.outline.clone()).await?, self.ctx.clock.now());
+        let outline = &self.with_venue_time_zone(draft.outline.clone()).await?;
+        let now = self.ctx.clock.now();
         let layout = match outline.venue {
             Some(venue) => Some(self.ctx.cache.latest_layout(venue, Duration::ZERO).await?),
             None => None,
@@ -260,7 +261,8 @@ impl SalesService {
             dates: outline.dates.iter().map(date).collect(),
         };
         let accessible = outline.accessible.map(|accessible| accessible.hours);
-        let (named, original) = (options.overlaps.as_ref(), outline.original);
+        let named = options.overlaps.as_ref();
+        let original = outline.original;
         let ticket_types = outline.resolve_ticket_types(Some(&*layout))?;
         if !ticket_types.is_empty() {
             self.ctx.level.require(Feature::Pricing).await?;
@@ -360,7 +362,9 @@ impl SalesService {
         let now = self.ctx.clock.now();
         // An opening in the past is not copied.
         if outline.sale.opens_at.is_some_and(|at| at <= now) {
-            (outline.sale.prequeue_at, outline.sale.opens_at, outline.sale.beacon) = (None, None, None);
+            outline.sale.prequeue_at = None;
+            outline.sale.opens_at = None;
+            outline.sale.beacon = None;
         }
         if let (Some(first), true) = (first_date, dates.is_empty()) {
             let end = outline.sale.closes_at.filter(|end| *end != first);
@@ -379,12 +383,14 @@ impl SalesService {
     /// Reconstructs a showtime's outline. Also returns its event and start time.
     async fn outline_from_showtime(&self, caller: Caller, id: ShowtimeId) -> Result<CopySource, ServiceError> {
         let (_, showtime) = self.ctx.get_own_showtime(caller, id).await?;
-        let (info, layout) = (&showtime.info, &showtime.layout);
+        let info = &showtime.info;
+        let layout = &showtime.layout;
         let names = layout.map.categories.iter().map(|category| category.name.clone());
         let hours = self.accessible_hours(&showtime).await?;
         let types = self.ctx.cluster.pricing_options(id).await?.types;
         let options = self.ctx.cluster.pricing_details(id).await?.options;
-        let (sale, prices) = (showtime.status().await?.view.sale.clone(), &showtime.terms().prices);
+        let sale = showtime.status().await?.view.sale.clone();
+        let prices = &showtime.terms().prices;
         let outline = Outline {
             venue: Some(info.venue),
             currency: prices.first().map(|price| price.currency),

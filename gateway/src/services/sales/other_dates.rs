@@ -38,10 +38,12 @@ impl RunService {
         caller: Caller,
         id: ShowtimeId,
     ) -> Result<Vec<DifferingSetting>, ServiceError> {
-        let (others, source) = (self.other_dates(caller, id).await?, DateSettings::read(&self.ctx, id).await?);
+        let others = self.other_dates(caller, id).await?;
+        let source = DateSettings::read(&self.ctx, id).await?;
         let is_allowed = |name: &str| name != "tax" || caller.require_scope(Scope::Money).is_ok();
         let mut dates = stream::iter(others).map(|id| DateSettings::read(&self.ctx, id)).buffered(CONCURRENCY);
-        let (mut all, mut positions) = (Vec::new(), BTreeMap::new());
+        let mut all = Vec::new();
+        let mut positions = BTreeMap::new();
         while let Some(date) = dates.next().await.transpose()? {
             for it in Comparison::new(&source, &date, self.ctx.clock.now(), &is_allowed).differences {
                 let index = *positions.entry(it.name.clone()).or_insert_with(|| {
@@ -67,13 +69,15 @@ impl RunService {
         versions: &BTreeMap<String, String>,
         dates: &BTreeSet<ShowtimeId>,
     ) -> Result<Vec<DifferingSetting>, ServiceError> {
-        let (organisation, others) = (caller.organiser()?.organisation()?, self.other_dates(caller, id).await?);
+        let organisation = caller.organiser()?.organisation()?;
+        let others = self.other_dates(caller, id).await?;
         if let Some(other) = dates.iter().find(|it| !others.contains(it)) {
             return Err(out_of_bounds("showtimeIds", format!("{other} is not another current date of this event")));
         }
         // A date skips the changes of an earlier job once it has a later job's changes of the same kind.
         effects::track(self.sales.finish_jobs_of(organisation, &Vec::from_iter(dates.iter().copied()))).await.0?;
-        let (mut names, mut ids) = (BTreeSet::new(), BTreeSet::from([id]));
+        let mut names = BTreeSet::new();
+        let mut ids = BTreeSet::from([id]);
         for setting in self.list_differences(caller, id).await? {
             let pending = Vec::from_iter(
                 setting.dates.iter().filter(|it| dates.contains(&it.0) && it.1.is_possible).map(|it| it.0),

@@ -17,7 +17,8 @@ impl RunService {
         mut phases: Vec<SalePhase>,
     ) -> Result<(), ServiceError> {
         let (_, showtime) = self.ctx.get_own_showtime(caller, id).await?;
-        let (now, closes_at) = (self.ctx.clock.now(), showtime.status_now().await?.view.sale.closes_at);
+        let now = self.ctx.clock.now();
+        let closes_at = showtime.status_now().await?.view.sale.closes_at;
         check_name("currentName", current_name)?;
         for phase in &phases {
             check_name("name", &phase.name)?;
@@ -39,7 +40,8 @@ impl RunService {
         mut windows: Vec<EntryWindow>,
     ) -> Result<(), ServiceError> {
         let (showtime, event) = self.sales.reload_own_showtime(caller, id).await?;
-        let (start, end) = (showtime.starts_at(), event.end_of(showtime.starts_at()));
+        let start = showtime.starts_at();
+        let end = event.end_of(showtime.starts_at());
         // A mistyped date would keep every guest out.
         if windows.iter().any(|it| it.from >= end || it.until + Millis::from_secs(24 * 60 * 60) <= start) {
             let reason = format!(

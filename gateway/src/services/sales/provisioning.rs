@@ -60,7 +60,8 @@ impl SalesService {
         organiser.require_owner(layout.organisation)?;
         let prices = prices_in_layout_order(&layout, new.prices)?;
         new.sale.check()?;
-        let (accessible, by_address) = (new.sale.accessible_opens_hours, new.sale.limit_by_address);
+        let accessible = new.sale.accessible_opens_hours;
+        let by_address = new.sale.limit_by_address;
         let sale = new_sale_settings(new.starts_at, new.sale, self.ctx.clock.now())?;
         self.check_overlap_resolution(caller, new.overlaps.as_ref(), (new.venue, &[new.starts_at])).await?;
 
@@ -115,8 +116,10 @@ impl SalesService {
         };
         if named.is_some() || original.is_some() || is_hot {
             let OverlapResolution { alongside: beside, replaces: replaced } = named.cloned().unwrap_or_default();
-            let (names_all, replaces) = (named.is_some(), !replaced.is_empty());
-            let (hours, planned) = (initial_opens_hours(layout, accessible), planned.clone());
+            let names_all = named.is_some();
+            let replaces = !replaced.is_empty();
+            let hours = initial_opens_hours(layout, accessible);
+            let planned = planned.clone();
             let overlapping = ScheduleOverlapping { beside, replaced, names_all, original, hours, is_hot, planned };
             match send(FirstCommand::ScheduleOverlapping(overlapping)).await {
                 // Until all nodes support the command, overlaps are unchecked, nothing is inherited from other

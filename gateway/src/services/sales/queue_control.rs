@@ -72,7 +72,8 @@ impl SalesService {
             && showtime.status().await.is_ok_and(|status| status.view.sale.closes_at.is_some());
         let applied =
             self.ctx.cluster.shard(id.group(), key.request_id(&*self.ctx.ids, organiser.user), command).await?;
-        let (replayed, index) = (applied.replayed, applied.position.index);
+        let replayed = applied.replayed;
+        let index = applied.position.index;
         showtime.record_change(index);
         applied.outcome()?;
         let mut status = showtime.status_now().await?;
@@ -186,7 +187,8 @@ pub(super) async fn send_sale_patch(
     let opens_at = patch.opens_at;
     let before = showtime.status().await.ok();
     let applied = sales.ctx.cluster.shard(id.group(), key.request_id(&*sales.ctx.ids, organiser.user), command).await?;
-    let (replayed, index) = (applied.replayed, applied.position.index);
+    let replayed = applied.replayed;
+    let index = applied.position.index;
     showtime.record_change(index);
     match applied.outcome()? {
         Outcome::SaleUpdated { sale } => {

@@ -230,12 +230,15 @@ impl<'a> Relocation<'a> {
         was_open: bool,
     ) -> Result<(), ServiceError> {
         let sales = self.sales;
-        let (venue, starts_at, now) = (old.info.venue, old.starts_at(), sales.ctx.clock.now());
+        let venue = old.info.venue;
+        let starts_at = old.starts_at();
+        let now = sales.ctx.clock.now();
         let mut sale = view.sale.clone();
         if was_open && sale.opens_at.is_none_or(|at| at > now) {
             // The sale was opened manually. Use a stored time instead of the clock, so that a retry sends the same
             // command.
-            (sale.prequeue_at, sale.opens_at) = (None, Some(view.updated_at));
+            sale.prequeue_at = None;
+            sale.opens_at = Some(view.updated_at);
         }
         let others = sales.ctx.cluster.overlapping(venue, vec![starts_at]).await?;
         let named = OverlapResolution {
@@ -287,7 +290,8 @@ impl<'a> Relocation<'a> {
 
     /// Stores or deletes the intent.
     async fn store(&self, value: Option<Secret>) -> Result<(), ServiceError> {
-        let (ctx, name) = (&self.sales.ctx, format!("{SETTING_PREFIX}{:032x}", self.intent.request.0));
+        let ctx = &self.sales.ctx;
+        let name = format!("{SETTING_PREFIX}{:032x}", self.intent.request.0);
         let setting = PutSetting { organisation: self.organisation, name, expected_version: None, value };
         let applied = ctx.cluster.directory(RequestId(ctx.ids.draw()), DirectoryCommand::PutSetting(setting)).await?;
         applied.into_write_result(None, |_| Ok(())).map(drop)

@@ -68,7 +68,8 @@ impl SalesService {
         let (organiser, showtime) = self.ctx.get_own_showtime(caller, id).await?;
         self.check_not_replaced(id).await?;
         showtime.read_schedule(Consistency::Linearizable).await?;
-        let (organisation, before) = (showtime.info.organisation, showtime.starts_at());
+        let organisation = showtime.info.organisation;
+        let before = showtime.starts_at();
         let sales = [vec![Arc::clone(&showtime)], self.ctx.list_replaced_showtimes(id).await?].concat();
         let ids: Vec<_> = sales.iter().map(|sale| sale.id()).collect();
         // The deadlines must have followed every earlier move. Those moves are not part of this audit log entry.
@@ -199,7 +200,8 @@ impl Deadlines {
         after: Timestamp,
     ) -> Result<Vec<ShowtimeChange>, ServiceError> {
         showtime.read_terms(Consistency::Linearizable).await?;
-        let (view, zone) = (showtime.status_now().await?.view, venue_zone(showtime));
+        let view = showtime.status_now().await?.view;
+        let zone = venue_zone(showtime);
         let returns = if_supported(self.ctx.cluster.return_terms(showtime.id()).await)?;
         let shifted = |at| time_zones::shift(at, (before, &zone), (after, &zone));
         let windows = self.ctx.cluster.pricing_details(showtime.id()).await?.options.windows;
@@ -227,8 +229,8 @@ impl Deadlines {
         ids: &[ShowtimeId],
         (before, after): (Timestamp, Timestamp),
     ) -> Result<Vec<JobOption>, ServiceError> {
-        let (keys, wanted) =
-            (self.ctx.cluster.team(organisation).await?.keys, scanner_key_expiry(after, self.ctx.clock.now()));
+        let keys = self.ctx.cluster.team(organisation).await?.keys;
+        let wanted = scanner_key_expiry(after, self.ctx.clock.now());
         let own =
             keys.into_iter().filter(|(_, key)| is_scanner_key(key) && ids.iter().any(|id| key.showtimes == [*id]));
         let moved =

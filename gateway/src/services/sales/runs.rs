@@ -31,8 +31,8 @@ impl RunService {
         last_day: Date,
     ) -> Result<WriteResult<ShowtimeId>, ServiceError> {
         let mut draft = self.sales.get_unpublished_draft(caller, id).await?;
-        let (before, zone) =
-            (draft.outline.dates.clone(), self.sales.with_venue_time_zone(draft.outline.clone()).await?.zone);
+        let before = draft.outline.dates.clone();
+        let zone = self.sales.with_venue_time_zone(draft.outline.clone()).await?.zone;
         draft.outline.repeat(weekdays, last_day, zone.as_deref())?;
         if draft.outline.dates == before {
             return Ok(WriteResult { value: id, replayed: true, index: 0 });

@@ -81,7 +81,8 @@ impl SalesService {
     ) -> Result<WriteResult<FullSaleSettings>, ServiceError> {
         change.check()?;
         let (organiser, showtime) = self.ctx.get_own_showtime(caller, id).await?;
-        let (mut hours, mut by_address) = (change.accessible_opens_hours, change.limit_by_address);
+        let mut hours = change.accessible_opens_hours;
+        let mut by_address = change.limit_by_address;
         let precondition = change.precondition;
         let patch = change.patch(&showtime.status_now().await?.view.sale)?;
         if patch.waitlist == Some(true) {
@@ -93,7 +94,8 @@ impl SalesService {
             }
             precondition => {
                 // One command makes the whole change, so the steps below only read.
-                let (accessible_hours, counts_addresses) = (hours.take(), by_address.take());
+                let accessible_hours = hours.take();
+                let counts_addresses = by_address.take();
                 let all =
                     SaleAmendment::Settings { patch: Box::new(patch.clone()), accessible_hours, counts_addresses };
                 let request = key.request_id(&*self.ctx.ids, organiser.user);

@@ -53,11 +53,13 @@ impl SalesService {
         if id.is_rehearsal() {
             return Err(no_such_showtime());
         }
-        let (organisation, request) = (showtime.info.organisation, key.request_id(&*self.ctx.ids, organiser.user));
+        let organisation = showtime.info.organisation;
+        let request = key.request_id(&*self.ctx.ids, organiser.user);
         // The sale that is still selling stops first.
         let mut ids = vec![id];
         ids.extend(self.ctx.list_replaced_showtimes(id).await?.iter().map(|old| old.id()));
-        let (task, options) = (Task::Cancel(reason.to_owned()), ids.iter().copied().map(JobOption::Showtime).collect());
+        let task = Task::Cancel(reason.to_owned());
+        let options = ids.iter().copied().map(JobOption::Showtime).collect();
         let written =
             if let Some(applied) = self.ctx.begin_job(request, task.begin(organisation, None, options)?).await? {
                 let written = applied.into_write_result(None, |_| Ok(()))?;

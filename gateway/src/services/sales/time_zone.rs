@@ -32,7 +32,8 @@ impl RunService {
         former_zone: Option<String>,
         amend: AmendVenue,
     ) -> Result<(), ServiceError> {
-        let (venue, zone) = (amend.venue, amend.time_zone.clone().unwrap_or_default());
+        let venue = amend.venue;
+        let zone = amend.time_zone.clone().unwrap_or_default();
         let mut records = settled_showtimes(&self.sales, organisation, venue).await?;
         records.truncate(SHOWTIMES_MAX);
         let start = |it: &ShowtimeRecord| {
@@ -81,8 +82,10 @@ pub(super) async fn keep_local_times(
     id: ShowtimeId,
     zones: [Option<&str>; 2],
 ) -> Result<(), ServiceError> {
-    let (date, now) = (DateSettings::read(ctx, id).await?, ctx.clock.now());
-    let (sale, options) = (&date.view.sale, &date.details.options);
+    let date = DateSettings::read(ctx, id).await?;
+    let now = ctx.clock.now();
+    let sale = &date.view.sale;
+    let options = &date.details.options;
     // What has already happened stays as it is.
     let shift = |at| same_local_time(at, zones).filter(|_| at > now);
     let shift_end = |until: Option<Timestamp>| until.map(|at| shift(at).unwrap_or(at));

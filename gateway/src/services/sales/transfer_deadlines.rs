@@ -43,7 +43,8 @@ pub(super) fn venue_zone(showtime: &Showtime) -> TimeZone {
 /// An order's deadline after its showtime has moved. A postponement never shortens it. An earlier date leaves the buyer
 /// time for a transfer, unless the show starts before that.
 fn moved_deadline(order: &OrderView, showtime: &Showtime, is_postponed: bool, now: Timestamp) -> Timestamp {
-    let (zone, starts_at) = (venue_zone(showtime), showtime.starts_at());
+    let zone = venue_zone(showtime);
+    let starts_at = showtime.starts_at();
     let by_terms = showtime.terms().transfer.and_then(|terms| transfer_deadline(terms, order.placed_at, showtime));
     let by_terms = by_terms.unwrap_or(order.pay_by);
     let wanted = if is_postponed {
@@ -70,7 +71,8 @@ impl Deadlines {
     pub(super) async fn move_transfer_deadlines(&self, showtime: &Showtime) -> Result<(), ServiceError> {
         let Some(before) = showtime.schedule().moved.as_ref().map(|moved| moved.before) else { return Ok(()) };
         showtime.read_terms(Consistency::Linearizable).await?;
-        let (is_postponed, now) = (before < showtime.starts_at(), self.ctx.clock.now());
+        let is_postponed = before < showtime.starts_at();
+        let now = self.ctx.clock.now();
         let changes = self.ctx.list_pending_orders(showtime).await?.into_iter().filter_map(|order| {
             let pay_by = moved_deadline(&order, showtime, is_postponed, now);
             (pay_by != order.pay_by).then_some(SetTransferDeadline { order: order.order, pay_by })
@@ -80,7 +82,8 @@ impl Deadlines {
     }
 
     async fn set_transfer_deadline(&self, change: SetTransferDeadline) -> Result<(), ServiceError> {
-        let (group, request) = (change.order.group(), RequestId(self.ctx.ids.draw()));
+        let group = change.order.group();
+        let request = RequestId(self.ctx.ids.draw());
         match self.ctx.cluster.shard(group, request, ShardCommand::SetTransferDeadline(change)).await {
             // The engine refuses orders that await another kind of payment, or that were paid in the meantime.
             Ok(_) | Err(CallError::Upgrading) => Ok(()),

@@ -116,7 +116,8 @@ impl SessionService {
             if key.hash != Sha256::digest(text)[..] {
                 return Err(TokenError::Revoked.into());
             }
-            let (user, grant) = (id.user(), Grant::Access { role: Role::Staff, organisation: Some(id.0) });
+            let user = id.user();
+            let grant = Grant::Access { role: Role::Staff, organisation: Some(id.0) };
             let caller = Caller {
                 via: AuthSource::Key(id.1),
                 scopes: Scopes(key.scopes),

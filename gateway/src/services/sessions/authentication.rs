@@ -60,10 +60,8 @@ impl SessionService {
                     };
                 }
                 (AuthSource::Session(user, id), Some(org)) => {
-                    let (live, team) = (
-                        self.get_active_session(user, id, is_write).await?,
-                        self.get_team_subset(TeamSubsetKey::member(org, user), is_write).await?,
-                    );
+                    let live = self.get_active_session(user, id, is_write).await?;
+                    let team = self.get_team_subset(TeamSubsetKey::member(org, user), is_write).await?;
                     let member = team.members.get(&user).ok_or(TokenError::Revoked)?;
                     if live.auth_level != AuthLevel::Double || live.authenticated_at <= member.signed_out_at {
                         return Err(Denial::SessionOver.into());
@@ -94,8 +92,8 @@ impl SessionService {
         let read = async |consistency| {
             let account = self.ctx.cluster.account(user, consistency).await?;
             Ok::<_, ServiceError>(account.and_then(|account| {
-                let (session, address) =
-                    (account.session(id, self.ctx.clock.now())?, account.confirmed().map(AddressKey::of_mail));
+                let session = account.session(id, self.ctx.clock.now())?;
+                let address = account.confirmed().map(AddressKey::of_mail);
                 Some(CachedSession {
                     auth_level: session.strength,
                     began_at: session.began_at,
@@ -198,7 +196,8 @@ impl SessionService {
 
     /// The caller's user id, session id and account, from a linearizable read.
     pub(crate) async fn get_own_account(&self, caller: Caller) -> Result<SignedIn, ServiceError> {
-        let ((user, id), now) = (caller.session()?, self.ctx.clock.now());
+        let (user, id) = caller.session()?;
+        let now = self.ctx.clock.now();
         let mut account = self.read_account(user).await?.ok_or(Denial::SessionOver)?;
         if account.session(id, now).ok_or(Denial::SessionOver)?.strength == AuthLevel::Half {
             return Err(ServiceError::SecondFactor);
@@ -209,8 +208,8 @@ impl SessionService {
 
     /// Like `get_own_account`, but requires recent authentication, including the second factor if the account has one.
     pub(crate) async fn require_recent_auth(&self, caller: Caller) -> Result<SignedIn, ServiceError> {
-        let (SignedIn { user, session: id, account }, now) =
-            (self.get_own_account(caller).await?, self.ctx.clock.now());
+        let SignedIn { user, session: id, account } = self.get_own_account(caller).await?;
+        let now = self.ctx.clock.now();
         let session = account.session(id, now).ok_or(Denial::SessionOver)?;
         let is_fresh = now <= session.proved_at + RECENT_AUTH_WINDOW
             && (session.strength == AuthLevel::Double || !account.has_factor());

@@ -106,14 +106,13 @@ impl SessionService {
             Origin::Login(login) => login.key,
         };
         let parts: &[&[u8]] = &[b"register", &key.0.to_be_bytes(), credential.as_bytes()];
-        let (home, [random, _]) =
-            (self.address_home_group(key).await?, self.derive_secrets(&sign_in.key.step("user"), parts).await?);
+        let home = self.address_home_group(key).await?;
+        let [random, _] = self.derive_secrets(&sign_in.key.step("user"), parts).await?;
         let user = UserId::of_account(home, random.expose());
         let (session, token) = self.prepare_session(user, parts, sign_in).await?;
-        let (id, wishes) = (
-            session.id,
-            AccountPreferences { name, language: language_code(sign_in.language), reminders: true, messages: true },
-        );
+        let id = session.id;
+        let wishes =
+            AccountPreferences { name, language: language_code(sign_in.language), reminders: true, messages: true };
         self.send_identity_command(home, IdentityCommand::Register(Registration { user, wishes, origin, session }))
             .await?;
         self.load_issued_session(user, id, token).await
@@ -290,7 +289,8 @@ impl SessionService {
     /// Returns a refresh token's session without consuming the token.
     pub(crate) async fn peek_refresh_token(&self, token: &str) -> Result<Caller, ServiceError> {
         let [user, family, _] = decode_token(token).ok_or(Denial::SessionOver)?;
-        let (user, grant) = (UserId(user), Grant::Access { role: Role::Customer, organisation: None });
+        let user = UserId(user);
+        let grant = Grant::Access { role: Role::Customer, organisation: None };
         let account = self.read_account(user).await?.ok_or(Denial::SessionOver)?;
         let id = session_id_of_family(RawSecret::new(family));
         let session = account.session(id, self.ctx.clock.now()).ok_or(Denial::SessionOver)?;

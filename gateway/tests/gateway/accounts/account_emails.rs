@@ -46,7 +46,8 @@ fn session(id: u64) -> NewSession {
 async fn register(fixture: &RelayFixture, language: &str) -> UserId {
     staff_command(fixture, StaffCommand::FixAccountGroups).await;
     let home = AddressKey::of_mail(ANN).home(2);
-    let (user, origin) = (UserId::of_account(home, fixture.world.ids.draw()), Origin::Typed(ANN.to_owned(), PASSWORD));
+    let user = UserId::of_account(home, fixture.world.ids.draw());
+    let origin = Origin::Typed(ANN.to_owned(), PASSWORD);
     let registration = Registration { user, wishes: wishes(language, true), origin, session: session(1) };
     identity_command(fixture, home, IdentityCommand::Register(registration)).await;
     user
@@ -70,7 +71,8 @@ async fn get_organisation_id(fixture: &RelayFixture) -> OrganisationId {
 }
 
 async fn invite(fixture: &RelayFixture, id: u64, email: &str, language: &str) {
-    let (organisation, language) = (get_organisation_id(fixture).await, LanguageCode::new(language).unwrap());
+    let organisation = get_organisation_id(fixture).await;
+    let language = LanguageCode::new(language).unwrap();
     let invite = TeamChange::Invite(id, email.to_owned(), MemberRole::Door, language);
     staff_command(fixture, StaffCommand::Team(organisation, Actor::Operator, invite)).await;
     let job = ShardCommand::AskErrand(AskErrand { organisation, errand: RelayJob::Invitation(id) });
@@ -82,7 +84,8 @@ async fn account_links_work_and_trigger_no_webhooks() {
     for (language, [day, short, half]) in
         [("en", ["24 hours", "10 minutes", "30 minutes"]), ("de", ["24 Stunden", "10 Minuten", "30 Minuten"])]
     {
-        let (fixture, receiver) = (RelayFixture::open().await, Receiver::start().await);
+        let fixture = RelayFixture::open().await;
+        let receiver = Receiver::start().await;
         fixture.endpoint(&receiver.url("/all"), &["*"]).await;
         let user = register(&fixture, language).await;
         let link = async |to: &str, path: &str, life: &str| {
@@ -125,7 +128,8 @@ async fn account_links_work_and_trigger_no_webhooks() {
 async fn obsolete_emails_are_not_sent() {
     let mut fixture = RelayFixture::open().await;
     fixture.kill_relay().await;
-    let (user, organisation) = (register(&fixture, "en").await, get_organisation_id(&fixture).await);
+    let user = register(&fixture, "en").await;
+    let organisation = get_organisation_id(&fixture).await;
     change(&fixture, user, AccountChange::Close).await;
     invite(&fixture, 1, "bo@example.org", "en").await;
     staff_command(&fixture, StaffCommand::Team(organisation, Actor::Operator, TeamChange::Withdraw(1))).await;

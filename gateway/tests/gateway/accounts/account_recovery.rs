@@ -24,7 +24,8 @@ async fn order_ids(fixture: &RelayFixture, person: &Person) -> Vec<String> {
 
 /// Places an order with `email`, to be paid by bank transfer.
 async fn order_by_transfer(fixture: &RelayFixture, token: &str, email: &str) {
-    let (world, showtime) = (&fixture.world, &fixture.showtime);
+    let world = &fixture.world;
+    let showtime = &fixture.showtime;
     fixture.offer_transfers(7).await;
     world.advance(SECOND).await;
     let hold = world.ok(token, &format!("POST /showtimes/{showtime}/holds"), json!({"seats": ["Stalls-A-2"]})).await;
@@ -78,7 +79,8 @@ async fn ticket_search_does_not_reveal_orders_and_is_rate_limited() {
 #[tokio::test(start_paused = true)]
 async fn email_change_keeps_earlier_guest_orders_but_not_later_ones() {
     let fixture = RelayFixture::open().await;
-    let (world, before) = (&fixture.world, fixture.sold("A-1").await);
+    let world = &fixture.world;
+    let before = fixture.sold("A-1").await;
     fixture.expect_emails::<1>().await;
     let ann = fixture.person(ANN).await;
     for new in ["second@example.org", "third@example.org"] {
@@ -116,7 +118,8 @@ async fn closing_an_account_emails_the_links_of_paid_and_unpaid_orders() {
     let [email] = fixture.expect_emails().await;
     assert_eq!((email.to.as_str(), email.subject.as_str()), (ANN, "Your Theatre Royal account has been deleted"));
     assert_eq!(email.text.matches("Awaiting payment").count(), 1, "{}", email.text);
-    let (mut stranger, mut pages) = (Browser::new(world), String::new());
+    let mut stranger = Browser::new(world);
+    let mut pages = String::new();
     for path in ticket_paths(&email) {
         pages += &stranger.open(path).await.html;
     }
@@ -149,7 +152,8 @@ async fn link_of_an_unpaid_order_shows_no_form() {
 #[tokio::test(start_paused = true)]
 async fn security_emails_say_what_has_changed() {
     let fixture = RelayFixture::open().await;
-    let (world, ann) = (&fixture.world, fixture.person(ANN).await);
+    let world = &fixture.world;
+    let ann = fixture.person(ANN).await;
     let subject = async || fixture.expect_emails::<1>().await[0].subject.clone();
     world.ok(&ann.token, "POST /account/password", json!({"password": "pears ripen in september"})).await;
     assert_eq!(subject().await, "Your password for Theatre Royal was changed");
@@ -167,7 +171,8 @@ async fn latest_audit_entry(fixture: &RelayFixture) -> Value {
 async fn admin_resets_a_colleagues_second_factor_with_an_audit_entry() {
     let fixture = RelayFixture::open().await;
     let world = &fixture.world;
-    let (ann, tom) = (fixture.member(ANN, "admin").await, fixture.member("tom@example.org", "door").await);
+    let ann = fixture.member(ANN, "admin").await;
+    let tom = fixture.member("tom@example.org", "door").await;
     let reset = |person: &Person| format!("DELETE /members/{}/second-factors", person.id);
     for (token, target) in [(&tom.token, &ann), (&ann.token, &ann)] {
         assert_eq!(world.result(token, &reset(target)).await, "wrong_role");
@@ -189,7 +194,8 @@ async fn admin_resets_a_colleagues_second_factor_with_an_audit_entry() {
 #[tokio::test(start_paused = true)]
 async fn only_an_operator_resets_a_member_of_several_organisations() {
     let fixture = RelayFixture::open().await;
-    let (world, ann) = (&fixture.world, fixture.member(ANN, "admin").await);
+    let world = &fixture.world;
+    let ann = fixture.member(ANN, "admin").await;
     let opera = world.gateway.organizer_token("Opera").await.unwrap().token;
     world.ok(&opera, "POST /invitations", json!({"email": ANN, "role": "door"})).await;
     world.ok(&ann.token, "POST /account/memberships", json!({"token": fixture.link(ANN, "/invitations").await})).await;
@@ -207,7 +213,8 @@ async fn only_an_operator_resets_a_member_of_several_organisations() {
 #[tokio::test(start_paused = true)]
 async fn account_stays_open_while_a_group_is_unavailable() {
     let fixture = RelayFixture::open().await;
-    let (world, ann) = (&fixture.world, fixture.person(ANN).await);
+    let world = &fixture.world;
+    let ann = fixture.person(ANN).await;
     let home = ann.id.parse::<vestibule_engine::UserId>().unwrap().home().unwrap();
     world.cluster.unreachable_groups.lock().insert(vestibule_engine::GroupId(3 - home.0));
     assert_eq!(world.api(&ann.token, "DELETE /account", Null).await.status, 503);

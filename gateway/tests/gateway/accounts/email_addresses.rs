@@ -25,7 +25,8 @@ async fn store_as_typed(shop: &Shop, order: &Order, email: &str) {
 
 /// Creates a confirmed account without canonicalising its address. Returns its id.
 pub(crate) async fn register_as_typed(fixture: &RelayFixture, email: &str) -> String {
-    let (calls, template) = (fixture.world.calls(), fixture.person("template@example.org").await);
+    let calls = fixture.world.calls();
+    let template = fixture.person("template@example.org").await;
     let template = calls.account(template.id.parse().unwrap(), Consistency::Linearizable).await.unwrap().unwrap();
     let home = AddressKey::of_mail(email).home(calls.account_groups().await.unwrap());
     let user = UserId::of_account(home, 1);
@@ -80,7 +81,8 @@ async fn account_with_an_international_domain_works_in_both_spellings() {
 #[tokio::test(start_paused = true)]
 async fn account_that_a_release_stored_as_typed_is_found_in_every_spelling() {
     let fixture = RelayFixture::open().await;
-    let (world, id) = (&fixture.world, register_as_typed(&fixture, UNICODE).await);
+    let world = &fixture.world;
+    let id = register_as_typed(&fixture, UNICODE).await;
     for typed in [UNICODE, "\u{202a}Ann@MÜLLER.example\u{202c}"] {
         assert_eq!(Person::of(&world.log_in(typed, PASSWORD).await.expect(StatusCode::OK)).id, id);
     }
@@ -141,9 +143,11 @@ async fn tickets_go_to_the_canonical_form_of_a_stored_address() {
 
 #[tokio::test(start_paused = true)]
 async fn account_confirmed_at_a_lookalike_domain_does_not_list_the_other_domains_orders() {
-    let (fixture, lookalike) = (RelayFixture::open().await, "bob@my–office.example");
+    let fixture = RelayFixture::open().await;
+    let lookalike = "bob@my–office.example";
     register_as_typed(&fixture, lookalike).await;
-    let (own, other) = (fixture.order("A-1").await, fixture.order("A-2").await);
+    let own = fixture.order("A-1").await;
+    let other = fixture.order("A-2").await;
     store_as_typed(&fixture, &own, lookalike).await;
     store_as_typed(&fixture, &other, "bob@my-office.example").await;
     let bob = Person::of(&fixture.world.log_in(lookalike, PASSWORD).await.expect(StatusCode::OK));
@@ -154,7 +158,8 @@ async fn account_confirmed_at_a_lookalike_domain_does_not_list_the_other_domains
 #[tokio::test(start_paused = true)]
 async fn registering_the_text_of_a_stored_address_leaves_it_to_its_account() {
     // Only the text as typed leads to this spelling.
-    let (fixture, stored) = (RelayFixture::open().await, "Иван.Петров@example.org");
+    let fixture = RelayFixture::open().await;
+    let stored = "Иван.Петров@example.org";
     register_as_typed(&fixture, stored).await;
     fixture.world.register("", stored, PASSWORD).await;
     let [email] = fixture.expect_emails().await;
@@ -163,7 +168,8 @@ async fn registering_the_text_of_a_stored_address_leaves_it_to_its_account() {
 
 #[tokio::test(start_paused = true)]
 async fn password_can_be_reset_for_an_address_that_is_no_longer_accepted() {
-    let (fixture, stored) = (RelayFixture::open().await, "eve@i❤.example");
+    let fixture = RelayFixture::open().await;
+    let stored = "eve@i❤.example";
     register_as_typed(&fixture, stored).await;
     fixture.world.ok("", "POST /auth/mail", json!({"email": stored, "purpose": "reset"})).await;
     let [email] = fixture.expect_emails().await;

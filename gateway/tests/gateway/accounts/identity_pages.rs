@@ -79,7 +79,8 @@ async fn a_buyer_registers_confirms_elsewhere_and_finds_the_order_of_a_guest() {
     let fixture = RelayFixture::open().await;
     fixture.sold("A-1").await;
     fixture.expect_emails::<1>().await;
-    let (mut laptop, mut phone) = (Browser::new(&fixture.world), Browser::new(&fixture.world));
+    let mut laptop = Browser::new(&fixture.world);
+    let mut phone = Browser::new(&fixture.world);
     assert_page_contains(&mut laptop, "/account", "Forgot your password?").await;
     laptop.open("/account/register").await;
     let typed = |password| [("name", "Ann"), ("email", "ann@example.org"), ("password", password)];
@@ -234,7 +235,8 @@ async fn gate_requires_code_and_proof_of_work_or_account() {
         fixture.world.showtime(json!({"method": "fifo", "opensAt": "2026-11-20T09:00:00Z"})).await
     );
     fixture.world.advance(SECOND).await;
-    let (entry, join) = (format!("{show}/entry"), format!("{show}/join"));
+    let entry = format!("{show}/entry");
+    let join = format!("{show}/join");
     let mut organisation = signed_in(&fixture.world, ORGANISATION).await;
     organisation.open(&format!("/organiser{entry}")).await;
     send(&mut organisation, &[("do", "add"), ("codes", "short")], "8 to 100 letters").await;
@@ -255,7 +257,8 @@ async fn gate_requires_code_and_proof_of_work_or_account() {
     }
 
     send(&mut organisation, &[("do", "gate"), ("admits", "confirmed")], "1 of 2 used").await;
-    let (mut guest, mut ann) = (Browser::new(&fixture.world), registered(&fixture, "ann@example.org").await);
+    let mut guest = Browser::new(&fixture.world);
+    let mut ann = registered(&fixture, "ann@example.org").await;
     for (buyer, ends_at) in [(&mut guest, &entry), (&mut ann, &show)] {
         buyer.open(&show).await;
         buyer.submit(&join, &[]).await;
@@ -269,12 +272,14 @@ async fn api_key_is_shown_once_and_supports_handover_and_oauth() {
     let fixture = RelayFixture::open().await;
     let mut organisation = signed_in(&fixture.world, ORGANISATION).await;
     organisation.open("/organiser/keys").await;
-    let (end, back) = (between(&organisation.page, "type=\"date\" value=\"", "\""), "https://shop.example/back");
+    let end = between(&organisation.page, "type=\"date\" value=\"", "\"");
+    let back = "https://shop.example/back";
     let mut typed = vec![("do", "add"), ("name", "Shop"), ("expiresAt", &end), ("redirectUris", back)];
     send(&mut organisation, &typed, "Select at least one").await;
     typed.extend([("scopes", "buyers"), ("scopes", "openid")]);
     send(&mut organisation, &typed, "Copy the key now").await;
-    let (secret, id) = (organisation.page.link("vst_"), organisation.page.link("key_"));
+    let secret = organisation.page.link("vst_");
+    let id = organisation.page.link("key_");
     assert!(!organisation.open("/organiser/keys").await.contains(&secret));
 
     let vouch = fixture
@@ -287,7 +292,8 @@ async fn api_key_is_shown_once_and_supports_handover_and_oauth() {
     buyer.open(url.strip_prefix(ORIGIN).unwrap()).await;
     send(&mut buyer, &[], "Hamlet").await;
 
-    let (mut ann, challenge) = (registered(&fixture, "ann@example.org").await, provider::challenge_of("verifier"));
+    let mut ann = registered(&fixture, "ann@example.org").await;
+    let challenge = provider::challenge_of("verifier");
     let request = format!(
         "/account/authorize?response_type=code&scope=openid&client_id={id}&redirect_uri={back}&code_challenge={challenge}&code_challenge_method=S256"
     );
@@ -305,7 +311,8 @@ async fn api_key_is_shown_once_and_supports_handover_and_oauth() {
 async fn erasure_needs_confirmation() {
     let fixture = RelayFixture::open().await;
     let order = format!("/organiser/orders/{}", fixture.sold("A-1").await.id);
-    let (mut organisation, erase) = (signed_in(&fixture.world, ORGANISATION).await, "/organiser/privacy/erase");
+    let mut organisation = signed_in(&fixture.world, ORGANISATION).await;
+    let erase = "/organiser/privacy/erase";
     organisation.open("/organiser/privacy").await;
     send(&mut organisation, &[("months", "a year")], "from 1 to 120").await;
     send(&mut organisation, &[("months", "24")], "value=\"24\"").await;
@@ -331,7 +338,8 @@ async fn sign_out_clears_offline_tickets() {
 #[tokio::test(start_paused = true)]
 async fn registration_returns_to_sale_and_mailbox_enters_once() {
     let fixture = RelayFixture::open().await;
-    let (world, sale) = (&fixture.world, format!("/showtimes/{}", fixture.showtime));
+    let world = &fixture.world;
+    let sale = format!("/showtimes/{}", fixture.showtime);
     world.ok(&world.organizer().await, &format!("PATCH {sale}/entry"), json!({"admits": "confirmed"})).await;
     for (seat, says) in
         [("Stalls-A-1", "value=\"ann@example.org\""), ("Stalls-A-2", "already been used for this event")]
@@ -367,7 +375,9 @@ async fn choosing_an_organisation_starts_a_staff_session() {
 /// A WebAuthn attestation object for an Ed25519 key of a verified user, in base64url.
 fn passkey_attestation() -> String {
     let relying_party = digest(&SHA256, b"tickets.example");
-    let (flags_and_counter, aaguid, credential_id) = ([0x45, 0, 0, 0, 0], [0; 16], [0, 2, 7, 7]);
+    let flags_and_counter = [0x45, 0, 0, 0, 0];
+    let aaguid = [0; 16];
+    let credential_id = [0, 2, 7, 7];
     let cose_key = [&[0xa4, 1, 1, 3, 0x27, 0x20, 6, 0x21, 0x58, 32][..], &[9; 32]].concat();
     let data = [relying_party.as_ref(), &flags_and_counter, &aaguid, &credential_id, &cose_key].concat();
     BASE64_URL_SAFE_NO_PAD.encode([&b"\xa1\x68authData\x58"[..], &[u8::try_from(data.len()).unwrap()], &data].concat())
@@ -379,7 +389,8 @@ async fn passkey_can_be_chosen_as_the_second_factor() {
     let mut ann = registered(&fixture, "ann@example.org").await;
     let challenge = between(ann.open("/account/factor").await, "name=\"challenge\" value=\"", "\"");
     let client_data = json!({"type": "webauthn.create", "challenge": challenge, "origin": ORIGIN});
-    let (client_data, attestation) = (BASE64_URL_SAFE_NO_PAD.encode(client_data.to_string()), passkey_attestation());
+    let client_data = BASE64_URL_SAFE_NO_PAD.encode(client_data.to_string());
+    let attestation = passkey_attestation();
     let typed = [("challenge", &*challenge), ("clientData", &client_data), ("attestation", &attestation)];
     send(&mut ann, &typed, "Save your recovery codes").await;
     assert_page_contains(&mut ann, "/account/factor", "data-credentials=\"Bwc\"").await;
@@ -390,7 +401,8 @@ async fn posted_authorization_request_leads_to_consent() {
     let fixture = RelayFixture::open().await;
     let back = "https://shop.example/back";
     let (id, _) = fixture.api_key(json!({"scopes": ["openid"], "redirectUris": [back]})).await;
-    let (mut ann, challenge) = (registered(&fixture, "ann@example.org").await, provider::challenge_of("verifier"));
+    let mut ann = registered(&fixture, "ann@example.org").await;
+    let challenge = provider::challenge_of("verifier");
     let request = format!(
         "response_type=code&scope=openid&client_id={id}&redirect_uri={back}&code_challenge={challenge}&code_challenge_method=S256"
     );

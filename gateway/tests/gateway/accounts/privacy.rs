@@ -28,10 +28,14 @@ async fn erase(fixture: &RelayFixture, token: &str, email: &str) -> (u64, bool) 
 #[tokio::test(start_paused = true)]
 async fn erasure_keeps_ledger_and_is_reapplied_after_restore() {
     let fixture = RelayFixture::open().await;
-    let (world, staff) = (&fixture.world, fixture.world.organizer().await);
-    let (ann, paid, unpaid) = (fixture.person(ANN).await, fixture.sold("A-1").await, fixture.order("A-2").await);
+    let world = &fixture.world;
+    let staff = fixture.world.organizer().await;
+    let ann = fixture.person(ANN).await;
+    let paid = fixture.sold("A-1").await;
+    let unpaid = fixture.order("A-2").await;
     world.ok(&staff, &format!("PATCH /orders/{}", paid.id), json!({"name": "Ann Example"})).await;
-    let (mut wanted, backup) = (order_of(&fixture, &paid).await, world.cluster.back_up());
+    let mut wanted = order_of(&fixture, &paid).await;
+    let backup = world.cluster.back_up();
     let opera = world.gateway.organizer_token("Opera").await.unwrap().token;
     assert_eq!(erase(&fixture, &opera, ANN).await, (0, true));
     assert_eq!(erase(&fixture, &staff, "Ann@example.org").await, (1, false));
@@ -63,7 +67,9 @@ async fn erasure_keeps_ledger_and_is_reapplied_after_restore() {
 #[tokio::test(start_paused = true)]
 async fn retention_erases_past_orders_and_unpaid_ones_sooner() {
     let fixture = RelayFixture::without_relay().await;
-    let (world, paid, unpaid) = (&fixture.world, fixture.sold("A-1").await, fixture.order("A-2").await);
+    let world = &fixture.world;
+    let paid = fixture.sold("A-1").await;
+    let unpaid = fixture.order("A-2").await;
     let erased = async |days| {
         world.advance(days * DAY).await;
         world.gateway.forget_due().await.unwrap();
@@ -118,7 +124,8 @@ const INPUTS: [&str; 17] = [
 ];
 
 async fn order_as_planted(fixture: &RelayFixture, seats: &[&str], input: &str) -> Order {
-    let (world, token) = (&fixture.world, fixture.world.guest().await);
+    let world = &fixture.world;
+    let token = fixture.world.guest().await;
     let hold = world.ok(&token, &format!("POST /showtimes/{}/holds", fixture.showtime), json!({"seats": seats})).await;
     let body = json!({
         "holdId": hold["holdId"], "email": planted_address(input), "name": plant("buyer"),
@@ -177,7 +184,8 @@ async fn plant_everywhere(fixture: &RelayFixture) -> Vec<Order> {
     world.ok(&handed_over.token, &format!("DELETE /passes/{}/transfer", text(&pass["passId"])), Null).await;
 
     // A shop's order, which takes the remaining stalls.
-    let (token, show) = (world.guest().await, format!("/showtimes/{}", fixture.showtime));
+    let token = world.guest().await;
+    let show = format!("/showtimes/{}", fixture.showtime);
     let hold = world
         .ok(
             &token,
@@ -190,8 +198,8 @@ async fn plant_everywhere(fixture: &RelayFixture) -> Vec<Order> {
     let by_shop = Order { id: text(&world.ok(&token, "POST /orders", body).await["orderId"]), token };
     fixture.pay_by(&by_shop, "pay", json!({"type": "card", "token": "tok_ok"})).await.expect(StatusCode::OK);
     // Only a hosted payment stores its return URL, and this shop's provider has no hosted page.
-    let (order, url): (OrderId, _) =
-        (by_shop.id.parse().unwrap(), format!("https://shop.example/?{}", plant("return")));
+    let order: OrderId = by_shop.id.parse().unwrap();
+    let url = format!("https://shop.example/?{}", plant("return"));
     let command = ShardCommand::SetReturnUrl(SetReturnUrl { order, payment: PaymentId(1), url });
     world.calls().shard_idempotent(order.group(), command).await.unwrap().outcome().unwrap();
 
@@ -199,7 +207,8 @@ async fn plant_everywhere(fixture: &RelayFixture) -> Vec<Order> {
     fixture.staff("PATCH", &format!("{show}/sale"), json!({"waitlist": true})).await.expect(StatusCode::OK);
     let entry = json!({"quantity": 1, "category": "Stalls", "email": planted_address("waitlist")});
     world.ok(&world.guest().await, &format!("POST {show}/waitlist"), entry).await;
-    let (queued, token) = (world.open_sale("fifo").await, world.guest().await);
+    let queued = world.open_sale("fifo").await;
+    let token = world.guest().await;
     world.advance(SECOND).await;
     let entries = format!("POST /showtimes/{queued}/queue/entries");
     let ticket = text(&world.ok(&token, &entries, Null).await["ticketId"]);
@@ -229,7 +238,8 @@ async fn search_answers(fixture: &RelayFixture, orders: &[Order]) -> Vec<(String
             orders.iter().map(|it| template.replace("{order}", &it.id).replace("{showtime}", &fixture.showtime));
         all.extend(filled.filter(|path| !path.contains('{') && !path.ends_with("/live")));
     }
-    let (mut browser, mut found) = (signed_in(&fixture.world, ORGANISATION).await, Vec::new());
+    let mut browser = signed_in(&fixture.world, ORGANISATION).await;
+    let mut found = Vec::new();
     for path in all {
         let mut bytes = Vec::new();
         if path.starts_with("/organiser") {
@@ -251,7 +261,8 @@ fn search_rows(fixture: &RelayFixture) -> BTreeSet<String> {
 
 /// Lets newer records replace the cached replies and the events, which an erasure reports as kept.
 async fn replace_recent_records(fixture: &RelayFixture) {
-    let (world, calls) = (&fixture.world, fixture.world.calls());
+    let world = &fixture.world;
+    let calls = fixture.world.calls();
     world.cluster.audits.store(false, Ordering::SeqCst);
     for round in 0..2 {
         for group in world.cluster.back_up().into_keys() {
@@ -274,7 +285,8 @@ async fn replace_recent_records(fixture: &RelayFixture) {
 #[tokio::test(start_paused = true)]
 async fn erasure_leaves_no_planted_name_in_answers_exports_or_rows() {
     let fixture = RelayFixture::open().await;
-    let (orders, staff) = (plant_everywhere(&fixture).await, fixture.world.organizer().await);
+    let orders = plant_everywhere(&fixture).await;
+    let staff = fixture.world.organizer().await;
     assert_eq!(Vec::from_iter(search_rows(&fixture)), INPUTS, "every input is stored");
     let shown: BTreeSet<_> = search_answers(&fixture, &orders).await.into_iter().map(|(input, _)| input).collect();
     for input in ["bounce", "email", "former", "payer", "reference", "refund", "renamed"] {
@@ -299,7 +311,8 @@ async fn erasure_leaves_no_planted_name_in_answers_exports_or_rows() {
 #[tokio::test(start_paused = true)]
 async fn erasure_names_what_it_keeps() {
     let fixture = RelayFixture::without_relay().await;
-    let (tagged, _) = (fixture.sold("A-1").await, fixture.sold("A-2").await);
+    let tagged = fixture.sold("A-1").await;
+    let _ = fixture.sold("A-2").await;
     let change = json!({"email": "Ann+tickets@example.org"});
     fixture.staff("PATCH", &format!("/orders/{}", tagged.id), change).await.expect(StatusCode::OK);
     let mut organiser = signed_in(&fixture.world, ORGANISATION).await;
@@ -322,7 +335,9 @@ async fn erasure_names_what_it_keeps() {
 #[tokio::test(start_paused = true)]
 async fn reason_that_is_entered_after_an_erasure_is_not_stored() {
     let fixture = RelayFixture::without_relay().await;
-    let (world, order, staff) = (&fixture.world, fixture.sold("A-1").await, fixture.world.organizer().await);
+    let world = &fixture.world;
+    let order = fixture.sold("A-1").await;
+    let staff = fixture.world.organizer().await;
     assert_eq!(erase(&fixture, &staff, ANN).await, (1, true));
     fixture.book(&order, "refunds", json!({"reason": plant("refund")})).await.expect(StatusCode::ACCEPTED);
     fixture.until_transactions(&order, "payment done 5000, refund done 5000").await;

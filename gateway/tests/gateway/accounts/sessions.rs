@@ -13,7 +13,8 @@ const OTHER: &str = "a stranger chose this one";
 #[tokio::test(start_paused = true)]
 async fn sessions_and_sign_outs_apply_across_gateways() {
     let fixture = RelayFixture::open().await;
-    let (one, other) = (&fixture.world, fixture.world.another_gateway());
+    let one = &fixture.world;
+    let other = fixture.world.another_gateway();
     fixture.person(ANN).await;
     let first = Person::of(&one.log_in("Ann@Example.org", PASSWORD).await.expect(StatusCode::OK));
     let refresh = async |key: &str, token: &str| {
@@ -42,7 +43,8 @@ async fn sessions_and_sign_outs_apply_across_gateways() {
 #[tokio::test(start_paused = true)]
 async fn access_token_lasts_15_minutes_and_session_30_days() {
     let fixture = RelayFixture::open().await;
-    let (world, mut ann) = (&fixture.world, fixture.person(ANN).await);
+    let world = &fixture.world;
+    let mut ann = fixture.person(ANN).await;
     world.advance(16 * MINUTE).await;
     assert_eq!(world.result(&ann.token, "GET /account").await, "token_expired");
     world.jump(29 * DAY);
@@ -133,7 +135,8 @@ async fn failed_logins_are_throttled_but_magic_link_works() {
 #[tokio::test(start_paused = true)]
 async fn second_factor_code_is_single_use_and_not_bypassed_by_email() {
     let fixture = RelayFixture::open().await;
-    let (world, ann) = (&fixture.world, fixture.person(ANN).await);
+    let world = &fixture.world;
+    let ann = fixture.person(ANN).await;
     let weak = Person::of(&world.log_in(ANN, PASSWORD).await.json());
     let recovery = world.add_authenticator(&ann).await;
     fixture.expect_emails::<1>().await;
@@ -153,7 +156,8 @@ async fn second_factor_code_is_single_use_and_not_bypassed_by_email() {
 #[tokio::test(start_paused = true)]
 async fn email_change_notifies_and_releases_old_address() {
     let fixture = RelayFixture::open().await;
-    let (world, ann) = (&fixture.world, fixture.person(ANN).await);
+    let world = &fixture.world;
+    let ann = fixture.person(ANN).await;
     // Some of these addresses are stored in the other group.
     let mut old = ANN.to_owned();
     for new in (1..=4).map(|number| format!("ann{number}@example.org")) {
@@ -208,7 +212,8 @@ async fn registering_keeps_queue_position_hold_order_and_limit() {
 #[tokio::test(start_paused = true)]
 async fn guest_orders_appear_after_email_confirmation() {
     let fixture = RelayFixture::open().await;
-    let (world, order) = (&fixture.world, fixture.sold("A-1").await);
+    let world = &fixture.world;
+    let order = fixture.sold("A-1").await;
     fixture.expect_emails::<1>().await;
     let ann = world.register("", "ANN@example.org", PASSWORD).await;
     assert_eq!(world.ok(&ann.token, "GET /account/orders", Null).await["items"], json!([]));
@@ -234,7 +239,8 @@ async fn guest_orders_appear_after_email_confirmation() {
 #[tokio::test(start_paused = true)]
 async fn account_group_outage_does_not_stop_other_sales() {
     let fixture = RelayFixture::open().await;
-    let (world, ann) = (&fixture.world, fixture.person(ANN).await);
+    let world = &fixture.world;
+    let ann = fixture.person(ANN).await;
     let home = ann.id.parse::<vestibule_engine::UserId>().unwrap().home().unwrap();
     let shows = [world.open_sale("fifo").await, world.open_sale("fifo").await];
     let show = shows
@@ -249,7 +255,8 @@ async fn account_group_outage_does_not_stop_other_sales() {
 #[tokio::test(start_paused = true)]
 async fn replayed_login_does_not_revive_session() {
     let fixture = RelayFixture::open().await;
-    let (world, body) = (&fixture.world, json!({"email": "ann@example.org", "password": PASSWORD}));
+    let world = &fixture.world;
+    let body = json!({"email": "ann@example.org", "password": PASSWORD});
     fixture.person("ann@example.org").await;
     let log_in = async || world.post("/auth/login").key("once").json(body.clone()).send().await;
     let [first, again] = [log_in().await, log_in().await].map(|answer| Person::of(&answer.json()));
@@ -261,7 +268,8 @@ async fn replayed_login_does_not_revive_session() {
 #[tokio::test(start_paused = true)]
 async fn ending_one_session_keeps_the_others() {
     let fixture = RelayFixture::open().await;
-    let (world, laptop) = (&fixture.world, fixture.person(ANN).await);
+    let world = &fixture.world;
+    let laptop = fixture.person(ANN).await;
     let phone = Person::of(&world.log_in(ANN, PASSWORD).await.expect(StatusCode::OK));
     let sessions = world.ok(&laptop.token, "GET /account/sessions", Null).await;
     let other = sessions["items"].as_array().unwrap().iter().find(|session| session["current"] == false).unwrap();
@@ -273,7 +281,8 @@ async fn ending_one_session_keeps_the_others() {
 #[tokio::test(start_paused = true)]
 async fn user_changes_name_and_language() {
     let fixture = RelayFixture::open().await;
-    let (world, ann) = (&fixture.world, fixture.person(ANN).await);
+    let world = &fixture.world;
+    let ann = fixture.person(ANN).await;
     world.ok(&ann.token, "PATCH /account", json!({"name": "Ann Byrne", "language": "de", "reminders": false})).await;
     let account = world.ok(&ann.token, "GET /account", Null).await;
     assert_eq!([&account["name"], &account["language"]], ["Ann Byrne", "de"]);
@@ -283,7 +292,8 @@ async fn user_changes_name_and_language() {
 #[tokio::test(start_paused = true)]
 async fn resent_confirmation_link_confirms_the_address() {
     let fixture = RelayFixture::open().await;
-    let (world, ann) = (&fixture.world, fixture.world.register("", ANN, PASSWORD).await);
+    let world = &fixture.world;
+    let ann = fixture.world.register("", ANN, PASSWORD).await;
     fixture.expect_emails::<1>().await;
     world.advance(5 * MINUTE).await;
     assert_eq!(world.result(&ann.token, "POST /account/confirmation").await, "202");

@@ -59,7 +59,8 @@ async fn send(browser: &mut Browser<'_>, typed: &[(&str, &str)]) {
 #[ignore = "needs oidc-provider: just integration"]
 async fn buyers_and_staff_sign_in_at_a_real_issuer() {
     let fixture = RelayFixture::open().await;
-    let (bob, staff) = (fixture.person("bob@example.org").await, fixture.world.organizer().await);
+    let bob = fixture.person("bob@example.org").await;
+    let staff = fixture.world.organizer().await;
     fixture.world.ok(&staff, "POST /invitations", json!({"email": "bob@example.org", "role": "staff"})).await;
     let invitation = json!({"token": fixture.link("bob@example.org", "/invitations").await});
     fixture.world.ok(&bob.token, "POST /account/memberships", invitation).await;
@@ -67,14 +68,17 @@ async fn buyers_and_staff_sign_in_at_a_real_issuer() {
     tokio::time::resume();
     let back = ["club", "house"].map(|name| format!("{SITE}/account/with/{name}/back"));
     let Some(issuer) = Issuer::start(&back).await else { return };
-    let (client, organisation) = (issuer.settings(), fixture.organisation_id().await);
+    let client = issuer.settings();
+    let organisation = fixture.organisation_id().await;
     let settings = format!(
         "[providers.club]\n{client}[providers.house]\n{client}organisation = '{organisation}'\ntwo_factors = true"
     );
-    let (world, other) = (with_providers(&fixture.world, &settings), with_providers(&fixture.world, &settings));
+    let world = with_providers(&fixture.world, &settings);
+    let other = with_providers(&fixture.world, &settings);
 
     // The callback works on any gateway, but only once and only in the browser that started the login.
-    let (mut ann, mut stranger) = (Browser::new(&world), Browser::new(&world));
+    let mut ann = Browser::new(&world);
+    let mut stranger = Browser::new(&world);
     let back = issuer.sign_in(&start_login(&mut ann, "club").await, "ann").await;
     let back = back.strip_prefix(SITE).unwrap();
     start_login(&mut stranger, "club").await;
@@ -163,12 +167,14 @@ async fn github_login_reads_identity_from_api() {
 async fn client_redeems_code_once_for_verifiable_identity() {
     const BACK: &str = "https://shop.example/back";
     let fixture = RelayFixture::open().await;
-    let (world, ann) = (&fixture.world, fixture.person("ann@example.org").await);
+    let world = &fixture.world;
+    let ann = fixture.person("ann@example.org").await;
     let (id, key) = fixture.api_key(json!({"scopes": ["openid"], "redirectUris": [BACK]})).await;
     let found = world.plain("GET", "/.well-known/openid-configuration").send().await.json();
     let path = |name: &str| text(&found[name]).strip_prefix(SITE).unwrap().to_owned();
     let request = |back: &str| {
-        let (path, challenge) = (path("authorization_endpoint"), challenge_of("verifier"));
+        let path = path("authorization_endpoint");
+        let challenge = challenge_of("verifier");
         format!(
             "{path}?response_type=code&scope=openid+email&client_id={id}&redirect_uri={back}&state=s&nonce=n\
              &code_challenge={challenge}&code_challenge_method=S256"
@@ -189,11 +195,14 @@ async fn client_redeems_code_once_for_verifiable_identity() {
         let call = world.plain("POST", &path("token_endpoint"));
         call.header("content-type", "application/x-www-form-urlencoded").body(form).send().await.json()
     };
-    let [wrong, tokens, again] = [exchange("other").await, exchange("verifier").await, exchange("verifier").await];
+    let wrong = exchange("other").await;
+    let tokens = exchange("verifier").await;
+    let again = exchange("verifier").await;
     assert_eq!([&wrong["error"], &again["error"]], ["invalid_grant"; 2]);
 
     let keys: JwkSet = serde_json::from_value(world.plain("GET", &path("jwks_uri")).send().await.json()).unwrap();
-    let (id_token, mut rules) = (text(&tokens["id_token"]), Validation::new(Algorithm::RS256));
+    let id_token = text(&tokens["id_token"]);
+    let mut rules = Validation::new(Algorithm::RS256);
     let signer = keys.find(&jsonwebtoken::decode_header(&id_token).unwrap().kid.unwrap()).unwrap();
     rules.set_audience(&[&id]);
     rules.set_issuer(&[SITE]);

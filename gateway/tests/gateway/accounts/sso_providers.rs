@@ -32,7 +32,8 @@ struct FakeIssuer {
 impl FakeIssuer {
     async fn start() -> Self {
         let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
-        let (url, key) = (format!("http://{}", listener.local_addr().unwrap()), Ed25519KeyPair::generate().unwrap());
+        let url = format!("http://{}", listener.local_addr().unwrap());
+        let key = Ed25519KeyPair::generate().unwrap();
         let public_key = BASE64_URL_SAFE_NO_PAD.encode(key.public_key().as_ref());
         let responses = Arc::new(Mutex::new(json!({
             "openid-configuration": {
@@ -47,7 +48,8 @@ impl FakeIssuer {
             "userinfo": {"sub": "ann"},
         })));
         let token_request = Arc::new(Mutex::new(String::new()));
-        let (all, posted) = (responses.clone(), token_request.clone());
+        let all = responses.clone();
+        let posted = token_request.clone();
         let respond = move |uri: Uri, body: String| {
             let name = uri.path().rsplit('/').next().unwrap();
             if name == "token" {
@@ -120,7 +122,8 @@ async fn account(browser: &mut Browser<'_>) -> Value {
 
 #[tokio::test]
 async fn address_is_verified_only_if_the_provider_says_so_or_is_trusted() {
-    let (issuer, none) = (FakeIssuer::start().await, json!({"sub": "ann"}));
+    let issuer = FakeIssuer::start().await;
+    let none = json!({"sub": "ann"});
     let verified = |sub: &str| json!({"sub": sub, "email": ANN, "email_verified": true});
     for (case, keys, claims, userinfo, is_verified) in [
         ("Okta", "", json!({"email": ANN}), verified("ann"), true),
@@ -147,7 +150,8 @@ async fn unverified_address_is_confirmed_by_a_link() {
     // Requests to the issuer need a running clock.
     tokio::time::resume();
     let issuer = FakeIssuer::start().await;
-    let (world, claims) = (issuer.gateway(&fixture.world, SECRET), json!({"email": ANN, "email_verified": false}));
+    let world = issuer.gateway(&fixture.world, SECRET);
+    let claims = json!({"email": ANN, "email_verified": false});
     issuer.log_in(&world, claims.clone()).await;
     let mut browser = issuer.log_in(&world, claims).await;
     tokio::time::pause();
@@ -245,12 +249,14 @@ async fn failures_carry_the_providers_reason_without_the_secret() {
 
 #[tokio::test(start_paused = true)]
 async fn provider_cannot_take_an_address_that_a_release_stored_as_typed() {
-    let (fixture, stored) = (RelayFixture::open().await, "Иван.Петров@example.org");
+    let fixture = RelayFixture::open().await;
+    let stored = "Иван.Петров@example.org";
     super::email_addresses::register_as_typed(&fixture, stored).await;
     // The issuer needs a running clock.
     tokio::time::resume();
     let issuer = FakeIssuer::start().await;
-    let (world, verified) = (issuer.gateway(&fixture.world, SECRET), json!({"email": stored, "email_verified": true}));
+    let world = issuer.gateway(&fixture.world, SECRET);
+    let verified = json!({"email": stored, "email_verified": true});
     assert!(issuer.log_in(&world, verified.clone()).await.page.contains("This account already exists"));
 
     // An account that exists without an address does not get this one later either.

@@ -13,7 +13,8 @@ fn every_organisation_operation_names_its_scope() {
     let routes: Vec<_> = route_permissions().into_iter().filter(|route| route.path.starts_with("/api/")).collect();
     assert!(routes.len() > 100);
     for route in routes {
-        let (call, scope) = (&DOCUMENT["paths"][route.path][route.method.to_lowercase()], route.scope.as_str());
+        let call = &DOCUMENT["paths"][route.path][route.method.to_lowercase()];
+        let scope = route.scope.as_str();
         assert_eq!(call["x-scope"], scope, "{route:?}");
         assert!(text(&call["x-who"]).contains(&format!("scope `{scope}`")), "{route:?}");
     }
@@ -58,7 +59,8 @@ async fn ineffective_query_parameters_get_a_warning() {
 async fn assert_pages(world: &World, token: &str, path: &str, field: &str) {
     let whole = world.ok(token, &format!("GET {path}"), Null).await;
     assert!(whole.get("nextCursor").is_none() && whole[field].as_array().unwrap().len() > 1, "{path}: {whole}");
-    let (mut items, mut cursor) = (Vec::new(), String::new());
+    let mut items = Vec::new();
+    let mut cursor = String::new();
     loop {
         let page = world.ok(token, &format!("GET {path}?limit=1&cursor={cursor}"), Null).await;
         let [item] = &page[field].as_array().unwrap()[..] else { panic!("{path}: {page}") };
@@ -75,8 +77,10 @@ async fn assert_pages(world: &World, token: &str, path: &str, field: &str) {
 #[tokio::test(start_paused = true)]
 async fn growing_lists_have_pages() {
     let fixture = RelayFixture::open().await;
-    let (world, show) = (&fixture.world, format!("/showtimes/{}", fixture.showtime));
-    let (staff, ann) = (world.organizer().await, fixture.person("ann@example.org").await);
+    let world = &fixture.world;
+    let show = format!("/showtimes/{}", fixture.showtime);
+    let staff = world.organizer().await;
+    let ann = fixture.person("ann@example.org").await;
     fixture.member("bob@theatre.example", "door").await;
     fixture.member("cy@theatre.example", "door").await;
     fixture.offer_transfers(7).await;
@@ -93,7 +97,8 @@ async fn growing_lists_have_pages() {
     world.open_sale("fifo").await;
     world.gateway.organizer_token("Opera").await.unwrap();
 
-    let (staff, operator) = (world.organizer().await, world.gateway.admin_token().await.unwrap());
+    let staff = world.organizer().await;
+    let operator = world.gateway.admin_token().await.unwrap();
     for list in ["guests", "sales", "blocks"] {
         assert_pages(world, &staff, &format!("{show}/{list}"), "items").await;
     }
@@ -128,9 +133,12 @@ async fn cursor_survives_changes_to_the_list() {
 #[tokio::test(start_paused = true)]
 async fn errors_name_the_remedy() {
     let fixture = RelayFixture::without_relay().await;
-    let (world, show) = (&fixture.world, format!("/showtimes/{}", fixture.showtime));
-    let (staff, order) = (world.organizer().await, fixture.order("A-1").await);
-    let (unopened, queued) = (world.showtime(json!({"method": "fifo"})).await, world.open_sale("fifo").await);
+    let world = &fixture.world;
+    let show = format!("/showtimes/{}", fixture.showtime);
+    let staff = world.organizer().await;
+    let order = fixture.order("A-1").await;
+    let unopened = world.showtime(json!({"method": "fifo"})).await;
+    let queued = world.open_sale("fifo").await;
     let (access, ..) = world.admitted(&queued).await;
     let club = json!({"name": "Club", "city": "Ulm", "country": "DE", "areas": [{"name": "Floor", "capacity": 9, "category": "GA"}]});
     let club = world
@@ -141,7 +149,8 @@ async fn errors_name_the_remedy() {
         )
         .await;
     let (id, secret) = fixture.api_key(json!({"scopes": ["orders"]})).await;
-    let (best, pay) = (json!({"best": {"quantity": 1}}), format!("POST /orders/{}/payments", order.id));
+    let best = json!({"best": {"quantity": 1}});
+    let pay = format!("POST /orders/{}/payments", order.id);
     let key = json!({"name": "Shop", "scopes": ["webhooks"], "expiresAt": "2027-01-01T00:00:00Z"});
     for (token, call, body, remedy) in [
         (

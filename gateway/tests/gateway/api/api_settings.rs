@@ -9,9 +9,12 @@ use serde_json::{Value, Value::Null, json};
 #[tokio::test(start_paused = true)]
 async fn patch_keeps_omitted_fields_and_get_reads_them_back() {
     let fixture = RelayFixture::without_relay().await;
-    let (world, show) = (&fixture.world, format!("/showtimes/{}", fixture.showtime));
-    let (staff, info) = (world.organizer().await, fixture.read(&show).await);
-    let (venue, event) = (text(&info["venueId"]), text(&info["eventId"]));
+    let world = &fixture.world;
+    let show = format!("/showtimes/{}", fixture.showtime);
+    let staff = world.organizer().await;
+    let info = fixture.read(&show).await;
+    let venue = text(&info["venueId"]);
+    let event = text(&info["eventId"]);
     let transfer = format!("{show}/transfer");
     world.api(&staff, &format!("PATCH {transfer}"), json!({"days": 3})).await.expect_problem(422, "out_of_bounds");
     fixture.offer_transfers(7).await;
@@ -61,8 +64,10 @@ async fn organisation_lists_only_its_own_events_and_showtimes() {
 #[tokio::test(start_paused = true)]
 async fn organisation_cancels_an_unpaid_order() {
     let fixture = RelayFixture::without_relay().await;
-    let (world, order) = (&fixture.world, fixture.order("A-1").await);
-    let (cancel, opera) = (format!("POST /orders/{}/cancel", order.id), world.gateway.organizer_token("Opera").await);
+    let world = &fixture.world;
+    let order = fixture.order("A-1").await;
+    let cancel = format!("POST /orders/{}/cancel", order.id);
+    let opera = world.gateway.organizer_token("Opera").await;
     let (_, lacks_scope) = fixture.api_key(json!({"scopes": ["orders"]})).await;
     let (_, key) = fixture.api_key(json!({"scopes": ["money"]})).await;
     assert_eq!(world.result(&lacks_scope, &cancel).await, "wrong_role");
@@ -75,8 +80,10 @@ async fn organisation_cancels_an_unpaid_order() {
 #[tokio::test(start_paused = true)]
 async fn bulk_refund_reports_each_order_and_refunds_once() {
     let fixture = RelayFixture::without_relay().await;
-    let (world, staff) = (&fixture.world, fixture.world.organizer().await);
-    let (paid, unpaid) = (fixture.sold("A-1").await, fixture.order("A-2").await);
+    let world = &fixture.world;
+    let staff = fixture.world.organizer().await;
+    let paid = fixture.sold("A-1").await;
+    let unpaid = fixture.order("A-2").await;
     let body = json!({"orderIds": [paid.id, unpaid.id, "nonsense"], "reason": "Storm"});
     let refund = async |token: &str| {
         let answer = world.post("/api/v1/refunds").token(token).key("storm").json(body.clone()).send().await;
@@ -101,7 +108,8 @@ async fn bulk_refund_reports_each_order_and_refunds_once() {
 #[tokio::test(start_paused = true)]
 async fn previews_store_nothing() {
     let fixture = RelayFixture::without_relay().await;
-    let (path, wording) = ("/mails/tickets/en", json!({"subject": "From {house}", "text": "Bring a coat."}));
+    let path = "/mails/tickets/en";
+    let wording = json!({"subject": "From {house}", "text": "Bring a coat."});
     for preview in [format!("{path}/preview"), format!("/showtimes/{}/messages/preview", fixture.showtime)] {
         let email = fixture.staff("POST", &preview, wording.clone()).await.expect(StatusCode::OK);
         assert!(text(&email["subject"]).contains("From Theatre Royal"), "{email}");
@@ -114,7 +122,8 @@ async fn previews_store_nothing() {
 #[tokio::test(start_paused = true)]
 async fn invitation_codes_are_listed_and_withdrawn() {
     let world = World::new();
-    let (show, staff) = (format!("/showtimes/{}", world.open_sale("fifo").await), world.organizer().await);
+    let show = format!("/showtimes/{}", world.open_sale("fifo").await);
+    let staff = world.organizer().await;
     let codes = format!("{show}/invitation-codes");
     world.ok(&staff, &format!("PATCH {show}/entry"), json!({"admits": "invited"})).await;
     let made = world.ok(&staff, &format!("POST {codes}"), json!({"codes": ["Friends-2026"], "count": 3})).await;

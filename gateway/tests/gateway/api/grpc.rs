@@ -41,7 +41,8 @@ async fn buyer_pays_and_is_checked_in() {
     let as_buyer = |method: &str| world.rpc(method).token(&token).key(method);
     let hold: v1::Hold = as_buyer("HoldSeats").grpc(&seat_request(&showtime, "Stalls-A-1")).await.message().await;
     assert_eq!(hold.seats, [v1::Seat { id: "Stalls-A-1".into(), category: "Stalls".into(), price: price.clone() }]);
-    let (name, reference) = (Some("Ann".to_owned()), Some("cart-7".to_owned()));
+    let name = Some("Ann".to_owned());
+    let reference = Some("cart-7".to_owned());
     let request = v1::PlaceOrderRequest {
         hold_id: hold.hold_id,
         email: "ann@example.org".into(),
@@ -89,7 +90,8 @@ async fn buyer_pays_and_is_checked_in() {
 #[tokio::test(start_paused = true)]
 async fn hosted_payment_returns_the_providers_page() {
     let world = World::new().another_gateway_with_sandbox().with_grpc();
-    let (showtime, token) = (world.open_sale("passthrough").await, world.guest().await);
+    let showtime = world.open_sale("passthrough").await;
+    let token = world.guest().await;
     let hold = world.ok(&token, &format!("POST /showtimes/{showtime}/holds"), json!({"best": {"quantity": 1}})).await;
     let order = world.ok(&token, "POST /orders", json!({"holdId": hold["holdId"], "email": "ann@example.org"})).await;
     let pay = async |key: &str, return_url: Option<String>| {
@@ -107,7 +109,8 @@ async fn hosted_payment_returns_the_providers_page() {
 #[tokio::test(start_paused = true)]
 async fn idempotency_keys_are_shared_with_the_json_api() {
     let world = World::new().with_grpc();
-    let (showtime, token) = (world.open_sale("passthrough").await, world.guest().await);
+    let showtime = world.open_sale("passthrough").await;
+    let token = world.guest().await;
     let first = world.post(&format!("/showtimes/{showtime}/holds")).token(&token).key("k");
     let first = first.json(json!({"seats": ["Stalls-A-1"]})).send().await.json();
     let mut again = world.rpc("HoldSeats").token(&token).key("k").grpc(&seat_request(&showtime, "Stalls-A-1")).await;
@@ -124,7 +127,9 @@ async fn idempotency_keys_are_shared_with_the_json_api() {
 async fn status_has_the_problems_fields_and_the_request_id() {
     let world = World::new().with_grpc();
     let showtime = world.open_sale("passthrough").await;
-    let (ann, bob, request) = (world.guest().await, world.guest().await, seat_request(&showtime, "Stalls-A-1"));
+    let ann = world.guest().await;
+    let bob = world.guest().await;
+    let request = seat_request(&showtime, "Stalls-A-1");
     world.rpc("HoldSeats").token(&ann).key("k").grpc(&request).await.message::<v1::Hold>().await;
     let mut answer = world.rpc("HoldSeats").token(&bob).key("k").grpc(&request).await;
     let details = answer.expect_error(Code::Aborted, "seats_unavailable").await.get_error_details();
@@ -136,7 +141,8 @@ async fn status_has_the_problems_fields_and_the_request_id() {
 #[tokio::test(start_paused = true)]
 async fn draft_is_not_a_showtime() {
     let world = World::new().with_grpc();
-    let (showtime, staff) = (world.open_sale("fifo").await, world.organizer().await);
+    let showtime = world.open_sale("fifo").await;
+    let staff = world.organizer().await;
     let copy = json!({"startsAt": "2026-12-25T19:30:00Z"});
     let draft = text(&world.ok(&staff, &format!("POST /showtimes/{showtime}/copy"), copy).await["showtimeId"]);
     let mut answer = world.rpc("GetShowtime").token(&staff).grpc(&of_showtime(&draft)).await;
@@ -196,10 +202,12 @@ async fn outer_request_is_limited() {
 #[tokio::test(start_paused = true)]
 async fn streams_send_changes() {
     let world = World::new().with_grpc();
-    let (showtime, token) = (world.open_sale("passthrough").await, world.guest().await);
+    let showtime = world.open_sale("passthrough").await;
+    let token = world.guest().await;
     let mut queue = world.rpc("WatchQueue").grpc(&of_showtime(&showtime)).await;
     let mut seats = world.rpc("WatchSeats").grpc(&of_showtime(&showtime)).await;
-    let (status, all): (v1::Queue, v1::Seats) = (queue.message().await, seats.message().await);
+    let status: v1::Queue = queue.message().await;
+    let all: v1::Seats = seats.message().await;
     assert_eq!((status.state(), status.availability[0].available), (QueueState::Open, 6));
     assert_eq!((all.snapshot, all.available.len(), all.areas[0].capacity), (true, 10, 5));
 
@@ -215,9 +223,11 @@ async fn streams_send_changes() {
 
 #[tokio::test]
 async fn large_plan_lists_every_seat() {
-    let (world, mut venue) = (World::new().with_grpc(), venue());
+    let world = World::new().with_grpc();
+    let mut venue = venue();
     let seat = |number: u32| {
-        let (name, position) = (number.to_string(), json!({"x": number, "y": 0}));
+        let name = number.to_string();
+        let position = json!({"x": number, "y": 0});
         json!({"seat_guid": name, "seat_number": name, "position": position, "category": "Circle"})
     };
     let row = |row: u32| {

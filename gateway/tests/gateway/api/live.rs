@@ -252,7 +252,8 @@ async fn reconnecting_client_gets_missed_changes_or_snapshot() {
 async fn shutdown_asks_clients_to_reconnect() {
     let config = GatewayConfig { request_timeout: Duration::from_millis(200), ..support::config() };
     let served = served(config).await;
-    let (mut watcher, mut listener) = (served.watch("").await, served.listen("").await);
+    let mut watcher = served.watch("").await;
+    let mut listener = served.listen("").await;
     watcher.apply_next().await;
     listener.event().await;
     // The time limit for requests does not apply to streams.
@@ -382,7 +383,9 @@ async fn slow_client_is_disconnected_with_reason() {
         pipes.send(far).unwrap();
         Watcher::new(near, &format!("/api/v1/showtimes/{showtime}/live")).await.unwrap()
     };
-    let (mut slow, deaf, mut quick) = (connect().await, connect().await, connect().await);
+    let mut slow = connect().await;
+    let deaf = connect().await;
+    let mut quick = connect().await;
     slow.apply_next().await;
     quick.apply_next().await;
 
@@ -390,7 +393,8 @@ async fn slow_client_is_disconnected_with_reason() {
     let ann = world.guest().await;
     let holds = format!("/showtimes/{showtime}/holds");
     for n in 0..50 {
-        let (key, body) = (n.to_string(), json!({"seats": ["Stalls-A-1"]}));
+        let key = n.to_string();
+        let body = json!({"seats": ["Stalls-A-1"]});
         let hold = world.post(&holds).token(&ann).key(&key).json(body).send().await.expect(StatusCode::CREATED);
         quick.apply_until(|it| it.states[0] == 1).await;
         let hold = hold["holdId"].as_str().unwrap().to_owned();

@@ -38,8 +38,11 @@ struct Books {
 
 impl Books {
     async fn open(seed: u64) -> Self {
-        let (shop, code) = (Shop::open(World::new(), ORGANISATION).await, CODES[seed as usize % CODES.len()]);
-        let (world, path, staff) = (&shop.world, format!("/showtimes/{}", shop.showtime), shop.world.organizer().await);
+        let shop = Shop::open(World::new(), ORGANISATION).await;
+        let code = CODES[seed as usize % CODES.len()];
+        let world = &shop.world;
+        let path = format!("/showtimes/{}", shop.showtime);
+        let staff = shop.world.organizer().await;
         world.ok(&staff, "POST /tax", json!({"seller": "Royal", "address": "Cork", "prefix": "R", "rate": "19"})).await;
         world.ok(&staff, &format!("PATCH {path}/returns"), json!({"until": shop.read(&path).await["startsAt"]})).await;
         for body in [json!({"code": "FORTY", "percentOff": 40}), json!({"code": "THIRTY", "amountOff": eur(3_000)})] {
@@ -90,7 +93,8 @@ impl Books {
         let mut body = json!({"passIds": [old["passId"]], "holdId": hold});
         let difference = amount(&self.book("exchange-quotes", body.clone()).await?["difference"]);
         let settlement = if waives { "waive" } else { self.pick(&["cash", "cash", "refund"])? };
-        (body["expectedDifference"], body["settlement"]) = (eur(difference), settlement.into());
+        body["expectedDifference"] = eur(difference);
+        body["settlement"] = settlement.into();
         self.book("exchanges", body).await?;
         self.cash += difference * i64::from(settlement == "cash");
         self.waived += difference.max(0) * i64::from(waives);
@@ -100,7 +104,8 @@ impl Books {
     async fn act(&mut self, operation: &str) -> Option<()> {
         match operation {
             "exchange" | "waive" => {
-                let (first, count) = (self.dice.below(SEATS.len() - 1), self.pick(&[1, 1, 2])?);
+                let first = self.dice.below(SEATS.len() - 1);
+                let count = self.pick(&[1, 1, 2])?;
                 let hold = self
                     .post(
                         format!("/showtimes/{}/counter-holds", self.shop.showtime),
@@ -112,8 +117,10 @@ impl Books {
                 done?;
             }
             "return" => {
-                let (pass, before) = (text(&self.pick(self.tickets().await.get(1..)?)?["passId"]), self.kept().await);
-                let (world, Order { id, token, .. }) = (&self.shop.world, &self.order);
+                let pass = text(&self.pick(self.tickets().await.get(1..)?)?["passId"]);
+                let before = self.kept().await;
+                let world = &self.shop.world;
+                let Order { id, token, .. } = &self.order;
                 let quote = world.ok(token, &format!("GET /orders/{id}/return-quote?passIds={pass}"), Null).await;
                 world.ok(token, &format!("POST /orders/{id}/returns"), json!({"passIds": [pass]})).await;
                 assert_eq!(amount(&quote["amount"]), before - self.kept().await, "a return refunds what was quoted");
@@ -157,14 +164,12 @@ impl Books {
 
     async fn check(&mut self, story: &str) {
         let sum = |list: &Value, field: &str| items(list).iter().map(|it| amount(&it[field])).sum::<i64>();
-        let (due, shortfall) =
-            (amount(&self.read("").await["refundDue"]), amount(&self.read("/balance").await["shortfall"]));
-        let (kept, documents) =
-            (self.cash + self.bank + shortfall - due, self.read("/receipts").await["receipts"].take());
-        let (cash_up, sales) = (
-            self.shop.read("/cash-up").await,
-            self.shop.read(&format!("/showtimes/{}/sales", self.shop.showtime)).await,
-        );
+        let due = amount(&self.read("").await["refundDue"]);
+        let shortfall = amount(&self.read("/balance").await["shortfall"]);
+        let kept = self.cash + self.bank + shortfall - due;
+        let documents = self.read("/receipts").await["receipts"].take();
+        let cash_up = self.shop.read("/cash-up").await;
+        let sales = self.shop.read(&format!("/showtimes/{}/sales", self.shop.showtime)).await;
         assert_eq!([self.kept().await, sum(&documents, "gross"), sum(&sales["days"], "net")], [kept; 3], "{story}");
         assert_eq!(sum(&self.shop.read("/ledger").await["items"], "amount"), self.cash + self.bank, "{story}");
         assert_eq!(sum(&cash_up["items"], "amount"), self.cash, "{story}");
@@ -186,7 +191,8 @@ impl Books {
 async fn run(seeds: std::ops::Range<u64>) {
     let mut done = BTreeMap::<&str, u32>::new();
     for seed in seeds {
-        let (mut books, mut story) = (Books::open(seed).await, format!("seed {seed}:"));
+        let mut books = Books::open(seed).await;
+        let mut story = format!("seed {seed}:");
         for _ in 0..60 {
             let operation = OPERATIONS[books.dice.below(OPERATIONS.len() + 3).saturating_sub(3)];
             if books.act(operation).await.is_some() {

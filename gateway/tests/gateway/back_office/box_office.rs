@@ -109,7 +109,8 @@ async fn pagination_lists_each_order_once() {
         world.jump(Duration::from_secs(1));
     }
     let own = world.organizer().await;
-    let (mut seen, mut cursor) = (Vec::new(), String::new());
+    let mut seen = Vec::new();
+    let mut cursor = String::new();
     loop {
         let (emails, next) = find(&world, &own, &format!("limit=7{cursor}")).await;
         assert!(emails.len() == 7 || next == Value::Null);
@@ -416,7 +417,8 @@ async fn get_of_form_url_redirects_to_its_page() {
     let showtime = world.showtime(on_sale()).await;
     let id = buy(&world, &showtime, json!({"seats": ["Stalls-A-1"]}), "ann@example.org").await;
     let mut office = signed_in(&world, "Theatre Royal").await;
-    let (order, show) = (format!("/organiser/orders/{id}"), format!("/organiser/showtimes/{showtime}"));
+    let order = format!("/organiser/orders/{id}");
+    let show = format!("/organiser/showtimes/{showtime}");
     for (form, page) in [
         (format!("{order}/refund"), &*order),
         (format!("{order}/address?key=1"), &order),
@@ -508,7 +510,8 @@ async fn unblocking_seats_can_be_undone() {
 async fn guests_with_same_email_share_purchase_limit() {
     let world = World::new().with_public_url(ORIGIN);
     let mut sale = on_sale();
-    (sale["maxSeatsPerBuyer"], sale["limitByAddress"]) = (json!(2), json!(true));
+    sale["maxSeatsPerBuyer"] = json!(2);
+    sale["limitByAddress"] = json!(true);
     let showtime = world.showtime(sale).await;
     buy(&world, &showtime, json!({"seats": ["Stalls-A-1", "Stalls-A-2"]}), "home@example.org").await;
     let order = async |seat: &str| {

@@ -26,7 +26,8 @@ async fn hold(shop: &Shop, seats: &[&str]) -> Value {
 
 /// Sells seats at the counter, and returns the order's id. A sale with a `reason` is complimentary.
 async fn sell(shop: &Shop, seats: &[&str], total: i64, mut sale: Value) -> String {
-    (sale["holdId"], sale["expectedTotal"]) = (hold(shop, seats).await, eur(total));
+    sale["holdId"] = hold(shop, seats).await;
+    sale["expectedTotal"] = eur(total);
     let route = if sale["reason"].is_null() { "counter-sales" } else { "complimentary-sales" };
     text(&post(shop, &format!("/showtimes/{}/{route}", shop.showtime), sale).await["orderId"])
 }
@@ -153,7 +154,8 @@ async fn clerk_pays_out_only_what_a_counter_order_is_owed() {
     let own = cash_up["sums"].as_array().unwrap().iter().find(|sum| sum["clerkId"] == members[0].id).unwrap();
     assert!(own["clerkName"].is_string() && own["paidOut"] == eur(2_000), "{cash_up}");
     let page = world.plain("GET", "/organiser/box-office/cash-up").token(&members[1].token).send().await;
-    let (page, name) = (String::from_utf8_lossy(&page.body), text(&own["clerkName"]));
+    let page = String::from_utf8_lossy(&page.body);
+    let name = text(&own["clerkName"]);
     assert!(!name.is_empty() && page.contains(&format!("<bdi>{name}</bdi></th>")), "{page}");
     assert!(!page.contains("former member"), "{page}");
     assert_eq!(world.api(&members[2].token, "GET /cash-up", Value::Null).await.status, StatusCode::FORBIDDEN);
@@ -291,7 +293,8 @@ async fn clerk_records_a_payout_on_the_order_page() {
     let token = fixture.member("tom@theatre.example", "staff").await.token;
     let order = sell(&fixture, &["Stalls-A-1"], 5_000, json!({"method": "cash"})).await;
     refund(&fixture, &order, json!({"amount": eur(2_000)})).await;
-    let (mut clerk, path) = (Browser::new(&fixture.world), format!("/organiser/orders/{order}"));
+    let mut clerk = Browser::new(&fixture.world);
+    let path = format!("/organiser/orders/{order}");
     clerk.cookies.insert("__Host-organiser".to_owned(), token);
     clerk.open(&path).await;
     let page = clerk.submit(&format!("{path}/counter-refund"), &[("returned", "20"), ("way", "cash")]).await;

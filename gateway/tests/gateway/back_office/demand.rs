@@ -42,7 +42,8 @@ async fn wait(world: &World, seconds: u32) {
 
 /// A new guest's token, and the path of their ticket.
 async fn join(world: &World, showtime: &str) -> (String, String) {
-    let (guest, entries) = (world.guest().await, format!("/showtimes/{showtime}/queue/entries"));
+    let guest = world.guest().await;
+    let entries = format!("/showtimes/{showtime}/queue/entries");
     let ticket = world.post(&entries).token(&guest).send().await.expect(StatusCode::CREATED);
     (guest, format!("{entries}/{}", ticket["ticketId"].as_str().unwrap()))
 }
@@ -136,7 +137,8 @@ async fn funnel_omits_unrecorded_step() {
 async fn shows_are_compared_by_how_fast_they_sold() {
     let world = World::new().with_public_url(ORIGIN);
     let sale = json!({"method": "passthrough"});
-    let (fast, slow) = (world.showtime(sale.clone()).await, world.showtime(sale).await);
+    let fast = world.showtime(sale.clone()).await;
+    let slow = world.showtime(sale).await;
     let token = world.organizer().await;
     assert!(world.post(&format!("/showtimes/{fast}/queue/open")).token(&token).send().await.status.is_success());
     // Of 15 places, 4 sell after a minute (two orders by one buyer) and 9 after half an hour. One more is sold and
@@ -154,7 +156,8 @@ async fn shows_are_compared_by_how_fast_they_sold() {
 
     let both = format!("/api/v1/figures?showtimeIds={fast},{slow}");
     let found = world.get(&both).token(&token).send().await.expect(StatusCode::OK);
-    let (one, other) = (&found["items"][0], &found["items"][1]);
+    let one = &found["items"][0];
+    let other = &found["items"][1];
     assert_eq!(steps(one), ["ordered 3 0 0", "paid 3 0 0"]);
     let each = |list: &Value, name: &str| Value::from_iter(list.as_array().unwrap().iter().map(|it| it[name].clone()));
     assert_eq!((&one["sold"], &one["forSale"], &one["net"]), (&json!(9), &json!(15), &eur(30_000)));

@@ -48,7 +48,8 @@ async fn refunded_refund_due_and_unallocated_are_separate_everywhere() {
         "gross": eur(13_200), "refunded": eur(5_000), "refundDue": eur(1_200), "unallocated": eur(2_000), "net": eur(5_000)
     });
     assert_eq!(shop.read(&format!("{path}/report")).await["totals"], totals);
-    let (figures, sales) = (shop.read(&format!("{path}/figures")).await, shop.read(&format!("{path}/sales")).await);
+    let figures = shop.read(&format!("{path}/figures")).await;
+    let sales = shop.read(&format!("{path}/sales")).await;
     for sums in [&figures, &sales["days"][0]] {
         assert_eq!([&sums["gross"], &sums["returned"], &sums["net"]], [&eur(13_200), &eur(6_200), &eur(5_000)]);
     }

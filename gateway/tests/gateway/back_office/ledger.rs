@@ -14,7 +14,8 @@ async fn two_days(service: Service) -> ([Shop; 2], Fake) {
     let (shop, fake) = Shop::at(service).await;
     let other = Shop::open(shop.world.another_gateway_with_account(&fake), ORGANISATION).await;
     shop.offer_transfers(7).await;
-    let (refunded, by_transfer) = (shop.order("A-1").await, shop.order("A-2").await);
+    let refunded = shop.order("A-1").await;
+    let by_transfer = shop.order("A-2").await;
     shop.buy(&fake, &refunded).await;
     let disputed = other.buy(&fake, &other.order("A-1").await).await;
     other.buy(&fake, &other.order("A-2").await).await;
@@ -80,7 +81,8 @@ async fn ledger_exports_match_entries_and_totals() {
     let ([shop, _], _) = two_days(Service::Mollie).await;
     let file = async |format: &str| shop.staff("GET", &format!("/ledger?format={format}"), Value::Null).await.body;
     // The columns for the paid, refunded, withdrawn and net amounts.
-    let (columns, wanted) = ([4, 5, 6, 7], [200.0, 60.0, 50.0, 90.0]);
+    let columns = [4, 5, 6, 7];
+    let wanted = [200.0, 60.0, 50.0, 90.0];
 
     let csv = String::from_utf8(file("csv").await.to_vec()).unwrap();
     let rows: Vec<_> = csv::Reader::from_reader(csv.as_bytes()).into_records().map(Result::unwrap).collect();

@@ -79,8 +79,10 @@ async fn orders_are_found_by_seat_reference_and_ticket_link() {
 #[tokio::test(start_paused = true)]
 async fn amount_is_refunded_once_and_appears_once_in_the_timeline() {
     let (shop, _fake, [paid, _]) = shop_with_orders().await;
-    let (mut staff, path) = (signed_in(&shop.world, ORGANISATION).await, format!("/organiser/orders/{}", paid.id));
-    let (refund, mut colleague) = (format!("{path}/refund"), staff.at(&shop.world));
+    let mut staff = signed_in(&shop.world, ORGANISATION).await;
+    let path = format!("/organiser/orders/{}", paid.id);
+    let refund = format!("{path}/refund");
+    let mut colleague = staff.at(&shop.world);
     staff.open(&path).await;
     for amount in ["", "0", "-5", "ten", "100.01"] {
         assert_eq!(
@@ -106,9 +108,11 @@ async fn amount_is_refunded_once_and_appears_once_in_the_timeline() {
 #[tokio::test(start_paused = true)]
 async fn staff_see_payment_instructions_and_extend_the_deadline() {
     let (shop, _fake, [_, unpaid]) = shop_with_orders().await;
-    let (mut staff, path) = (signed_in(&shop.world, ORGANISATION).await, format!("/organiser/orders/{}", unpaid.id));
+    let mut staff = signed_in(&shop.world, ORGANISATION).await;
+    let path = format!("/organiser/orders/{}", unpaid.id);
     assert_text(staff.open(&path).await, "DE89 3704 0044 0532 0130 00");
-    let (extend, before) = (format!("{path}/deadline"), shop.get_order(&unpaid).await["payBy"].clone());
+    let extend = format!("{path}/deadline");
+    let before = shop.get_order(&unpaid).await["payBy"].clone();
     for day in ["", "2026-11-21", "2099-01-01"] {
         assert_eq!(staff.submit(&extend, &[("payBy", day)]).await.status, 422, "{day}");
     }

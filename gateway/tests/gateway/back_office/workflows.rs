@@ -108,7 +108,8 @@ async fn order_shows_refund_reason_and_detects_concurrent_refund() {
     let showtime = world.showtime(on_sale()).await;
     let order = buy(&world, &showtime, json!({"seats": ["Stalls-B-1", "Stalls-B-2"]}), "Ann Byrne").await;
     let path = format!("/organiser/orders/{order}");
-    let (refund, ticked) = (format!("{path}/refund"), [("seat", "Stalls-B-1"), ("reason", "Kind <krank>")]);
+    let refund = format!("{path}/refund");
+    let ticked = [("seat", "Stalls-B-1"), ("reason", "Kind <krank>")];
     let mut colleagues = Vec::new();
     for _ in 0..3 {
         let mut colleague = signed_in(&world, "Theatre Royal").await;
@@ -145,7 +146,8 @@ async fn selection_survives_pagination() {
     for number in 0..53 {
         buy(&world, &showtime, json!({"area": "Standing", "quantity": 1}), &format!("Guest {number}")).await;
     }
-    let (mut office, action) = (signed_in(&world, "Theatre Royal").await, "/organiser/orders/refunds");
+    let mut office = signed_in(&world, "Theatre Royal").await;
+    let action = "/organiser/orders/refunds";
     // Besides the hidden fields, a browser submits the ticked checkboxes and the button.
     let value = |rest: &str| rest.split('"').next().unwrap().to_owned();
     let send = async |office: &mut Browser<'_>, html: &str, more: &str| {
@@ -184,7 +186,8 @@ async fn adding_date_fields_preserves_input() {
 #[tokio::test(start_paused = true)]
 async fn limits_are_set_for_all_dates_of_a_show_at_once() {
     let world = World::new().with_public_url(ORIGIN);
-    let (first, apart) = (world.showtime(on_sale()).await, world.showtime(on_sale()).await);
+    let first = world.showtime(on_sale()).await;
+    let apart = world.showtime(on_sale()).await;
     let token = world.organizer().await;
     let see = async |id: &str| world.get(&format!("/showtimes/{id}")).token(&token).send().await.expect(StatusCode::OK);
     let known = see(&first).await;

@@ -76,7 +76,8 @@ async fn staff_reverse_a_transfer_that_a_later_statement_takes_back() {
     let payment = text(&import(&shop, "", &file).await["debits"][0]["paymentId"]);
     assert_eq!(credit["items"][0]["transfers"][0]["paymentId"], *payment);
 
-    let (mut staff, entry) = (preview(&shop, &file).await, format!("{}:{payment}", order.id));
+    let mut staff = preview(&shop, &file).await;
+    let entry = format!("{}:{payment}", order.id);
     assert_text(staff.submit(PAGE, &[("action", "book")]).await, &entry);
     assert_text(staff.submit("/organiser/money/undo#debits", &[("entries", &entry)]).await, "reversed 1 transfer");
     assert_eq!(state(&shop, &order).await, "pendingPayment");
@@ -219,7 +220,8 @@ async fn line_pays_once_when_two_people_assign_it_at_the_same_time() {
     let (shop, [(ann, _), (bob, _)]) = shop().await;
     let line = import(&shop, "", &format!("{HEAD}20.11.2026;Ann;Tickets;50,00\n")).await["items"][0]["lineId"].take();
     *shop.world.cluster.latency.lock() = Duration::from_millis(20);
-    let (other, body) = (shop.through(shop.world.another_gateway()), json!({"amount": eur(5_000), "lineId": line}));
+    let other = shop.through(shop.world.another_gateway());
+    let body = json!({"amount": eur(5_000), "lineId": line});
     let (first, second) = tokio::join!(shop.book(&ann, "transfers", body.clone()), other.book(&bob, "transfers", body));
     assert_eq!([first.status.is_success(), second.status.is_success()].iter().filter(|it| **it).count(), 1);
     assert_eq!(shop.read("/ledger").await["sums"][0]["net"], eur(5_000));

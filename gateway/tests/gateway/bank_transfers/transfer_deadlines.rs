@@ -40,7 +40,8 @@ async fn deadline_is_the_end_of_a_working_day_at_the_venue() {
 #[tokio::test(start_paused = true)]
 async fn deadline_and_last_date_move_with_the_show() {
     let shop = shop(35).await;
-    let (order, by_card) = (reserve(&shop, "A-1").await, shop.order("A-2").await);
+    let order = reserve(&shop, "A-1").await;
+    let by_card = shop.order("A-2").await;
     let card_deadline = deadline(&shop, &by_card).await;
     for (start, until, wanted) in [
         ("2026-12-10T18:30:00Z", "2026-12-06", "2026-12-04T22:59"),

@@ -44,7 +44,8 @@ async fn load(shop: &Shop, file: &str) -> Value {
 #[tokio::test(start_paused = true)]
 async fn a_sale_takes_transfers_on_its_terms() {
     let shop = Shop::open(World::new().another_gateway_with_sandbox(), ORGANISATION).await;
-    let (path, order) = (format!("/showtimes/{}/transfer", shop.showtime), shop.order("A-1").await);
+    let path = format!("/showtimes/{}/transfer", shop.showtime);
+    let order = shop.order("A-1").await;
     let offer = async |days: u32, until: &str| shop.staff("POST", &path, json!({"days": days, "until": until})).await;
     let is_refused = async |order| {
         shop.pay_by(order, "transfer", json!({"type": "transfer"})).await.expect_problem(422, "out_of_bounds");
@@ -102,7 +103,8 @@ async fn buyer_gets_instructions_and_staff_confirm_transfer() {
 #[tokio::test(start_paused = true)]
 async fn a_transfer_after_the_deadline_buys_free_seats_or_is_owed() {
     let shop = shop().await;
-    let (lucky, late) = (shop.order("A-1").await, shop.order("B-1").await);
+    let lucky = shop.order("A-1").await;
+    let late = shop.order("B-1").await;
     let references = [shop.choose_transfer(&lucky).await, shop.choose_transfer(&late).await];
     // The deadline is at 23:59 on the last day.
     shop.world.advance(14 * DAY + 15 * HOUR - 2 * MINUTE).await;
@@ -145,7 +147,8 @@ async fn every_line_of_a_statement_is_booked_once() {
 #[tokio::test(start_paused = true)]
 async fn staff_assign_unmatched_line_to_one_order() {
     let shop = shop().await;
-    let (order, other) = (shop.order("A-1").await, shop.order("B-1").await);
+    let order = shop.order("A-1").await;
+    let other = shop.order("B-1").await;
     shop.choose_transfer(&order).await;
     let [file, ..] = statements(&[(50, "For Hamlet")]);
     let line = json!({"amount": eur(5_000), "lineId": load(&shop, &file).await[0]["lineId"]});
@@ -169,7 +172,8 @@ async fn a_transfer_that_staff_have_confirmed_is_not_booked_again_from_a_stateme
 #[tokio::test(start_paused = true)]
 async fn a_statement_of_another_organisation_or_a_bad_file_books_nothing() {
     let shop = shop().await;
-    let (order, opera) = (shop.order("A-1").await, shop_without_provider(&shop.world, "Opera").await);
+    let order = shop.order("A-1").await;
+    let opera = shop_without_provider(&shop.world, "Opera").await;
     let [file, ..] = statements(&[(50, &text(&shop.choose_transfer(&order).await["reference"]))]);
     assert_eq!(lines(&load(&opera, &file).await, &["/result", "/orderId"]), ["unknown null"]);
     for bad in ["%PDF-1.7", &file[..file.len() - 20]] {

@@ -13,7 +13,8 @@ async fn short_link_works_in_any_browser_until_replaced() {
     let other = world.another_gateway().with_public_url(ORIGIN);
     let showtime = open_sale(&world).await;
     let mut laptop = buyer(&world, &showtime, &["Stalls-A-1"]).await;
-    let (order, link) = (laptop.path.clone(), laptop.page.ticket_link());
+    let order = laptop.path.clone();
+    let link = laptop.page.ticket_link();
     assert_eq!(link.len(), "/t/0000-0000-0000-0000-0000".len());
 
     let mut phone = Browser::new(&other);
@@ -81,16 +82,18 @@ async fn profiles_reach_buyers_as_escaped_text() {
     let world = World::new().with_public_url(ORIGIN);
     let other = world.another_gateway().with_public_url(ORIGIN);
     let showtime = open_sale(&world).await;
-    let (event, page) =
-        (format!("/events/{}", event_of(&other, &showtime).await), format!("/organiser/showtimes/{showtime}/about"));
-    let (mut ann, mut bob) = (signed_in(&world, ORGANISATION).await, signed_in(&world, ORGANISATION).await);
+    let event = format!("/events/{}", event_of(&other, &showtime).await);
+    let page = format!("/organiser/showtimes/{showtime}/about");
+    let mut ann = signed_in(&world, ORGANISATION).await;
+    let mut bob = signed_in(&world, ORGANISATION).await;
     ann.open(&page).await;
     bob.open(&page).await;
     let send = async |who: &mut Browser<'_>, action: &str, typed: &[(&str, &str)]| {
         let body = who.fill(action, typed);
         who.send("POST", action.split('#').next().unwrap(), body).await.status
     };
-    let (show_form, seller_form) = (format!("{page}/show#show"), "/organiser/settings/seller#seller");
+    let show_form = format!("{page}/show#show");
+    let seller_form = "/organiser/settings/seller#seller";
     let facts = [("lengthMinutes", "165"), ("intervalMinutes", "0"), ("doorsMinutes", "45"), ("ageMin", "12")];
     let show = [("title", "Hamlet"), ("category", "theatre"), ("description", "A \"prince\" <hesitates>.")];
     assert_eq!(send(&mut ann, &show_form, &[&show[..], &facts].concat()).await, 200);
@@ -158,8 +161,8 @@ async fn profiles_reach_buyers_as_escaped_text() {
 async fn image_is_reencoded_and_served_by_every_gateway() {
     let world = World::new().with_public_url(ORIGIN);
     let other = world.another_gateway().with_public_url(ORIGIN);
-    let (event, token) =
-        (format!("/events/{}", event_of(&world, &open_sale(&world).await).await), world.organizer().await);
+    let event = format!("/events/{}", event_of(&world, &open_sale(&world).await).await);
+    let token = world.organizer().await;
     let upload = |file: Vec<u8>| {
         world
             .post(&format!("{event}/picture"))
@@ -190,7 +193,8 @@ async fn image_is_reencoded_and_served_by_every_gateway() {
 #[tokio::test(start_paused = true)]
 async fn sold_out_showtime_is_labelled_and_links_onward() {
     let world = World::new().with_public_url(ORIGIN);
-    let (showtime, token) = (open_sale(&world).await, world.organizer().await);
+    let showtime = open_sale(&world).await;
+    let token = world.organizer().await;
     let rows = [("Stalls-A", 3), ("Stalls-B", 3), ("Circle-A", 4)];
     let seats: Vec<_> =
         rows.iter().flat_map(|(row, len)| (1..=*len).map(move |seat| format!("{row}-{seat}"))).collect();
@@ -208,7 +212,8 @@ async fn sold_out_showtime_is_labelled_and_links_onward() {
 async fn cards_name_performers_and_venue_and_announce_upcoming_sales() {
     let world = World::new().with_public_url(ORIGIN);
     let showtime = world.showtime(json!({"method": "fifo", "opensAt": "2026-11-27T09:00:00Z"})).await;
-    let (event, token) = (event_of(&world, &showtime).await, world.organizer().await);
+    let event = event_of(&world, &showtime).await;
+    let token = world.organizer().await;
     let patch = world.call("PATCH", &format!("/events/{event}")).token(&token);
     patch.json(json!({"performers": ["The Harbour Players"]})).send().await.expect(StatusCode::OK);
     let mut visitor = Browser::new(&world);

@@ -28,7 +28,8 @@ async fn logo_and_colour_appear_on_every_buyer_page_until_removed() {
     let fixture = RelayFixture::without_relay().await;
     let world = &fixture.world;
     assert_eq!(upload(world, "#7a1f3d", &draw_logo()).await.status, StatusCode::SEE_OTHER);
-    let (mut visitor, sheet) = (Browser::new(world), vestibule_web::brand_sheet_path([0x7a, 0x1f, 0x3d]));
+    let mut visitor = Browser::new(world);
+    let sheet = vestibule_web::brand_sheet_path([0x7a, 0x1f, 0x3d]);
     let showtime = format!("/showtimes/{}", fixture.showtime);
     for path in ["/", showtime.as_str(), "/tickets", "/account/sign-in", "/no-such-page"] {
         let page = visitor.open(path).await;

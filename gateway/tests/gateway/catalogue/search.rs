@@ -99,7 +99,8 @@ async fn search_uses_venue_day_and_name_and_sorts_by_date() {
     let token = world.organizer().await;
     let post = async |path: &str, body| world.post(path).token(&token).json(body).send().await;
     let mut test_venue = support::venue();
-    (test_venue["name"], test_venue["timeZone"]) = ("Kölner Hall".into(), "America/New_York".into());
+    test_venue["name"] = "Kölner Hall".into();
+    test_venue["timeZone"] = "America/New_York".into();
     let test_venue = post("/venues", test_venue).await.expect(StatusCode::CREATED);
     for (title, starts_at) in
         [("Over", "2026-11-20T12:00:00Z"), ("Gala", "2027-01-01T01:00:00Z"), ("Soon", "2026-12-01T01:00:00Z")]
@@ -114,7 +115,8 @@ async fn search_uses_venue_day_and_name_and_sorts_by_date() {
 
     // One event per page, to check the order across pages.
     let titles = async |query: &str| {
-        let (mut titles, mut cursor) = (Vec::new(), String::new());
+        let mut titles = Vec::new();
+        let mut cursor = String::new();
         loop {
             let page = world.get(&format!("/events?limit=1&{query}{cursor}")).send().await.expect(StatusCode::OK);
             titles.extend(page["items"][0]["title"].as_str().map(str::to_owned));

@@ -77,7 +77,8 @@ async fn bank_transfer_terms_are_copied_to_other_dates_on_request() {
 #[tokio::test(start_paused = true)]
 async fn venue_is_created_without_an_event_and_its_plan_is_labelled() {
     let world = World::new().with_public_url(ORIGIN);
-    let (mut staff, form) = (signed_in(&world, ORGANISATION).await, "/organiser/settings/venues/new");
+    let mut staff = signed_in(&world, ORGANISATION).await;
+    let form = "/organiser/settings/venues/new";
     staff.open(form).await;
     assert_eq!(staff.submit(form, &[("name", "Studio"), ("seats", "many")]).await.status, 422);
     for _ in 0..2 {
@@ -92,7 +93,8 @@ async fn venue_is_created_without_an_event_and_its_plan_is_labelled() {
 #[tokio::test(start_paused = true)]
 async fn venues_with_the_same_name_are_listed_with_their_dates() {
     let world = World::new().with_public_url(ORIGIN);
-    let (mut staff, form) = (signed_in(&world, ORGANISATION).await, "/organiser/settings/venues/new");
+    let mut staff = signed_in(&world, ORGANISATION).await;
+    let form = "/organiser/settings/venues/new";
     for (name, seats) in [("Studio", "40"), ("Studio", "44"), ("Attic", "20")] {
         staff.open(form).await;
         staff.submit(form, &[("name", name), ("seats", seats), ("zone", "Europe/London")]).await;
@@ -106,7 +108,8 @@ async fn section_behind_the_stage_reaches_every_seat_map() {
     let world = World::new().with_public_url(ORIGIN);
     let showtime = open_sale(&world).await;
     let venue = read(&world, &format!("/showtimes/{showtime}")).await["venueId"].as_str().unwrap().to_owned();
-    let (mut staff, form) = (signed_in(&world, ORGANISATION).await, format!("/organiser/settings/venues/{venue}"));
+    let mut staff = signed_in(&world, ORGANISATION).await;
+    let form = format!("/organiser/settings/venues/{venue}");
     let stage_on_top = "y=\"-52\"";
     assert!(staff.open(&form).await.contains(stage_on_top));
     let page = staff.submit(&form, &[("name", "Theatre Royal"), ("behindStage", "Circle")]).await;
@@ -137,7 +140,8 @@ async fn rescheduling_is_confirmed_with_its_consequences() {
     buyer(&world, &showtime, &["Stalls-A-1"]).await;
     let starts_at = async || read(&world, &format!("/showtimes/{showtime}")).await["startsAt"].clone();
     let before = starts_at().await;
-    let (mut staff, page) = (signed_in(&world, ORGANISATION).await, format!("/organiser/showtimes/{showtime}/change"));
+    let mut staff = signed_in(&world, ORGANISATION).await;
+    let page = format!("/organiser/showtimes/{showtime}/change");
     let form = format!("{page}/move");
     staff.open(&page).await;
 
@@ -156,7 +160,8 @@ async fn only_large_price_changes_are_confirmed() {
     let world = World::new().with_public_url(ORIGIN);
     let showtime = open_sale(&world).await;
     let price = async || read(&world, &format!("/showtimes/{showtime}/prices")).await["prices"]["Stalls"].clone();
-    let (mut staff, page) = (signed_in(&world, ORGANISATION).await, format!("/organiser/showtimes/{showtime}/change"));
+    let mut staff = signed_in(&world, ORGANISATION).await;
+    let page = format!("/organiser/showtimes/{showtime}/change");
     let form = format!("{page}/prices");
     staff.open(&page).await;
     staff.submit(&form, &[("price-0", "48")]).await;

@@ -31,7 +31,8 @@ async fn third_party_plans_import_as_expected() {
     for file in files.iter().filter(|file| file.extension().is_some_and(|extension| extension == "json")) {
         let body = with_plan(&std::fs::read_to_string(file).unwrap());
         let answer = world.post("/venues").token(&token).body(body).send().await;
-        let (name, body) = (file.file_stem().unwrap().to_string_lossy(), answer.json());
+        let name = file.file_stem().unwrap().to_string_lossy();
+        let body = answer.json();
         let found =
             [&body["warnings"], &body["problems"]].into_iter().flat_map(|list| list.as_array().into_iter().flatten());
         let found =

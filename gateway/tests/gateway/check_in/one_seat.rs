@@ -28,7 +28,8 @@ async fn seat_is_not_sold_again_after_a_press_hold_and_a_second_replacement() {
 
 #[tokio::test(start_paused = true)]
 async fn standing_places_count_across_replaced_sales() {
-    let (mut it, area) = (Performance::open(World::new()).await, venue()["areas"][0]["name"].take());
+    let mut it = Performance::open(World::new()).await;
+    let area = venue()["areas"][0]["name"].take();
     it.sell(json!({"area": area, "quantity": 6})).await;
     it.replace().await;
     it.replace().await;
@@ -83,8 +84,8 @@ async fn refunded_seat_of_a_guest_inside_stays_off_sale() {
     it.scan(&pass, "first").await;
     it.ok(&format!("POST /orders/{order}/refunds"), json!({"reason": "Complaint"})).await;
     assert_eq!(hold(&it.world, &it.sales[0], seat(1)).await.1.status, StatusCode::CONFLICT);
-    let (mut staff, pages) =
-        (signed_in(&it.world, "Theatre Royal").await, format!("/organiser/showtimes/{}", it.sales[0]));
+    let mut staff = signed_in(&it.world, "Theatre Royal").await;
+    let pages = format!("/organiser/showtimes/{}", it.sales[0]);
     assert!(staff.open(&format!("{pages}/seats")).await.contains("while its guest was inside"));
     assert!(staff.open(&format!("{pages}/door")).await.contains("<dd>0 sold"));
 }
@@ -136,7 +137,8 @@ async fn postponed_show_admits_everybody_again_but_a_delayed_one_does_not() {
 async fn second_restore_of_a_backup_repeats_no_ticket() {
     let mut it = Performance::open(World::new()).await;
     it.sell(seat(2)).await;
-    let (backup, mut sold) = (it.world.cluster.back_up_all(), Vec::new());
+    let backup = it.world.cluster.back_up_all();
+    let mut sold = Vec::new();
     for _ in 0..2 {
         it.world.jump(Duration::from_secs(60));
         it.world.cluster.restore_all(&backup);

@@ -60,7 +60,8 @@ impl<'a> Door<'a> {
 #[tokio::test(start_paused = true)]
 async fn one_code_at_four_doors_admits_once() {
     let shop = RelayFixture::without_relay().await;
-    let ((_, code), other) = (buy_seat(&shop, "A-1").await, shop.world.another_gateway().with_public_url(SITE));
+    let (_, code) = buy_seat(&shop, "A-1").await;
+    let other = shop.world.another_gateway().with_public_url(SITE);
     let mut doors = Vec::new();
     for (name, world) in [("North", &shop.world), ("East", &other), ("South", &shop.world), ("West", &other)] {
         doors.push(Door::pair(world, &shop.showtime, name).await);
@@ -91,7 +92,8 @@ async fn double_entry_at_offline_doors_is_reported_with_both_doors_and_times() {
     for (name, at) in [("North", "2026-11-20T09:02:00Z"), ("South", "2026-11-20T09:05:00Z")] {
         let door = Door::pair(&shop.world, &shop.showtime, name).await;
         let scan = |code: &str| json!({"door": name, "code": code, "nonce": code.len().to_string(), "offlineAt": at});
-        let (call, batch) = (format!("POST {}/checkins/batch", door.path), json!({"scans": [scan("X"), scan(&code)]}));
+        let call = format!("POST {}/checkins/batch", door.path);
+        let batch = json!({"scans": [scan("X"), scan(&code)]});
         let synced = shop.world.ok(&door.key, &call, batch.clone()).await;
         assert_eq!(shop.world.ok(&door.key, &call, batch).await, synced, "a repeated sync has the same results");
         results.extend(synced["items"].as_array().unwrap().iter().map(|it| text(&it["result"])));
@@ -139,7 +141,8 @@ async fn retries_check_outs_and_undos_count_once() {
 #[tokio::test(start_paused = true)]
 async fn invalid_passes_are_refused_with_their_reason() {
     let shop = RelayFixture::without_relay().await;
-    let ((refunded, void), (_, code)) = (buy_seat(&shop, "A-1").await, buy_seat(&shop, "A-2").await);
+    let (refunded, void) = buy_seat(&shop, "A-1").await;
+    let (_, code) = buy_seat(&shop, "A-2").await;
     let door = Door::pair(&shop.world, &shop.showtime, "North").await;
     shop.refund(&refunded, json!({})).await;
     assert_eq!(door.scan(&void, "in", "1").await, "void");
@@ -165,7 +168,8 @@ async fn invalid_passes_are_refused_with_their_reason() {
 #[tokio::test(start_paused = true)]
 async fn passes_of_a_replaced_showtime_admit_to_its_successor() {
     let shop = RelayFixture::without_relay().await;
-    let ((_, code), old) = (buy_seat(&shop, "A-1").await, shop.read(&format!("/showtimes/{}", shop.showtime)).await);
+    let (_, code) = buy_seat(&shop, "A-1").await;
+    let old = shop.read(&format!("/showtimes/{}", shop.showtime)).await;
     let new = json!({
         "eventId": old["eventId"], "venueId": old["venueId"], "startsAt": old["startsAt"], "prices": old["prices"],
         "replaces": [shop.showtime],
@@ -180,8 +184,10 @@ async fn passes_of_a_replaced_showtime_admit_to_its_successor() {
 #[tokio::test(start_paused = true)]
 async fn paired_device_can_only_scan_its_showtime_until_revoked() {
     let shop = RelayFixture::open().await;
-    let (world, (order, code)) = (&shop.world, buy_seat(&shop, "A-1").await);
-    let (door, other) = (Door::pair(world, &shop.showtime, "North").await, world.open_sale("passthrough").await);
+    let world = &shop.world;
+    let (order, code) = buy_seat(&shop, "A-1").await;
+    let door = Door::pair(world, &shop.showtime, "North").await;
+    let other = world.open_sale("passthrough").await;
     let path = &door.path;
     for call in [
         format!("GET {path}/guests"),
@@ -220,7 +226,8 @@ async fn paired_device_can_only_scan_its_showtime_until_revoked() {
 #[tokio::test(start_paused = true)]
 async fn scan_sends_one_command_and_needs_no_query_when_warm() {
     let shop = RelayFixture::without_relay().await;
-    let ((_, code), cluster) = (buy_seat(&shop, "A-1").await, &shop.world.cluster);
+    let (_, code) = buy_seat(&shop, "A-1").await;
+    let cluster = &shop.world.cluster;
     let door = Door::pair(&shop.world, &shop.showtime, "North").await;
     shop.stop_reconciling();
     let commands = cluster.commands.load(Ordering::SeqCst);
@@ -234,7 +241,8 @@ async fn scan_sends_one_command_and_needs_no_query_when_warm() {
 #[tokio::test(start_paused = true)]
 async fn offline_list_has_states_but_no_names_and_is_revalidated() {
     let shop = RelayFixture::without_relay().await;
-    let ((first, code), (second, _)) = (buy_seat(&shop, "A-1").await, buy_seat(&shop, "A-2").await);
+    let (first, code) = buy_seat(&shop, "A-1").await;
+    let (second, _) = buy_seat(&shop, "A-2").await;
     let door = Door::pair(&shop.world, &shop.showtime, "North").await;
     let get = |etag: &str| {
         shop.world.get(&format!("{}/door", door.path)).token(&door.key).header("if-none-match", etag).send()
@@ -250,7 +258,8 @@ async fn offline_list_has_states_but_no_names_and_is_revalidated() {
     shop.world.advance(11 * SECOND).await;
     let list = get(before.header("etag")).await.expect(StatusCode::OK);
     let [first, second] = [first, second].map(|order| order.id.parse::<OrderId>().unwrap().counter() as u8);
-    let (inside, void) = (8 + 4, 8 + 1);
+    let inside = 8 + 4;
+    let void = 8 + 1;
     let passes = BASE64_STANDARD.decode(text(&list["showtimes"][0]["passes"])).unwrap();
     assert_eq!(passes, [first, 0, inside, second - first, 1, void]);
 }

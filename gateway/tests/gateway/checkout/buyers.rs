@@ -98,7 +98,8 @@ async fn queue_reports_positions() {
     world.admitted(&showtime).await;
     let bob = world.guest().await;
     let ticket = world.post(&entries).token(&bob).send().await.expect(StatusCode::CREATED);
-    let (ticket, queue_token) = (ticket["ticketId"].as_str().unwrap(), ticket["ticketToken"].as_str().unwrap());
+    let queue_token = ticket["ticketToken"].as_str().unwrap();
+    let ticket = ticket["ticketId"].as_str().unwrap();
     let path = format!("{entries}/{ticket}");
 
     // Only the owner's access token and ticket token can read the queue ticket.
@@ -135,14 +136,17 @@ async fn queue_reports_positions() {
 async fn other_users_resources_look_nonexistent() {
     let world = World::new();
     let showtime = world.showtime(json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z"})).await;
-    let (ann, bob, rival) =
-        (world.guest().await, world.guest().await, world.gateway.organizer_token("Globe").await.unwrap().token);
+    let ann = world.guest().await;
+    let bob = world.guest().await;
+    let rival = world.gateway.organizer_token("Globe").await.unwrap().token;
     let hold = async |seat: &str| {
         let call = world.post(&format!("/showtimes/{showtime}/holds")).token(&ann).key(seat);
         let hold = call.json(json!({"seats": [seat]})).send().await.expect(StatusCode::CREATED);
         hold["holdId"].as_str().unwrap().to_owned()
     };
-    let (past, live, ordered) = (hold("Stalls-A-1").await, hold("Stalls-A-2").await, hold("Stalls-A-3").await);
+    let past = hold("Stalls-A-1").await;
+    let live = hold("Stalls-A-2").await;
+    let ordered = hold("Stalls-A-3").await;
     world.call("DELETE", &format!("/holds/{past}")).token(&ann).send().await.expect(StatusCode::NO_CONTENT);
     let body = json!({"holdId": ordered, "email": "ann@example.org"});
     let order = world.post("/orders").token(&ann).key("o").json(body).send().await.expect(StatusCode::CREATED);
@@ -209,7 +213,8 @@ async fn other_users_resources_look_nonexistent() {
 async fn orders_belong_to_their_buyer_and_are_paid_once() {
     let world = World::new();
     let showtime = world.showtime(json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z"})).await;
-    let (ann, bob) = (world.guest().await, world.guest().await);
+    let ann = world.guest().await;
+    let bob = world.guest().await;
     let holds = format!("/showtimes/{showtime}/holds");
     let order = async |key: &str, seat: &str| {
         let hold = world.post(&holds).token(&ann).key(key).json(json!({"seats": [seat]})).send().await;
@@ -287,7 +292,9 @@ impl PaymentProvider for Bank {
 async fn concurrent_payments_charge_once() {
     let world = World::new();
     let bank = Arc::new(Bank::default());
-    let (cluster, clock, ids) = (world.cluster.clone(), world.clock.clone(), world.ids.clone());
+    let cluster = world.cluster.clone();
+    let clock = world.clock.clone();
+    let ids = world.ids.clone();
     let gateway = Gateway::with_payments(support::config(), cluster, clock, ids, bank.clone());
     let world = World { router: gateway.router(), gateway, ..world };
     let showtime = world.showtime(json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z"})).await;
@@ -431,7 +438,8 @@ async fn seats_and_email_addresses_are_validated() {
 async fn without_a_payment_provider_nothing_is_sold() {
     let world = World::new();
     let showtime = world.showtime(json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z"})).await;
-    let (ann, poor) = (world.guest().await, world.another_gateway_without_payments());
+    let ann = world.guest().await;
+    let poor = world.another_gateway_without_payments();
     let hold = world.post(&format!("/showtimes/{showtime}/holds")).token(&ann).key("h");
     let hold = hold.json(json!({"seats": ["Stalls-A-1"]})).send().await.expect(StatusCode::CREATED);
     let body = json!({"holdId": hold["holdId"], "email": "ann@example.org"});
@@ -460,7 +468,8 @@ fn read_code(code: &str) -> (u8, Vec<u8>, Vec<u8>) {
 async fn paid_order_has_one_pass_per_place() {
     let world = World::new();
     let showtime = world.showtime(json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z"})).await;
-    let (ann, bob) = (world.guest().await, world.guest().await);
+    let ann = world.guest().await;
+    let bob = world.guest().await;
     let holds = format!("/showtimes/{showtime}/holds");
     let body = json!({"seats": ["Stalls-A-1", "Circle-A-4"]});
     let hold = world.post(&holds).token(&ann).key("1").json(body).send().await.expect(StatusCode::CREATED);
@@ -480,7 +489,9 @@ async fn paid_order_has_one_pass_per_place() {
     let all = all.as_array().unwrap();
     let places: Vec<&Value> = all.iter().flat_map(|pass| [&pass["seat"]["id"], &pass["area"]["id"]]).collect();
     let null = &Value::Null;
-    let (first, last, standing) = (&json!("Stalls-A-1"), &json!("Circle-A-4"), &json!("Standing"));
+    let first = &json!("Stalls-A-1");
+    let last = &json!("Circle-A-4");
+    let standing = &json!("Standing");
     assert_eq!(places, [first, null, last, null, null, standing, null, standing]);
     assert_eq!(all[0]["seat"], json!({"id": "Stalls-A-1", "category": "Stalls", "price": support::eur(5_000)}));
     assert_eq!((&all[0]["holder"], &all[0]["state"]), (&json!("ann@example.org"), &json!("valid")));

@@ -23,7 +23,8 @@ impl Sale {
 
     /// Returns a browser at checkout with two seats and a standing place, and the URL of the order form.
     async fn at_checkout(&self) -> (Browser<'_>, String) {
-        let (mut browser, path) = (Browser::new(&self.world), &self.path);
+        let mut browser = Browser::new(&self.world);
+        let path = &self.path;
         browser.open(path).await;
         browser.submit(&format!("{path}/join"), &[("enter", "1")]).await.expect(200, "seats");
         let hold = format!("{path}/hold");
@@ -110,7 +111,8 @@ async fn extending_and_going_back_preserve_input() {
 async fn other_tab_or_lost_cookies_are_not_reported_as_expiry() {
     let sale = Sale::new().await;
     let (mut ann, order) = sale.at_checkout().await;
-    let (first_tab, pay) = (ann.fill(&order, &TYPED), format!("{}?pay=1", sale.path));
+    let first_tab = ann.fill(&order, &TYPED);
+    let pay = format!("{}?pay=1", sale.path);
     let mut forgetful = Browser::new(&sale.world);
     assert!(forgetful.open(&pay).await.contains("can’t find your basket"), "{}", forgetful.page.html);
     let page = forgetful.send("POST", &order, first_tab.clone()).await;

@@ -70,7 +70,8 @@ impl Sale {
 
     /// Reserves seats for the press. Returns the link with their code.
     async fn for_press(&self, seats: &[&str]) -> String {
-        let (world, token) = (&self.world, self.world.organizer().await);
+        let world = &self.world;
+        let token = self.world.organizer().await;
         let kept = json!({"seats": seats, "reason": "press", "channel": "press"});
         world.post(&format!("{}/blocks", self.path())).token(&token).json(kept).send().await.expect(StatusCode::OK);
         let made = world.post(&format!("{}/channels/press/codes", self.path())).token(&token).send().await;
@@ -219,7 +220,9 @@ async fn new_search_offers_swap_and_keeps_hold() {
 #[tokio::test(start_paused = true)]
 async fn search_falls_back_to_nearest_split_then_sold_out() {
     let sale = Sale::new(&["Stalls A: oo", "Stalls B: oo", "Stalls C: oo", "Circle A: oo"]).await;
-    let (mut ann, mut bob, mut cem) = (sale.buyer().await, sale.buyer().await, sale.buyer().await);
+    let mut ann = sale.buyer().await;
+    let mut bob = sale.buyer().await;
+    let mut cem = sale.buyer().await;
     let six = "Stalls-A-1 Stalls-A-2 Stalls-B-1 Stalls-B-2 Stalls-C-1 Stalls-C-2";
     let page = press(&mut ann, "find", &[("quantity", "6")]).await;
     assert_text(page, "We couldn’t find 6 seats together");
@@ -278,7 +281,8 @@ async fn access_code_selects_its_seats() {
 async fn access_code_bypasses_queue_when_otherwise_sold_out() {
     let sale = Sale::with(&["Stalls A: oo", "Circle A: ooo"], json!({"method": "fifo"})).await;
     let link = sale.for_press(&["Circle-A-1", "Circle-A-2", "Circle-A-3"]).await;
-    let (mut ann, mut critic) = (Browser::new(&sale.world), Browser::new(&sale.world));
+    let mut ann = Browser::new(&sale.world);
+    let mut critic = Browser::new(&sale.world);
     let join = format!("{}/join", sale.path());
     assert!(critic.open(&link).await.contains(&join), "a code holder queues while public seats remain");
     ann.open(&sale.path()).await;

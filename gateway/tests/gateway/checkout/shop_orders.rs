@@ -20,7 +20,8 @@ async fn api_key(shop: &Shop, scopes: &[&str]) -> String {
 async fn order_with(shop: &Shop, token: &str, seat: &str, mut body: Value) -> TestResponse {
     let hold = format!("POST /showtimes/{}/holds", shop.showtime);
     let hold = shop.world.ok(token, &hold, json!({"seats": [format!("Stalls-{seat}")]})).await;
-    (body["holdId"], body["email"]) = (hold["holdId"].clone(), "ann@example.org".into());
+    body["holdId"] = hold["holdId"].clone();
+    body["email"] = "ann@example.org".into();
     shop.world.api(token, "POST /orders", body).await
 }
 
@@ -41,7 +42,8 @@ async fn buyer_returns_to_shop_through_any_gateway() {
     let started = pay_and_return_to(&shop, &order, &format!("{DONE}?cart=7")).await.expect(StatusCode::ACCEPTED);
     let other = shop.world.another_gateway_with_account(&fake);
     let back = async |payment: &str| other.plain("GET", &format!("/paid/{}/{payment}", order.id)).send().await;
-    let (payment, target) = (text(&started["paymentId"]), format!("{DONE}?cart=7&orderId={}&status=", order.id));
+    let payment = text(&started["paymentId"]);
+    let target = format!("{DONE}?cart=7&orderId={}&status=", order.id);
     assert_eq!(back(&payment).await.header("location"), format!("{target}unpaid"));
 
     assert!(fake.pay(text(&started["redirectUrl"]).split('#').next().unwrap().rsplit('/').next().unwrap()));
@@ -88,7 +90,8 @@ async fn return_url_must_belong_to_a_current_key_of_the_seller() {
 async fn api_key_reads_passes_of_its_own_organisation() {
     let fixture = RelayFixture::without_relay().await;
     let opera = Shop::open(fixture.world.another_gateway(), "Opera").await;
-    let (world, passes) = (&fixture.world, format!("GET /orders/{}/passes", fixture.sold("A-1").await.id));
+    let world = &fixture.world;
+    let passes = format!("GET /orders/{}/passes", fixture.sold("A-1").await.id);
     let read = world.ok(&api_key(&fixture, &["orders"]).await, &passes, Null).await;
     assert!(read["items"][0]["code"].is_string(), "{read}");
     assert_eq!(world.result(&api_key(&opera, &["orders"]).await, &passes).await, "no_such_order");
@@ -98,9 +101,11 @@ async fn api_key_reads_passes_of_its_own_organisation() {
 #[tokio::test(start_paused = true)]
 async fn shop_finds_orders_by_reference_and_buyer() {
     let fixture = RelayFixture::without_relay().await;
-    let (world, key) = (&fixture.world, api_key(&fixture, &["buyers", "orders"]).await);
+    let world = &fixture.world;
+    let key = api_key(&fixture, &["buyers", "orders"]).await;
     let buyer = world.ok(&key, "POST /buyers", json!({"subject": "customer-42"})).await;
-    let (user, token) = (text(&buyer["userId"]), text(&buyer["accessToken"]));
+    let user = text(&buyer["userId"]);
+    let token = text(&buyer["accessToken"]);
     let placed = order_with(&fixture, &token, "A-1", json!({"externalReference": "cart-7"})).await;
     let placed = placed.expect(StatusCode::CREATED);
     assert_eq!([&placed["userId"], &placed["externalReference"]], [&user, "cart-7"]);
@@ -185,7 +190,8 @@ async fn cursor_of_changes_misses_nothing_across_shards() {
 
 #[tokio::test(start_paused = true)]
 async fn webhooks_report_voided_passes_full_refunds_names_and_prices() {
-    let (fixture, server) = (RelayFixture::open().await, Receiver::start().await);
+    let fixture = RelayFixture::open().await;
+    let server = Receiver::start().await;
     let events = ["passes.voided", "orders.refunded", "orders.buyer.changed", "showtimes.prices.changed"];
     fixture.endpoint(&server.url("/shop"), &events).await;
     let next = async || server.expect_requests::<1>(&fixture, "/shop").await[0].json();
@@ -194,7 +200,8 @@ async fn webhooks_report_voided_passes_full_refunds_names_and_prices() {
     let paid = fixture.pay_by(&order, "pay", json!({"type": "card", "token": "tok_ok"})).await.expect(StatusCode::OK);
 
     fixture.refund(&order, json!({"places": {"area": area, "quantity": 1}})).await;
-    let (voided, passes) = (next().await, fixture.read(&format!("/orders/{}/passes", order.id)).await);
+    let voided = next().await;
+    let passes = fixture.read(&format!("/orders/{}/passes", order.id)).await;
     let void = passes["items"].as_array().unwrap().iter().filter(|pass| pass["state"] == "void");
     assert_eq!(voided["data"]["passIds"], void.map(|pass| pass["passId"].clone()).collect::<Value>());
     assert_eq!(voided["data"]["orderId"], order.id);

@@ -47,7 +47,8 @@ async fn set_tax(it: &RelayFixture) {
 #[tokio::test(start_paused = true)]
 async fn clerk_cannot_pay_out_a_card_order_or_exceed_the_limit_in_steps() {
     let it = RelayFixture::without_relay().await;
-    let (clerk, order) = (clerk(&it).await, it.sold("A-1").await);
+    let clerk = clerk(&it).await;
+    let order = it.sold("A-1").await;
     it.staff("PATCH", "/counter-settings", json!({"limit": 50})).await.expect(StatusCode::OK);
     exchange(&it, &clerk, &order, ("Circle-A-1", -2_500, "cash")).await.expect_problem(403, "wrong_role");
     exchange(&it, &clerk, &order, ("Circle-A-2", -2_500, "refund")).await.expect(StatusCode::OK);
@@ -63,10 +64,12 @@ async fn clerk_cannot_pay_out_a_card_order_or_exceed_the_limit_in_steps() {
 #[tokio::test(start_paused = true)]
 async fn concurrent_waivers_and_waivers_against_the_customer_keep_to_the_limit() {
     let it = RelayFixture::open().await;
-    let (clerk, order) = (clerk(&it).await, it.paid_order(json!({"seats": ["Circle-A-1", "Circle-A-2"]})).await);
+    let clerk = clerk(&it).await;
+    let order = it.paid_order(json!({"seats": ["Circle-A-1", "Circle-A-2"]})).await;
     it.staff("PATCH", "/counter-settings", json!({"limit": 25})).await.expect(StatusCode::OK);
     let dearer = it.paid_order(json!({"seats": ["Stalls-B-1", "Stalls-B-2"]})).await;
-    let (passes, call) = (it.passes_of(&order).await, format!("POST /orders/{}/exchanges", order.id));
+    let passes = it.passes_of(&order).await;
+    let call = format!("POST /orders/{}/exchanges", order.id);
     let waive = async |index: usize, seat| {
         let body = json!({"passIds": [passes[index]["passId"]], "holdId": hold(&it, &[seat]).await, "expectedDifference": eur(2_500), "settlement": "waive"});
         it.world.api(&clerk, &call, body).await.status.as_u16()
@@ -82,7 +85,8 @@ async fn concurrent_waivers_and_waivers_against_the_customer_keep_to_the_limit()
 #[tokio::test(start_paused = true)]
 async fn clerk_cannot_pay_out_a_difference_that_the_customer_waived() {
     let it = RelayFixture::without_relay().await;
-    let (clerk, order) = (clerk(&it).await, it.sold("A-1").await);
+    let clerk = clerk(&it).await;
+    let order = it.sold("A-1").await;
     exchange(&it, &clerk, &order, ("Circle-A-1", -2_500, "waive")).await.expect(StatusCode::OK);
     exchange(&it, &clerk, &order, ("Circle-A-2", -2_500, "refund")).await.expect_problem(403, "wrong_role");
 }
@@ -101,7 +105,8 @@ async fn edited_address_wins_over_its_unchanged_fields() {
 #[tokio::test(start_paused = true)]
 async fn buyers_return_counts_towards_the_limit_of_a_later_exchange() {
     let it = RelayFixture::open().await;
-    let (clerk, order) = (clerk(&it).await, it.paid_order(json!({"seats": ["Stalls-A-1", "Stalls-A-2"]})).await);
+    let clerk = clerk(&it).await;
+    let order = it.paid_order(json!({"seats": ["Stalls-A-1", "Stalls-A-2"]})).await;
     let path = format!("/showtimes/{}", it.showtime);
     it.staff("PATCH", &format!("{path}/returns"), json!({"until": it.read(&path).await["startsAt"]}))
         .await
@@ -157,8 +162,8 @@ async fn recall_leaves_a_shortfall_that_staff_write_off_before_the_order_is_paid
             ["5000 2500"]
         );
         if uses_pages {
-            let (mut staff, path) =
-                (signed_in(&it.world, ORGANISATION).await, format!("/organiser/orders/{}", order.id));
+            let mut staff = signed_in(&it.world, ORGANISATION).await;
+            let path = format!("/organiser/orders/{}", order.id);
             staff.open(&path).await;
             staff.submit(&format!("{path}/write-off"), &[("writeOffReason", "Goodwill")]).await;
             staff.submit(&format!("{path}/counter-payment"), &[("tender", "cash")]).await;
@@ -180,8 +185,10 @@ async fn recall_leaves_a_shortfall_that_staff_write_off_before_the_order_is_paid
 async fn issued_document_survives_every_change_of_its_sources() {
     let it = RelayFixture::without_relay().await;
     set_tax(&it).await;
-    let (order, path) = (it.sold("A-1").await, format!("/showtimes/{}", it.showtime));
-    let (issued, show) = (pdf(&it, &order).await, it.read(&path).await);
+    let order = it.sold("A-1").await;
+    let path = format!("/showtimes/{}", it.showtime);
+    let issued = pdf(&it, &order).await;
+    let show = it.read(&path).await;
     for (method, path, body) in [
         ("PATCH", format!("/events/{}", text(&show["eventId"])), json!({"title": "Another title"})),
         ("PATCH", format!("/venues/{}", text(&show["venueId"])), json!({"name": "Another hall"})),
@@ -204,8 +211,8 @@ async fn issued_document_survives_every_change_of_its_sources() {
 async fn own_rate_outlasts_a_change_of_the_terms() {
     let it = RelayFixture::without_relay().await;
     set_tax(&it).await;
-    let (mut staff, path) =
-        (signed_in(&it.world, ORGANISATION).await, format!("/organiser/showtimes/{}/pricing", it.showtime));
+    let mut staff = signed_in(&it.world, ORGANISATION).await;
+    let path = format!("/organiser/showtimes/{}/pricing", it.showtime);
     staff.open(&path).await;
     for (rate, status) in [("0", 422), ("7", 200)] {
         assert_eq!(staff.submit(&format!("{path}/tax"), &[("own-rate", rate)]).await.status, status);
@@ -228,10 +235,8 @@ async fn limited_code_and_sold_type_keep_their_terms() {
     types(0, "Patron").await;
     post("promo-codes", json!({"code": "ONE-FREE", "percentOff": 100, "maxTickets": 1, "excludedTicketTypes": [1]}))
         .await;
-    let (hold, tickets) = (
-        hold(&it, &["Stalls-A-1", "Stalls-A-2", "Circle-A-1"]).await,
-        json!([{"seat": "Stalls-A-1", "ticketType": 1}]),
-    );
+    let hold = hold(&it, &["Stalls-A-1", "Stalls-A-2", "Circle-A-1"]).await;
+    let tickets = json!([{"seat": "Stalls-A-1", "ticketType": 1}]);
     post("counter-sales", json!({"holdId": hold, "tickets": tickets, "promoCode": "one\u{2013}free", "method": "cash", "expectedTotal": eur(11_500)})).await;
     types(1, "Sponsor").await;
     let file = it.staff("GET", &format!("/showtimes/{}/guests?format=csv", it.showtime), Null).await.body;
@@ -256,7 +261,8 @@ async fn buyer_is_told_when_a_refunded_seat_is_taken_back() {
 #[tokio::test(start_paused = true)]
 async fn keys_cannot_change_the_bank_account_unnoticed_or_outlive_their_creator() {
     let it = RelayFixture::open().await;
-    let (ann, bob) = (it.member("ann@theatre.example", "admin").await, it.member("bob@theatre.example", "admin").await);
+    let ann = it.member("ann@theatre.example", "admin").await;
+    let bob = it.member("bob@theatre.example", "admin").await;
     let new_key = json!({"name": "Shop", "scopes": ["money"], "expiresAt": "2027-03-01T00:00:00Z"});
     let key = text(&it.world.ok(&ann.token, "POST /api-keys", new_key.clone()).await["key"]);
     it.world.ok(&key, "PATCH /seller", json!({"accountHolder": "Eve", "iban": "DE02120300000000202051"})).await;

@@ -41,7 +41,8 @@ async fn hold(fixture: &RelayFixture, seats: &[&str]) -> String {
 
 /// Sells a seat in the stalls, and returns the order.
 async fn sell(fixture: &RelayFixture, seat: &str, mut sale: Value) -> Value {
-    (sale["holdId"], sale["expectedTotal"]) = (hold(fixture, &[seat]).await.into(), eur(5_000));
+    sale["holdId"] = hold(fixture, &[seat]).await.into();
+    sale["expectedTotal"] = eur(5_000);
     post(fixture, "counter-sales", sale).await.expect(StatusCode::CREATED)
 }
 
@@ -77,10 +78,12 @@ async fn sale_needs_no_address_and_a_retry_sells_once() {
     let mut sale = json!({"holdId": hold, "tickets": children, "promoCode": "half"});
     assert_eq!(post(&fixture, "counter-quotes", sale.clone()).await.expect(StatusCode::OK)["total"], eur(3_250));
 
-    (sale["method"], sale["expectedTotal"]) = ("cash".into(), eur(6_500));
+    sale["method"] = "cash".into();
+    sale["expectedTotal"] = eur(6_500);
     let refused = post(&fixture, "counter-sales", sale.clone()).await.expect_problem(409, "amount_changed");
     sale["expectedTotal"] = refused["amount"].clone();
-    let (token, path) = (fixture.world.organizer().await, format!("/showtimes/{}/counter-sales", fixture.showtime));
+    let token = fixture.world.organizer().await;
+    let path = format!("/showtimes/{}/counter-sales", fixture.showtime);
     let order = fixture.world.post(&path).token(&token).key("sale").json(sale.clone()).send().await;
     let order = order.expect(StatusCode::CREATED);
     assert_eq!((&order["captured"], &order["email"]), (&eur(3_250), &json!("")));
@@ -92,8 +95,8 @@ async fn sale_needs_no_address_and_a_retry_sells_once() {
     assert_eq!(audited(&fixture).await, [""; 0]);
 
     let mut staff = signed_in(&fixture.world, ORGANISATION).await;
-    let (order, guests) =
-        (format!("orders/{}", text(&order["orderId"])), format!("showtimes/{}/guests", fixture.showtime));
+    let order = format!("orders/{}", text(&order["orderId"]));
+    let guests = format!("showtimes/{}/guests", fixture.showtime);
     for page in ["orders", &order, &guests] {
         let page = staff.open(&format!("/organiser/{page}")).await;
         assert!(page.contains("Box office customer") && !page.contains("erased@"), "{}", page.html);
@@ -103,7 +106,8 @@ async fn sale_needs_no_address_and_a_retry_sells_once() {
 #[tokio::test(start_paused = true)]
 async fn counter_cannot_use_a_buyers_hold() {
     let fixture = RelayFixture::without_relay().await;
-    let (guest, call) = (fixture.world.guest().await, format!("POST /showtimes/{}/holds", fixture.showtime));
+    let guest = fixture.world.guest().await;
+    let call = format!("POST /showtimes/{}/holds", fixture.showtime);
     let hold = text(&fixture.world.ok(&guest, &call, json!({"seats": ["Stalls-A-1"]})).await["holdId"]);
     fixture.staff("DELETE", &format!("/counter-holds/{hold}"), Value::Null).await.expect_problem(404, "no_such_hold");
     let sale = json!({"holdId": hold, "expectedTotal": eur(5_000), "method": "cash"});
@@ -120,7 +124,8 @@ async fn replaced_sale_and_its_sold_seats_are_not_sold_again() {
         "replaces": [fixture.showtime],
     });
     let new = text(&fixture.staff("POST", "/showtimes", new).await.expect(StatusCode::CREATED)["showtimeId"]);
-    let (path, free) = (format!("/showtimes/{new}/counter-holds"), json!({"seats": ["Stalls-A-2"]}));
+    let path = format!("/showtimes/{new}/counter-holds");
+    let free = json!({"seats": ["Stalls-A-2"]});
     post(&fixture, "counter-holds", free.clone()).await.expect_problem(409, "replaced");
     fixture.staff("POST", &path, json!({"seats": ["Stalls-A-1"]})).await.expect_problem(409, "seats_unavailable");
     fixture.staff("POST", &path, free).await.expect(StatusCode::CREATED);
@@ -150,9 +155,10 @@ async fn exchange_pays_nothing_out_for_a_disputed_order() {
 #[tokio::test(start_paused = true)]
 async fn page_cannot_use_another_performances_hold() {
     let fixture = RelayFixture::without_relay().await;
-    let (hold, other) =
-        (hold(&fixture, &["Stalls-A-1"]).await, fixture.world.showtime(json!({"method": "fifo"})).await);
-    let (mut clerk, path) = (signed_in(&fixture.world, ORGANISATION).await, format!("/organiser/box-office/{other}"));
+    let hold = hold(&fixture, &["Stalls-A-1"]).await;
+    let other = fixture.world.showtime(json!({"method": "fifo"})).await;
+    let mut clerk = signed_in(&fixture.world, ORGANISATION).await;
+    let path = format!("/organiser/box-office/{other}");
     clerk.open(&path).await;
     assert_eq!(clerk.submit(&path, &[("do", "clear"), ("hold", &hold)]).await.status, 200);
     assert_eq!(fixture.seat("A-1"), "held");
@@ -276,7 +282,8 @@ async fn clerk_exchanges_a_seat_from_the_order_page() {
     let fixture = RelayFixture::open().await;
     let order = sell(&fixture, "Stalls-A-1", json!({"method": "cash", "email": "ann@example.org"})).await;
     fixture.expect_emails::<1>().await;
-    let ((mut clerk, path), id) = (open_counter(&fixture).await, text(&order["orderId"]));
+    let (mut clerk, path) = open_counter(&fixture).await;
+    let id = text(&order["orderId"]);
     let start = clerk.open(&format!("/organiser/orders/{id}")).await.link(&format!("{path}?order="));
     clerk.open(&start).await;
     let page = clerk.submit(&path, &[("do", "best:1"), ("from", "band:Circle"), ("old-0", "1")]).await;
@@ -298,7 +305,8 @@ async fn clerk_exchanges_a_seat_from_the_order_page() {
 #[tokio::test(start_paused = true)]
 async fn counter_needs_cluster_level_4() {
     let world = World::at_level(3);
-    let (showtime, token) = (world.showtime(json!({"method": "passthrough"})).await, world.organizer().await);
+    let showtime = world.showtime(json!({"method": "passthrough"})).await;
+    let token = world.organizer().await;
     let hold = world.post(&format!("/showtimes/{showtime}/counter-holds")).token(&token).key("hold");
     hold.json(json!({"best": {"quantity": 1}})).send().await.expect_problem(503, "upgrading");
     let page = world.plain("GET", "/organiser/box-office").token(&token).send().await;

@@ -120,7 +120,8 @@ async fn venue_with_60_000_seats_encodes_compactly() {
     world.cluster.audits.store(false, std::sync::atomic::Ordering::SeqCst);
     let plan: Value = serde_json::from_str(&plan::arena(60_000).unwrap()).unwrap();
     let (venue, showtime) = on_sale(&world, plan).await;
-    let (map, seats) = (format!("/venues/{venue}/seatmap"), format!("/showtimes/{showtime}/seats"));
+    let map = format!("/venues/{venue}/seatmap");
+    let seats = format!("/showtimes/{showtime}/seats");
     let request = async |path: &str, accept: &str| {
         decompress(&world.get(path).header("accept", accept).header("accept-encoding", "gzip, br").send().await)
     };

@@ -17,8 +17,9 @@ pub(crate) fn route(it: &Performance) -> String {
 #[tokio::test(start_paused = true)]
 async fn corrections_reach_all_dates_and_gateways() {
     let it = open().await;
-    let (second, pass, other) =
-        (add_date(&it, "2026-12-26T19:30:00Z").await, it.sell(seat(1)).await.1, it.world.another_gateway());
+    let second = add_date(&it, "2026-12-26T19:30:00Z").await;
+    let pass = it.sell(seat(1)).await.1;
+    let other = it.world.another_gateway();
     other.get(&format!("/showtimes/{}/seats", it.sales[0])).send().await.expect(StatusCode::OK);
     other.get(&second).send().await.expect(StatusCode::OK);
     it.ok(&route(&it), json!({"seats": ["Stalls-B-1", "Stalls-B-2"], "remove": true})).await;
@@ -81,10 +82,8 @@ async fn order_that_overtakes_a_correction_keeps_its_seat_and_price() {
 #[tokio::test(start_paused = true)]
 async fn page_confirms_a_removal_and_restores_seats() {
     let it = open().await;
-    let (mut staff, form) = (
-        signed_in(&it.world, "Theatre Royal").await,
-        format!("/organiser/settings/venues/{}/seats", text(&it.body["venueId"])),
-    );
+    let mut staff = signed_in(&it.world, "Theatre Royal").await;
+    let form = format!("/organiser/settings/venues/{}/seats", text(&it.body["venueId"]));
     for (body, count) in [
         ("fix=remove&fix-seats=Stalls+B", 7),
         ("fix=add&fix-section=Stalls&fix-row=b&fix-numbers=2-5&fix-new-band=Circle", 11),

@@ -167,7 +167,8 @@ fn accessible_venue() -> Value {
 async fn wheelchair_spaces_need_confirmation_until_day_before() {
     let world = World::new();
     let showtime = world.showtime_in(accessible_venue(), no_queue()).await;
-    let (path, holds) = (format!("/showtimes/{showtime}"), format!("/showtimes/{showtime}/holds"));
+    let path = format!("/showtimes/{showtime}");
+    let holds = format!("/showtimes/{showtime}/holds");
     let token = world.organizer().await;
     let hours = async || world.get(&path).send().await.expect(StatusCode::OK)["sale"]["accessibleOpensHours"].clone();
     let hold = async |body: Value| {
@@ -186,7 +187,8 @@ async fn wheelchair_spaces_need_confirmation_until_day_before() {
     hold(json!({"best": {"quantity": 1}, "accessible": true})).await.expect_problem(400, "malformed_request");
 
     // Adding seats to a hold needs the confirmation too.
-    let (ann, key) = (world.guest().await, "2");
+    let ann = world.guest().await;
+    let key = "2";
     let held = world.post(&holds).token(&ann).key(key).json(json!({"seats": ["Stalls-A-3"]})).send().await;
     let held = format!("/holds/{}", held.expect(StatusCode::CREATED)["holdId"].as_str().unwrap());
     let grow = async |key: &str, add: Value| {

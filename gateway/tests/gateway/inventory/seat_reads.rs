@@ -102,7 +102,8 @@ async fn public_status_requests_share_one_query() {
     let path = format!("/showtimes/{showtime}/queue");
     let first = world.get(&path).send().await;
     assert_eq!(first.header("cache-control"), "public, max-age=1");
-    let (ann, bob) = (world.guest().await, world.guest().await);
+    let ann = world.guest().await;
+    let bob = world.guest().await;
     for token in [&ann, &bob] {
         let entries = format!("/showtimes/{showtime}/queue/entries");
         world.post(&entries).token(token).send().await.expect(StatusCode::CREATED);
@@ -202,10 +203,12 @@ async fn seat_reads_include_acknowledged_writes() {
 /// Random holds, orders, payments, late payments and expiries: the cached seats always equal those of the group.
 #[tokio::test(start_paused = true)]
 async fn seat_cache_matches_cluster_state() {
-    let (mut forgotten, mut changed) = (0, 0);
+    let mut forgotten = 0;
+    let mut changed = 0;
     for seed in 1..=8 {
         let run = run_cache_scenario(seed).await;
-        (forgotten, changed) = (forgotten + run.0, changed + run.1);
+        forgotten = forgotten + run.0;
+        changed = changed + run.1;
     }
     assert!(forgotten > 10 && changed > 100, "{changed} changes were seen, {forgotten} requests came too late");
 }
@@ -223,9 +226,11 @@ async fn run_cache_scenario(seed: u64) -> (u32, usize) {
         random = random.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
         (random >> 33) % below
     };
-    let (mut holds, mut orders) = (Vec::<String>::new(), Vec::<String>::new());
+    let mut holds = Vec::<String>::new();
+    let mut orders = Vec::<String>::new();
     let organizer = world.organizer().await;
-    let (mut forgotten, mut changed) = (0, 0);
+    let mut forgotten = 0;
+    let mut changed = 0;
     for step in 0..200 {
         let key = format!("{step}");
         let post = |path: String, body: Value| world.post(&path).token(&ann).key(&key).json(body).send();

@@ -13,7 +13,8 @@ use vestibule_engine::{NoteMailBounce, OrderId, SetLimits, ShardCommand, Showtim
 
 /// Orders one seat as a buyer with this language, and pays unless the seat is free.
 async fn bought(fixture: &RelayFixture, showtime: &str, seat: &str, name: &str, language: &str) -> Order {
-    let (world, token) = (&fixture.world, fixture.world.guest().await);
+    let world = &fixture.world;
+    let token = fixture.world.guest().await;
     let hold = world.post(&format!("/showtimes/{showtime}/holds")).token(&token).key("hold");
     let hold = hold.json(json!({"seats": [seat]})).send().await.expect(StatusCode::CREATED);
     let body = json!({"holdId": hold["holdId"], "name": name, "email": format!("{language}@example.org")});
@@ -42,7 +43,8 @@ async fn queued_sale(world: &World) -> String {
 
 /// Joins a queue as a new guest. Returns the token and the path of the contact details.
 async fn joined(world: &World, showtime: &str) -> (String, String) {
-    let (token, entries) = (world.guest().await, format!("/showtimes/{showtime}/queue/entries"));
+    let token = world.guest().await;
+    let entries = format!("/showtimes/{showtime}/queue/entries");
     let ticket = world.post(&entries).token(&token).send().await.expect(StatusCode::CREATED);
     (token, format!("{entries}/{}/contact", text(&ticket["ticketId"])))
 }
@@ -104,8 +106,11 @@ async fn ticket_email_uses_buyer_language_and_custom_template() {
 #[tokio::test(start_paused = true)]
 async fn order_documents_require_buyer_staff_or_link() {
     let fixture = RelayFixture::without_relay().await;
-    let (world, order, unpaid) = (&fixture.world, fixture.sold("A-1").await, fixture.order("A-2").await);
-    let (staff_token, stranger) = (world.organizer().await, world.guest().await);
+    let world = &fixture.world;
+    let order = fixture.sold("A-1").await;
+    let unpaid = fixture.order("A-2").await;
+    let staff_token = world.organizer().await;
+    let stranger = world.guest().await;
     let opera = world.gateway.organizer_token("Opera").await.unwrap().token;
     let link = fixture.read(&format!("/orders/{}/short-link", order.id)).await;
     let link = link_in(link["url"].as_str().unwrap());
@@ -157,7 +162,8 @@ async fn refund_is_announced_only_once_it_is_owed() {
 
     fixture.offer_transfers(7).await;
     fixture.world.advance(SECOND).await;
-    let (slow, lost) = (fixture.order("B-1").await, fixture.order("B-2").await);
+    let slow = fixture.order("B-1").await;
+    let lost = fixture.order("B-2").await;
     let reference = text(&fixture.choose_transfer(&slow).await["reference"]);
     let [details] = fixture.expect_emails().await;
     assert_contains_all(
@@ -282,8 +288,8 @@ async fn announcement_needs_confirmation() {
     buyer(&fixture.world, &fixture.showtime, &["Stalls-A-1", "Stalls-A-2"]).await;
     fixture.order("B-1").await;
     let [_] = fixture.expect_emails().await;
-    let (mut office, page) =
-        (signed_in(&fixture.world, ORGANISATION).await, format!("/organiser/showtimes/{}/messages", fixture.showtime));
+    let mut office = signed_in(&fixture.world, ORGANISATION).await;
+    let page = format!("/organiser/showtimes/{}/messages", fixture.showtime);
     office.open(&page).await;
     assert_eq!(office.submit(&page, &[("subject", "Parking"), ("text", "Dear {nmae}")]).await.status, 422);
     let typed = [("subject", "Parking for {show}"), ("text", "Dear {name},\r\n\r\nthe \"car park\" is closed.")];
@@ -307,7 +313,8 @@ async fn announcement_needs_confirmation() {
 #[tokio::test(start_paused = true)]
 async fn organiser_previews_template_and_sends_test_email() {
     let fixture = RelayFixture::open().await;
-    let (mut office, page) = (signed_in(&fixture.world, ORGANISATION).await, "/organiser/mail/refund/en");
+    let mut office = signed_in(&fixture.world, ORGANISATION).await;
+    let page = "/organiser/mail/refund/en";
     let branding = office.open("/organiser/mail").await.link("/organiser/settings/branding");
     office.open(&branding).await;
     office.send("POST", "/organiser/mail", office.fill(&branding, &[("colour", "#004488")])).await;
@@ -363,7 +370,8 @@ async fn the_box_office_sees_a_bounce_until_it_sends_the_tickets_again() {
         .unwrap();
     let bounces = fixture.read(&format!("/orders/{id}/bounces")).await;
     assert_eq!(lines(&bounces["items"], &["/email", "/reason"]), ["ann@example.org 550 <full>"]);
-    let (mut office, page) = (signed_in(&fixture.world, ORGANISATION).await, format!("/organiser/orders/{id}"));
+    let mut office = signed_in(&fixture.world, ORGANISATION).await;
+    let page = format!("/organiser/orders/{id}");
     assert_contains_all(&office.open(&page).await.html, &["Our email to", "550 &lt;full&gt;"]);
     assert!(!office.submit(&format!("{page}/resend"), &[]).await.contains("Our email to"));
     assert_contains_all(&office.page.html, &["The tickets are on their way"]);
@@ -374,8 +382,10 @@ async fn the_box_office_sees_a_bounce_until_it_sends_the_tickets_again() {
 #[tokio::test(start_paused = true)]
 async fn turn_alert_is_sent_by_email_sms_and_push() {
     const TITLE: &str = r#"A&to=1 "B" \ {link} <i>+%41"#;
-    let (mut fixture, service) = (RelayFixture::without_relay().await, Receiver::start().await);
-    let (sms, push) = (service.url("/sms"), service.url("/push"));
+    let mut fixture = RelayFixture::without_relay().await;
+    let service = Receiver::start().await;
+    let sms = service.url("/sms");
+    let push = service.url("/push");
     let settings = format!(
         r#"
         [sms]
@@ -390,11 +400,13 @@ async fn turn_alert_is_sent_by_email_sms_and_push() {
         "#
     );
     fixture.start_relay(&settings).await;
-    let (world, showtime) = (&fixture.world, queued_sale(&fixture.world).await);
+    let world = &fixture.world;
+    let showtime = queued_sale(&fixture.world).await;
     let event = format!("/events/{}", event_of(world, &showtime).await);
     fixture.staff("PATCH", &event, json!({"title": TITLE})).await.expect(StatusCode::OK);
 
-    let (mut ann, page) = (Browser::new(world), format!("/showtimes/{showtime}"));
+    let mut ann = Browser::new(world);
+    let page = format!("/showtimes/{showtime}");
     let form = format!("{page}/contact");
     ann.open(&page).await;
     let offer = ann.submit(&format!("{page}/join"), &[]).await.link(&form);
@@ -406,7 +418,8 @@ async fn turn_alert_is_sent_by_email_sms_and_push() {
     let leave = async |(token, path): &(String, String), key: &str, contact_details: Value| {
         world.post(path).token(token).key(key).header("accept-language", "de").json(contact_details).send().await
     };
-    let (abroad, undecided) = (joined(world, &showtime).await, joined(world, &showtime).await);
+    let abroad = joined(world, &showtime).await;
+    let undecided = joined(world, &showtime).await;
     let contact_details = json!({"email": null, "phone": "+4915112345678", "push": "device\"1"});
     assert_eq!(leave(&abroad, "1", contact_details.clone()).await.expect(StatusCode::OK), contact_details);
     assert_eq!(world.get(&abroad.1).token(&abroad.0).send().await.expect(StatusCode::OK), contact_details);
@@ -442,10 +455,12 @@ async fn turn_alert_is_sent_by_email_sms_and_push() {
 #[tokio::test(start_paused = true)]
 async fn notifications_are_not_offered_without_relay() {
     let mut fixture = RelayFixture::without_relay().await;
-    let (order, showtime) = (fixture.sold("B-1").await, queued_sale(&fixture.world).await);
+    let order = fixture.sold("B-1").await;
+    let showtime = queued_sale(&fixture.world).await;
     let (token, contact) = joined(&fixture.world, &showtime).await;
     let promises = async |fixture: &RelayFixture, seat: &str| {
-        let (mut waiting, page) = (Browser::new(&fixture.world), format!("/showtimes/{showtime}"));
+        let mut waiting = Browser::new(&fixture.world);
+        let page = format!("/showtimes/{showtime}");
         waiting.open(&page).await;
         [
             waiting.submit(&format!("{page}/join"), &[]).await.contains("/contact?"),
@@ -462,7 +477,8 @@ async fn notifications_are_not_offered_without_relay() {
         fixture.world.post(&contact).token(&token).json(contact_details).send().await
     };
     assert_eq!(promises(&fixture, "Stalls-A-1").await, [false; 4]);
-    let (email, message) = (json!({"email": "ann@example.org"}), json!({"subject": "Coats", "text": "Bring one."}));
+    let email = json!({"email": "ann@example.org"});
+    let message = json!({"subject": "Coats", "text": "Bring one."});
     for refused in [
         leave(&fixture, email.clone()).await,
         fixture.book(&order, "resend", Value::Null).await,
@@ -517,7 +533,8 @@ async fn tickets_are_mailed_though_their_events_were_dropped() {
 
     // Each change of the limits is an event itself.
     fixture.world.cluster.audits.store(false, Ordering::SeqCst);
-    let (cluster, group) = (fixture.world.calls(), fixture.showtime.parse::<ShowtimeId>().unwrap().group());
+    let cluster = fixture.world.calls();
+    let group = fixture.showtime.parse::<ShowtimeId>().unwrap().group();
     for round in 0..1_100 {
         let limits = SetLimits { events_max: Some(1_000 + round % 2), ..SetLimits::default() };
         cluster.shard_idempotent(group, ShardCommand::SetLimits(limits)).await.unwrap().outcome().unwrap();
@@ -551,7 +568,8 @@ async fn organiser_pages_warn_while_email_waits_for_a_relay() {
     let mut fixture = RelayFixture::open().await;
     let console = format!("/organiser/showtimes/{}", fixture.showtime);
     let warnings = async |fixture: &RelayFixture| {
-        let (mut office, mut count) = (signed_in(&fixture.world, ORGANISATION).await, 0);
+        let mut office = signed_in(&fixture.world, ORGANISATION).await;
+        let mut count = 0;
         for path in ["/organiser", &console, &format!("{console}/change")] {
             count += usize::from(office.open(path).await.contains("Emails are delayed"));
         }

@@ -24,7 +24,8 @@ const GROUP: GroupId = GroupId(1);
 
 #[tokio::test(start_paused = true)]
 async fn settings_are_validated_and_shown_on_the_page() {
-    let (fixture, server) = (RelayFixture::open().await, Receiver::start().await);
+    let fixture = RelayFixture::open().await;
+    let server = Receiver::start().await;
     let endpoint = fixture.endpoint(&server.url("/shop"), &["*"]).await;
     let path = format!("{}/flow-control", endpoint.path);
     assert_eq!(fixture.read(&path).await, json!({"ordering": "showtime", "perSecond": null, "maxConnections": null}));
@@ -34,8 +35,8 @@ async fn settings_are_validated_and_shown_on_the_page() {
     }
     fixture.staff("POST", &path, json!({"perSecond": 5})).await.expect(StatusCode::OK);
 
-    let (mut office, page) =
-        (signed_in(&fixture.world, ORGANISATION).await, format!("/organiser/webhooks/{}", endpoint.id));
+    let mut office = signed_in(&fixture.world, ORGANISATION).await;
+    let page = format!("/organiser/webhooks/{}", endpoint.id);
     office.open(&page).await;
     assert_contains_all(
         &office.submit(&page, &[("do", "per-order")]).await.html,
@@ -48,14 +49,16 @@ async fn settings_are_validated_and_shown_on_the_page() {
 
 #[tokio::test(start_paused = true)]
 async fn failing_order_delays_only_its_own_events_if_ordered_per_order() {
-    let (fixture, server) = (RelayFixture::open().await, Receiver::start().await);
+    let fixture = RelayFixture::open().await;
+    let server = Receiver::start().await;
     let endpoint = fixture.endpoint(&server.url("/shop"), &["orders.*"]).await;
     let path = format!("{}/flow-control", endpoint.path);
     fixture.staff("POST", &path, json!({"ordering": "order"})).await.expect(StatusCode::OK);
     fixture.world.advance(SECOND).await;
     server.set_status("/shop", 500);
     server.limit_status_to("/shop", "Stalls-A-1");
-    let (stuck, other) = (fixture.sold("A-1").await, fixture.sold("A-2").await);
+    let stuck = fixture.sold("A-1").await;
+    let other = fixture.sold("A-2").await;
     fixture.settle().await;
 
     let events: Vec<Value> = server.take("/shop").iter().map(|request| request.json()).collect();
@@ -89,7 +92,8 @@ async fn failing_order_delays_only_its_own_events_if_ordered_per_order() {
 
 #[tokio::test(start_paused = true)]
 async fn retry_after_pauses_the_endpoint() {
-    let (fixture, server) = (RelayFixture::open().await, Receiver::start().await);
+    let fixture = RelayFixture::open().await;
+    let server = Receiver::start().await;
     fixture.endpoint(&server.url("/shop"), &["orders.created"]).await;
     server.set_status("/shop", 429);
     server.set_header("/shop", "retry-after", "120");
@@ -124,7 +128,8 @@ impl Scripted {
     }
 
     async fn start(self: &Arc<Self>, fixture: &RelayFixture) -> JoinHandle<()> {
-        let (world, deliverer) = (&fixture.world, Arc::clone(self) as Arc<dyn Deliverer>);
+        let world = &fixture.world;
+        let deliverer = Arc::clone(self) as Arc<dyn Deliverer>;
         let relay =
             Arc::new(Relay::new(world.calls(), world.clock.clone(), world.ids.clone(), vec![deliverer], 2 * SECOND));
         let running = Arc::clone(&relay);
@@ -214,7 +219,8 @@ async fn abandoned_message_stays_a_dead_letter_without_blocking_its_lane() {
 
 #[tokio::test(start_paused = true)]
 async fn lane_that_an_earlier_release_gave_up_is_unblocked() {
-    let (fixture, deliverer) = (RelayFixture::without_relay().await, Arc::new(Scripted::default()));
+    let fixture = RelayFixture::without_relay().await;
+    let deliverer = Arc::new(Scripted::default());
     let relay = deliverer.start(&fixture).await;
     emit(&fixture, &deliverer, Some(Failure::Final("rejected".to_owned()))).await;
     let blocked = emit(&fixture, &deliverer, None).await;

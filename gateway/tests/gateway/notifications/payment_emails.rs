@@ -123,7 +123,8 @@ async fn staff_are_told_of_disputes_and_bounced_refunds() {
     fixture.stop_reconciling();
     let shop = Shop::open(fixture.world.another_gateway_with_account(&fake), ORGANISATION).await;
     shop.staff("PATCH", "/seller", json!({"email": "office@theatre.example"})).await.expect(StatusCode::NO_CONTENT);
-    let (disputed, refunded) = (shop.buy(&fake, &shop.order("A-1").await).await, shop.order("A-2").await);
+    let disputed = shop.buy(&fake, &shop.order("A-1").await).await;
+    let refunded = shop.order("A-2").await;
     shop.buy(&fake, &refunded).await;
     let [_, _] = fixture.expect_emails().await;
     shop.refund(&refunded, json!({})).await;

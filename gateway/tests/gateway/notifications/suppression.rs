@@ -52,7 +52,8 @@ async fn one_click_stops_reminders_and_messages_but_not_changes() {
 #[tokio::test(start_paused = true)]
 async fn page_asks_first_and_can_subscribe_again() {
     let fixture = RelayFixture::open().await;
-    let (path, mut browser) = (unsubscribe_path(&fixture).await, Browser::new(&fixture.world));
+    let path = unsubscribe_path(&fixture).await;
+    let mut browser = Browser::new(&fixture.world);
     for _link_scanner in 0..2 {
         assert_contains_all(&browser.open(&path).await.html, &["Stop getting reminders", ORGANISATION]);
     }

@@ -35,7 +35,8 @@ async fn message_reaches_awaited_transfers_and_its_recipients_are_counted() {
 #[tokio::test(start_paused = true)]
 async fn staff_resend_bank_details() {
     let (fixture, order) = awaiting_transfer().await;
-    let (mut office, page) = (signed_in(&fixture.world, ORGANISATION).await, format!("/organiser/orders/{}", order.id));
+    let mut office = signed_in(&fixture.world, ORGANISATION).await;
+    let page = format!("/organiser/orders/{}", order.id);
     assert_contains_all(&office.open(&page).await.html, &["Resend bank details"]);
     let done = ["The bank details are on their way", "Bank details resent to ann@example.org"];
     assert_contains_all(&office.submit(&format!("{page}/resend"), &[]).await.html, &done);

@@ -44,7 +44,8 @@ async fn parked(fixture: &RelayFixture) -> Value {
 
 #[tokio::test(start_paused = true)]
 async fn endpoint_gets_own_events_signed_and_in_order() {
-    let (fixture, server) = (RelayFixture::open().await, Receiver::start().await);
+    let fixture = RelayFixture::open().await;
+    let server = Receiver::start().await;
     let opera = Shop::open(fixture.world.another_gateway().with_public_url(SITE), "Opera").await;
     fixture.sold("B-1").await;
     fixture.world.advance(SECOND).await;
@@ -95,7 +96,8 @@ async fn endpoint_gets_own_events_signed_and_in_order() {
 
 #[tokio::test(start_paused = true)]
 async fn secret_is_shown_once_and_rotates_with_overlap() {
-    let (fixture, server) = (RelayFixture::open().await, Receiver::start().await);
+    let fixture = RelayFixture::open().await;
+    let server = Receiver::start().await;
     let endpoint = fixture.endpoint(&server.url("/shop"), &["showtimes.canceled"]).await;
     for path in [&*endpoint.path, "/webhook-endpoints"] {
         assert!(!fixture.read(path).await.to_string().contains("whsec_"), "{path}");
@@ -124,9 +126,11 @@ async fn secret_is_shown_once_and_rotates_with_overlap() {
 
 #[tokio::test(start_paused = true)]
 async fn organiser_configures_endpoint_in_browser() {
-    let (fixture, server) = (RelayFixture::open().await, Receiver::start().await);
-    let (mut office, all, url) =
-        (signed_in(&fixture.world, ORGANISATION).await, "/organiser/webhooks", server.url("/shop"));
+    let fixture = RelayFixture::open().await;
+    let server = Receiver::start().await;
+    let mut office = signed_in(&fixture.world, ORGANISATION).await;
+    let all = "/organiser/webhooks";
+    let url = server.url("/shop");
     office.open(all).await;
     assert_eq!(office.submit(all, &[("url", &url)]).await.status, 422, "nothing is ticked");
     let form = office.fill(all, &[("url", &url), ("events", "orders.completed")]);
@@ -159,7 +163,8 @@ async fn organiser_configures_endpoint_in_browser() {
 
 #[tokio::test(start_paused = true)]
 async fn gone_endpoint_is_disabled_and_organisation_notified() {
-    let (fixture, server) = (RelayFixture::open().await, Receiver::start().await);
+    let fixture = RelayFixture::open().await;
+    let server = Receiver::start().await;
     assert!(fixture.staff("PATCH", "/seller", json!({"email": "office@theatre.example"})).await.status.is_success());
     let endpoint = fixture.endpoint(&server.url("/hush"), &["orders.created"]).await;
     server.set_status("/hush", 410);
@@ -175,7 +180,8 @@ async fn gone_endpoint_is_disabled_and_organisation_notified() {
     let [] = server.expect_requests(&fixture, "/hush").await;
 
     server.set_status("/hush", 200);
-    let (mut office, page) = (signed_in(&fixture.world, ORGANISATION).await, link_in(&notice.text));
+    let mut office = signed_in(&fixture.world, ORGANISATION).await;
+    let page = link_in(&notice.text);
     assert_contains_all(&office.open(page).await.html, &["HTTP 410 (Gone)", "1 event is waiting"]);
     office.submit(page, &[("do", "on")]).await;
     assert_eq!(orders(&server.expect_requests::<1>(&fixture, "/hush").await), [first.id]);
@@ -183,7 +189,8 @@ async fn gone_endpoint_is_disabled_and_organisation_notified() {
 
 #[tokio::test(start_paused = true)]
 async fn failures_are_dead_lettered_in_order_without_blocking_others() {
-    let (fixture, server) = (RelayFixture::open().await, Receiver::start().await);
+    let fixture = RelayFixture::open().await;
+    let server = Receiver::start().await;
     let broken = fixture.endpoint(&server.url("/broken"), &["orders.completed"]).await;
     fixture.endpoint(&server.url("/well"), &["orders.completed"]).await;
     server.set_status("/broken", 503);
@@ -209,7 +216,8 @@ async fn failures_are_dead_lettered_in_order_without_blocking_others() {
 
 #[tokio::test(start_paused = true)]
 async fn operators_retry_skip_and_drop_dead_letters() {
-    let (fixture, server) = (RelayFixture::open().await, Receiver::start().await);
+    let fixture = RelayFixture::open().await;
+    let server = Receiver::start().await;
     fixture.endpoint(&server.url("/shop"), &["orders.completed"]).await;
     let apply_action =
         async |body: Value| as_operator(&fixture, "POST", "/admin/sinks/webhooks/dead-letters", body).await;
@@ -243,7 +251,8 @@ async fn operators_retry_skip_and_drop_dead_letters() {
 
     let (_, lane) = park(["B-2", "B-3"]).await;
     let link = fixture.world.gateway.admin_sign_in_link(MINUTE).await.unwrap();
-    let (mut operator, page) = (Browser::new(&fixture.world), "/cluster/deliveries");
+    let mut operator = Browser::new(&fixture.world);
+    let page = "/cluster/deliveries";
     operator.open(link_in(&link)).await;
     operator.submit(link_in(&link), &[]).await;
     assert_contains_all(&operator.open(page).await.html, &["2 deliveries have failed", "HTTP 500", &lane]);
@@ -257,8 +266,10 @@ async fn operators_retry_skip_and_drop_dead_letters() {
 
 #[tokio::test(start_paused = true)]
 async fn private_addresses_require_operator_allowlist() {
-    let (mut fixture, server) = (RelayFixture::without_relay().await, Receiver::start().await);
-    let (url, strict) = (server.url("/shop"), fixture.through(fixture.world.another_gateway()));
+    let mut fixture = RelayFixture::without_relay().await;
+    let server = Receiver::start().await;
+    let url = server.url("/shop");
+    let strict = fixture.through(fixture.world.another_gateway());
     let endpoint = fixture.endpoint(&url, &["*"]).await;
     for url in [url.clone(), url.replace("http:", "https:")] {
         let added = strict.staff("POST", "/webhook-endpoints", json!({"url": url, "events": ["*"]})).await;

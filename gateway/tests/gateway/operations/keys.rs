@@ -19,7 +19,8 @@ fn forged(mut claims: Value) -> String {
         .for_each(|(name, value)| _ = claims.as_object_mut().unwrap().entry(name).or_insert(value.clone()));
     let message =
         [json!({"alg": "RS256", "kid": "rs-test"}), claims].map(|part| BASE64.encode(part.to_string())).join(".");
-    let (pair, mut signature) = (aws_lc_rs::signature::RsaKeyPair::from_pkcs8(&keys()[0].der).unwrap(), [0; 256]);
+    let pair = aws_lc_rs::signature::RsaKeyPair::from_pkcs8(&keys()[0].der).unwrap();
+    let mut signature = [0; 256];
     pair.sign(
         &aws_lc_rs::signature::RSA_PKCS1_SHA256,
         &aws_lc_rs::rand::SystemRandom::new(),
@@ -33,7 +34,8 @@ fn forged(mut claims: Value) -> String {
 #[tokio::test(start_paused = true)]
 async fn gateway_keys_cannot_sign_operator_tokens() {
     let fixture = RelayFixture::open().await;
-    let (world, list) = (&fixture.world, "GET /admin/organisations");
+    let world = &fixture.world;
+    let list = "GET /admin/organisations";
     assert_eq!(world.result(&forged(json!({"role": "admin"})), list).await, "200", "no operator key exists yet");
     assert_eq!(world.result(&world.gateway.admin_token().await.unwrap(), list).await, "200");
     assert_eq!(world.result(&forged(json!({"role": "admin"})), list).await, "invalid_token");
@@ -44,7 +46,8 @@ async fn gateway_keys_cannot_sign_operator_tokens() {
         ["wrong_role", "200"]
     );
 
-    let (link, mut browser) = (world.gateway.admin_sign_in_link(MINUTE).await.unwrap(), Browser::new(world));
+    let link = world.gateway.admin_sign_in_link(MINUTE).await.unwrap();
+    let mut browser = Browser::new(world);
     let path = link.strip_prefix(SITE).unwrap();
     browser.open(path).await;
     assert_eq!(browser.send_once("POST", path, browser.fill(path, &[])).await.status, 303);
@@ -54,20 +57,21 @@ async fn gateway_keys_cannot_sign_operator_tokens() {
 #[tokio::test(start_paused = true)]
 async fn compromised_key_rotation_keeps_only_positions_codes_and_passes() {
     let fixture = RelayFixture::open().await;
-    let (world, other) = (&fixture.world, fixture.world.another_gateway());
-    let (show, ann) = (world.open_sale("fifo").await, fixture.person("ann@example.org").await);
-    let (staff, operator, order) =
-        (world.organizer().await, world.gateway.admin_token().await.unwrap(), fixture.sold("A-1").await);
+    let world = &fixture.world;
+    let other = fixture.world.another_gateway();
+    let show = world.open_sale("fifo").await;
+    let ann = fixture.person("ann@example.org").await;
+    let staff = world.organizer().await;
+    let operator = world.gateway.admin_token().await.unwrap();
+    let order = fixture.sold("A-1").await;
     let blocks = json!({"seats": ["Stalls-A-2"], "reason": "press", "channel": "press"});
     world.ok(&staff, &format!("POST /showtimes/{}/blocks", fixture.showtime), blocks).await;
     let code = world.ok(&staff, &format!("POST /showtimes/{}/channels/press/codes", fixture.showtime), json!({})).await
         ["code"]
         .take();
     let joined = other.ok(&order.token, &format!("POST /showtimes/{show}/queue/entries"), Null).await;
-    let (place, passes) = (
-        format!("GET /showtimes/{show}/queue/entries/{}", text(&joined["ticketId"])),
-        format!("GET /orders/{}/passes", order.id),
-    );
+    let place = format!("GET /showtimes/{show}/queue/entries/{}", text(&joined["ticketId"]));
+    let passes = format!("GET /orders/{}/passes", order.id);
     let printed = other.ok(&order.token, &passes, Null).await;
     let results = async || {
         let tokens = [
@@ -114,7 +118,8 @@ async fn old_keys_rotate_and_cookies_are_reissued() {
     let fixture = RelayFixture::open().await;
     let world = &fixture.world;
     world.gateway.rotate_keys(OldKeys::Overlap).await.unwrap();
-    let (path, mut browser) = (format!("/showtimes/{}", world.open_sale("fifo").await), Browser::new(world));
+    let path = format!("/showtimes/{}", world.open_sale("fifo").await);
+    let mut browser = Browser::new(world);
     browser.open(&path).await;
     browser.submit(&format!("{path}/join"), &[]).await;
     let before = browser.cookies["__Host-session"].clone();

@@ -32,7 +32,8 @@ async fn get_cluster(world: &World) -> Value {
 #[tokio::test(start_paused = true)]
 async fn cluster_routes_require_operator() {
     let world = world(4, true);
-    let (guest, organiser) = (world.guest().await, world.organizer().await);
+    let guest = world.guest().await;
+    let organiser = world.organizer().await;
     let admin = world.gateway.admin_token().await.unwrap();
     for sink in ["mail", "sms"] {
         let command = ShardCommand::LeaseSink(LeaseSink { sink: sink.to_owned(), owner: 1, seconds: 0 });

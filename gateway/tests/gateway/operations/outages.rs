@@ -170,7 +170,8 @@ async fn gateway_is_ready_only_once_its_clock_is_confirmed_or_corrected() {
         let world = World::new();
         let node = |(node, clock): (u64, Option<u64>)| {
             let mut seen = NodeReach::new(node, format!("10.0.0.{node}:7101"));
-            (seen.clock, seen.reports_time) = (clock.map(Timestamp), true);
+            seen.clock = clock.map(Timestamp);
+            seen.reports_time = true;
             seen
         };
         *world.cluster.reach.lock() = (1..).zip(clocks).map(node).collect();
@@ -186,8 +187,10 @@ async fn gateway_waits_a_limited_time_for_a_third_clock() {
     let guest = world.guest().await;
     let mut nodes = [1, 2, 3].map(|node| NodeReach::new(node, format!("10.0.0.{node}:7101")));
     nodes.iter_mut().for_each(|node| node.reports_time = true);
-    (nodes[0].clock, nodes[0].is_clock_untrusted) = (Some(Timestamp(START - 3_600_000)), true);
-    (nodes[1].clock, nodes[1].is_clock_untrusted) = (Some(Timestamp(START)), true);
+    nodes[0].clock = Some(Timestamp(START - 3_600_000));
+    nodes[0].is_clock_untrusted = true;
+    nodes[1].clock = Some(Timestamp(START));
+    nodes[1].is_clock_untrusted = true;
     *world.cluster.reach.lock() = nodes.into();
     let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
     tokio::spawn(vestibule_gateway::serve(listener, world.gateway.clone(), std::future::pending()));

@@ -14,13 +14,15 @@ const TIMEOUT: Duration = Duration::from_secs(1);
 /// A real showtime without a queue, its rehearsal, and a token that is valid for ten minutes.
 async fn rehearsal(world: &World) -> (String, ShowtimeId, String) {
     let real = world.showtime(json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z"})).await;
-    let (original, cluster): (ShowtimeId, &dyn Cluster) = (real.parse().unwrap(), &*world.cluster);
+    let original: ShowtimeId = real.parse().unwrap();
+    let cluster: &dyn Cluster = &*world.cluster;
     let read = async |query| {
         cluster.query::<Shard>(original.group(), &query, Consistency::Linearizable, TIMEOUT).await.unwrap().0
     };
     let ShardAnswer::Showtime(Some(view)) = read(ShardQuery::Showtime(original)).await else { panic!("no sale") };
     let ShardAnswer::SeatMap(Some(seat_map)) = read(ShardQuery::SeatMap(original)).await else { panic!("no map") };
-    let (showtime, purge_after) = (ShowtimeId::rehearsal(original.group(), 7), Millis::from_secs(3_600));
+    let showtime = ShowtimeId::rehearsal(original.group(), 7);
+    let purge_after = Millis::from_secs(3_600);
     let prices = view.availability.iter().map(|category| category.price).collect();
     let copy = PutRehearsal { showtime, seat_map, prices, sale: view.sale, draw_secret: [0; 32], purge_after };
     let envelope = Envelope { request: None, command: ShardCommand::PutRehearsal(Box::new(copy)) };
@@ -35,7 +37,8 @@ async fn token_opens_only_its_rehearsal_and_only_until_it_expires() {
     let status = async |showtime: &str, token: &str| {
         world.get(&format!("/showtimes/{showtime}/seats")).header(HEADER, token).send().await.status.as_u16()
     };
-    let (id, other) = (copy.to_string(), ShowtimeId::rehearsal(copy.group(), 8));
+    let id = copy.to_string();
+    let other = ShowtimeId::rehearsal(copy.group(), 8);
     let of_other = world.gateway.rehearsal_token(other, Duration::from_secs(600)).await.unwrap();
     let forged = of_other.replace(&other.to_string(), &id);
 

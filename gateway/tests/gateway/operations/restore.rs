@@ -40,8 +40,9 @@ async fn add_key(world: &World, scope: &str) -> (String, String) {
 #[tokio::test(start_paused = true)]
 async fn restore_ends_staff_tokens_and_sessions_but_guests_keep_their_orders() {
     let mut old = RelayFixture::open().await;
-    let (order, staff, ann) =
-        (old.order("A-1").await, old.world.organizer().await, old.person("ann@example.org").await);
+    let order = old.order("A-1").await;
+    let staff = old.world.organizer().await;
+    let ann = old.person("ann@example.org").await;
     let operator = old.world.gateway.admin_token().await.unwrap();
     old.kill_relay().await;
     old.world.cluster.restore_all(&old.world.cluster.back_up_all());
@@ -69,7 +70,8 @@ async fn api_keys_are_suspended_until_they_are_confirmed() {
     }
     old.cluster.restore_all(&old.cluster.back_up_all());
     let world = old.another_gateway().with_public_url(SITE);
-    let (staff, door) = (world.organizer().await, format!("GET /showtimes/{showtime}/arrivals"));
+    let staff = world.organizer().await;
+    let door = format!("GET /showtimes/{showtime}/arrivals");
     let suspended = async || {
         let mut names = lines(&world.ok(&staff, "GET /api-keys?suspended=true", Null).await["items"], &["/name"]);
         names.sort();

@@ -9,7 +9,8 @@ use serde_json::{Value::Null, json};
 #[tokio::test(start_paused = true)]
 async fn api_key_grants_its_scopes_until_it_ends() {
     let fixture = RelayFixture::open().await;
-    let (world, other) = (&fixture.world, fixture.world.another_gateway());
+    let world = &fixture.world;
+    let other = fixture.world.another_gateway();
     let elsewhere = world.showtime(json!({})).await;
     let (id, key) = fixture.api_key(json!({"scopes": ["reports"], "showtimeIds": [fixture.showtime]})).await;
     let report = format!("GET /showtimes/{}/report", fixture.showtime);
@@ -43,7 +44,8 @@ async fn api_key_grants_its_scopes_until_it_ends() {
 #[tokio::test(start_paused = true)]
 async fn client_discovers_token_endpoint_and_gets_key_scopes() {
     let fixture = RelayFixture::open().await;
-    let (world, (id, key)) = (&fixture.world, fixture.api_key(json!({"scopes": ["reports", "orders"]})).await);
+    let world = &fixture.world;
+    let (id, key) = fixture.api_key(json!({"scopes": ["reports", "orders"]})).await;
     let found = world.plain("GET", "/.well-known/openid-configuration").send().await.json();
     assert_eq!(found["issuer"], SITE);
     let request = async |secret: &str, form: &'static str| {

@@ -36,8 +36,10 @@ async fn every_link_and_form_is_allowed_for_the_role_that_sees_it() {
     fixture.choose_transfer(&fixture.order("A-2").await).await;
     let mut forbidden = BTreeSet::new();
     for (role, member) in members {
-        let (name, scopes) = (role.as_str(), Scopes::of(role));
-        let (mut pending, mut seen) = (vec!["/organiser".to_owned()], BTreeSet::new());
+        let name = role.as_str();
+        let scopes = Scopes::of(role);
+        let mut pending = vec!["/organiser".to_owned()];
+        let mut seen = BTreeSet::new();
         while let Some(url) = pending.pop() {
             let page = fixture.world.plain("GET", &url).token(&member.token).header("accept", "text/html").send().await;
             assert!(page.status.as_u16() < 400, "{name}: {url} answers {}", page.status);

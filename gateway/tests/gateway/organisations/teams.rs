@@ -70,12 +70,14 @@ fn every_staff_change_has_audit_log_action() {
 #[tokio::test(start_paused = true)]
 async fn removed_member_loses_access_everywhere_within_five_seconds() {
     let fixture = RelayFixture::open().await;
-    let (one, other) = (&fixture.world, fixture.world.another_gateway());
-    let (admin, staff) =
-        (fixture.member("ann@theatre.example", "admin").await, fixture.member("bob@theatre.example", "staff").await);
+    let one = &fixture.world;
+    let other = fixture.world.another_gateway();
+    let admin = fixture.member("ann@theatre.example", "admin").await;
+    let staff = fixture.member("bob@theatre.example", "staff").await;
     let order = fixture.sold("A-1").await;
-    let [list, read, resend] =
-        ["GET /orders".to_owned(), format!("GET /orders/{}", order.id), format!("POST /orders/{}/resend", order.id)];
+    let list = "GET /orders".to_owned();
+    let read = format!("GET /orders/{}", order.id);
+    let resend = format!("POST /orders/{}/resend", order.id);
     assert_eq!([one.result(&staff.token, &list).await, other.result(&staff.token, &read).await], ["200", "200"]);
 
     one.ok(&admin.token, &format!("PATCH /members/{}", staff.id), json!({"role": "door"})).await;
@@ -112,8 +114,11 @@ async fn removed_member_loses_access_everywhere_within_five_seconds() {
 #[tokio::test(start_paused = true)]
 async fn staff_need_an_invitation_to_their_address_and_two_factors() {
     let fixture = RelayFixture::open().await;
-    let (world, organisation, email) = (&fixture.world, fixture.organisation_id().await, "ann@theatre.example");
-    let (ann, eve) = (fixture.person(email).await, fixture.person("eve@example.org").await);
+    let world = &fixture.world;
+    let organisation = fixture.organisation_id().await;
+    let email = "ann@theatre.example";
+    let ann = fixture.person(email).await;
+    let eve = fixture.person("eve@example.org").await;
     world.ok(&world.organizer().await, "POST /invitations", json!({"email": email, "role": "finance"})).await;
     let accept = json!({"token": fixture.link(email, "/invitations").await});
     world.api(&eve.token, "POST /account/memberships", accept.clone()).await.expect_problem(403, "other_address");
@@ -154,9 +159,11 @@ async fn staff_need_an_invitation_to_their_address_and_two_factors() {
 #[tokio::test(start_paused = true)]
 async fn audit_log_records_actor_and_only_completed_actions() {
     let fixture = RelayFixture::open().await;
-    let (world, show) = (&fixture.world, &fixture.showtime);
+    let world = &fixture.world;
+    let show = &fixture.showtime;
     let ann = fixture.member("ann@theatre.example", "admin").await;
-    let (order, (_, key)) = (fixture.sold("A-1").await, fixture.api_key(json!({"scopes": ["sales"]})).await);
+    let order = fixture.sold("A-1").await;
+    let (_, key) = fixture.api_key(json!({"scopes": ["sales"]})).await;
     let refund = async || {
         world
             .post(&format!("/orders/{}/refunds", order.id))
@@ -213,7 +220,8 @@ async fn audit_log_records_actor_and_only_completed_actions() {
 #[tokio::test(start_paused = true)]
 async fn operators_create_rename_and_close_organisations() {
     let fixture = RelayFixture::open().await;
-    let (world, operator) = (&fixture.world, fixture.world.gateway.admin_token().await.unwrap());
+    let world = &fixture.world;
+    let operator = fixture.world.gateway.admin_token().await.unwrap();
     let path = format!(
         "/admin/organisations/{}",
         text(&world.ok(&operator, "POST /admin/organisations", json!({"name": "Opera"})).await["organisationId"])
@@ -237,7 +245,8 @@ async fn operators_create_rename_and_close_organisations() {
 #[tokio::test(start_paused = true)]
 async fn member_leaves_the_organisation() {
     let fixture = RelayFixture::open().await;
-    let (world, email) = (&fixture.world, "ann@theatre.example");
+    let world = &fixture.world;
+    let email = "ann@theatre.example";
     let ann = fixture.person(email).await;
     world.ok(&world.organizer().await, "POST /invitations", json!({"email": email, "role": "door"})).await;
     let accept = json!({"token": fixture.link(email, "/invitations").await});

@@ -72,10 +72,13 @@ async fn standing_passes_keep_their_ids_and_codes_after_refunds() {
 async fn giver_never_sees_the_new_code() {
     let fixture = RelayFixture::open().await;
     let order = fixture.paid_order(json!({"seats": ["Stalls-A-1", "Stalls-A-2"]})).await;
-    let (before, link) = (fixture.passes_of(&order).await, fixture.ticket_link(&order).await);
-    let (mut ann, mut bob) = (Browser::new(&fixture.world), Browser::new(&fixture.world));
+    let before = fixture.passes_of(&order).await;
+    let link = fixture.ticket_link(&order).await;
+    let mut ann = Browser::new(&fixture.world);
+    let mut bob = Browser::new(&fixture.world);
     assert_eq!(entry_codes(ann.open(&link).await), 2);
-    let (form, action) = (ann.page.link(&format!("{link}/send?pass=")), format!("{link}/send"));
+    let form = ann.page.link(&format!("{link}/send?pass="));
+    let action = format!("{link}/send");
     ann.open(&form).await;
     assert_eq!(ann.submit(&action, &[("email", "bob")]).await.status, 422);
     assert!(ann.submit(&action, &[("email", BOB)]).await.contains("Not accepted yet"), "{}", ann.page.html);
@@ -141,7 +144,8 @@ async fn door_staff_find_a_recipient_by_address() {
 async fn taking_back_gives_the_buyer_a_new_code() {
     let fixture = RelayFixture::open().await;
     let order = fixture.paid_order(json!({"seats": ["Stalls-A-1"]})).await;
-    let (old, link) = (fixture.passes_of(&order).await[0].clone(), fixture.ticket_link(&order).await);
+    let old = fixture.passes_of(&order).await[0].clone();
+    let link = fixture.ticket_link(&order).await;
     take_back(&fixture, &order, &old).await.expect_problem(404, "no_such_pass");
     let stranger = Order { id: order.id.clone(), token: fixture.world.guest().await };
     fixture.send_pass(&stranger, &old, BOB).await.expect_problem(404, "no_such_pass");
@@ -345,7 +349,8 @@ async fn transfer_after_a_restore_does_not_repeat_a_lost_code() {
     let world = fixture.world.another_gateway();
     let cys = transfer(&fixture, &world, "cy@example.org").await;
     assert_ne!(bobs, cys);
-    let (staff, check_in) = (world.organizer().await, format!("POST /showtimes/{}/checkins", fixture.showtime));
+    let staff = world.organizer().await;
+    let check_in = format!("POST /showtimes/{}/checkins", fixture.showtime);
     for (code, nonce, admits) in [(bobs, "1", false), (cys, "2", true)] {
         let scan = world.ok(&staff, &check_in, json!({"code": code, "door": "North", "nonce": nonce})).await;
         assert_eq!(scan["result"] == "valid", admits, "{scan}");
@@ -355,7 +360,8 @@ async fn transfer_after_a_restore_does_not_repeat_a_lost_code() {
 #[tokio::test(start_paused = true)]
 async fn accepted_ticket_is_listed_without_an_account_until_it_is_refunded() {
     let fixture = RelayFixture::open().await;
-    let ((order, link), mut bob) = (accepted(&fixture).await, Browser::new(&fixture.world));
+    let (order, link) = accepted(&fixture).await;
+    let mut bob = Browser::new(&fixture.world);
     bob.open(&link).await;
     assert!(bob.open("/tickets").await.html.replace("&#x2f;", "/").contains(&link));
     fixture.refund(&order, json!({"seats": ["Stalls-A-1"]})).await;
@@ -366,7 +372,8 @@ async fn accepted_ticket_is_listed_without_an_account_until_it_is_refunded() {
 async fn mistyped_recipient_needs_a_confirmation() {
     let fixture = RelayFixture::open().await;
     let link = fixture.ticket_link(&fixture.paid_order(json!({"seats": ["Stalls-A-1"]})).await).await;
-    let (mut ann, action) = (Browser::new(&fixture.world), format!("{link}/send"));
+    let mut ann = Browser::new(&fixture.world);
+    let action = format!("{link}/send");
     let form = ann.open(&link).await.link(&format!("{action}?pass="));
     ann.open(&form).await;
     assert!(ann.submit(&action, &[("email", "bob@gmial.com")]).await.contains("bob@gmail.com"));

@@ -28,8 +28,10 @@ async fn quote(fixture: &RelayFixture, order: &Order, pass: &Value) -> Value {
 async fn buyer_returns_a_ticket_after_confirming_the_refund() {
     let fixture = RelayFixture::open().await;
     let order = fixture.paid_order(json!({"seats": ["Stalls-A-1", "Stalls-A-2"]})).await;
-    let (link, pass) = (fixture.ticket_link(&order).await, text(&fixture.passes_of(&order).await[0]["passId"]));
-    let (mut ann, action) = (Browser::new(&fixture.world), format!("{link}/return"));
+    let link = fixture.ticket_link(&order).await;
+    let pass = text(&fixture.passes_of(&order).await[0]["passId"]);
+    let mut ann = Browser::new(&fixture.world);
+    let action = format!("{link}/return");
     assert!(!ann.open(&link).await.contains("Return tickets"));
 
     let mut staff = signed_in(&fixture.world, ORGANISATION).await;

@@ -9,7 +9,8 @@ use vestibule_fakes::{Fake, RefundFate, Service, Trouble};
 
 /// Orders a seat in the stalls with this payment method. Returns the browser and the order's id.
 pub(crate) async fn ordered<'a>(shop: &'a Shop, seat: &str, payment_method: &str) -> (Browser<'a>, String) {
-    let (mut browser, path) = (Browser::new(&shop.world), format!("/showtimes/{}", shop.showtime));
+    let mut browser = Browser::new(&shop.world);
+    let path = format!("/showtimes/{}", shop.showtime);
     browser.open(&path).await;
     browser.submit(&format!("{path}/hold"), &[("seats", &format!("Stalls-{seat}"))]).await.expect(200, "seats");
     let hold = browser.open(&format!("{path}?pay=1")).await.expect(200, "checkout").hold();
@@ -151,8 +152,8 @@ async fn the_sandbox_has_a_page() {
 /// A shop whose staff have enabled bank transfers in the back office.
 async fn with_transfers() -> (Shop, Fake) {
     let (shop, fake) = Shop::at(Service::Stripe).await;
-    let (mut staff, sale) =
-        (signed_in(&shop.world, ORGANISATION).await, format!("/organiser/showtimes/{}/sale", shop.showtime));
+    let mut staff = signed_in(&shop.world, ORGANISATION).await;
+    let sale = format!("/organiser/showtimes/{}/sale", shop.showtime);
     assert_text(staff.open(&sale).await, "Add your bank account first");
     staff.open("/organiser/money").await;
     for (iban, status) in [("DE89 3704 0044 0532 0130 01", 422), ("de89 3704 0044 0532 0130 00", 200)] {
@@ -195,7 +196,8 @@ async fn unpaid_order_is_linked_from_other_pages_until_it_ends() {
 async fn buyer_corrects_the_email_of_an_unpaid_order() {
     let (shop, _fake) = with_transfers().await;
     let (mut ann, order) = ordered(&shop, "A-1", "transfer").await;
-    let (action, read) = (format!("/orders/{order}/email"), format!("/orders/{order}"));
+    let action = format!("/orders/{order}/email");
+    let read = format!("/orders/{order}");
     let link = format!("/t/{}", text(&shop.read(&format!("{read}/short-link")).await["code"]));
     assert_eq!(ann.submit(&action, &[("email", "ann.example.org")]).await.status, 422);
     assert_text(&ann.page, "value=\"ann.example.org\"");
@@ -219,11 +221,13 @@ async fn buyer_corrects_the_email_of_an_unpaid_order() {
 async fn email_correction_cannot_evade_the_limit_per_address() {
     let (shop, _fake) = with_transfers().await;
     let (mut ann, order) = ordered(&shop, "A-1", "transfer").await;
-    let (other, full) = (shop.order("A-2").await, json!({"email": "bob@example.org"}));
+    let other = shop.order("A-2").await;
+    let full = json!({"email": "bob@example.org"});
     shop.staff("PATCH", &format!("/orders/{}", other.id), full.clone()).await.expect(StatusCode::OK);
     let limit = json!({"limitByAddress": true, "maxSeatsPerBuyer": 1, "maxSeatsPerHold": 1});
     shop.staff("PATCH", &format!("/showtimes/{}/sale", shop.showtime), limit).await.expect(StatusCode::OK);
-    let (action, read) = (format!("/orders/{order}/email"), format!("/orders/{order}"));
+    let action = format!("/orders/{order}/email");
+    let read = format!("/orders/{order}");
 
     let page = ann.submit(&action, &[("email", "bob+2@example.org")]).await;
     assert!(page.status == 422 && page.contains("over the ticket limit"), "{}", page.html);
@@ -257,7 +261,8 @@ async fn staff_confirm_transfer_once_and_refund_manually() {
     // She can buy more while that order waits.
     ann.at(&shop.world).open(&format!("/showtimes/{}", shop.showtime)).await.expect(200, "seats");
 
-    let (mut staff, path) = (signed_in(&shop.world, ORGANISATION).await, format!("/organiser/orders/{order}"));
+    let mut staff = signed_in(&shop.world, ORGANISATION).await;
+    let path = format!("/organiser/orders/{order}");
     let confirm = format!("{path}/transfer");
     let mut colleague = staff.at(&shop.world);
     staff.open(&path).await;
@@ -311,7 +316,8 @@ async fn unreferenced_statement_line_is_booked_by_order_number() {
 #[tokio::test(start_paused = true)]
 async fn possible_duplicate_payment_needs_manual_review() {
     let (shop, _) = with_transfers().await;
-    let (by_hand, by_file) = (shop.order("A-1").await, shop.order("A-2").await);
+    let by_hand = shop.order("A-1").await;
+    let by_file = shop.order("A-2").await;
     let load = async |order: &Order, lines: &[(&str, &str)]| {
         let path = format!("/orders/{}/transactions", order.id);
         let reference = text(&shop.read(&path).await["transfer"]["reference"]);
@@ -330,7 +336,8 @@ async fn possible_duplicate_payment_needs_manual_review() {
     assert_eq!(load(&by_file, &[("18", "25,00")]).await, ["doubtful"], "the value date makes the payment doubtful");
     let all = [("19", "25,00"), ("20", "25,00"), ("20", "7,00"), ("20", "8,00")];
     assert_eq!(load(&by_file, &all).await[0], "bookedBefore");
-    let (mut staff, path) = (signed_in(&shop.world, ORGANISATION).await, format!("/organiser/orders/{}", by_file.id));
+    let mut staff = signed_in(&shop.world, ORGANISATION).await;
+    let path = format!("/organiser/orders/{}", by_file.id);
     assert_text(staff.open(&path).await, "Manual refund due: €15");
     assert_text(staff.submit(&format!("{path}/own-refund"), &[("returned", "15")]).await, "recorded the refund");
     assert_eq!(shop.get_order(&by_file).await["refundDue"], eur(0));
@@ -363,7 +370,8 @@ async fn a_payout_list_shows_what_the_ledger_lacks() {
 async fn the_organiser_is_told_when_the_queue_is_faster_than_the_provider() {
     let (shop, _) = Shop::at(Service::Stripe).await;
     let showtime = shop.world.showtime(json!({"opensAt": "2026-11-20T09:00:00Z"})).await;
-    let (mut staff, path) = (signed_in(&shop.world, ORGANISATION).await, format!("/organiser/showtimes/{showtime}"));
+    let mut staff = signed_in(&shop.world, ORGANISATION).await;
+    let path = format!("/organiser/showtimes/{showtime}");
     staff.open(&path).await;
     for (rate, is_told) in [("5000", true), ("100", false)] {
         let page = staff.submit(&format!("{path}/pace"), &[("rate", rate), ("inside", "50")]).await;
@@ -375,7 +383,8 @@ async fn the_organiser_is_told_when_the_queue_is_faster_than_the_provider() {
 async fn awaited_transfer_is_paid_or_cancelled_by_its_link() {
     let (shop, _fake) = with_transfers().await;
     for (seat, action, outcome) in [("A-1", "pay", "Redirecting to payment"), ("A-2", "cancel", "cancelled")] {
-        let (order, mut phone) = (ordered(&shop, seat, "transfer").await.1, Browser::new(&shop.world));
+        let order = ordered(&shop, seat, "transfer").await.1;
+        let mut phone = Browser::new(&shop.world);
         let link = format!("/t/{}", text(&shop.read(&format!("/orders/{order}/short-link")).await["code"]));
         phone.open(&link).await;
         let fields: &[_] = if action == "pay" { &[("card", "page")] } else { &[] };

@@ -67,7 +67,8 @@ async fn a_declined_buyer_tries_again() {
 async fn two_tabs_lead_to_one_payment() {
     for service in SERVICES {
         let (shop, fake) = Shop::at(service).await;
-        let (order, other) = (shop.order("A-1").await, shop.through(shop.world.another_gateway_with_account(&fake)));
+        let order = shop.order("A-1").await;
+        let other = shop.through(shop.world.another_gateway_with_account(&fake));
         let reference = shop.start_hosted_payment(&order).await;
         for key in ["pay", "another tab"] {
             let away = other.pay(&order, key).await.expect(StatusCode::ACCEPTED);
@@ -137,7 +138,8 @@ async fn paying_by_two_methods_refunds_one() {
 async fn late_payment_buys_free_seats_or_is_refunded() {
     for service in SERVICES {
         let (shop, fake) = Shop::at(service).await;
-        let (lucky, late) = (shop.order("A-1").await, shop.order("B-1").await);
+        let lucky = shop.order("A-1").await;
+        let late = shop.order("B-1").await;
         let references = [shop.start_hosted_payment(&lucky).await, shop.start_hosted_payment(&late).await];
         assert!(references.iter().all(|reference| fake.pay_later(reference)));
         assert_eq!(shop.pay(&lucky, "pay").await.expect(StatusCode::ACCEPTED)["status"], "pending");
@@ -174,7 +176,8 @@ async fn stripes_session_is_ended_shortly_before_the_deadline() {
 #[tokio::test(start_paused = true)]
 async fn mollies_page_outlives_the_order_and_is_watched_until_it_ends() {
     let (shop, fake) = Shop::at(Service::Mollie).await;
-    let (late, gone) = (shop.order("A-1").await, shop.order("B-1").await);
+    let late = shop.order("A-1").await;
+    let gone = shop.order("B-1").await;
     let reference = shop.start_hosted_payment(&late).await;
     shop.start_hosted_payment(&gone).await;
     shop.until(&late, "state", "expired").await;
@@ -212,7 +215,8 @@ async fn cancelling_during_payment_refunds_it() {
 async fn closed_sale_accepts_only_timely_payments() {
     for service in SERVICES {
         let (shop, fake) = Shop::at(service).await;
-        let (prompt, late) = (shop.order("A-1").await, shop.order("B-1").await);
+        let prompt = shop.order("A-1").await;
+        let late = shop.order("B-1").await;
         let reference = shop.start_hosted_payment(&late).await;
         assert!(fake.pay_later(&reference));
         let close = format!("/showtimes/{}/queue/close", shop.showtime);
@@ -242,7 +246,8 @@ async fn buyer_returns_before_webhook() {
 async fn polling_finds_payment_without_return_or_webhook() {
     for service in SERVICES {
         let (shop, fake) = Shop::at(service).await;
-        let (early, late) = (shop.order("A-1").await, shop.order("B-1").await);
+        let early = shop.order("A-1").await;
+        let late = shop.order("B-1").await;
         assert!(fake.pay(&shop.start_hosted_payment(&early).await));
         let reference = shop.start_hosted_payment(&late).await;
         shop.run(TIME_TO_PAY - 20 * SECOND, SECOND).await;
@@ -257,7 +262,8 @@ async fn polling_finds_payment_without_return_or_webhook() {
 async fn recovers_from_gateway_crash_before_redirect() {
     for service in SERVICES {
         let (shop, fake) = Shop::at(service).await;
-        let (same, fresh) = (shop.order("A-1").await, shop.order("B-1").await);
+        let same = shop.order("A-1").await;
+        let fresh = shop.order("B-1").await;
         for order in [&same, &fresh] {
             // The provider creates its hosted page, but the gateway never records the reference.
             fake.trouble(Trouble::Slow(SECOND), 1);
@@ -269,7 +275,8 @@ async fn recovers_from_gateway_crash_before_redirect() {
             assert!(!answer.status.is_success());
         }
         shop.stop_reconciling();
-        let (other, made) = (shop.through(shop.world.another_gateway_with_account(&fake)), fake.payments());
+        let other = shop.through(shop.world.another_gateway_with_account(&fake));
+        let made = fake.payments();
         assert_eq!(made.len(), 2);
 
         other.run(2 * SECOND, SECOND).await;
@@ -287,7 +294,8 @@ async fn recovers_from_gateway_crash_before_redirect() {
 async fn a_provider_is_down_for_ten_minutes() {
     for service in SERVICES {
         let (shop, fake) = Shop::at(service).await;
-        let (paid, unpaid) = (shop.order("A-1").await, shop.order("B-1").await);
+        let paid = shop.order("A-1").await;
+        let unpaid = shop.order("B-1").await;
         assert!(fake.pay(&shop.start_hosted_payment(&paid).await));
         fake.trouble(Trouble::Down, u32::MAX);
         shop.pay(&unpaid, "pay").await.expect_problem(503, "provider_unavailable");
@@ -310,7 +318,8 @@ async fn provider_errors_are_retried_or_leave_order_payable() {
     let troubles = [409, 429, 500].map(Trouble::Status).into_iter().chain([Trouble::LosesAnswer]);
     for (service, trouble) in troubles.flat_map(|trouble| SERVICES.map(|service| (service, trouble))) {
         let (shop, fake) = Shop::at(service).await;
-        let (first, second) = (shop.order("A-1").await, shop.order("B-1").await);
+        let first = shop.order("A-1").await;
+        let second = shop.order("B-1").await;
         fake.trouble(trouble, 2);
         shop.buy(&fake, &first).await;
 
@@ -368,7 +377,8 @@ async fn forged_stale_or_misdirected_stripe_webhook_is_rejected() {
     let (shop, fake) = Shop::at(Service::Stripe).await;
     let order = shop.order("A-1").await;
     assert!(fake.pay(&shop.start_hosted_payment(&order).await));
-    let (real, calls) = (fake.take_notices().remove(0), fake.calls());
+    let real = fake.take_notices().remove(0);
+    let calls = fake.calls();
     let stranger = shop.world.fake(Service::Stripe, "https://pay.example");
     let wrong = [
         Sent { headers: Vec::new(), ..real.clone() },
@@ -404,7 +414,8 @@ async fn provider_webhook_is_untrusted_and_idempotent() {
         assert_eq!(shop.transaction_summary(&order).await, "payment open 5000");
 
         assert!(fake.pay(&reference));
-        let (notice, calls) = (fake.take_notices().remove(0), fake.calls());
+        let notice = fake.take_notices().remove(0);
+        let calls = fake.calls();
         for answer in futures::future::join_all((0..50).map(|_| shop.deliver("main", &notice))).await {
             answer.expect(StatusCode::NO_CONTENT);
         }
@@ -452,9 +463,11 @@ async fn accounts_are_per_organisation_and_secrets_stay_out_of_cluster() {
     let transport: Arc<dyn Transport> = Arc::new(RoutingTransport(stripe.clone(), mollie.clone()));
     let accounts = settings::read(&file, &transport).unwrap();
     let gateway = || world.another_gateway_configured(|gateway| gateway.with_accounts(accounts.clone()).unwrap());
-    let (theatre, opera) = (Shop::open(gateway(), ORGANISATION).await, Shop::open(gateway(), "Opera").await);
+    let theatre = Shop::open(gateway(), ORGANISATION).await;
+    let opera = Shop::open(gateway(), "Opera").await;
 
-    let (play, aria) = (theatre.order("A-1").await, opera.order("A-1").await);
+    let play = theatre.order("A-1").await;
+    let aria = opera.order("A-1").await;
     let session = theatre.buy(&stripe, &play).await;
     let reference = opera.start_hosted_payment(&aria).await;
     assert!(mollie.pay(&reference));
@@ -476,7 +489,8 @@ async fn accounts_are_per_organisation_and_secrets_stay_out_of_cluster() {
 async fn a_provider_with_a_page_takes_no_test_card() {
     for service in SERVICES {
         let (shop, fake) = Shop::at(service).await;
-        let (order, commands) = (shop.order("A-1").await, shop.world.cluster.commands.load(Ordering::SeqCst));
+        let order = shop.order("A-1").await;
+        let commands = shop.world.cluster.commands.load(Ordering::SeqCst);
         let answer = shop.pay_by(&order, "token", json!({"type": "card", "token": "tok_ok"})).await;
         assert_eq!((&*answer.code(), shop.world.cluster.commands.load(Ordering::SeqCst)), ("unknown_card", commands));
         let reference = shop.start_hosted_payment(&order).await;

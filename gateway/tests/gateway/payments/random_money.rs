@@ -50,7 +50,8 @@ impl Books {
 
     /// Takes a random step. Returns its name if it had an effect.
     async fn step(&mut self, shop: &Shop, fake: &Fake, dice: &mut Dice) -> Option<&'static str> {
-        let (order, amount) = (&self.order, dice.pick(&[1_000, 2_500, 5_000, PRICE]));
+        let order = &self.order;
+        let amount = dice.pick(&[1_000, 2_500, 5_000, PRICE]);
         let book = async |what, body| shop.book(order, what, body).await.status.is_success().then_some(());
         // Nothing can stop a bank or a dashboard user from returning what staff have already paid by hand.
         let card = self.card.as_deref().filter(|card| self.paid_manually == 0 && fake.kept_of(card) >= amount);
@@ -117,7 +118,9 @@ impl Books {
 
 async fn run(service: Service, seed: u64, seen: &mut BTreeSet<&'static str>) {
     println!("seed {seed}");
-    let ((shop, fake), mut dice, mut all) = (Shop::at(service).await, Dice(seed), Vec::new());
+    let (shop, fake) = Shop::at(service).await;
+    let mut dice = Dice(seed);
+    let mut all = Vec::new();
     shop.offer_transfers(20).await;
     for by_card in [true, true, false] {
         let order = shop.order_of(json!({"area": "Standing", "quantity": 4})).await;
@@ -170,7 +173,8 @@ async fn run(service: Service, seed: u64, seen: &mut BTreeSet<&'static str>) {
 /// `MONEY_SEEDS=500` tries more seeds.
 #[tokio::test(start_paused = true)]
 async fn money_is_never_returned_twice_and_the_ledger_matches_the_provider() {
-    let (seeds, mut seen) = (std::env::var("MONEY_SEEDS").map_or(12, |it| it.parse().unwrap()), BTreeSet::new());
+    let seeds = std::env::var("MONEY_SEEDS").map_or(12, |it| it.parse().unwrap());
+    let mut seen = BTreeSet::new();
     for (seed, service) in (0..seeds).zip(SERVICES.into_iter().cycle()) {
         run(service, seed, &mut seen).await;
     }

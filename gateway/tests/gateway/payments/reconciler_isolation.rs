@@ -49,7 +49,8 @@ async fn hanging_account_does_not_delay_another() {
         Arc::new(TwoProviders { hung, healthy: healthy.clone(), hangs: Arc::clone(&hangs) });
     let accounts = settings::read(&file, &transport).unwrap();
     let gateway = || world.another_gateway_configured(|gateway| gateway.with_accounts(accounts.clone()).unwrap());
-    let (theatre, opera) = (Shop::open(gateway(), ORGANISATION).await, Shop::open(gateway(), "Opera").await);
+    let theatre = Shop::open(gateway(), ORGANISATION).await;
+    let opera = Shop::open(gateway(), "Opera").await;
     opera.stop_reconciling();
     for _ in 0..40 {
         opera.start_hosted_payment(&opera.order_of(one_standing()).await).await;
@@ -113,7 +114,8 @@ async fn manual_refunds_cause_no_background_work() {
 #[tokio::test(start_paused = true)]
 async fn nothing_is_polled_for_ever() {
     let (shop, fake) = Shop::at(Service::Stripe).await;
-    let (refunded, unpaid) = (shop.order("A-1").await, shop.order("B-1").await);
+    let refunded = shop.order("A-1").await;
+    let unpaid = shop.order("B-1").await;
     shop.buy(&fake, &refunded).await;
     assert!(fake.pay_later(&shop.start_hosted_payment(&unpaid).await));
     fake.next_refunds(RefundFate::Hangs);
@@ -136,7 +138,8 @@ async fn webhook_finds_its_order_with_one_query_on_any_gateway() {
         shop.stop_reconciling();
         other.stop_reconciling();
         let url = fake.page(&reference).unwrap().notice_url.unwrap_or_else(|| "/main".to_owned());
-        let (account, notice) = (url.rsplit('/').next().unwrap(), &fake.take_notices()[0]);
+        let account = url.rsplit('/').next().unwrap();
+        let notice = &fake.take_notices()[0];
         other.deliver(account, notice).await.expect(StatusCode::NO_CONTENT);
         assert_eq!(shop.get_order(&order).await["state"], "completed");
         let before = shop.world.cluster.queries.load(Ordering::SeqCst);

@@ -91,7 +91,8 @@ impl PaymentFixture {
         let world = world.another_gateway_with_provider(bank.clone());
         let sale = json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z", "paymentSeconds": 60});
         let showtime = world.showtime(sale).await;
-        let (ann, organizer) = (world.guest().await, world.organizer().await);
+        let ann = world.guest().await;
+        let organizer = world.organizer().await;
         let fixture = Self { world, showtime, ann, organizer };
         fixture.start_reconciler();
         fixture
@@ -311,7 +312,8 @@ async fn refund_due_in_mixed_version_cluster_is_paid_after_upgrade() {
 async fn charge_timeout_warns_buyer_not_to_pay_again() {
     let bank = Arc::new(Bank::default());
     let PaymentFixture { world, showtime, .. } = PaymentFixture::of(World::new(), &bank).await;
-    let (world, path) = (world.with_public_url(support::browser::ORIGIN), format!("/showtimes/{showtime}"));
+    let world = world.with_public_url(support::browser::ORIGIN);
+    let path = format!("/showtimes/{showtime}");
     let mut ann = support::browser::Browser::new(&world);
     ann.open(&path).await;
     ann.submit(&format!("{path}/hold"), &[("seats", "Stalls-A-1")]).await;

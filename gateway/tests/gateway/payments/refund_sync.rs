@@ -157,7 +157,8 @@ async fn staff_reverse_a_transfer_and_confirm_the_right_amount() {
     let entry_of = async |order: &Order| {
         shop.read(&format!("/orders/{}/transactions", order.id)).await["items"][0]["paymentId"].clone()
     };
-    let (mut staff, path) = (signed_in(&shop.world, ORGANISATION).await, format!("/organiser/orders/{}", order.id));
+    let mut staff = signed_in(&shop.world, ORGANISATION).await;
+    let path = format!("/organiser/orders/{}", order.id);
     staff.open(&path).await;
     let entry = entry_of(&order).await;
     let typed = [("entry", entry.as_str().unwrap()), ("reversalReason", "Typo")];
@@ -181,7 +182,8 @@ async fn order_page_lists_every_debt_and_records_each_currency() {
     for amount in [json!({"amount": 1_200, "currency": "GBP"}), eur(6_000)] {
         shop.book(&order, "transfers", json!({"amount": amount})).await.expect(StatusCode::OK);
     }
-    let (mut staff, path) = (signed_in(&shop.world, ORGANISATION).await, format!("/organiser/orders/{}", order.id));
+    let mut staff = signed_in(&shop.world, ORGANISATION).await;
+    let path = format!("/organiser/orders/{}", order.id);
     let page = staff.open(&path).await;
     assert!(page.contains("Manual refund due: £12") && page.contains("Also due: €10"), "{}", page.html);
     let page = staff.submit(&format!("{path}/own-refund"), &[("returned", "10"), ("currency", "EUR")]).await;

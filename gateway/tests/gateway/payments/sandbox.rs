@@ -115,7 +115,8 @@ async fn a_refund_arrives_hangs_fails_or_bounces() {
 async fn test_cards_sell_while_the_cluster_is_upgraded() {
     let world = World::at_level(2);
     let shop = Shop::open(world.another_gateway_with_sandbox(), ORGANISATION).await;
-    let (before, after) = (shop.order("A-1").await, shop.order("B-1").await);
+    let before = shop.order("A-1").await;
+    let after = shop.order("B-1").await;
     assert_eq!(shop.pay(&before, "page").await.code(), "upgrading");
     for order in [&before, &after] {
         shop.pay_by(order, "card", json!({"type": "card", "token": "tok_ok"})).await.expect(StatusCode::OK);

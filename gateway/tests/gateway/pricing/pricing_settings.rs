@@ -93,8 +93,10 @@ async fn forms_apply_types_and_codes_to_all_dates() {
     let (body, first) = create(&world, json!({})).await;
     let second = created(&world, &world.organizer().await, &with(&body, json!({"startsAt": TWO_DATES[1]}))).await;
     add_child(&world, &second).await;
-    let (mut staff, page) = (signed_in(&world, ORGANISATION).await, format!("/organiser/showtimes/{first}/pricing"));
-    let (type_action, code_action) = (format!("{page}/type"), format!("{page}/code"));
+    let mut staff = signed_in(&world, ORGANISATION).await;
+    let page = format!("/organiser/showtimes/{first}/pricing");
+    let type_action = format!("{page}/type");
+    let code_action = format!("{page}/code");
 
     staff.open(&format!("{page}?new=type")).await;
     let member = |name, price| [("type-name", name), ("type-price-0", price), ("type-audience", "code"), ("all", "1")];
@@ -182,7 +184,8 @@ async fn wizard_imports_and_edits_ticket_types() {
     let world = World::new().with_public_url(ORIGIN);
     let id = import_seat_list(&world).await;
     assert_eq!(types(&world, &id).await, ["1 Concession 3000", "2 Child 2000"]);
-    let (mut staff, step) = (signed_in(&world, ORGANISATION).await, format!("/organiser/drafts/{id}/prices"));
+    let mut staff = signed_in(&world, ORGANISATION).await;
+    let step = format!("/organiser/drafts/{id}/prices");
     assert!(staff.open(&step).await.contains("value=\"Concession\""));
     let kept = [("currency", "EUR"), ("price-0", "45"), ("type-0", ""), ("type-1", "Child"), ("type-1-price-0", "15")];
     staff.submit(&step, &[&kept[..], &[("type-2", "Senior"), ("type-2-price-0", "35")][..]].concat()).await;

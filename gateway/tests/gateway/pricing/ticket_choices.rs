@@ -40,7 +40,8 @@ struct Buyer<'a> {
 
 impl<'a> Buyer<'a> {
     async fn holding(shop: &'a Shop, wish: Value) -> Self {
-        let (world, token) = (&shop.world, shop.world.guest().await);
+        let world = &shop.world;
+        let token = shop.world.guest().await;
         let call = world.post(&format!("/showtimes/{}/holds", shop.showtime)).token(&token).key("hold");
         let hold = text(&call.json(wish).send().await.expect(StatusCode::CREATED)["holdId"]);
         Self { world, token, hold }
@@ -52,7 +53,8 @@ impl<'a> Buyer<'a> {
 
     async fn order(&self, mut choice: Value, total: i64) -> TestResponse {
         let key = format!("order-{total}");
-        (choice["holdId"], choice["email"]) = (json!(self.hold), json!("ann@example.org"));
+        choice["holdId"] = json!(self.hold);
+        choice["email"] = json!("ann@example.org");
         choice["expectedTotal"] = eur(total);
         self.world.post("/orders").token(&self.token).key(&key).json(choice).send().await
     }
@@ -158,7 +160,8 @@ async fn free_order_needs_no_payment_provider() {
 async fn guesses_are_limited_in_quotes_and_orders() {
     let shop = RelayFixture::without_relay().await;
     offer_code(&shop, "SPRING", json!({"amountOff": eur(500)})).await;
-    let (ann, spring) = (Buyer::holding(&shop, two_seats()).await, json!({"promoCode": "SPRING"}));
+    let ann = Buyer::holding(&shop, two_seats()).await;
+    let spring = json!({"promoCode": "SPRING"});
     for guess in 0..5 {
         ann.quote(json!({"promoCode": format!("QUOTE{guess}")})).await.expect_problem(422, "promo_code_unknown");
         ann.order(json!({"promoCode": format!("ORDER{guess}")}), guess).await.expect_problem(422, "promo_code_unknown");
@@ -177,12 +180,14 @@ async fn guesses_are_limited_in_quotes_and_orders() {
 #[tokio::test(start_paused = true)]
 async fn thousand_simultaneous_orders_use_a_limited_code_exactly() {
     let mut shop = Shop::open(World::new(), ORGANISATION).await;
-    let (mut venue, prices) = (venue(), json!({"Stalls": eur(5_000), "Circle": eur(2_500)}));
+    let mut venue = venue();
+    let prices = json!({"Stalls": eur(5_000), "Circle": eur(2_500)});
     venue["areas"][0]["capacity"] = 1_000.into();
     let sale = json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z"});
     shop.showtime = shop.world.showtime_of(ORGANISATION, venue, sale, prices).await;
     offer_code(&shop, "FIRST25", json!({"percentOff": 20, "maxUses": 25})).await;
-    let (other, mut buyers) = (shop.world.another_gateway(), Vec::new());
+    let other = shop.world.another_gateway();
+    let mut buyers = Vec::new();
     for number in 0..1_000 {
         let buyer = Buyer::holding(&shop, json!({"area": "Standing", "quantity": 1})).await;
         buyers.push(Buyer { world: if number % 2 == 0 { &other } else { &shop.world }, ..buyer });
@@ -196,7 +201,8 @@ async fn thousand_simultaneous_orders_use_a_limited_code_exactly() {
 
 /// A browser at the checkout of the first two seats, and the action of the order form.
 async fn at_checkout(shop: &Shop) -> (Browser<'_>, String) {
-    let (mut browser, path) = (Browser::new(&shop.world), format!("/showtimes/{}", shop.showtime));
+    let mut browser = Browser::new(&shop.world);
+    let path = format!("/showtimes/{}", shop.showtime);
     assert!(browser.open(&path).await.expect(200, "seats").contains("Reduced prices"));
     browser.submit(&format!("{path}/hold"), &[("seats", "Stalls-A-1"), ("seats", "Stalls-A-2")]).await;
     let hold = browser.open(&format!("{path}?pay=1")).await.expect(200, "checkout").hold();
@@ -212,7 +218,8 @@ async fn checkout_charges_only_a_total_that_it_has_shown() {
     let shop = Shop::open(World::new().with_public_url(SITE), ORGANISATION).await;
     offer_types(&shop).await;
     offer_code(&shop, "MEMBERS", json!({"unlocksTicketType": 3})).await;
-    let ((mut ann, order), aside) = (at_checkout(&shop).await, format!("/showtimes/{}/checkout", shop.showtime));
+    let (mut ann, order) = at_checkout(&shop).await;
+    let aside = format!("/showtimes/{}/checkout", shop.showtime);
     assert!(ann.page.contains("Concession") && !ann.page.contains("Member") && !ann.page.contains("Press"));
 
     let page = ann.submit(&order, &with_buyer(&[("type-0", "1"), ("promo", "WRONG")])).await.expect(422, "checkout");

@@ -16,7 +16,8 @@ async fn draw(world: &World) -> String {
 
 /// Submits the join form, without following its redirect.
 async fn join<'a>(world: &'a World, path: &str) -> Browser<'a> {
-    let (mut browser, action) = (Browser::new(world), format!("{path}/join"));
+    let mut browser = Browser::new(world);
+    let action = format!("{path}/join");
     browser.open(path).await;
     assert_eq!(browser.send_once("POST", &action, browser.fill(&action, &[])).await.status, 303);
     browser
@@ -29,14 +30,17 @@ async fn status(world: &World, path: &str) -> Value {
 #[tokio::test(start_paused = true)]
 async fn first_waiting_page_needs_no_query_on_another_gateway() {
     let world = World::new().with_public_url(ORIGIN);
-    let (path, other) = (draw(&world).await, world.another_gateway().with_public_url(ORIGIN));
+    let path = draw(&world).await;
+    let other = world.another_gateway().with_public_url(ORIGIN);
     join(&other, &path).await.open(&path).await;
     let queries = async |browser: &Browser<'_>, kind| {
         let before = world.cluster.queries.load(Ordering::SeqCst);
         browser.at(&other).open(&path).await.expect(200, kind);
         world.cluster.queries.load(Ordering::SeqCst) - before
     };
-    let (ann, mut bob, mut cem) = (join(&world, &path).await, join(&world, &path).await, join(&world, &path).await);
+    let ann = join(&world, &path).await;
+    let mut bob = join(&world, &path).await;
+    let mut cem = join(&world, &path).await;
     assert_eq!(queries(&ann, "before").await, 0);
     bob.cookies.insert("__Host-joined".to_owned(), ann.cookies["__Host-joined"].clone());
     assert_eq!(queries(&bob, "before").await, 2, "another buyer's cookie says nothing about this one");
@@ -76,7 +80,9 @@ async fn assert_equals_full_page(browser: &mut Browser<'_>, path: &str) {
 #[tokio::test(start_paused = true)]
 async fn shared_pages_equal_full_ones_and_the_status_gives_their_places() {
     let world = World::new().with_public_url(ORIGIN);
-    let (path, organiser, mut crowd) = (draw(&world).await, world.organizer().await, Vec::new());
+    let path = draw(&world).await;
+    let organiser = world.organizer().await;
+    let mut crowd = Vec::new();
     let control = |action: &str| world.post(&format!("{path}/queue/{action}")).token(&organiser);
     control("message").json(json!({"text": "<b>{count}</b> & 1"})).send().await.expect(StatusCode::OK);
     for _ in 0..8 {

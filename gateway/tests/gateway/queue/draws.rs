@@ -48,7 +48,8 @@ async fn entrants_are_published_before_randomness() {
         }))
         .await;
     let queue_path = format!("/showtimes/{showtime}/queue");
-    let (ann, bob) = (join(&world, &queue_path).await, join(&world, &queue_path).await);
+    let ann = join(&world, &queue_path).await;
+    let bob = join(&world, &queue_path).await;
     let (before, none) = files(&world, &queue_path, &ann).await;
     let plan = json!({"source": "https://beacon.example/rounds", "round": 71});
     assert_eq!((&before["beaconPlan"], &before["opensAt"]), (&plan, &json!("2026-11-20T09:01:00Z")));
@@ -94,9 +95,11 @@ async fn late_joiner_sees_that_draw_is_closed() {
         "method": "draw", "prequeueAt": "2026-11-20T09:00:00Z", "opensAt": "2026-11-20T09:01:00Z",
         "beacon": {"source": "https://beacon.example/rounds", "round": 71},
     });
-    let (showtime, nobody_there) = (world.showtime(sale.clone()).await, world.showtime(sale).await);
+    let showtime = world.showtime(sale.clone()).await;
+    let nobody_there = world.showtime(sale).await;
     let is_late = |browser: &Browser<'_>| {
-        let (late, drawn) = ("you’ll be behind everyone who entered it", "You’ll get a random queue position");
+        let late = "you’ll be behind everyone who entered it";
+        let drawn = "You’ll get a random queue position";
         assert_ne!(browser.page.contains(late), browser.page.contains(drawn), "{}", browser.page.html);
         browser.page.contains(late)
     };

@@ -7,7 +7,8 @@ use serde_json::{Value, Value::Null, json};
 
 /// Creates a sale with these entry requirements. Also returns the API call that joins it.
 async fn sale(fixture: &RelayFixture, method: &str, entry: Value) -> (String, String) {
-    let (world, show) = (&fixture.world, fixture.world.open_sale(method).await);
+    let world = &fixture.world;
+    let show = fixture.world.open_sale(method).await;
     world.ok(&world.organizer().await, &format!("PATCH /showtimes/{show}/entry"), entry).await;
     (format!("/showtimes/{show}"), format!("POST /showtimes/{show}/queue/entries"))
 }
@@ -15,7 +16,8 @@ async fn sale(fixture: &RelayFixture, method: &str, entry: Value) -> (String, St
 #[tokio::test(start_paused = true)]
 async fn one_queue_position_per_mailbox() {
     let fixture = RelayFixture::open().await;
-    let (world, (_, join)) = (&fixture.world, sale(&fixture, "fifo", json!({"admits": "confirmed"})).await);
+    let world = &fixture.world;
+    let (_, join) = sale(&fixture, "fifo", json!({"admits": "confirmed"})).await;
     let ann = world.register("", "ann@example.org", PASSWORD).await;
     assert_eq!(
         [world.result(&world.guest().await, &join).await, world.result(&ann.token, &join).await],
@@ -33,7 +35,8 @@ async fn one_queue_position_per_mailbox() {
 #[tokio::test(start_paused = true)]
 async fn sale_without_queue_checks_gate_on_hold() {
     let fixture = RelayFixture::open().await;
-    let (world, (show, _)) = (&fixture.world, sale(&fixture, "passthrough", json!({"admits": "confirmed"})).await);
+    let world = &fixture.world;
+    let (show, _) = sale(&fixture, "passthrough", json!({"admits": "confirmed"})).await;
     let hold =
         async |token: &str| world.api(token, &format!("POST {show}/holds"), json!({"seats": ["Stalls-A-1"]})).await;
     hold(&world.guest().await).await.expect_problem(403, "not_eligible");
@@ -43,13 +46,16 @@ async fn sale_without_queue_checks_gate_on_hold() {
 #[tokio::test(start_paused = true)]
 async fn invitation_code_admits_one_buyer() {
     let fixture = RelayFixture::open().await;
-    let (world, (show, join)) = (&fixture.world, sale(&fixture, "fifo", json!({"admits": "invited"})).await);
-    let (staff, codes) = (world.organizer().await, format!("{show}/invitation-codes"));
+    let world = &fixture.world;
+    let (show, join) = sale(&fixture, "fifo", json!({"admits": "invited"})).await;
+    let staff = world.organizer().await;
+    let codes = format!("{show}/invitation-codes");
     let made = world.ok(&staff, &format!("POST {codes}"), json!({"count": 2, "codes": ["Friends-2026"]})).await;
     let pass =
         async |token: &str, code: &str| world.api(token, &format!("POST {show}/entry"), json!({"code": code})).await;
     for code in [text(&made["codes"][1]).to_lowercase(), "FRIENDS 2026".to_owned()] {
-        let (ann, bob) = (world.guest().await, world.guest().await);
+        let ann = world.guest().await;
+        let bob = world.guest().await;
         pass(&ann, "FRIENDS 2027").await.expect_problem(403, "no_such_invitation_code");
         assert_eq!([pass(&ann, &code).await.status, pass(&ann, &code).await.status], [204, 204]);
         pass(&bob, &code).await.expect_problem(409, "already_used");
@@ -61,7 +67,8 @@ async fn invitation_code_admits_one_buyer() {
 #[tokio::test(start_paused = true)]
 async fn a_shop_vouches_for_its_own_buyers_only() {
     let fixture = RelayFixture::open().await;
-    let (world, (_, join)) = (&fixture.world, sale(&fixture, "fifo", json!({"admits": "shop"})).await);
+    let world = &fixture.world;
+    let (_, join) = sale(&fixture, "fifo", json!({"admits": "shop"})).await;
     let vouch = async |key: &str| text(&world.ok(key, "POST /buyers", json!({"subject": "4711"})).await["accessToken"]);
     let (_, key) = fixture.api_key(json!({"scopes": ["buyers"]})).await;
     assert_eq!(
@@ -85,8 +92,10 @@ async fn a_shop_vouches_for_its_own_buyers_only() {
 #[tokio::test(start_paused = true)]
 async fn proof_of_work_is_bound_to_user_and_expires() {
     let fixture = RelayFixture::open().await;
-    let (world, (show, join)) = (&fixture.world, sale(&fixture, "fifo", json!({"proofOfWork": true})).await);
-    let (ann, bob) = (world.guest().await, world.guest().await);
+    let world = &fixture.world;
+    let (show, join) = sale(&fixture, "fifo", json!({"proofOfWork": true})).await;
+    let ann = world.guest().await;
+    let bob = world.guest().await;
     let solved =
         vestibule_auth::proof_of_work::solve(&world.ok(&ann, &format!("GET {show}/challenge"), Null).await).unwrap();
     let pass =

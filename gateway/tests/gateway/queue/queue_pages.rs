@@ -54,9 +54,11 @@ async fn empty_queue_goes_straight_to_seats() {
 #[tokio::test(start_paused = true)]
 async fn every_page_shows_queue_banner() {
     let world = World::new().with_public_url(ORIGIN);
-    let (path, other) = (sale(&world, 1).await, sale(&world, 1).await);
+    let path = sale(&world, 1).await;
+    let other = sale(&world, 1).await;
     let mut ann = joined(&world, &path).await;
-    let (mut bob, mut cem) = (joined(&world, &path).await, joined(&world, &path).await);
+    let mut bob = joined(&world, &path).await;
+    let mut cem = joined(&world, &path).await;
     let event = cem.open("/").await.link("/events/event_");
     let pages = ["/", &event, "/tickets", &other, "/nothing", "/turns"];
     for page in pages {
@@ -157,7 +159,8 @@ async fn wait_estimate_uses_capacity_then_measured_rate() {
 async fn admitted_buyer_sees_no_missed_turn_message() {
     let world = World::new().with_public_url(ORIGIN);
     let path = sale(&world, 1).await;
-    let (mut ann, mut bob) = (joined(&world, &path).await, joined(&world, &path).await);
+    let mut ann = joined(&world, &path).await;
+    let mut bob = joined(&world, &path).await;
     advance_in_steps(&world, 730).await;
     assert!(bob.open(&path).await.expect(200, "missed").contains("You didn’t start in time"), "{}", bob.page.html);
     let page = ann.open(&path).await.expect(200, "missed");
@@ -194,7 +197,8 @@ async fn device_link_is_short_and_expires_after_show() {
 async fn page_before_draw_shows_time_zone_and_no_position() {
     let world = World::new().with_public_url(ORIGIN);
     let mut venue = crate::support::venue();
-    (venue["timeZone"], venue["city"]) = (json!("Europe/Vienna"), json!("Vienna"));
+    venue["timeZone"] = json!("Europe/Vienna");
+    venue["city"] = json!("Vienna");
     let draw = json!({"method": "draw", "prequeueAt": "2026-11-20T09:00:00Z", "opensAt": "2026-11-21T09:00:00Z"});
     let path = format!("/showtimes/{}", world.showtime_in(venue, draw).await);
     let mut ann = joined(&world, &path).await;

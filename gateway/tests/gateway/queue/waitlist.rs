@@ -24,7 +24,8 @@ async fn sell_stalls(fixture: &RelayFixture) -> Order {
 /// Joins as a new guest. Returns the guest's token and the path of the entry.
 async fn join(fixture: &RelayFixture, mut request: Value) -> (String, String) {
     request["category"] = "Stalls".into();
-    let (token, path) = (fixture.world.guest().await, format!("/showtimes/{}/waitlist", fixture.showtime));
+    let token = fixture.world.guest().await;
+    let path = format!("/showtimes/{}/waitlist", fixture.showtime);
     let entry = fixture.world.api(&token, &format!("POST {path}"), request).await.expect(StatusCode::CREATED);
     (token, format!("{path}/{}", text(&entry["entryId"])))
 }
@@ -45,9 +46,10 @@ async fn offer_to(fixture: &RelayFixture, address: &str) -> Arc<Email> {
 #[tokio::test(start_paused = true)]
 async fn offer_is_bought_from_its_email_on_another_device() {
     let fixture = RelayFixture::open().await;
-    let (world, order) = (&fixture.world, sell_stalls(&fixture).await);
-    let (page, form) =
-        (format!("/showtimes/{}", fixture.showtime), format!("/showtimes/{}/waitlist", fixture.showtime));
+    let world = &fixture.world;
+    let order = sell_stalls(&fixture).await;
+    let page = format!("/showtimes/{}", fixture.showtime);
+    let form = format!("/showtimes/{}/waitlist", fixture.showtime);
     let mut laptop = Browser::new(world);
     laptop.open(&form).await;
     assert!(laptop.submit(&form, &[("quantity", "2"), ("email", BOB)]).await.contains("tickets are available now"));
@@ -66,7 +68,8 @@ async fn offer_is_bought_from_its_email_on_another_device() {
     world.advance(11 * HOUR).await;
     assert!(!laptop.open(&page).await.expect(200, "checkout").contains("data-more"), "an offer cannot be extended");
 
-    let (mut phone, link) = (Browser::new(world), link_in(&email.text));
+    let mut phone = Browser::new(world);
+    let link = link_in(&email.text);
     assert_contains_all(
         &phone.open(link).await.expect(200, "checkout").html,
         &[BOB, "hold these tickets for you until"],
@@ -87,7 +90,8 @@ async fn offer_is_bought_from_its_email_on_another_device() {
 #[tokio::test(start_paused = true)]
 async fn expired_and_declined_offers_pass_to_the_next_entry_that_fits() {
     let fixture = RelayFixture::open().await;
-    let (world, order) = (&fixture.world, sell_stalls(&fixture).await);
+    let world = &fixture.world;
+    let order = sell_stalls(&fixture).await;
     let family = join(&fixture, json!({"quantity": 4, "email": "family@example.org"})).await;
     let bob = join(&fixture, json!({"quantity": 1, "email": BOB})).await;
     join(&fixture, json!({"quantity": 1, "email": CAT})).await;
@@ -124,10 +128,12 @@ async fn expired_and_declined_offers_pass_to_the_next_entry_that_fits() {
 #[tokio::test(start_paused = true)]
 async fn waitlist_does_not_overtake_the_queue_unless_opened_early() {
     let fixture = RelayFixture::without_relay().await;
-    let (world, staff) = (&fixture.world, fixture.world.organizer().await);
+    let world = &fixture.world;
+    let staff = fixture.world.organizer().await;
     let sale = json!({"opensAt": "2026-11-20T09:00:00Z", "waitlist": true, "admission": {"maxActive": 1}});
     let showtime = world.showtime(sale).await;
-    let (path, guest) = (format!("/showtimes/{showtime}/waitlist"), world.guest().await);
+    let path = format!("/showtimes/{showtime}/waitlist");
+    let guest = world.guest().await;
     let (_, _, admission) = world.admitted(&showtime).await;
     let circle = json!({"seats": ["Circle-A-1", "Circle-A-2", "Circle-A-3", "Circle-A-4"]});
     world.ok(&admission, &format!("POST /showtimes/{showtime}/holds"), circle).await;
@@ -149,17 +155,20 @@ async fn waitlist_does_not_overtake_the_queue_unless_opened_early() {
 #[tokio::test(start_paused = true)]
 async fn sold_out_pages_invite_once_the_organiser_enables_the_waitlist() {
     let fixture = RelayFixture::without_relay().await;
-    let (world, page) = (&fixture.world, format!("/showtimes/{}", fixture.showtime));
+    let world = &fixture.world;
+    let page = format!("/showtimes/{}", fixture.showtime);
     let area = json!({"area": "Standing", "keptBack": 50});
     fixture.staff("PATCH", &format!("{page}/areas"), area).await.expect(StatusCode::OK);
     for (category, quantity) in [("Stalls", 6), ("Circle", 4)] {
         let order = fixture.order_of(json!({"best": {"quantity": quantity, "category": category}})).await;
         fixture.pay_by(&order, "pay", json!({"type": "card", "token": "tok_ok"})).await.expect(StatusCode::OK);
     }
-    let (mut buyer, form) = (Browser::new(world), format!("{page}/waitlist"));
+    let mut buyer = Browser::new(world);
+    let form = format!("{page}/waitlist");
     assert!(!buyer.open(&page).await.expect(200, "sold_out").contains("waitlist"));
 
-    let (mut organiser, settings) = (signed_in(world, ORGANISATION).await, format!("/organiser{form}"));
+    let mut organiser = signed_in(world, ORGANISATION).await;
+    let settings = format!("/organiser{form}");
     organiser.open(&settings).await;
     organiser.submit(&settings, &[("enabled", "1"), ("offer-seconds", "7200")]).await;
     world.advance(3 * SECOND).await;
@@ -178,7 +187,8 @@ async fn sold_out_pages_invite_once_the_organiser_enables_the_waitlist() {
 
 #[tokio::test(start_paused = true)]
 async fn offer_is_texted_in_the_buyers_language_and_not_sent_once_it_has_ended() {
-    let (mut fixture, service) = (RelayFixture::without_relay().await, Receiver::start().await);
+    let mut fixture = RelayFixture::without_relay().await;
+    let service = Receiver::start().await;
     let url = service.url("/sms");
     let settings = format!("[sms]\nurl = '{url}'\ncountries = ['+49']\nbody = {{ to = '{{to}}', text = '{{text}}' }}");
     fixture.start_relay(&settings).await;
@@ -217,8 +227,10 @@ async fn standing_offer_is_emailed_after_its_event_was_dropped() {
 #[tokio::test(start_paused = true)]
 async fn entry_without_an_order_is_exported_found_and_erased() {
     let fixture = RelayFixture::open().await;
-    let (world, staff) = (&fixture.world, fixture.world.organizer().await);
-    let (bob, cat) = (fixture.person(BOB).await, fixture.person(CAT).await);
+    let world = &fixture.world;
+    let staff = fixture.world.organizer().await;
+    let bob = fixture.person(BOB).await;
+    let cat = fixture.person(CAT).await;
     sell_stalls(&fixture).await;
     let entries = [
         join(&fixture, json!({"quantity": 1, "email": BOB})).await,
@@ -246,7 +258,8 @@ async fn entry_without_an_order_is_exported_found_and_erased() {
 async fn waitlist_is_unavailable_until_the_cluster_is_upgraded() {
     let world = World::at_level(3);
     let showtime = world.showtime(json!({"method": "passthrough", "waitlist": true})).await;
-    let (path, guest) = (format!("/showtimes/{showtime}"), world.guest().await);
+    let path = format!("/showtimes/{showtime}");
+    let guest = world.guest().await;
     world.api(&guest, &format!("POST {path}/waitlist"), json!({"quantity": 1})).await.expect_problem(503, "upgrading");
     assert_eq!(Browser::new(&world).open(&path).await.status, 200);
 }
@@ -281,8 +294,10 @@ async fn waitlist_hears_of_a_new_date_and_a_cancellation() {
 #[tokio::test(start_paused = true)]
 async fn waiting_buyer_sees_the_entry_the_offer_and_the_unpaid_order() {
     let fixture = RelayFixture::open().await;
-    let (order, form) = (sell_stalls(&fixture).await, format!("/showtimes/{}/waitlist", fixture.showtime));
-    let (mut laptop, mut phone) = (Browser::new(&fixture.world), Browser::new(&fixture.world));
+    let order = sell_stalls(&fixture).await;
+    let form = format!("/showtimes/{}/waitlist", fixture.showtime);
+    let mut laptop = Browser::new(&fixture.world);
+    let mut phone = Browser::new(&fixture.world);
     let request = |email| [("quantity", "1"), ("category", "Stalls"), ("email", email)];
     laptop.open(&form).await;
     assert!(laptop.submit(&form, &request("bob@gmial.com")).await.contains("bob@gmail.com"));

@@ -23,7 +23,8 @@ async fn visitor_waits_and_returns_to_the_requested_page() {
     assert!(!bob.is_let_in().await);
 
     let ticket = ann.load("/sale").await.header("vestibule-ticket").to_owned();
-    let (path, token) = (format!("/api/v1/rooms/{}/sessions/{ticket}", site.id), site.world.organizer().await);
+    let path = format!("/api/v1/rooms/{}/sessions/{ticket}", site.id);
+    let token = site.world.organizer().await;
     site.world.plain("DELETE", &path).token(&token).send().await.expect(StatusCode::NO_CONTENT);
     site.pass(2).await;
     assert_eq!(bob.queue_state().await, "called");
@@ -154,7 +155,8 @@ async fn return_urls_outside_the_list_are_refused() {
 #[tokio::test(start_paused = true)]
 async fn leaked_code_admits_nobody_else() {
     let site = GuardedSite::new(json!({})).await;
-    let (mut ann, mut eve) = (site.visitor(), site.visitor());
+    let mut ann = site.visitor();
+    let mut eve = site.visitor();
     ann.join("/sale").await;
     let callback = ann.exit_url();
     for _without_and_with_a_nonce in 0..2 {
@@ -249,7 +251,8 @@ async fn cookie_expires_with_the_session() {
 async fn late_page_load_renews_the_session_up_to_its_limit() {
     let site = GuardedSite::new(json!({"sessionTotalSeconds": 2_400})).await;
     let mut ann = site.admitted().await;
-    let (mut renewals, mut minutes) = (0, 0);
+    let mut renewals = 0;
+    let mut minutes = 0;
     while ann.is_let_in().await {
         let form = [("accept", "text/html"), ("x-forwarded-method", "POST")];
         assert_eq!(ann.request("/sale", "", &form).await.status, StatusCode::OK, "a form is never interrupted");
@@ -285,7 +288,8 @@ async fn rotated_secret_stays_valid_until_revoked() {
 async fn outage_keeps_admitted_visitors_and_follows_the_setting_for_others() {
     for fails_open in [true, false] {
         let site = GuardedSite::new(json!({"failOpen": fails_open})).await;
-        let (mut ann, mut bob) = (site.admitted().await, site.visitor());
+        let mut ann = site.admitted().await;
+        let mut bob = site.visitor();
         let to_queue = bob.load("/sale").await;
         site.world.cluster.down.store(true, Ordering::SeqCst);
         site.pass(1_000).await;
@@ -332,7 +336,8 @@ async fn visitor_counts_while_the_guard_sees_them() {
     let site = GuardedSite::new(json!({"idleSeconds": 120})).await;
     let gateway = site.world.gateway.clone();
     tokio::spawn(async move { gateway.report_presence().await });
-    let (mut ann, mut bob) = (site.admitted().await, site.visitor());
+    let mut ann = site.admitted().await;
+    let mut bob = site.visitor();
     bob.join("/sale").await;
     let mut browse = async |secs: u64, is_ann_active: bool| {
         for _ in 0..secs / 10 {

@@ -51,7 +51,8 @@ async fn queue_it_token_can_be_bound_to_the_address() {
 #[tokio::test(start_paused = true)]
 async fn queue_it_urls_outside_the_list_are_refused() {
     let site = GuardedSite::new(json!({})).await;
-    let (mut ann, id) = (site.admitted().await, &site.id);
+    let mut ann = site.admitted().await;
+    let id = &site.id;
     for url in ["https://other.example/sale", "https://shop.example@other.example/sale", "/sale"].map(escape) {
         for path in [format!("/queue-it/?e={id}&t={url}"), format!("/queue-it/cancel/multiple/{id}?wrl={id}&r={url}")] {
             assert!(!ann.browser.open(&path).await.expect(400, "invalid-link").contains("other.example"));
@@ -90,7 +91,8 @@ async fn poll(app: &mut Visitor<'_>) -> Value {
 #[tokio::test(start_paused = true)]
 async fn cloudflare_client_polls_until_it_is_admitted() {
     let site = GuardedSite::new(json!({"admission": {"maxActive": 1, "sessionSeconds": 60}, "failOpen": false})).await;
-    let (mut first, mut second) = (site.visitor(), site.visitor());
+    let mut first = site.visitor();
+    let mut second = site.visitor();
     let expected = json!({
         "inWaitingRoom": true,
         "waitTime": 0,

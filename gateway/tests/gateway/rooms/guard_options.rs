@@ -6,7 +6,8 @@ use http::StatusCode;
 use serde_json::{Value, json};
 
 async fn change(site: &GuardedSite, key: &str, body: Value) -> Value {
-    let (path, token) = (format!("/api/v1/rooms/{}", site.id), site.world.organizer().await);
+    let path = format!("/api/v1/rooms/{}", site.id);
+    let token = site.world.organizer().await;
     site.world.plain("PATCH", &path).token(&token).key(key).json(body).send().await.expect(StatusCode::OK)
 }
 
@@ -52,7 +53,8 @@ async fn renewal_by_page_load_spares_frames_and_shows_no_page() {
 #[tokio::test(start_paused = true)]
 async fn each_tab_returns_to_its_own_page_without_a_click() {
     let site = GuardedSite::new(json!({"autoAdmit": true, "crossSiteCookie": true})).await;
-    let (_ann, mut bob) = (site.admitted().await, site.visitor());
+    let _ann = site.admitted().await;
+    let mut bob = site.visitor();
     bob.join("/sale").await.expect(200, "waiting");
     let mut tabs = Vec::new();
     for page in ["/sale/1?size=42", "/sale/2"] {
@@ -81,9 +83,11 @@ async fn visitor_is_told_that_a_url_was_too_long() {
 #[tokio::test(start_paused = true)]
 async fn switched_off_room_lets_everybody_in_and_a_replay_does_not_repeat_that() {
     let site = GuardedSite::new(json!({"failOpen": false})).await;
-    let (_ann, mut bob) = (site.admitted().await, site.visitor());
+    let _ann = site.admitted().await;
+    let mut bob = site.visitor();
     bob.join("/sale").await.expect(200, "waiting");
-    let (path, token) = (format!("/api/v1/rooms/{}", site.id), site.world.organizer().await);
+    let path = format!("/api/v1/rooms/{}", site.id);
+    let token = site.world.organizer().await;
     for (action, state) in [("pause", "paused"), ("resume", "open")] {
         let room = site.world.post(&format!("{path}/{action}")).token(&token).send().await.expect(StatusCode::OK);
         assert_eq!((&room["state"], &room["waiting"]), (&json!(state), &json!(1)));
@@ -94,7 +98,8 @@ async fn switched_off_room_lets_everybody_in_and_a_replay_does_not_repeat_that()
     assert!(site.visitor().is_let_in().await);
     assert_eq!(bob.queue_state().await, "admitted");
 
-    let (mut office, page) = (signed_in(&site.world, "Theatre Royal").await, format!("/organiser/rooms/{}", site.id));
+    let mut office = signed_in(&site.world, "Theatre Royal").await;
+    let page = format!("/organiser/rooms/{}", site.id);
     assert!(office.open(&page).await.contains("Switched off"));
     office.submit(&format!("{page}?switch=1"), &[]).await;
     assert_eq!(change(&site, "off", json!({"enabled": false})).await["enabled"], true);

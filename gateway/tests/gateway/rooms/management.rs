@@ -173,7 +173,8 @@ async fn ending_a_session_admits_the_next_visitor() {
     let world = World::new();
     let (path, run) = create(&world, json!({"admission": {"maxActive": 1}})).await;
     let (other_room, _) = create(&world, json!({})).await;
-    let (first, second) = (join(&world, &run).await, join(&world, &run).await);
+    let first = join(&world, &run).await;
+    let second = join(&world, &run).await;
     assert_eq!((second["state"].as_str(), status(&world, &run).await["cursor"].as_u64()), (Some("waiting"), Some(1)));
     let end = async |room: &str| {
         organiser_call(&world, "DELETE", &format!("{room}/sessions/{}", text(&first["ticketId"])), Value::Null).await
@@ -220,7 +221,8 @@ async fn replaced_ended_and_deleted_runs_are_purged() {
 
 #[tokio::test(start_paused = true)]
 async fn events_of_a_purged_run_do_not_block_webhooks() {
-    let (mut fixture, receiver) = (RelayFixture::open().await, Receiver::start().await);
+    let mut fixture = RelayFixture::open().await;
+    let receiver = Receiver::start().await;
     fixture.endpoint(&receiver.url("/hook"), &["orders.completed"]).await;
     fixture.kill_relay().await;
     let (path, run) = create(&fixture.world, json!({})).await;
@@ -248,7 +250,8 @@ async fn queue_page_speaks_of_a_site_and_follows_a_new_run() {
     let world = World::new().with_public_url(ORIGIN);
     let (path, run) = create(&world, json!({"admission": {"maxActive": 1}})).await;
     let page = format!("/showtimes/{run}");
-    let (mut ann, mut bob) = (Browser::new(&world), Browser::new(&world));
+    let mut ann = Browser::new(&world);
+    let mut bob = Browser::new(&world);
     assert!(ann.open(&page).await.expect(200, "outside").contains("Continue to the site"));
     ann.submit(&format!("{page}/join"), &[("enter", "1")]).await.expect(200, "admitted");
     bob.open(&page).await;
@@ -278,13 +281,15 @@ async fn organiser_creates_and_runs_a_room_with_forms() {
     assert!(refused.status == 422 && refused.contains("Enter 1 to 20 URLs"), "{}", refused.html);
     ann.submit("/organiser/rooms", &form("https://shop.example\r\nhttps://other.example/sale")).await;
     let room = organiser_call(&world, "GET", "/api/v1/rooms", Value::Null).await.json()["rooms"][0].take();
-    let (id, run) = (text(&room["roomId"]), text(&room["showtimeId"]));
+    let id = text(&room["roomId"]);
+    let run = text(&room["showtimeId"]);
     assert_eq!((&room["returnUrls"][1], &room["idleSeconds"]), (&json!("https://other.example/sale"), &Value::Null));
     assert!(ann.page.contains(&text(&room["secret"])), "{}", ann.page.html);
     assert_eq!(ann.page.link(&format!("{ORIGIN}/guard")), format!("{ORIGIN}/guard/{id}?origin=https://shop.example"));
 
     // The dashboard changes the limits while the settings form is open. Saving that form keeps them.
-    let (own, dashboard) = (format!("/organiser/rooms/{id}"), format!("/organiser/showtimes/{run}"));
+    let own = format!("/organiser/rooms/{id}");
+    let dashboard = format!("/organiser/showtimes/{run}");
     let mut bob = ann.at(&world);
     let shown = bob.open(&dashboard).await.expect(200, "console");
     assert!(shown.contains("Active visitors") && !shown.contains("Tickets sold"), "{}", shown.html);

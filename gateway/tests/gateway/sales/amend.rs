@@ -40,7 +40,8 @@ async fn pay(world: &World, token: &str, hold: &Value) -> String {
 
 /// A browser that has bought these seats, on the page of its tickets.
 pub(crate) async fn buyer<'a>(world: &'a World, showtime: &str, seats: &[&str]) -> Browser<'a> {
-    let (mut browser, path) = (Browser::new(world), format!("/showtimes/{showtime}"));
+    let mut browser = Browser::new(world);
+    let path = format!("/showtimes/{showtime}");
     browser.open(&path).await;
     browser.submit(&format!("{path}/hold"), &seats.iter().map(|seat| ("seats", *seat)).collect::<Vec<_>>()).await;
     browser.open(&format!("{path}?pay=1")).await;
@@ -82,11 +83,13 @@ async fn cancellation_refunds_all_buyers_and_shows_reason() {
         .with_public_url(ORIGIN);
     let other = world.another_gateway_without_payments().with_public_url(ORIGIN);
     let showtime = open_sale(&world).await;
-    let (event, page) = (event_of(&world, &showtime).await, format!("/organiser/showtimes/{showtime}/change"));
+    let event = event_of(&world, &showtime).await;
+    let page = format!("/organiser/showtimes/{showtime}/change");
     let ann = buyer(&world, &showtime, &["Stalls-A-1", "Stalls-A-2", "Stalls-A-3"]).await;
     let _bob = buyer(&world, &showtime, &["Stalls-B-1"]).await;
     let (late, basket) = hold(&world, &showtime, &["Circle-A-1"]).await;
-    let (mut ann, tickets) = (ann.at(&other), ann.path.clone());
+    let tickets = ann.path.clone();
+    let mut ann = ann.at(&other);
     ann.open(&tickets).await.expect(200, "paid");
 
     let mut office = signed_in(&world, ORGANISATION).await;
@@ -145,7 +148,8 @@ async fn cancellation_refunds_all_buyers_and_shows_reason() {
 async fn repricing_leaves_holds_orders_refunds_and_reports_unchanged() {
     let world = World::new().with_public_url(ORIGIN);
     let other = world.another_gateway();
-    let (showtime, token) = (open_sale(&world).await, world.organizer().await);
+    let showtime = open_sale(&world).await;
+    let token = world.organizer().await;
     let (ann, early) = hold(&other, &showtime, &["Stalls-A-1", "Stalls-A-2", "Stalls-A-3"]).await;
     let change = |prices| {
         world.call("PATCH", &format!("/showtimes/{showtime}/prices")).token(&token).json(json!({"prices": prices}))
@@ -189,9 +193,11 @@ async fn tickets_stay_valid_after_rescheduling() {
     let world = World::new().with_public_url(ORIGIN);
     let other = world.another_gateway().with_public_url(ORIGIN);
     let sale = json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z", "closesAt": "2026-12-24T17:30:00Z"});
-    let (showtime, token) = (world.showtime(sale).await, world.organizer().await);
+    let showtime = world.showtime(sale).await;
+    let token = world.organizer().await;
     let mut ann = buyer(&other, &showtime, &["Stalls-A-1"]).await;
-    let (tickets, link) = (ann.path.clone(), ann.page.ticket_link());
+    let tickets = ann.path.clone();
+    let link = ann.page.ticket_link();
     let old = world.post(&format!("{tickets}/link")).token(&token).send().await.expect(StatusCode::OK);
     let old = old["url"].as_str().unwrap().strip_prefix(ORIGIN).unwrap().to_owned();
 
@@ -205,7 +211,8 @@ async fn tickets_stay_valid_after_rescheduling() {
     bob.submit(&format!("{path}/hold"), &[("seats", "Stalls-B-1")]).await;
     let order = format!("/holds/{}/order", bob.open(&format!("{path}?pay=1")).await.hold());
 
-    let (mut office, page) = (signed_in(&world, ORGANISATION).await, format!("/organiser/showtimes/{showtime}/change"));
+    let mut office = signed_in(&world, ORGANISATION).await;
+    let page = format!("/organiser/showtimes/{showtime}/change");
     office.open(&page).await;
     assert!(office.submit(&format!("{page}/move"), &[("starts", "2020-01-01T10:00")]).await.contains("in the future"));
     office.submit(&format!("{page}/move"), &[("starts", "2027-03-12T20:00"), ("why", "The singer is ill")]).await;
@@ -242,7 +249,8 @@ async fn tickets_stay_valid_after_rescheduling() {
 #[tokio::test(start_paused = true)]
 async fn rescheduling_and_refunds_include_replaced_sale() {
     let world = World::new().with_public_url(ORIGIN);
-    let (old, token) = (open_sale(&world).await, world.organizer().await);
+    let old = open_sale(&world).await;
+    let token = world.organizer().await;
     let mut ann = buyer(&world, &old, &["Stalls-A-1"]).await;
     let tickets = ann.path.clone();
     let found = world.get(&format!("/showtimes/{old}")).send().await.expect(StatusCode::OK);
@@ -254,7 +262,8 @@ async fn rescheduling_and_refunds_include_replaced_sale() {
         let made = world.post("/showtimes").token(&token).json(body).send().await.expect(StatusCode::CREATED);
         made["showtimeId"].as_str().unwrap().to_owned()
     };
-    let (new, later) = (schedule(&found["startsAt"], &[&old]).await, json!("2027-03-13T20:00:00Z"));
+    let new = schedule(&found["startsAt"], &[&old]).await;
+    let later = json!("2027-03-13T20:00:00Z");
     let other = schedule(&later, &[]).await;
     let call = |id: &str, what: &str, body| world.post(&format!("/showtimes/{id}/{what}")).token(&token).json(body);
     call(&new, "move", json!({"startsAt": later})).send().await.expect_problem(409, "venue_taken");

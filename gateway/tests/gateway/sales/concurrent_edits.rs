@@ -77,7 +77,8 @@ async fn duplicate_showtime_is_rejected() {
 
     // Two users publish the same date simultaneously. The second gets a conflict.
     let evening = with(&body, json!({"draft": true, "startsAt": "2026-12-27T19:30:00Z"}));
-    let (ann, bob) = (created(&world, &token, &evening).await, created(&world, &token, &evening).await);
+    let ann = created(&world, &token, &evening).await;
+    let bob = created(&world, &token, &evening).await;
     let publish = async |id: &str, body: Value| {
         world.post(&format!("/showtimes/{id}/publish")).token(&token).json(body).send().await
     };
@@ -248,7 +249,8 @@ async fn stale_page_does_not_revert_settings() {
     let world = World::new().with_public_url(ORIGIN);
     let sale = json!({"method": "fifo", "opensAt": "2026-11-21T09:00:00Z"});
     let showtime = world.showtime(sale).await;
-    let (mut ann, mut bob) = (signed_in(&world, ORGANISATION).await, signed_in(&world, ORGANISATION).await);
+    let mut ann = signed_in(&world, ORGANISATION).await;
+    let mut bob = signed_in(&world, ORGANISATION).await;
     let console = format!("/organiser/showtimes/{showtime}");
     let path = format!("{console}/sale");
     let sale = async || world.get(&format!("/showtimes/{showtime}")).send().await.expect(StatusCode::OK);
@@ -301,7 +303,8 @@ async fn stale_page_does_not_overwrite_emails_or_blocks() {
     let world = World::new().with_public_url(ORIGIN);
     let showtime = world.showtime(json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z"})).await;
     let order = buy(&world, &showtime, json!({"seats": ["Circle-A-1"]})).await;
-    let (mut ann, mut bob) = (signed_in(&world, ORGANISATION).await, signed_in(&world, ORGANISATION).await);
+    let mut ann = signed_in(&world, ORGANISATION).await;
+    let mut bob = signed_in(&world, ORGANISATION).await;
     let path = format!("/organiser/orders/{order}");
     let address = format!("{path}/address");
     ann.open(&path).await;
@@ -352,7 +355,8 @@ async fn overlapping_block_needs_confirmation_and_copy_keeps_both() {
         blocks.map(|it| (it["reason"].as_str().unwrap().to_owned(), it["seats"].clone())).collect::<Value>()
     };
 
-    let (mut office, path) = (signed_in(&world, ORGANISATION).await, format!("/organiser/showtimes/{id}/seats"));
+    let mut office = signed_in(&world, ORGANISATION).await;
+    let path = format!("/organiser/showtimes/{id}/seats");
     office.open(&path).await;
     office.submit(&path, &[("words", "Stalls A 1-2"), ("reason", "Press"), ("do", "keep")]).await;
     assert!(office.page.html.contains("name=\"overlap\""), "{}", office.page.html);
@@ -388,7 +392,8 @@ async fn area_shrinks_to_sold_count_and_survives_restart() {
     assert_eq!(hold(&world, &id, places(1)).await.1.status, 409);
 
     // One user blocks standing places on a page loaded before the other raised the capacity.
-    let (mut office, path) = (signed_in(&world, ORGANISATION).await, format!("/organiser/showtimes/{id}/seats"));
+    let mut office = signed_in(&world, ORGANISATION).await;
+    let path = format!("/organiser/showtimes/{id}/seats");
     office.open(&path).await;
     size(9).send().await.expect(StatusCode::OK);
     assert_eq!(office.submit(&format!("{path}/area"), &[("capacity", "2"), ("kept", "3")]).await.status, 200);
@@ -454,7 +459,8 @@ async fn overlap_on_second_plan_of_hall_needs_confirmation() {
     let old = created(&world, &token, &planned(&world, &token).await).await;
     let later = json!({"draft": true, "sale": {"opensAt": "2026-12-01T10:00:00Z", "method": "fifo"}});
     let draft = created(&world, &token, &with(&planned(&world, &token).await, later)).await;
-    let (mut ann, publish) = (signed_in(&world, ORGANISATION).await, format!("/organiser/drafts/{draft}/publish"));
+    let mut ann = signed_in(&world, ORGANISATION).await;
+    let publish = format!("/organiser/drafts/{draft}/publish");
     ann.open(&format!("/organiser/drafts/{draft}/review")).await;
     assert!(
         ann.page.contains("a different seating plan") && !ann.page.contains("value=\"replace\""),

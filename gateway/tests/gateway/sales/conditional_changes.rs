@@ -13,7 +13,8 @@ type Change = (&'static str, String, String, [Value; 2]);
 async fn changes(world: &World) -> Vec<Change> {
     let show = format!("/showtimes/{}", world.open_sale("passthrough").await);
     let venue = format!("/venues/{}", text(&world.ok("", &format!("GET {show}"), Null).await["venueId"]));
-    let (sale, prices) = (format!("{show}/sale"), format!("{show}/prices"));
+    let sale = format!("{show}/sale");
+    let prices = format!("{show}/prices");
     let starts = ["2026-12-26T19:30:00Z", "2026-12-27T19:30:00Z"].map(|at| json!({"startsAt": at}));
     vec![
         ("PATCH", sale.clone(), sale.clone(), [json!({"holdSeconds": 100}), json!({"holdSeconds": 200})]),
@@ -38,7 +39,8 @@ async fn send(world: &World, token: &str, (method, path, _, bodies): &Change, wh
 #[tokio::test(start_paused = true)]
 async fn stale_tag_changes_nothing_and_retry_is_replayed() {
     let world = World::new();
-    let (other, token) = (world.another_gateway(), world.organizer().await);
+    let other = world.another_gateway();
+    let token = world.organizer().await;
     for change in &changes(&world).await {
         let before = read(&other, &token, &change.2).await;
         send(&world, &token, change, 0, "\"999\"").await.expect_problem(412, "version_mismatch");
@@ -57,7 +59,9 @@ async fn stale_tag_changes_nothing_and_retry_is_replayed() {
 #[tokio::test(start_paused = true)]
 async fn only_one_of_two_gateways_wins_with_the_same_tag() {
     let world = World::new();
-    let (other, token, changes) = (world.another_gateway(), world.organizer().await, changes(&world).await);
+    let other = world.another_gateway();
+    let token = world.organizer().await;
+    let changes = changes(&world).await;
     *world.cluster.latency.lock() = Duration::from_millis(100);
     for change in &changes {
         let (tag, _) = read(&world, &token, &change.2).await;
@@ -72,8 +76,11 @@ async fn only_one_of_two_gateways_wins_with_the_same_tag() {
 #[tokio::test(start_paused = true)]
 async fn one_tag_covers_start_prices_and_settings() {
     let world = World::new();
-    let (token, changes) = (world.organizer().await, changes(&world).await);
-    let (sale, prices, start) = (&changes[0], &changes[2], &changes[3]);
+    let token = world.organizer().await;
+    let changes = changes(&world).await;
+    let sale = &changes[0];
+    let prices = &changes[2];
+    let start = &changes[3];
     assert_eq!(world.get(&start.2).send().await.header("etag"), "", "shared caches get no tag");
     let mut tag = read(&world, &token, &start.2).await.0;
     for (change, next) in [(sale, prices), (prices, start), (start, sale)] {

@@ -67,7 +67,8 @@ async fn early_opening_can_be_undone() {
     let world = World::new().with_public_url(ORIGIN);
     let sale = json!({"method": "fifo", "opensAt": "2026-11-21T09:00:00Z"});
     let showtime = world.showtime(sale).await;
-    let (path, of_buyers) = (format!("/organiser/showtimes/{showtime}"), format!("/showtimes/{showtime}"));
+    let path = format!("/organiser/showtimes/{showtime}");
+    let of_buyers = format!("/showtimes/{showtime}");
     let mut ann = signed_in(&world, ORGANISATION).await;
     ann.open(&path).await.expect(200, "console");
     assert!(ann.page.contains("If you undo this"), "{}", ann.page.html);

@@ -314,7 +314,8 @@ async fn changes_to_the_old_id_reach_the_new_one_through_any_gateway() {
 #[tokio::test(start_paused = true)]
 async fn buyers_reach_the_sale_by_its_old_id() {
     let sale = CrowdedSale::open().await;
-    let (other, path) = (sale.world.another_gateway(), format!("/showtimes/{}", sale.old));
+    let other = sale.world.another_gateway();
+    let path = format!("/showtimes/{}", sale.old);
     read(&other, &sale.token, &format!("{path}/queue")).await;
     let new = sale.relocate().await;
     // The moving gateway has a fresh status of the closed sale, which the fast path must not serve.
@@ -342,7 +343,8 @@ async fn buyers_reach_the_sale_by_its_old_id() {
 #[tokio::test(start_paused = true)]
 async fn api_keys_and_access_codes_follow_the_move() {
     let sale = CrowdedSale::open().await;
-    let (world, old) = (&sale.world, &sale.old);
+    let world = &sale.world;
+    let old = &sale.old;
     let key = json!({"name": "Shop", "scopes": ["reports"], "expiresAt": "2027-01-01T00:00:00Z", "showtimeIds": [old]});
     let key = text(&world.ok(&sale.token, "POST /api-keys", key).await["key"]);
     let scanner = text(&sale.change(world, "POST scanners", json!({"door": "North"})).await["key"]);

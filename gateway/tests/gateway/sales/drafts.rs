@@ -74,7 +74,8 @@ async fn incomplete_draft_names_missing_fields() {
     let world = World::new().with_public_url(ORIGIN);
     let token = world.organizer().await;
     let id = draft(&world, &token, json!({"draft": true})).await;
-    let (path, publish) = (format!("/showtimes/{id}"), format!("/showtimes/{id}/publish"));
+    let path = format!("/showtimes/{id}");
+    let publish = format!("/showtimes/{id}/publish");
     let fields = async || {
         let seen = world.get(&path).token(&token).send().await.expect(StatusCode::OK);
         let missing = seen["missing"].as_array().unwrap().clone();
@@ -211,7 +212,8 @@ async fn planner_publishes_sale_with_generated_venue() {
     ];
     ann.submit("/organiser/new", &show).await.expect(200, "planner");
     let (draft, _) = ann.path.rsplit_once('/').unwrap();
-    let (draft, id) = (draft.to_owned(), draft.rsplit('/').next().unwrap().to_owned());
+    let id = draft.rsplit('/').next().unwrap().to_owned();
+    let draft = draft.to_owned();
 
     let test_venue = format!("{draft}/house");
     ann.submit(&test_venue, &[("house", "made"), ("seats", "0"), ("name", "Hall")]).await.expect(422, "planner");
@@ -376,7 +378,8 @@ async fn concurrent_draft_edit_reports_conflict() {
     publish.expect_problem(412, "version_mismatch");
 
     // Repeat through the pages: Ann and Bob both open the limits step, and Bob saves first.
-    let (mut ann, mut bob) = (signed_in(&world, ORGANISATION).await, signed_in(&world, ORGANISATION).await);
+    let mut ann = signed_in(&world, ORGANISATION).await;
+    let mut bob = signed_in(&world, ORGANISATION).await;
     let limits = format!("/organiser/drafts/{id}/limits");
     ann.open(&limits).await.expect(200, "planner");
     bob.open(&limits).await.expect(200, "planner");

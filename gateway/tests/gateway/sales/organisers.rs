@@ -300,7 +300,8 @@ async fn a_venue_has_the_time_zone_that_it_is_given() {
 /// The time zone of a venue, if it has one; `None` if there is no such venue.
 async fn time_zone(world: &World, venue: u64) -> Option<Option<String>> {
     let query = DirectoryQuery::VenueDetails(VenueId(venue));
-    let (cluster, timeout): (&dyn Cluster, _) = (&*world.cluster, Duration::from_secs(1));
+    let cluster: &dyn Cluster = &*world.cluster;
+    let timeout = Duration::from_secs(1);
     let answer = cluster.query::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable, timeout);
     match answer.await.unwrap().0 {
         DirectoryAnswer::VenueDetails(details) => details.map(|details| details.time_zone),
@@ -340,7 +341,8 @@ async fn a_draw_takes_the_randomness_that_was_planned_and_no_other() {
         }))
         .await;
     let path = format!("/showtimes/{showtime}/queue");
-    let (ann, organiser) = (world.guest().await, world.organizer().await);
+    let ann = world.guest().await;
+    let organiser = world.organizer().await;
     world.post(&format!("{path}/entries")).token(&ann).send().await.expect(StatusCode::CREATED);
     let record =
         async |token: &str, body: Value| world.post(&format!("{path}/beacon")).token(token).json(body).send().await;
@@ -442,7 +444,8 @@ async fn invalid_input_is_rejected_at_gateway() {
 
     let test_venue = send("/venues", venue().to_string()).await.expect(StatusCode::CREATED);
     let showtime = |prices: &str| {
-        let (event, venue) = (&event["eventId"], &test_venue["venueId"]);
+        let event = &event["eventId"];
+        let venue = &test_venue["venueId"];
         format!(
             r#"{{"eventId": {event}, "venueId": {venue}, "startsAt": "2026-12-24T19:30:00Z", "prices": {{{prices}}}}}"#
         )

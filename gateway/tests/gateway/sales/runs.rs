@@ -53,7 +53,8 @@ async fn change_many_settings(it: &Performance) {
 #[tokio::test(start_paused = true)]
 async fn settings_reach_only_the_chosen_dates() {
     let it = open().await;
-    let (second, third) = (add_date(&it, "2026-12-26T19:30:00Z").await, add_date(&it, "2026-12-27T19:30:00Z").await);
+    let second = add_date(&it, "2026-12-26T19:30:00Z").await;
+    let third = add_date(&it, "2026-12-27T19:30:00Z").await;
     change_many_settings(&it).await;
     let mut request = all_differences(&it).await;
     assert_eq!(request["settings"].as_object().unwrap().len(), 11, "{request}");
@@ -180,7 +181,8 @@ async fn lists_start_with_the_next_event() {
 
 /// The last eleventh of the events is upcoming, and the newest of them plays first.
 async fn check_lists(events: i64, dates: i64) {
-    let (it, past) = (open().await, events / 11 * 10);
+    let it = open().await;
+    let past = events / 11 * 10;
     // An audit after every command would take quadratic time.
     it.world.cluster.audits.store(false, std::sync::atomic::Ordering::SeqCst);
     for event in 0..events {
@@ -205,7 +207,8 @@ async fn check_lists(events: i64, dates: i64) {
         ("/organiser/orders?", past..events),
         ("/organiser/box-office?", past..events),
     ] {
-        let (mut seen, mut path) = (Vec::<i64>::new(), Some(first.to_owned()));
+        let mut seen = Vec::<i64>::new();
+        let mut path = Some(first.to_owned());
         while let Some(current) = path {
             let html = &staff.open(&current).await.html;
             seen.extend(html.split("Play ").skip(1).map(|it| it.split('.').next().unwrap().parse::<i64>().unwrap()));
@@ -227,8 +230,8 @@ async fn check_lists(events: i64, dates: i64) {
 #[tokio::test(start_paused = true)]
 async fn end_is_edited_as_a_local_time() {
     let it = open().await;
-    let (mut staff, page) =
-        (signed_in(&it.world, "Theatre Royal").await, format!("/organiser/showtimes/{}/about", it.sales[0]));
+    let mut staff = signed_in(&it.world, "Theatre Royal").await;
+    let page = format!("/organiser/showtimes/{}/about", it.sales[0]);
     for (end, status) in [("2026-12-26T23:00", 200), ("2026-12-23T23:00", 422)] {
         staff.open(&page).await;
         let body = staff.fill(&format!("{page}/show#show"), &[("title", "Hamlet"), ("ends", end)]);

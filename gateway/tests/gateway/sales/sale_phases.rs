@@ -13,8 +13,8 @@ use serde_json::{Value, json};
 async fn presale_becomes_the_general_sale() {
     let it = open().await;
     it.ok("PATCH ~/entry", json!({"admits": "invited"})).await;
-    let (mut staff, form) =
-        (signed_in(&it.world, "Theatre Royal").await, format!("/organiser/showtimes/{}/phases", it.sales[0]));
+    let mut staff = signed_in(&it.world, "Theatre Royal").await;
+    let form = format!("/organiser/showtimes/{}/phases", it.sales[0]);
     staff.open(&form).await;
     assert_eq!(staff.submit(&form, &[("name-0", "General sale"), ("starts-0", "2026-11-20T08:00")]).await.status, 422);
     let phase = [
@@ -66,7 +66,8 @@ async fn tier_is_never_oversold() {
 #[tokio::test(start_paused = true)]
 async fn checkout_preselects_the_cheapest_open_tiers() {
     let it = with_tiers().await;
-    let (mut buyer, path) = (Browser::new(&it.world), format!("/showtimes/{}", it.sales[0]));
+    let mut buyer = Browser::new(&it.world);
+    let path = format!("/showtimes/{}", it.sales[0]);
     buyer.open(&path).await;
     buyer.send("POST", &format!("{path}/hold"), "key=1&do=keep&seats=Stalls-A-1&seats=Stalls-A-2".to_owned()).await;
     let page = buyer.open(&format!("{path}?pay=1")).await;
@@ -77,8 +78,8 @@ async fn checkout_preselects_the_cheapest_open_tiers() {
 async fn each_entry_day_admits_its_bands_once() {
     let it = open().await;
     it.ok(&format!("PATCH /events/{}/facts", text(&it.body["eventId"])), json!({"lengthMinutes": 2_880})).await;
-    let (mut staff, form) =
-        (signed_in(&it.world, "Theatre Royal").await, format!("/organiser/showtimes/{}/days", it.sales[0]));
+    let mut staff = signed_in(&it.world, "Theatre Royal").await;
+    let form = format!("/organiser/showtimes/{}/days", it.sales[0]);
     staff.open(&form).await;
     let days = [
         ("from-0", "2026-12-24T08:00"),
@@ -98,7 +99,8 @@ async fn each_entry_day_admits_its_bands_once() {
     let body = staff.fill(&format!("{about}/show#show"), &[("title", "Renamed"), ("ends", "2026-12-24T22:00")]);
     assert_eq!(staff.send("POST", &format!("{about}/show"), body).await.status, 422);
     assert!(!staff.open(&about).await.contains("Renamed"), "a refused form changes nothing");
-    let (both, second) = (it.sell(seat(1)).await.1, it.sell(json!({"seats": ["Circle-A-1"]})).await.1);
+    let both = it.sell(seat(1)).await.1;
+    let second = it.sell(json!({"seats": ["Circle-A-1"]})).await.1;
     assert_eq!(it.scan(&both, "a").await, "wrongTime");
     it.world.jump(HOUR * 24 * 34);
     assert_eq!(
@@ -148,7 +150,8 @@ async fn staff_choose_the_tier_of_a_refunded_standing_ticket() {
     let area = &crate::support::venue()["areas"][0]["name"];
     let tickets = [1, 2].map(|id| json!({"area": area, "quantity": 1, "ticketType": id}));
     let (_, order) = buy(&it, json!({"area": area, "quantity": 2}), json!(tickets), 3_000).await;
-    let (mut staff, path) = (signed_in(&it.world, "Theatre Royal").await, format!("/organiser/orders/{order}"));
+    let mut staff = signed_in(&it.world, "Theatre Royal").await;
+    let path = format!("/organiser/orders/{order}");
     let html = staff.open(&path).await.html.clone();
     let first = html.split(r#"name="line" value=""#).nth(1).unwrap().split('"').next().unwrap();
     let form = format!("{path}/refund");

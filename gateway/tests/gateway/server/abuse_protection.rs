@@ -61,7 +61,8 @@ async fn organisations_and_api_keys_are_rate_limited() {
     assert_eq!(served(&world, &world.organizer().await).await, 20);
     assert_eq!(office.open("/organiser").await.status, 429, "the organiser's pages count towards the rate limit");
     let other = world.gateway.organizer_token("Another").await.unwrap().token;
-    let (guest, operator) = (world.guest().await, world.gateway.admin_token().await.unwrap());
+    let guest = world.guest().await;
+    let operator = world.gateway.admin_token().await.unwrap();
     for (token, wanted) in
         [(&*other, 20), ("vst_one", 20), ("vst_one", 0), ("vst_two", 20), (&guest, 30), (&operator, 30)]
     {
@@ -105,7 +106,8 @@ async fn fill(world: &World, path: &str, token: &str) -> usize {
 async fn scans_are_served_during_load_shedding() {
     let world = World::with(GatewayConfig { requests_max: 16, ..support::config() });
     let path = format!("/showtimes/{}", world.showtime(json!({"opensAt": OPEN})).await);
-    let (staff, stranger) = (world.organizer().await, world.guest().await);
+    let staff = world.organizer().await;
+    let stranger = world.guest().await;
     let key = world.ok(&staff, &format!("POST {path}/scanners"), json!({"door": "North"})).await["key"].take();
     assert_eq!(fill(&world, &format!("{path}/queue/entries"), &stranger).await, 12);
     world.get(&format!("{path}/seats")).send().await.expect_problem(503, "overloaded");
@@ -119,8 +121,10 @@ async fn scans_are_served_during_load_shedding() {
 async fn load_shedding_prioritises_admitted_buyers() {
     let world = World::with(GatewayConfig { requests_max: 16, ..support::config() }).with_public_url(ORIGIN);
     let showtime = world.showtime(json!({"opensAt": OPEN})).await;
-    let (path, (ann, _, admission)) = (format!("/showtimes/{showtime}"), world.admitted(&showtime).await);
-    let [mut bob, mut eve] = [Browser::new(&world), Browser::new(&world)];
+    let path = format!("/showtimes/{showtime}");
+    let (ann, _, admission) = world.admitted(&showtime).await;
+    let mut bob = Browser::new(&world);
+    let mut eve = Browser::new(&world);
     for browser in [&mut bob, &mut eve] {
         browser.open(&path).await;
         browser.submit(&format!("{path}/join"), &[]).await;
@@ -130,7 +134,8 @@ async fn load_shedding_prioritises_admitted_buyers() {
 
     let stranger = world.guest().await;
     assert_eq!(fill(&world, &format!("{path}/queue/entries"), &stranger).await, 12);
-    let (holds, seats) = (format!("{path}/holds"), format!("{path}/seats"));
+    let holds = format!("{path}/holds");
+    let seats = format!("{path}/seats");
     let hold = |token: &str| {
         world.post(&holds).token(token).key(&token.len().to_string()).json(json!({"seats": ["Stalls-A-1"]})).send()
     };
@@ -165,8 +170,8 @@ async fn cors_allows_configured_origins() {
     let allowed = |answer: &TestResponse| answer.header("access-control-allow-origin").to_owned();
     // The second status request takes the fast path, which bypasses the router.
     for path in [&*status, &status, "/api/v1/orders/order_1", "/api/v1/nothing", "/.well-known/jwks.json"] {
-        let (ours, other) =
-            (request(&world, "GET", path, SHOP).await, request(&world, "GET", path, "https://evil.example").await);
+        let ours = request(&world, "GET", path, SHOP).await;
+        let other = request(&world, "GET", path, "https://evil.example").await;
         assert_eq!((allowed(&ours), allowed(&other)), (SHOP.to_owned(), String::new()), "{path}");
         assert!(ours.header("access-control-expose-headers").contains("Retry-After"));
         assert!(ours.header("vary").ends_with("Origin") && other.header("vary").ends_with("Origin"), "{path}");

@@ -226,7 +226,8 @@ async fn hashed_assets_are_cached_as_immutable() {
 #[tokio::test(start_paused = true)]
 async fn only_the_long_page_without_secrets_is_compressed() {
     let world = World::new().with_public_url(ORIGIN);
-    let (seats, line) = (world.showtime(no_queue()).await, world.showtime(slow_queue()).await);
+    let seats = world.showtime(no_queue()).await;
+    let line = world.showtime(slow_queue()).await;
     for (showtime, encoding) in [(seats, "gzip"), (line, "")] {
         let call = world.plain("GET", &format!("/showtimes/{showtime}")).header("accept-encoding", "gzip, br");
         let answer = call.send().await;

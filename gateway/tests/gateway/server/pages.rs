@@ -240,7 +240,8 @@ async fn a_declined_card_costs_neither_money_nor_seats() {
 #[tokio::test(start_paused = true)]
 async fn link_opens_queue_position_on_another_device() {
     let world = World::new().with_public_url(ORIGIN);
-    let (here, there) = (world.showtime(slow_queue()).await, world.showtime(no_queue()).await);
+    let here = world.showtime(slow_queue()).await;
+    let there = world.showtime(no_queue()).await;
     let path = format!("/showtimes/{here}");
     admitted_browser(&world, &here).await;
     let mut phone = Browser::new(&world);
@@ -363,7 +364,9 @@ async fn provider_timeout_causes_no_double_charge() {
     let world = World::new().with_public_url(ORIGIN);
     let showtime = world.showtime(slow_queue()).await;
     let bank = Arc::new(Slow { silent: AtomicU32::new(u32::MAX), charged: Mutex::default() });
-    let (cluster, clock, ids) = (world.cluster.clone(), world.clock.clone(), world.ids.clone());
+    let cluster = world.cluster.clone();
+    let clock = world.clock.clone();
+    let ids = world.ids.clone();
     let gateway = Gateway::with_payments(support::config(), cluster, clock, ids, bank.clone());
     let world = World { router: gateway.router(), gateway, ..world }.with_public_url(ORIGIN);
     let (mut ann, hold) = at_checkout(&world, &showtime).await;
@@ -582,7 +585,8 @@ async fn events_are_sorted_by_next_showtime() {
 async fn two_tabs_without_script_fill_one_basket_and_pay_for_what_they_show() {
     let world = World::new().with_public_url(ORIGIN);
     let id = world.showtime(json!({"opensAt": "2026-11-20T09:00:00Z", "method": "passthrough"})).await;
-    let (mut ann, path) = (Browser::new(&world), format!("/showtimes/{id}"));
+    let mut ann = Browser::new(&world);
+    let path = format!("/showtimes/{id}");
     let hold = format!("{path}/hold");
     ann.open(&path).await;
     let second_tab = ann.fill(&hold, &[("seats", "Stalls-B-3")]);

@@ -16,7 +16,8 @@ const OPEN: &str = "2026-11-20T09:00:00Z";
 async fn cached_status_has_same_response_and_metrics_as_uncached() {
     let world = World::new();
     let showtime = world.showtime(json!({"opensAt": OPEN})).await;
-    let (world, path) = (world.another_gateway(), format!("/showtimes/{showtime}/queue"));
+    let world = world.another_gateway();
+    let path = format!("/showtimes/{showtime}/queue");
     let mut ids = BTreeSet::new();
     for encoding in ["identity", "gzip"] {
         world.advance(Duration::from_secs(5)).await;
@@ -57,7 +58,8 @@ async fn shared_response_is_identical_until_data_changes() {
     let showtime = world.showtime(json!({"opensAt": OPEN})).await;
     let event =
         world.get(&format!("/showtimes/{showtime}")).send().await.json()["eventId"].as_str().unwrap().to_owned();
-    let (organiser, page) = (world.organizer().await, format!("/events/{event}"));
+    let organiser = world.organizer().await;
+    let page = format!("/events/{event}");
     for (path, title) in [("/", "First"), (&page, "Second"), ("/api/v1/events", "Third")] {
         let request = async |encoding| world.plain("GET", path).header("accept-encoding", encoding).send().await;
         let change = json!({"title": title, "description": "Long enough to be compressed. ".repeat(30)});
@@ -69,7 +71,9 @@ async fn shared_response_is_identical_until_data_changes() {
             .send()
             .await
             .expect(StatusCode::OK);
-        let (plain, gzip, again) = (request("identity").await, request("gzip").await, request("gzip").await);
+        let plain = request("identity").await;
+        let gzip = request("gzip").await;
+        let again = request("gzip").await;
         let says = |body: &[u8]| String::from_utf8_lossy(body).contains(title);
         assert_eq!((says(&before.body), says(&plain.body)), (false, true), "{path}");
         assert_eq!((gzip.header("content-encoding"), gzip.body.as_ptr()), ("gzip", again.body.as_ptr()), "{path}");
@@ -98,8 +102,10 @@ async fn a_shared_list_hides_an_event_while_it_has_only_a_draft() {
 async fn shared_page_creates_distinct_guests() {
     let world = World::new().with_public_url(ORIGIN);
     let showtime = world.showtime(json!({"opensAt": OPEN})).await;
-    let (path, join) = (format!("/showtimes/{showtime}"), format!("/showtimes/{showtime}/join"));
-    let (mut one, mut other) = (Browser::new(&world), Browser::new(&world));
+    let path = format!("/showtimes/{showtime}");
+    let join = format!("/showtimes/{showtime}/join");
+    let mut one = Browser::new(&world);
+    let mut other = Browser::new(&world);
     one.open(&path).await;
     other.open(&path).await;
     assert_ne!(one.page.form(&join), other.page.form(&join));

@@ -226,7 +226,8 @@ async fn client_that_does_not_read_loses_its_slot() {
 #[tokio::test(start_paused = true)]
 async fn shutdown_waits_for_a_write_whose_client_has_disconnected() {
     let world = World::new();
-    let (guest, showtime) = (world.guest().await, world.open_sale("passthrough").await);
+    let guest = world.guest().await;
+    let showtime = world.open_sale("passthrough").await;
     let (pipes, listener) = mpsc::unbounded_channel();
     let (stop, stopped) = oneshot::channel();
     let mut serving = tokio::spawn(serve(Pipes(listener), world.gateway.clone(), async { stopped.await.unwrap() }));

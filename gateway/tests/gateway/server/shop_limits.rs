@@ -18,7 +18,8 @@ fn assert_fixed_limit(response: TestResponse, max: u32, remedy: &str) {
 
 #[tokio::test(start_paused = true)]
 async fn fixed_limits_answer_409_with_number_and_remedy() {
-    let (fixture, hook) = (RelayFixture::open().await, Receiver::start().await.url("/shop"));
+    let fixture = RelayFixture::open().await;
+    let hook = Receiver::start().await.url("/shop");
     let exceed = async |max: u32, method: &str, path: &str, body: &dyn Fn(i64) -> Value| {
         for number in 0..max {
             let response = fixture.staff(method, path, body(number.into())).await;
@@ -62,7 +63,8 @@ async fn purchase_of_a_vouched_buyer_does_not_count_against_the_address() {
     world.advance(SECOND).await;
     let claim = format!("{entries}/{}/claim", text(&ticket["ticketId"]));
     let claimed = post(&world, &text(&ticket["ticketToken"]), &claim, Null).await.expect(StatusCode::OK);
-    let (admission, holds) = (text(&claimed["admissionToken"]), format!("/showtimes/{showtime}/holds"));
+    let admission = text(&claimed["admissionToken"]);
+    let holds = format!("/showtimes/{showtime}/holds");
     let hold = post(&world, &admission, &holds, json!({"seats": ["Stalls-A-1"]})).await.expect(StatusCode::CREATED);
     let order = json!({"holdId": hold["holdId"], "email": "ann@example.org"});
     post(&world, &access, "/orders", order).await.expect(StatusCode::CREATED);
@@ -73,7 +75,8 @@ async fn purchase_of_a_vouched_buyer_does_not_count_against_the_address() {
 async fn invalid_credentials_and_sign_ins_count_against_the_address() {
     let fixture = RelayFixture::without_relay().await;
     let (id, key) = fixture.api_key(json!({"scopes": ["buyers"]})).await;
-    let (world, guest) = (fixture.world.another_gateway().with_rate_limit(10, &[]), fixture.world.guest().await);
+    let world = fixture.world.another_gateway().with_rate_limit(10, &[]);
+    let guest = fixture.world.guest().await;
     let vouch = async |token: &str| post(&world, token, "/buyers", json!({"subject": "customer-42"})).await;
     let buyer = text(&vouch(&key).await.expect(StatusCode::CREATED)["accessToken"]);
     let damaged = |secret: &str| format!("{}BBBB", &secret[..secret.len() - 4]);

@@ -194,7 +194,9 @@ async fn invalid_tokens_are_rejected() {
     add("header that is no JSON", access("{", &plain));
 
     let parts: Vec<&str> = good.split('.').collect();
-    let (head, body, signature) = (parts[0], parts[1], parts[2]);
+    let head = parts[0];
+    let body = parts[1];
+    let signature = parts[2];
     add("no signature", format!("{head}.{body}"));
     add("an empty signature", format!("{head}.{body}."));
     add("four parts", format!("{good}.{signature}"));
@@ -241,7 +243,8 @@ async fn invalid_tokens_are_rejected() {
 async fn ticket_and_admission_tokens_are_scoped() {
     let world = World::new();
     let sale = json!({"opensAt": "2026-11-20T09:00:00Z"});
-    let (here, there) = (world.showtime(sale.clone()).await, world.showtime(sale).await);
+    let here = world.showtime(sale.clone()).await;
+    let there = world.showtime(sale).await;
     let (_, ticket, admission) = world.admitted(&here).await;
     let (_, other, _) = world.admitted(&there).await;
     let seats = json!({"seats": ["Stalls-A-1"]});
@@ -299,7 +302,8 @@ async fn admission_token_is_limited_to_its_showtime() {
         let body = json!({"holdId": hold, "email": "ann@example.org"});
         world.post("/orders").token(token).key(&format!("{hold}-order")).json(body).send().await
     };
-    let (held, ordered) = (hold(&there, &access, "Stalls-A-1").await, hold(&there, &access, "Stalls-A-2").await);
+    let held = hold(&there, &access, "Stalls-A-1").await;
+    let ordered = hold(&there, &access, "Stalls-A-2").await;
     let bought = order(&ordered, &access).await.expect(StatusCode::CREATED);
     let bought = bought["orderId"].as_str().unwrap();
 
@@ -429,7 +433,8 @@ async fn a_guest_stays_the_same_through_a_retry_and_a_renewal() {
         joined["ticketId"].as_str().unwrap_or_else(|| panic!("{joined}")).to_owned()
     };
     let uuid = "6f1c2a9e-53d7-4b08-9a41-c07e5d3b82f6";
-    let (first, again) = (guest(uuid).await, guest(uuid).await);
+    let first = guest(uuid).await;
+    let again = guest(uuid).await;
     let place = ticket(&first).await;
     assert_eq!(ticket(&again).await, place);
     assert_ne!(ticket(&guest("1").await).await, ticket(&guest("1").await).await, "anybody could guess this key");
@@ -445,7 +450,8 @@ async fn a_guest_stays_the_same_through_a_retry_and_a_renewal() {
 async fn cached_token_is_rejected_after_expiry_or_key_removal() {
     let world = World::new();
     let path = format!("/showtimes/{}/queue/entries", world.showtime(json!({"opensAt": "2026-11-20T09:00:00Z"})).await);
-    let (short, long) = (access(&header().to_string(), &claims().to_string()), world.guest().await);
+    let short = access(&header().to_string(), &claims().to_string());
+    let long = world.guest().await;
     for token in [&short, &long] {
         world.post(&path).token(token).send().await.expect(StatusCode::CREATED);
     }

@@ -62,15 +62,19 @@ impl<'a> Browser<'a> {
 
     /// Sends a request, and follows redirects.
     pub async fn send(&mut self, method: &str, path: &str, body: String) -> &Page {
-        let (mut method, mut path, mut body) = (method.to_owned(), path.to_owned(), body);
+        let mut method = method.to_owned();
+        let mut path = path.to_owned();
+        let mut body = body;
         for _ in 0..5 {
             let answer = self.send_once(&method, &path, body).await;
             if answer.status != StatusCode::SEE_OTHER.as_u16() {
-                (self.path, self.page) = (path, answer);
+                self.path = path;
+                self.page = answer;
                 return &self.page;
             }
             path = answer.headers["location"].to_str().unwrap().to_owned();
-            (method, body) = ("GET".to_owned(), String::new());
+            method = "GET".to_owned();
+            body = String::new();
         }
         panic!("{path} leads in a circle");
     }

@@ -57,7 +57,8 @@ impl GuardedSite {
     }
 
     pub async fn rotate_secret(&self, body: Value) {
-        let (path, token) = (format!("/api/v1/rooms/{}/secret", self.id), self.world.organizer().await);
+        let path = format!("/api/v1/rooms/{}/secret", self.id);
+        let token = self.world.organizer().await;
         self.world.post(&path).token(&token).json(body).send().await.expect(StatusCode::OK);
     }
 }

@@ -128,7 +128,8 @@ impl RelayFixture {
 
     /// Creates a member with a second factor and a token for the organisation.
     pub async fn member(&self, email: &str, role: &str) -> Person {
-        let (person, world) = (self.person(email).await, &self.world);
+        let person = self.person(email).await;
+        let world = &self.world;
         world.ok(&world.organizer().await, "POST /invitations", json!({"email": email, "role": role})).await;
         world
             .ok(&person.token, "POST /account/memberships", json!({"token": self.link(email, "/invitations").await}))
@@ -148,7 +149,8 @@ impl RelayFixture {
 
     /// Creates an API key from `body`, adding a name and an expiry. Returns its id and secret.
     pub async fn api_key(&self, mut body: Value) -> (String, String) {
-        (body["name"], body["expiresAt"]) = ("Shop".into(), "2027-01-01T00:00:00Z".into());
+        body["name"] = "Shop".into();
+        body["expiresAt"] = "2027-01-01T00:00:00Z".into();
         let made = self.world.ok(&self.world.organizer().await, "POST /api-keys", body).await;
         (text(&made["keyId"]), text(&made["key"]))
     }

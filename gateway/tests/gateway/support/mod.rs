@@ -141,7 +141,9 @@ impl World {
     pub fn another_gateway_with(&self, config: GatewayConfig) -> Self {
         let gateway = Gateway::new(config, self.cluster.clone(), self.clock.clone(), self.ids.clone());
         let router = gateway.router();
-        let (cluster, clock, ids) = (self.cluster.clone(), self.clock.clone(), self.ids.clone());
+        let cluster = self.cluster.clone();
+        let clock = self.clock.clone();
+        let ids = self.ids.clone();
         Self { cluster, clock, ids, gateway, router }
     }
 
@@ -152,7 +154,9 @@ impl World {
 
     /// Another gateway to the same cluster, with a payment provider of its own.
     pub fn another_gateway_with_provider(&self, payments: Arc<dyn PaymentProvider>) -> Self {
-        let (cluster, clock, ids) = (self.cluster.clone(), self.clock.clone(), self.ids.clone());
+        let cluster = self.cluster.clone();
+        let clock = self.clock.clone();
+        let ids = self.ids.clone();
         let gateway = Gateway::with_payments(config(), cluster.clone(), clock.clone(), ids.clone(), payments);
         Self { router: gateway.router(), cluster, clock, ids, gateway }
     }
@@ -239,7 +243,8 @@ impl World {
         let query = ShardQuery::Order(order);
         let answer = cluster.query::<Shard>(order.group(), &query, Consistency::Linearizable, timeout).await.unwrap().0;
         let ShardAnswer::Order(Some(view)) = answer else { panic!("no order {order}") };
-        let (payment, outcome) = (PaymentId(payment), PaymentOutcome::Succeeded);
+        let payment = PaymentId(payment);
+        let outcome = PaymentOutcome::Succeeded;
         let command = ShardCommand::RecordPayment(RecordPayment { order, payment, outcome, amount: view.total });
         let envelope = Envelope { request: Some(RequestId(self.ids.draw())), command };
         cluster.propose::<Shard>(order.group(), &envelope, timeout).await.unwrap().0.result.unwrap();
@@ -390,7 +395,8 @@ impl Call<'_> {
 
     pub async fn send(self) -> TestResponse {
         let request = self.request.body(Body::from(self.body.clone())).unwrap();
-        let (method, path) = (request.method().clone(), request.uri().path().to_owned());
+        let method = request.method().clone();
+        let path = request.uri().path().to_owned();
         let target = (request.method().clone(), request.uri().clone());
         let (Ok(response), commands) = one_command::track(self.world.router.clone().oneshot(request)).await;
         if self.world.cluster.machines.lock().directory.level() == LEVEL_MAX {

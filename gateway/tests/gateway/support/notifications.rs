@@ -78,7 +78,9 @@ impl RelayFixture {
 
     /// Like [`Self::start_relay`], with an allowlist of private hosts.
     pub async fn start_relay_for(&mut self, settings: &str, hosts: PrivateHostAllowlist) {
-        let (cluster, clock, ids) = (self.world.calls(), self.world.clock.clone(), self.world.ids.clone());
+        let cluster = self.world.calls();
+        let clock = self.world.clock.clone();
+        let ids = self.world.ids.clone();
         let writer =
             Arc::new(Composer::new(Arc::new(CachedReader::new(cluster.clone(), clock.clone(), ids.clone())), SITE));
         let outlets = Settings::read(settings).unwrap().outlets(&writer, hosts, Some(self.mailbox.clone())).unwrap();
@@ -99,7 +101,8 @@ impl RelayFixture {
 
     /// Makes the showtime's group drop the events that its sinks have not read, and starts a relay.
     pub async fn restart_relay_after_lapse(&mut self) {
-        let (cluster, group) = (self.world.calls(), self.showtime.parse::<ShowtimeId>().unwrap().group());
+        let cluster = self.world.calls();
+        let group = self.showtime.parse::<ShowtimeId>().unwrap().group();
         self.world.cluster.audits.store(false, Ordering::SeqCst);
         // Each change of the limit is an event.
         for round in 0..1_100 {

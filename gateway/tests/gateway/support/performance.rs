@@ -15,7 +15,8 @@ pub struct Performance {
 impl Performance {
     /// On 24 December, with ten standing places.
     pub async fn open(world: World) -> Self {
-        let (mut it, mut venue) = (Self { world, body: Value::Null, sales: Vec::new() }, venue());
+        let mut it = Self { world, body: Value::Null, sales: Vec::new() };
+        let mut venue = venue();
         venue["areas"][0]["capacity"] = 10.into();
         it.body = json!({
             "eventId": it.ok("POST /events", json!({"title": "Hamlet"})).await["eventId"],
@@ -31,7 +32,8 @@ impl Performance {
     /// Sends `METHOD /path`, in which `~` stands for the path of the newest sale.
     pub async fn send(&self, route: &str, body: Value) -> TestResponse {
         let route = route.replace('~', &format!("/showtimes/{}", self.sales.last().map_or("", String::as_str)));
-        let ((method, path), token) = (route.split_once(' ').unwrap(), self.world.organizer().await);
+        let (method, path) = route.split_once(' ').unwrap();
+        let token = self.world.organizer().await;
         let key = vestibule_cluster::seams::IdSource::draw(&*self.world.ids).to_string();
         let call = self.world.plain(method, &format!("/api/v1{path}")).token(&token).key(&key);
         match body {

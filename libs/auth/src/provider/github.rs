@@ -28,7 +28,8 @@ struct Email {
 
 pub(super) async fn finish(provider: &Provider, grant: &[(&str, &str)], now_secs: u64) -> Result<Profile, Failure> {
     let secret = provider.client_secret(now_secs)?;
-    let (url, form) = (&provider.issuer, [grant, &provider.credentials(&secret)].concat());
+    let url = &provider.issuer;
+    let form = [grant, &provider.credentials(&secret)].concat();
     let token: Token = provider.fetch_json(&format!("{url}/login/oauth/access_token"), None, &form).await?;
     let api = if url == URL { "https://api.github.com".to_owned() } else { format!("{url}/api/v3") };
     let bearer = || Some(format!("Bearer {}", token.access_token));

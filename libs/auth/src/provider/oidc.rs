@@ -192,7 +192,8 @@ impl EmailClaim {
 /// Verifies a token's signature and returns its claims and the key. The key determines the algorithm, and the token's
 /// header must match.
 fn verify_signature<'a>(token: &str, keys: &'a [Value]) -> Option<(Value, &'a Value)> {
-    let (header, (message, signature)) = (jsonwebtoken::decode_header(token).ok()?, token.rsplit_once('.')?);
+    let header = jsonwebtoken::decode_header(token).ok()?;
+    let (message, signature) = token.rsplit_once('.')?;
     let has_signed = |key: &Value| {
         let usual =
             [("RSA", "RS256"), ("EC", "ES256"), ("OKP", "EdDSA")].into_iter().find(|(kind, _)| key["kty"] == *kind)?.1;
@@ -258,7 +259,8 @@ mod tests {
             }
         }
 
-        let (pair, text) = (Ed25519KeyPair::generate().unwrap(), |bytes: &[u8]| BASE64_URL_SAFE_NO_PAD.encode(bytes));
+        let pair = Ed25519KeyPair::generate().unwrap();
+        let text = |bytes: &[u8]| BASE64_URL_SAFE_NO_PAD.encode(bytes);
         let keys = [
             json!({"kty": "oct", "kid": "a", "alg": "HS256", "k": "AAAA"}),
             json!({"kty": "OKP", "crv": "Ed25519", "kid": "a", "x": text(pair.public_key().as_ref())}),

@@ -139,7 +139,9 @@ mod tests {
             let text = format!("[providers.id]\nissuer = '{issuer}'\nclient_id = 'us'\n{keys}");
             read(&text).err().map(|error| error.to_string())
         };
-        let (single, shared, plain) = ("https://id.example", "https://id.example/common/v2.0", "http://keycloak:8080");
+        let single = "https://id.example";
+        let shared = "https://id.example/common/v2.0";
+        let plain = "http://keycloak:8080";
         for (issuer, keys, expected) in [
             (single, "", "set either client_secret"),
             (single, "client_secret = 'hush'\nteam_id = 't'", "set either client_secret"),

@@ -65,7 +65,8 @@ fn email_with_many_tickets_stays_small() {
 #[test]
 fn turn_email_states_a_countdown_and_no_street_address() {
     let mut booking = sample_booking(Language::English);
-    (booking.show.zone, booking.show.location) = (Some("Europe/Berlin".to_owned()), "Quay 2, Hamburg".to_owned());
+    booking.show.zone = Some("Europe/Berlin".to_owned());
+    booking.show.location = "Quay 2, Hamburg".to_owned();
     let text = Email::sample(EmailKind::Turn, booking, None, String::new()).unwrap().text;
     assert!(text.contains("Start within 2 minutes (by 09:02 CET)") && !text.contains("Quay 2"), "{text}");
 }

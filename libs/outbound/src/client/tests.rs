@@ -33,7 +33,9 @@ async fn server(answer: impl Into<String>) -> Server {
         .unwrap();
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let url = format!("https://localhost:{}/hook", listener.local_addr().unwrap().port());
-    let (acceptor, answer, (came, requests)) = (TlsAcceptor::from(Arc::new(tls)), answer.into(), mpsc::channel(16));
+    let acceptor = TlsAcceptor::from(Arc::new(tls));
+    let answer = answer.into();
+    let (came, requests) = mpsc::channel(16);
     tokio::spawn(async move {
         let mut open = Vec::new();
         while let Ok((socket, _)) = listener.accept().await {
@@ -68,8 +70,8 @@ impl Server {
 async fn a_request_arrives_with_its_headers_and_its_body() {
     let mut server = server(ok(2)).await;
     let headers = HeaderMap::from_iter([(http::header::AUTHORIZATION, "Bearer 1".parse().unwrap())]);
-    let (client, address) =
-        (Outbound::with_roots(server.roots.clone(), is_public), Address::of_operator(&server.url).unwrap());
+    let client = Outbound::with_roots(server.roots.clone(), is_public);
+    let address = Address::of_operator(&server.url).unwrap();
     let answer = client.send(Method::POST, &address, headers, Bytes::from("{}")).await.unwrap();
     assert_eq!((answer.status, &answer.body[..]), (200, &b"aa"[..]));
     let request = server.requests.recv().await.unwrap();
@@ -115,8 +117,8 @@ async fn response_size_is_limited() {
 #[tokio::test]
 async fn unfinished_response_times_out() {
     let mut server = server("HTTP/1.1 200 OK\r\ncontent-length: 2\r\n\r\na").await;
-    let (client, address) =
-        (Outbound::with_roots(server.roots.clone(), is_public), Address::of_operator(&server.url).unwrap());
+    let client = Outbound::with_roots(server.roots.clone(), is_public);
+    let address = Address::of_operator(&server.url).unwrap();
     let began = tokio::time::Instant::now();
     let skip = async {
         server.requests.recv().await;
@@ -144,7 +146,8 @@ fn network(variables: &[(&str, &str)]) -> Result<Network, NetworkError> {
 async fn proxy(server: &Server, status: u16) -> (String, mpsc::Receiver<String>) {
     let port = server.url.parse::<http::Uri>().unwrap().port_u16().unwrap();
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
-    let (address, (came, requests)) = (listener.local_addr().unwrap().to_string(), mpsc::channel(16));
+    let address = listener.local_addr().unwrap().to_string();
+    let (came, requests) = mpsc::channel(16);
     tokio::spawn(async move {
         while let Ok((mut client, _)) = listener.accept().await {
             let mut request = vec![0; 4_096];
@@ -162,7 +165,8 @@ async fn proxy(server: &Server, status: u16) -> (String, mpsc::Receiver<String>)
 
 #[tokio::test]
 async fn variables_add_a_private_ca_and_a_proxy() {
-    let (server, ca_file) = (server(ok(2)).await, tempfile::NamedTempFile::new().unwrap());
+    let server = server(ok(2)).await;
+    let ca_file = tempfile::NamedTempFile::new().unwrap();
     std::fs::write(&ca_file, &server.pem).unwrap();
     let (address, mut requests) = proxy(&server, 200).await;
     let url = format!("http://ann:s%40fe@{address}/");

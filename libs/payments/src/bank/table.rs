@@ -44,12 +44,14 @@ impl Table {
             let name = Heading::new(cell).name;
             known.iter().any(|names| names.contains(&name.as_str()))
         };
-        let (mut most, mut best) = (1, None);
+        let mut most = 1;
+        let mut best = None;
         for delimiter in DELIMITERS {
             for (at, record) in records(text, delimiter).take(PREAMBLE_LEN_MAX + 1).enumerate() {
                 let count = record.cells().take(COLUMNS_MAX).filter(is_known).count();
                 if count > most {
-                    (most, best) = (count, Some((delimiter, at)));
+                    most = count;
+                    best = Some((delimiter, at));
                 }
             }
         }
@@ -60,7 +62,8 @@ impl Table {
     /// Parses a table whose header is unknown or missing. Its body starts at the first of the widest records that
     /// satisfy `is_data`, and the record above is the header if it is about as wide.
     pub(super) fn read_by_content(text: &str, is_data: impl Fn(&Record) -> bool) -> Result<Self, BadFile> {
-        let (mut widest, mut best) = (2, None);
+        let mut widest = 2;
+        let mut best = None;
         for delimiter in DELIMITERS {
             let head: Vec<_> = records(text, delimiter).take(PREAMBLE_LEN_MAX + 2).collect();
             for (at, record) in head.iter().enumerate() {
@@ -70,7 +73,8 @@ impl Table {
                     let header = at.checked_sub(1).filter(is_header);
                     // A wider record further down is a damaged row of the same table.
                     if best.is_none_or(|(other, _, _)| other != delimiter) || header.is_some() {
-                        (widest, best) = (width, Some((delimiter, header.unwrap_or(at), header.is_some())));
+                        widest = width;
+                        best = Some((delimiter, header.unwrap_or(at), header.is_some()));
                     }
                 }
             }

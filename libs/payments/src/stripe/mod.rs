@@ -106,7 +106,8 @@ fn is_accepted_email(email: &str) -> bool {
 }
 
 fn error_reason(body: &serde_json::Value) -> String {
-    let (message, code) = (body["error"]["message"].as_str().unwrap_or_default(), body["error"]["code"].as_str());
+    let message = body["error"]["message"].as_str().unwrap_or_default();
+    let code = body["error"]["code"].as_str();
     code.map_or_else(|| message.to_owned(), |code| format!("{code}: {message}"))
 }
 
@@ -124,7 +125,9 @@ impl Stripe {
         limits: Limits,
     ) -> Result<Self, http::Error> {
         let others = [("stripe-version", version), ("content-type", "application/x-www-form-urlencoded")];
-        let (headers, base, limiter) = (api_client::headers(key, &others)?, base.to_owned(), RateLimiter::new(limits));
+        let headers = api_client::headers(key, &others)?;
+        let base = base.to_owned();
+        let limiter = RateLimiter::new(limits);
         let wire = ApiClient { transport, base, headers, limiter, reason: error_reason };
         Ok(Self { api: wire, secrets, is_test: is_test_key(key), has_managed_payments: version >= VERSION })
     }
@@ -137,7 +140,8 @@ impl Stripe {
         if begin.token.is_some() {
             return Err(ProviderError::UnknownCard);
         }
-        let (order, payment) = (begin.order.to_string(), begin.payment.to_string());
+        let order = begin.order.to_string();
+        let payment = begin.payment.to_string();
         let mut body = form(&[
             ("mode", "payment"),
             ("success_url", &begin.return_url),
@@ -230,7 +234,8 @@ impl RefundOrDispute {
     }
 
     fn into_refund(self) -> Result<Return, ProviderError> {
-        let (ours, state) = (self.own_id(), self.refund_state());
+        let ours = self.own_id();
+        let state = self.refund_state();
         let amount = amounts::from_stripe(self.amount, &self.currency)?;
         Ok(Return { reference: self.id, cause: ours.map_or(Cause::Outside, Cause::Refund), amount, state })
     }

@@ -49,7 +49,8 @@ impl Stripe {
         read: fn(&Value) -> Result<Option<T>, ProviderError>,
     ) -> Result<Vec<T>, ProviderError> {
         let filter = form(&[("created[gte]", &(since.0 / 1_000).to_string())]);
-        let (mut all, mut after) = (Vec::new(), String::new());
+        let mut all = Vec::new();
+        let mut after = String::new();
         for _ in 0..LIST_LEN_MAX / page_len as usize {
             let path = format!("/v1/{what}?{filter}&limit={page_len}{after}");
             let page: Page = self.api.request(Call::get(what, path)).await?;

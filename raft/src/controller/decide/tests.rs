@@ -162,7 +162,8 @@ fn reassigned_group_forms_once_all_nodes_have_its_placement() {
         view(&states, vec![directory, unformed(version)])
     };
     let form = |placement| Step::Form { group: GroupId(1), on: 3, voters: wanted.clone(), placement };
-    let (mut first, mut second) = (of(1), of(2));
+    let mut first = of(1);
+    let mut second = of(2);
     assert_eq!((steps(&first), steps(&second)), (vec![form(1)], vec![form(2)]));
     for view in [&mut first, &mut second] {
         // Node 2 may still execute an earlier request to form the group.
@@ -294,7 +295,8 @@ fn full_disk_gets_no_new_replicas() {
     directory.leader_view.as_mut().expect("the group has a leader").learners.insert(4);
     let fill = |view: &mut View, node| {
         let seen = view.nodes.get_mut(&node).expect("the node exists");
-        (seen.is_disk_full, seen.is_healthy) = (true, false);
+        seen.is_disk_full = true;
+        seen.is_healthy = false;
     };
 
     // Groups without a placement.
@@ -332,7 +334,8 @@ fn a_full_node_does_not_block_changes_of_other_nodes() {
     assert_eq!(steps(&mixed), [swap]);
     let led =
         mixed.groups.get_mut(&GroupId(0)).and_then(|group| group.leader_view.as_mut()).expect("the group has a leader");
-    (led.voters, led.learners) = (nodes([1, 2, 5]), nodes([3]));
+    led.voters = nodes([1, 2, 5]);
+    led.learners = nodes([3]);
     assert_eq!(decide(&mixed, true).obstacles, ["g0 waits for room on the disk of node 4"]);
 }
 
@@ -430,7 +433,8 @@ fn level_is_raised_directory_first_once_all_support_it() {
             .get_mut(&GroupId(group))
             .and_then(|group| group.leader_view.as_mut())
             .expect("the group has a leader");
-        (led.level, led.has_history) = (level, has_history);
+        led.level = level;
+        led.has_history = has_history;
     };
     set(0, 2, true);
     set(1, 2, false);

@@ -49,18 +49,19 @@ impl<F: Read + Write + Seek> Archive<F> {
     pub fn add(&mut self, object: impl Read) -> io::Result<Timestamp> {
         let object = self.decode(object).map_err(|error| io::Error::new(io::ErrorKind::InvalidData, error))?;
         for chunk in &object.chunks {
-            let (segments, watermark) =
-                (self.groups.entry(GroupId(chunk.group)).or_default(), Timestamp(chunk.watermark));
+            let segments = self.groups.entry(GroupId(chunk.group)).or_default();
+            let watermark = Timestamp(chunk.watermark);
             if let Some(last) =
                 segments.last_mut().filter(|it| chunk.entries.is_empty() && it.next_index == chunk.next_index)
             {
                 last.watermark = last.watermark.max(watermark);
                 continue;
             }
-            let (offset, bytes) = (self.scratch.seek(SeekFrom::End(0))?, chunk.encode_to_vec());
+            let offset = self.scratch.seek(SeekFrom::End(0))?;
+            let bytes = chunk.encode_to_vec();
             self.scratch.write_all(&bytes)?;
-            let (first_index, next_index) =
-                (chunk.next_index.saturating_sub(chunk.entries.len() as u64), chunk.next_index);
+            let first_index = chunk.next_index.saturating_sub(chunk.entries.len() as u64);
+            let next_index = chunk.next_index;
             segments.push(Segment {
                 first_index,
                 next_index,
@@ -74,7 +75,8 @@ impl<F: Read + Write + Seek> Archive<F> {
     }
 
     fn decode(&self, mut object: impl Read) -> io::Result<ArchiveObject> {
-        let (mut magic, mut bytes) = ([0; MAGIC.len()], Vec::new());
+        let mut magic = [0; MAGIC.len()];
+        let mut bytes = Vec::new();
         object.read_exact(&mut magic)?;
         if magic != MAGIC {
             return Err(io::Error::other("it is not an archive object in a format that this version knows"));

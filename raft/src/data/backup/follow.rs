@@ -64,8 +64,8 @@ impl Shipper {
     /// Waits for the cluster, and continues from the pin that its nodes have for this destination, if any. Fails if the nodes
     /// refuse the caller.
     pub async fn connect(cluster: Arc<GrpcCluster>, destination: &str) -> Result<Self, String> {
-        let (mut reader, mut warn_at) =
-            (LogReader::new(cluster, crc32c::crc32c(destination.as_bytes())), Instant::now());
+        let mut reader = LogReader::new(cluster, crc32c::crc32c(destination.as_bytes()));
+        let mut warn_at = Instant::now();
         loop {
             let poll = reader.poll(None).await;
             let answers = || poll.nodes.values().map(|(_, answer)| answer);
@@ -79,7 +79,8 @@ impl Shipper {
                 let mut pin = known.unwrap_or_default();
                 if pin.backup_at == 0 {
                     let next_index = |group| poll.replicas.get(&group).map_or(0, |it| it.unapplied_index());
-                    (pin.history, pin.next_indexes) = (first.history, (0..=first.groups).map(next_index).collect());
+                    pin.history = first.history;
+                    pin.next_indexes = (0..=first.groups).map(next_index).collect();
                 }
                 let groups = vec![
                     GroupProgress { watermark: pin.watermark, ..GroupProgress::default() };
@@ -118,12 +119,15 @@ impl Shipper {
 
     /// Makes the shipper begin with a full backup, because the store has lost the last one.
     pub fn forget_backup(&mut self) {
-        (self.pin.backup_at, self.pin.watermark) = (0, 0);
+        self.pin.backup_at = 0;
+        self.pin.watermark = 0;
     }
 
     /// Ships until `stop` completes, and then stores what is left. Retries every failure.
     pub async fn run(mut self, store: &impl ArchiveStore, backup_interval: Duration, stop: impl Future<Output = ()>) {
-        let (mut stop, mut backup, mut retry_at) = (pin!(stop.fuse()), pin!(Fuse::terminated()), Instant::now());
+        let mut stop = pin!(stop.fuse());
+        let mut backup = pin!(Fuse::terminated());
+        let mut retry_at = Instant::now();
         while !stop.is_terminated() {
             let mut finished = None;
             {
@@ -148,7 +152,8 @@ impl Shipper {
             let age = Duration::from_millis(self.polled_at.saturating_sub(self.pin.backup_at));
             let is_due = self.stored_at > 0 && (self.pin.backup_at == 0 || age >= backup_interval);
             if is_due && backup.is_terminated() && Instant::now() >= retry_at {
-                let (gaps, begun_at) = (self.gaps, self.polled_at);
+                let gaps = self.gaps;
+                let begun_at = self.polled_at;
                 backup.set(store.back_up().map(move |result| (result, gaps, begun_at)).fuse());
             }
         }
@@ -191,10 +196,12 @@ impl Shipper {
 
         let mut groups = self.groups.clone();
         for (chunk, progress) in chunks.iter_mut().zip(&mut groups) {
-            let (earlier, latest) = (progress.awaited.take(), bounds.get(&chunk.group).map(|bound| (*bound, now)));
+            let earlier = progress.awaited.take();
+            let latest = bounds.get(&chunk.group).map(|bound| (*bound, now));
             for (bound, at) in earlier.into_iter().chain(latest) {
                 if chunk.next_index >= bound {
-                    (progress.watermark, progress.awaited) = (at, None);
+                    progress.watermark = at;
+                    progress.awaited = None;
                 } else if progress.awaited.is_none_or(|(awaited, _)| bound <= awaited) {
                     progress.awaited = Some((bound, at));
                 }
@@ -213,9 +220,12 @@ impl Shipper {
             .any(|(old, new)| old.watermark <= self.entries_at && old.watermark != new.watermark);
         if is_news || self.entries_at == now || now.abs_diff(self.stored_at) >= IDLE_INTERVAL_MS {
             let mut object = ArchiveObject::default();
-            (object.history, object.polled_at, object.chunks) = (self.pin.history, now, chunks);
+            object.history = self.pin.history;
+            object.polled_at = now;
+            object.chunks = chunks;
             put_hedged(store, &object).await?;
-            (self.stored_at, self.pin.next_indexes) = (now, object.chunks.iter().map(|it| it.next_index).collect());
+            self.stored_at = now;
+            self.pin.next_indexes = object.chunks.iter().map(|it| it.next_index).collect();
         }
         self.groups = groups;
         if self.pin.backup_at > 0 {
@@ -232,9 +242,11 @@ impl Shipper {
         let mut ranges = BTreeMap::<_, Vec<_>>::new();
         for ((progress, next_index), group) in self.groups.iter_mut().zip(&mut self.pin.next_indexes).zip(0..) {
             let Some(replicas) = poll.replicas.get(&group) else { continue };
-            let (source, mut range) = (self.reader.source(replicas, *next_index), LogRange::default());
-            (range.group, range.first_index, range.wanted_index) =
-                (group, *next_index, bounds.get(&group).copied().unwrap_or(0));
+            let source = self.reader.source(replicas, *next_index);
+            let mut range = LogRange::default();
+            range.group = group;
+            range.first_index = *next_index;
+            range.wanted_index = bounds.get(&group).copied().unwrap_or(0);
             progress.missing_polls =
                 if source.is_none() && bounds.contains_key(&group) { progress.missing_polls + 1 } else { 0 };
             if let Some(node) = source.filter(|_| replicas.unapplied_index().max(range.wanted_index) > *next_index) {
@@ -245,7 +257,9 @@ impl Shipper {
                     group,
                     "entries were purged before they were archived: a full backup follows"
                 );
-                (*next_index, self.pin.backup_at, self.gaps) = (replicas.unapplied_index(), 0, self.gaps + 1);
+                *next_index = replicas.unapplied_index();
+                self.pin.backup_at = 0;
+                self.gaps = self.gaps + 1;
             }
         }
         let (read, shards) = self.reader.read(poll, &self.pin, ranges).await;
@@ -253,7 +267,8 @@ impl Shipper {
         let mut read: BTreeMap<u32, LogChunk> = read.into_iter().map(|chunk| (chunk.group, chunk)).collect();
         let chunk = |(next_index, group): (&u64, u32)| {
             let mut empty = LogChunk::default();
-            (empty.group, empty.next_index) = (group, *next_index);
+            empty.group = group;
+            empty.next_index = *next_index;
             read.remove(&group).unwrap_or(empty)
         };
         self.pin.next_indexes.iter().zip(0..).map(chunk).collect()

@@ -196,7 +196,8 @@ impl<W: Write> BackupWriter<W> {
 
     /// Starts the next group.
     pub fn begin_group(&mut self, head: &GroupHead) -> io::Result<()> {
-        (self.state.group_rows, self.state.group_digest) = (0, RowDigest::default());
+        self.state.group_rows = 0;
+        self.state.group_digest = RowDigest::default();
         let last = head.last.map(|last| (last.term, last.node, last.index));
         let stored = StoredGroup { group: head.group.0, last };
         self.write_frame(FrameKind::Group, &codec::encode(&stored))
@@ -341,7 +342,8 @@ impl<R: Read> BackupReader<R> {
                 if stored.group != group {
                     return Err(frame.damaged(format!("found {} instead", GroupId(stored.group))));
                 }
-                (self.state.group_rows, self.state.group_digest) = (0, RowDigest::default());
+                self.state.group_rows = 0;
+                self.state.group_digest = RowDigest::default();
                 self.expected = ExpectedPart::Rows(group);
                 let last = stored.last.map(|(term, node, index)| LogPosition { term, node, index });
                 Ok(Some(Part::Group(GroupHead { group: GroupId(group), last })))
@@ -359,7 +361,8 @@ impl<R: Read> BackupReader<R> {
                 let digest = std::mem::take(&mut self.state.group_digest).finish();
                 let found = GroupEnd { row_count: self.state.group_rows, digest };
                 if found != end {
-                    let (found, written) = (found.row_count, end.row_count);
+                    let found = found.row_count;
+                    let written = end.row_count;
                     return Err(
                         frame.damaged(format!("its {found} rows do not match the {written} rows that were written"))
                     );
@@ -462,7 +465,8 @@ fn decode_rows(mut bytes: &[u8]) -> Option<Vec<Row>> {
     }
     let mut rows = Vec::new();
     while !bytes.is_empty() {
-        let (key, value) = (take(&mut bytes)?.to_vec(), take(&mut bytes)?.to_vec());
+        let key = take(&mut bytes)?.to_vec();
+        let value = take(&mut bytes)?.to_vec();
         rows.push(Row { key, value });
     }
     Some(rows)

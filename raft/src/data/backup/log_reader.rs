@@ -51,7 +51,8 @@ impl Replicas {
     /// entry. `None` without a majority, or without both during joint consensus.
     pub(super) fn acknowledged_bound(&self) -> Option<u64> {
         let memberships = self.0.values().filter_map(|it| membership_from_proto(&it.membership).ok());
-        let (newest, mut bound) = (memberships.max_by_key(|it| *it.log_id())?, None);
+        let newest = memberships.max_by_key(|it| *it.log_id())?;
+        let mut bound = None;
         for voters in newest.membership().get_joint_config() {
             let mut ends: Vec<u64> = voters.iter().filter_map(|node| self.0.get(node)?.next_index).collect();
             // The majority with the shortest logs leaves out a deposed leader's entries, which may never be committed.
@@ -75,7 +76,9 @@ impl LogReader {
         limit: Duration,
     ) -> Result<ReadLogResponse, Status> {
         let mut request = ReadLogRequest::default();
-        (request.archive, request.pin, request.ranges) = (self.archive, pin.cloned(), ranges);
+        request.archive = self.archive;
+        request.pin = pin.cloned();
+        request.ranges = ranges;
         let mut client = LogServiceClient::new(channel.clone()).max_decoding_message_size(MESSAGE_LEN_MAX);
         let answer = timeout(self.cluster.scale_timeout(limit), client.read_log(with_level(request))).await;
         match answer.map_err(|_| Status::deadline_exceeded("the node gave no answer in time"))??.into_inner() {
@@ -91,12 +94,15 @@ impl LogReader {
 
     /// Asks all nodes for their positions, and renews the pin.
     pub(super) async fn poll(&mut self, pin: Option<&LogPin>) -> Poll {
-        let (mut known, connector) = (std::mem::take(&mut self.channels), self.cluster.connector());
+        let mut known = std::mem::take(&mut self.channels);
+        let connector = self.cluster.connector();
         for address in self.cluster.seeds() {
             let channel = known.remove(&address).or_else(|| connector.channel(&address).ok());
             self.channels.extend(channel.map(|channel| (address, channel)));
         }
-        let (begun, mut poll, mut times) = (Instant::now(), Poll::default(), Vec::new());
+        let begun = Instant::now();
+        let mut poll = Poll::default();
+        let mut times = Vec::new();
         let calls = self
             .channels
             .values()
@@ -137,7 +143,8 @@ impl LogReader {
             let limit = READ_TIMEOUT * (1 << self.failures.get(&node).map_or(0, |count| 4.min(*count)));
             (node, self.call(&poll.nodes[&node].0, Some(pin), ranges, limit).await)
         });
-        let (mut chunks, mut groups) = (Vec::new(), 0);
+        let mut chunks = Vec::new();
+        let mut groups = 0;
         for (node, answer) in join_all(calls).await {
             if let Ok(answer) = answer {
                 self.failures.remove(&node);
@@ -162,7 +169,8 @@ mod tests {
         let membership = membership_to_proto(&StoredMembership::new(None, Membership::new_with_defaults(voters, [])));
         let replica = |&(node, end): &(NodeId, u64)| {
             let mut log = ReplicaLog::default();
-            (log.next_index, log.membership) = (Some(end), membership.clone());
+            log.next_index = Some(end);
+            log.membership = membership.clone();
             (node, log)
         };
         Replicas(ends.iter().map(replica).collect()).acknowledged_bound()

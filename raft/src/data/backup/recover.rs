@@ -81,7 +81,8 @@ impl Survivor {
 
     /// Recovers a group by applying its whole log. `None` if the node does not host the group.
     pub async fn recover(&self, group: GroupId) -> io::Result<Option<Recovered>> {
-        let (state, log) = (GroupState::open(group, &self.checkpoints).await?, self.wal.group(group));
+        let state = GroupState::open(group, &self.checkpoints).await?;
+        let log = self.wal.group(group);
         let applied = || state.applied().0.as_ref().map(to_position);
         let saved = applied();
         let has_gap = log.purged().is_some_and(|purged| state.progress().next_index <= purged.index);

@@ -127,7 +127,8 @@ impl<F: Read + Write + Seek> Archive<F> {
 
     /// The segments to apply to each group, and how complete that makes them.
     fn plan(&self, base: &Verified, target: ReplayTarget<'_>) -> (Vec<Vec<Segment>>, Replayed) {
-        let (mut plan, mut incomplete) = (Vec::new(), Vec::new());
+        let mut plan = Vec::new();
+        let mut incomplete = Vec::new();
         let newest = self.watermark().max(base.head.begun_at);
         let mut end = if let ReplayTarget::Time(until) = target { cut(GroupId::DIRECTORY, until) } else { newest };
         for group in (0..=base.head.groups.max(self.last_group())).map(GroupId) {
@@ -180,7 +181,8 @@ impl<F: Read + Write + Seek> Archive<F> {
             let chunk = self.read(segment)?;
             for entry in chunk.entries {
                 let entry = entry_from_proto(entry).map_err(io::Error::other)?;
-                let (index, wanted) = (entry.log_id.index, state.progress().next_index);
+                let index = entry.log_id.index;
+                let wanted = state.progress().next_index;
                 if index > wanted {
                     return Err(unsound(format!("entry {wanted} is missing")));
                 } else if !target.includes(group, &entry) {

@@ -43,7 +43,8 @@ impl GroupCommands {
     ) -> Result<Option<Refusal>, v1::Failure> {
         let Self { group, level, is_leader, .. } = self;
         if command.len() > node.command_len_max {
-            let (len, len_max) = (command.len(), node.command_len_max);
+            let len = command.len();
+            let len_max = node.command_len_max;
             let detail = format!("the command has {len} bytes, and the log takes {len_max} at most");
             return Err(failure(Kind::TooLarge, detail));
         }
@@ -125,11 +126,14 @@ pub(super) fn record_result(
     proposed: CommandResult,
 ) -> RequestResult {
     let outcome = proposed.as_ref().map(|(reply, _)| &reply.result).map_err(v1::Failure::kind);
-    let (result, group) = (node.instruments.record_proposal(outcome), info.group);
+    let result = node.instruments.record_proposal(outcome);
+    let group = info.group;
     span.set_text("vestibule.result", result);
     match proposed {
         Ok((reply, at)) => {
-            let (term, index, replayed) = (at.leader_id.term, at.index, reply.replayed);
+            let term = at.leader_id.term;
+            let index = at.index;
+            let replayed = reply.replayed;
             span.set_number("vestibule.raft.term", term);
             span.set_number("vestibule.raft.index", index);
             tracing::debug!(request = info.request_id(), %group, result, term, index, replayed, "a command was applied");

@@ -167,7 +167,8 @@ impl Session {
     }
 
     fn accept(&mut self, requests: Vec<v1::Request>) {
-        let (now, mut by_group) = (Instant::now(), BTreeMap::new());
+        let now = Instant::now();
+        let mut by_group = BTreeMap::new();
         for mut request in requests {
             let is_full = self.len() >= SESSION_LEN_MAX || self.bytes >= SESSION_BYTES_MAX;
             let len = request.encoded_len();
@@ -262,7 +263,8 @@ impl Session {
         let Some(request) = to_forward.filter(|_| is_elsewhere()) else {
             return self.respond(len, info.into_response(result));
         };
-        let (node, sender) = (Arc::clone(&self.node), self.caller.as_sender());
+        let node = Arc::clone(&self.node);
+        let sender = self.caller.as_sender();
         let forwarded = async move {
             let id = request.id;
             if let Ok(group) = node.groups.get(info.group)

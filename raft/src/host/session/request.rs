@@ -72,7 +72,8 @@ impl RequestInfo {
         let (body, position) = match result {
             Ok((answer, position)) => (v1::response::Body::Answer(answer.into()), Some(position)),
             Err(failure) => {
-                let (kind, reason) = (failure.kind().as_str_name(), &failure.detail);
+                let kind = failure.kind().as_str_name();
+                let reason = &failure.detail;
                 tracing::debug!(request = self.request_id(), group = self.group.0, kind, reason, "a request failed");
                 (v1::response::Body::Failure(failure), None)
             }

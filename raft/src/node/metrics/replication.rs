@@ -27,7 +27,8 @@ pub(super) fn blocked_by_disks(sources: &MetricSources) -> Option<String> {
 }
 
 pub(super) fn encode(sources: &MetricSources, scrape: &mut Scrape<'_>) -> fmt::Result {
-    let (own, health) = (sources.peers.roster().own_id(), sources.peers.health.reports());
+    let own = sources.peers.roster().own_id();
+    let health = sources.peers.health.reports();
     let count_up =
         |voters: &[NodeId]| voters.iter().filter(|&&node| sources.is_up(node) && !health.is_disk_hung(node)).count();
 

@@ -101,7 +101,10 @@ pub(super) async fn track(sources: &MetricSources, metrics: &SalesMetrics) {
     let mut readers = BTreeMap::<GroupId, ShardReader>::new();
     loop {
         let mut former = std::mem::take(&mut readers);
-        let (mut waiting, mut admitted, mut oldest_ms, mut by_group) = (0, 0, 0, Vec::new());
+        let mut waiting = 0;
+        let mut admitted = 0;
+        let mut oldest_ms = 0;
+        let mut by_group = Vec::new();
         let shards = sources.groups.all().into_iter().filter(|group| group.id != GroupId::DIRECTORY);
         let shards: Vec<_> = shards
             .map(|group| (group.state.clone(), group.is_leader(), group.has_leader(sources.leader_timeout)))
@@ -114,7 +117,8 @@ pub(super) async fn track(sources: &MetricSources, metrics: &SalesMetrics) {
             by_group.extend((queues.waiting > 0).then(|| (state.group().0, queues.waiting)));
             // A leader that has lost its quorum may have been replaced.
             if is_leader && is_confirmed {
-                (waiting, admitted) = (waiting + queues.waiting, admitted + queues.admitted);
+                waiting = waiting + queues.waiting;
+                admitted = admitted + queues.admitted;
                 let begun_at = reader.oldest_open_payment(&state).await;
                 oldest_ms = oldest_ms.max(begun_at.map_or(0, |at| now.0.saturating_sub(at.0)));
             }
@@ -205,7 +209,8 @@ impl ShardReader {
             // This is the estimate that organisers see: it includes some buyers who left before their turn.
             let waiting = view.joined.saturating_sub(view.cursor.max(report.queue.left));
             let waiting = if view.state == QueueState::Closed { 0 } else { waiting };
-            (totals.waiting, totals.admitted) = (totals.waiting + waiting, totals.admitted + view.active);
+            totals.waiting = totals.waiting + waiting;
+            totals.admitted = totals.admitted + view.active;
             waiting + view.active > 0
         });
         totals
@@ -215,7 +220,8 @@ impl ShardReader {
     async fn oldest_open_payment(&mut self, state: &GroupState) -> Option<Timestamp> {
         let next_index = state.progress().next_index;
         if self.oldest_payment.0 != next_index {
-            let (mut after, mut oldest) = (None, None);
+            let mut after = None;
+            let mut oldest = None;
             for _ in 0..PAYMENT_PAGES_MAX {
                 let page = query(state, &ShardQuery::PaymentsUnderWay { after, limit: PAYMENT_PAGE_LEN });
                 let Some(ShardAnswer::PaymentsUnderWay(page)) = page else { break };

@@ -140,7 +140,8 @@ impl TestCluster {
         let delay = self.delays.entry(id).or_default().clone();
         let room = self.free_space.entry(id).or_insert_with(|| Arc::new(AtomicU64::new(u64::MAX))).clone();
         let memory = self.memories.entry(id).or_default().clone();
-        let (directory, clock) = (self.directory_of(id), Arc::new(clock));
+        let directory = self.directory_of(id);
+        let clock = Arc::new(clock);
         let version = Version { level: self.level, ..Version::default() };
         let machine = (delay, room, memory, version);
         let running = start(&directory, config, self.tune, listener, clock, machine).await;
@@ -251,7 +252,8 @@ pub(crate) async fn start(
     };
     let incoming = TcpListenerStream::new(listener);
     let mut options = vestibule_raft::node::NodeOptions::default();
-    (options.meter, options.version) = (Arc::new(memory), version);
+    options.meter = Arc::new(memory);
+    options.version = version;
     let node = Node::start_with(options, config, seams, incoming).await;
     let node = node.expect("the node starts");
     RunningNode { node, is_disk_dead, _data: data }

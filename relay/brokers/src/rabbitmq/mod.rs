@@ -63,7 +63,8 @@ impl Client for Rabbitmq {
     type Link = Link;
 
     async fn connect(&self) -> Result<Link, Failure> {
-        let ((link, requests), (reply, opened)) = (mpsc::channel(1), oneshot::channel());
+        let (link, requests) = mpsc::channel(1);
+        let (reply, opened) = oneshot::channel();
         tokio::spawn(serve(self.0.clone(), reply, requests));
         opened.await.map_err(|_| Failure::closed())??;
         Ok(Link(link))

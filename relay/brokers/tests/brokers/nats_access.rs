@@ -16,7 +16,8 @@ const LOGGED_IN: &str = "no stream takes the subject";
 
 /// Starts a server with this further configuration, and returns it with its port.
 async fn start(directory: &TempDir, config: &str) -> Option<(Process, u16)> {
-    let (program, port) = (find_program("nats-server", "Debian's package has the same name")?, free_port());
+    let program = find_program("nats-server", "Debian's package has the same name")?;
+    let port = free_port();
     let path = directory.path().join(format!("{port}.conf"));
     std::fs::write(&path, format!("listen: 127.0.0.1:{port}\n{config}\n")).unwrap();
     let mut process = Process::spawn(Command::new(program).arg("--config").arg(&path), &path.with_extension("log"));
@@ -37,7 +38,9 @@ fn jwt(issuer: &KeyPair, subject: &KeyPair, nats: Value) -> String {
 
 #[tokio::test]
 async fn credentials_file_logs_in_to_operator_mode() {
-    let (operator, account, user) = (KeyPair::new_operator(), KeyPair::new_account(), KeyPair::new_user());
+    let operator = KeyPair::new_operator();
+    let account = KeyPair::new_account();
+    let user = KeyPair::new_user();
     let limits = json!({"subs": -1, "conn": -1, "data": -1, "payload": -1});
     let config = format!(
         "operator: {:?}\nresolver: MEMORY\nresolver_preload {{ {}: {:?} }}",
@@ -61,7 +64,8 @@ async fn credentials_file_logs_in_to_operator_mode() {
 
 #[tokio::test]
 async fn nkey_logs_in() {
-    let (directory, user) = (TempDir::new().unwrap(), KeyPair::new_user());
+    let directory = TempDir::new().unwrap();
+    let user = KeyPair::new_user();
     let config = format!("authorization {{ users: [{{ nkey: {} }}] }}", user.public_key());
     let Some((_server, port)) = start(&directory, &config).await else { return };
     let with_key = |key: &KeyPair| format!("{}nkey = '{}'", table(port), key.seed().unwrap());
@@ -85,7 +89,8 @@ async fn client_certificate_logs_in() {
 
 #[tokio::test]
 async fn listed_and_announced_servers_replace_a_lost_one() {
-    let (directory, route) = (TempDir::new().unwrap(), free_port());
+    let directory = TempDir::new().unwrap();
+    let route = free_port();
     let config = format!("cluster {{ name: c, listen: 127.0.0.1:{route} }}");
     let Some((first, port)) = start(&directory, &config).await else { return };
     let config =
@@ -98,7 +103,8 @@ async fn listed_and_announced_servers_replace_a_lost_one() {
     })
     .await;
 
-    let (learning, some) = (broker(&table(port)), messages("21", 0..1));
+    let learning = broker(&table(port));
+    let some = messages("21", 0..1);
     assert!(learning.publish(&some).await.unwrap_err().why.contains(LOGGED_IN));
     drop(first);
     let why = learning.publish(&some).await.unwrap_err().why;

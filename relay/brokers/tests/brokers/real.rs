@@ -81,7 +81,8 @@ async fn rabbitmq() {
     assert_refused(&format!("{table}virtual_host = 'other'"), "vhost other not found").await;
 
     // Calls are dropped at every stage of connecting and publishing.
-    let (hasty, some) = (broker(&table), messages("hasty", 0..2));
+    let hasty = broker(&table);
+    let some = messages("hasty", 0..2);
     for wait_ms in 0..20 {
         let _ = tokio::time::timeout(Duration::from_millis(wait_ms), hasty.publish(&some)).await;
     }

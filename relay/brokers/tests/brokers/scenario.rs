@@ -89,7 +89,8 @@ async fn publish_all(broker: &Broker, mut messages: &[Message]) -> Result<(), Un
 
 /// Asserts that the broker holds exactly these messages for their key, with first arrivals in order.
 fn assert_arrived(held: &[Vec<u8>], sent: &[Message]) {
-    let (prefix, mut seen) = (format!("{}/", sent[0].key), BTreeSet::new());
+    let prefix = format!("{}/", sent[0].key);
+    let mut seen = BTreeSet::new();
     let firsts = held.iter().filter(|body| body.starts_with(prefix.as_bytes()) && seen.insert(*body));
     assert!(firsts.eq(sent.iter().map(|message| &message.body)), "{prefix} is incomplete or out of order");
 }

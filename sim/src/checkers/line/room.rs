@@ -55,7 +55,8 @@ impl Ticket {
     /// Records that the buyer has a hold.
     pub(super) fn record_hold(&mut self, at: Timestamp) {
         self.heard.latest = self.heard.latest.map(|latest| latest.max(at));
-        (self.heard.may_be_gone, self.heard.is_gone) = (false, false);
+        self.heard.may_be_gone = false;
+        self.heard.is_gone = false;
     }
 }
 
@@ -92,7 +93,8 @@ impl QueueModel {
             self.tickets.iter().zip(1..).filter(|(ticket, _)| is_inside(ticket.state))
         {
             let has_seats = holders.contains(&TicketNumber(number));
-            let (is_there, may_be_there) = (has_seats || !received.may_be_gone, has_seats || !received.is_gone);
+            let is_there = has_seats || !received.may_be_gone;
+            let may_be_there = has_seats || !received.is_gone;
             room.taken_min += u64::from(is_there);
             room.taken_max += u64::from(may_be_there);
             room.empty_min += u64::from(is_there && !has_seats);
@@ -103,7 +105,8 @@ impl QueueModel {
 
     /// After a call, checks that the concurrency limit holds and that every called buyer can find a seat.
     pub(super) fn check_capacity(&self, free: Option<u64>, holders: &BTreeSet<TicketNumber>) -> Result<(), String> {
-        let (room, max) = (self.room(holders), u64::from(self.sale.admission.active_max));
+        let room = self.room(holders);
+        let max = u64::from(self.sale.admission.active_max);
         if room.taken_min > max {
             return Err(format!("{} buyers are active, but the concurrency limit is {max}", room.taken_min));
         }
@@ -123,7 +126,8 @@ impl QueueModel {
         free: Option<u64>,
         holders: &BTreeSet<TicketNumber>,
     ) -> Result<(), String> {
-        let (room, max) = (self.room(holders), u64::from(self.sale.admission.active_max));
+        let room = self.room(holders);
+        let max = u64::from(self.sale.admission.active_max);
         let waiting = self.tickets.iter().filter(|ticket| ticket.state == TicketState::Waiting).count();
         let has_room = room.taken_max < max && free.is_none_or(|free| room.empty_max < free);
         if self.state != QueueState::Open || waiting == 0 || !has_room {
@@ -154,7 +158,8 @@ mod tests {
     };
 
     fn admission(active_max: u32) -> Admission {
-        let (claim_ttl, session_ttl) = (Millis(20_000), Millis(600_000));
+        let claim_ttl = Millis(20_000);
+        let session_ttl = Millis(600_000);
         Admission { rate_per_minute: 6_000, active_max, claim_ttl, session_ttl }
     }
 
@@ -190,7 +195,8 @@ mod tests {
         let showtime = stage.showtime();
         let mut observations = vec![stage.join(1), stage.claim(1, 1)];
         for (area, quantity) in [(0, 12), (1, 6)] {
-            let (ticket, choice) = (Some(TicketNumber(1)), SeatChoice::Area { area: AreaId(area), quantity });
+            let ticket = Some(TicketNumber(1));
+            let choice = SeatChoice::Area { area: AreaId(area), quantity };
             let hold = HoldSeats { showtime, user: UserId(1), ticket, channel: None, choice };
             observations.push(stage.run(ShardCommand::HoldSeats(hold)));
         }

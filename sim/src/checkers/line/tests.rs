@@ -42,7 +42,8 @@ fn detects_invalid_queue_events() {
     check(|_| {}).expect("the unmodified history is valid");
     check(|events| {
         let Event::QueueAdmitted { from, to, .. } = &mut find(events, "queue.admitted", 1).event else { return };
-        (*from, *to) = (*from + 1, *to + 1);
+        *from = *from + 1;
+        *to = *to + 1;
     })
     .expect_err("skipping a buyer must fail");
     check(|events| {
@@ -134,7 +135,8 @@ fn missed_call(stage: &mut Stage) -> Vec<Observation> {
 
 #[test]
 fn detects_position_lost_after_missed_call() {
-    let (claim_ttl, session_ttl) = (Millis(5_000), Millis(600_000));
+    let claim_ttl = Millis(5_000);
+    let session_ttl = Millis(600_000);
     let admission = Admission { rate_per_minute: 6_000, active_max: 1, claim_ttl, session_ttl };
     let observation = run_sale(true, admission, missed_call);
     Lines::default().observe(&observation).expect("the unmodified history is valid");

@@ -17,7 +17,8 @@ fn explain(operations: &[Operation]) -> Result<(), String> {
 
 #[test]
 fn only_orders_that_keep_real_time_explain_a_history() {
-    let (one, other) = (HoldId(1), HoldId(2));
+    let one = HoldId(1);
+    let other = HoldId(2);
     let take = |hold, called, returned| operation(Effect::Take(hold), called, returned);
     let free = |hold, called, returned| operation(Effect::Free(hold), called, returned);
     explain(&[take(one, 0, 1), take(other, 2, 3)]).expect_err("overlapping holds must fail");
@@ -37,7 +38,8 @@ fn only_orders_that_keep_real_time_explain_a_history() {
 #[test]
 fn only_the_counter_takes_a_blocked_seat() {
     use Effect::{Block, Exchange, Free, HaveAtCounter, Sell, Take, Void};
-    let (one, other) = (HoldId(1), HoldId(2));
+    let one = HoldId(1);
+    let other = HoldId(2);
     let in_turn = |effects: &[Effect]| {
         let operations = effects.iter().zip(0..).map(|(&effect, at)| operation(effect, 2 * at, 2 * at + 1));
         explain(&operations.collect::<Vec<_>>())
@@ -101,7 +103,8 @@ fn unanswered_call_explains_one_refusal() {
 
 #[test]
 fn free_seat_is_sold_only_by_late_payment() {
-    let (take, free) = (operation(Effect::Take(HoldId(1)), 0, 1), operation(Effect::Free(HoldId(1)), 2, 3));
+    let take = operation(Effect::Take(HoldId(1)), 0, 1);
+    let free = operation(Effect::Free(HoldId(1)), 2, 3);
     let sold = |effect| operation(effect, 4, 5);
     explain(&[take, free, sold(Effect::Sell(HoldId(1)))]).expect_err("a released hold must not be sold");
     explain(&[take, free, sold(Effect::SellLate(HoldId(1)))]).expect("a free seat may be sold late");
@@ -120,7 +123,8 @@ fn a_seat_with_two_owners_is_noticed() {
     let epoch = EPOCH.as_millis() as u64;
     let mut stage = Stage::without_queue();
     stage.set_time(epoch);
-    let (opened, first) = (stage.open(), stage.hold(ANN, &[SeatId(4)]));
+    let opened = stage.open();
+    let first = stage.hold(ANN, &[SeatId(4)]);
     let refused = stage.hold(BOB, &[SeatId(4)]);
     let hold = HoldId::new(stage.group(), 1);
     let released = stage.run(ShardCommand::ReleaseHold(ReleaseHold { hold, user: ANN }));
@@ -134,7 +138,9 @@ fn a_seat_with_two_owners_is_noticed() {
 fn replayed_reply_belongs_to_the_first_attempt() {
     let mut stage = Stage::without_queue();
     stage.set_time(EPOCH.as_millis() as u64);
-    let (opened, first, retry) = (stage.open(), stage.hold(ANN, &[SeatId(4)]), stage.repeat());
+    let opened = stage.open();
+    let first = stage.hold(ANN, &[SeatId(4)]);
+    let retry = stage.repeat();
     let hold = HoldId::new(stage.group(), 1);
     let released = stage.run(ShardCommand::ReleaseHold(ReleaseHold { hold, user: ANN }));
     let later = joined(vec![released.clone(), stage.hold(BOB, &[SeatId(4)]), retry.clone()]);
@@ -151,8 +157,10 @@ fn replayed_reply_belongs_to_the_first_attempt() {
 fn removed_seat_belonged_to_its_hold() {
     let mut stage = Stage::without_queue();
     stage.set_time(EPOCH.as_millis() as u64);
-    let (opened, granted) = (stage.open(), stage.hold(ANN, &[SeatId(4), SeatId(5)]));
-    let (hold, remove) = (HoldId::new(stage.group(), 1), Some(SeatChoice::Named(vec![SeatId(4)])));
+    let opened = stage.open();
+    let granted = stage.hold(ANN, &[SeatId(4), SeatId(5)]);
+    let hold = HoldId::new(stage.group(), 1);
+    let remove = Some(SeatChoice::Named(vec![SeatId(4)]));
     let changed = stage.run(ShardCommand::ChangeHold(ChangeHold { hold, user: ANN, add: None, remove }));
     let mut unanswered = granted.clone();
     unanswered.happenings.pop();

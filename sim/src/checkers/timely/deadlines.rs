@@ -23,7 +23,8 @@ pub(super) fn check(
         if let Some(due) = due.get(group).map(|due| time_of(*due))
             && now > due.max(*since + SETTLING) + LATE_MAX + allowance
         {
-            let (late, led) = (now - due, now - *since);
+            let late = now - due;
+            let led = now - *since;
             return Err(format!(
                 "{group}: a deadline is overdue by {late:?}, although the leader has been healthy for {led:?}"
             ));

@@ -113,7 +113,8 @@ mod tests {
 
     #[test]
     fn detects_queue_moving_back() {
-        let (showtime, mut checker) = (Stage::without_queue().showtime(), Fresh::new(&GatewayConfig::default()));
+        let showtime = Stage::without_queue().showtime();
+        let mut checker = Fresh::new(&GatewayConfig::default());
         let mut see =
             |seconds, life, sequence| checker.observe(&seen(showtime, seconds, life, sequence), &Health::default());
         see(1, 1, 7).expect("the first view is valid");

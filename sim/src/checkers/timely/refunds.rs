@@ -42,7 +42,8 @@ impl Refunds {
         self.well_since = is_well.then(|| self.well_since.unwrap_or(observation.at));
         self.is_done &= is_well;
         let Some(since) = self.well_since.filter(|_| observation.at >= self.next) else { return Ok(()) };
-        (self.next, self.is_done) = (observation.at + POLL_INTERVAL, true);
+        self.next = observation.at + POLL_INTERVAL;
+        self.is_done = true;
         for MoneyUnderWay { order, payment, refund } in under_way(observation) {
             let payment = payment.map(|(id, begun)| (id, time_of(begun) + UNKNOWN_PAYMENT_TIMEOUT, "is still pending"));
             let refund = refund.filter(|_| self.charged.contains(&order.order));
@@ -103,7 +104,8 @@ mod tests {
         let (committed, applied, voters, quorums, promised, matched) = Default::default();
         let view = GroupView { term: 1, is_leader: true, committed, applied, voters, quorums, promised, matched };
         let nodes = [(1, NodeObservation { groups: [(stage.group(), view)].into(), ..NodeObservation::default() })];
-        let (order, outcome) = (OrderId::new(stage.group(), 1), PaymentOutcome::Succeeded);
+        let order = OrderId::new(stage.group(), 1);
+        let outcome = PaymentOutcome::Succeeded;
         let after = |seconds, is_provider_well| {
             let health = Health { calm_since: Some(Duration::ZERO), is_provider_well, ..Health::default() };
             let visits = vec![Event::Charged(Charged { payment: PaymentId(2), order, amount: PRICE, outcome })];

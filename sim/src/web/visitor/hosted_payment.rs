@@ -25,7 +25,8 @@ impl Visitor<'_> {
             // A group at an older level does not support hosted payments.
             return self.pay(access, order, "tok_ok").await;
         };
-        let (books, paid) = (&self.shop.web.books, Choice::Now(Succeeded));
+        let books = &self.shop.web.books;
+        let paid = Choice::Now(Succeeded);
         self.browser.pause(0..=400).await;
         match self.browser.dice.within(0..=99) {
             0..=29 => books.choose(&tab.page, paid),

@@ -63,7 +63,8 @@ fn create(books: &mut Books, call: &Call<'_>) -> Answer {
     };
     let success_url =
         url("redirectUrl")?.ok_or_else(|| invalid_field("redirectUrl", "No redirect URL was provided."))?;
-    let (cancel_url, notice_url) = (url("cancelUrl")?.unwrap_or_else(|| success_url.clone()), url("webhookUrl")?);
+    let cancel_url = url("cancelUrl")?.unwrap_or_else(|| success_url.clone());
+    let notice_url = url("webhookUrl")?;
     let methods = match &body["method"] {
         Value::Null => &[][..],
         Value::Array(all) => &all[..],
@@ -90,7 +91,8 @@ fn create(books: &mut Books, call: &Call<'_>) -> Answer {
 
 fn refund(books: &mut Books, call: &Call<'_>, index: usize) -> Answer {
     let body = body(call, &["amount", "description", "metadata"])?;
-    let ((amount, currency), payment) = (parse_money(&body["amount"])?, &books.payments[index]);
+    let (amount, currency) = parse_money(&body["amount"])?;
+    let payment = &books.payments[index];
     let description = body["description"].as_str().unwrap_or_default().to_owned();
     if description.chars().count() > 255 {
         return Err(invalid_field("description", "The description is too long."));
@@ -127,7 +129,8 @@ fn outflows(
 
 /// The requested page of these resources.
 fn list(books: &Books, call: &Call<'_>, all: Vec<Value>) -> Answer {
-    let (mut start, mut limit) = (0, 50_usize);
+    let mut start = 0;
+    let mut limit = 50_usize;
     for (name, value) in form_urlencoded::parse(call.query.as_bytes()) {
         let wrong = || Refusal::new(400, "", format!("The query parameter {name} is invalid."));
         match &*name {

@@ -157,7 +157,8 @@ fn expire(books: &mut Books, form: Form, id: &str) -> Result<Value, Refusal> {
 }
 
 fn refund(books: &mut Books, mut form: Form) -> Result<Value, Refusal> {
-    let (id, asked) = (form.required("payment_intent", 255)?, form.number("amount")?);
+    let id = form.required("payment_intent", 255)?;
+    let asked = form.number("amount")?;
     let metadata = form.metadata("metadata")?;
     if form.text("reason", 30)?.is_some_and(|it| !["duplicate", "fraudulent", "requested_by_customer"].contains(&&*it))
     {
@@ -205,7 +206,8 @@ fn list(
 
 /// The requested page of these objects.
 fn page(mut form: Form, mut all: Vec<Value>) -> Result<Value, Refusal> {
-    let (after, since) = (form.text("starting_after", 255)?, form.number("created[gte]")?);
+    let after = form.text("starting_after", 255)?;
+    let since = form.number("created[gte]")?;
     let limit = form.number("limit")?.unwrap_or(10).clamp(1, 100) as usize;
     form.reject_unknown()?;
     all.retain(|it| it["created"].as_i64() >= since);

@@ -26,7 +26,8 @@ macro_rules! each {
 impl AnyBroker {
     /// Starts all installed brokers.
     pub async fn start_all() -> Vec<Self> {
-        let (nats, kafka) = (Nats::start().await.map(Self::Nats), Kafka::start().await.map(Self::Kafka));
+        let nats = Nats::start().await.map(Self::Nats);
+        let kafka = Kafka::start().await.map(Self::Kafka);
         [nats, kafka, Rabbit::start().await.map(Self::Rabbit)].into_iter().flatten().collect()
     }
 

@@ -37,7 +37,8 @@ impl Kafka {
     /// Starts the broker if it is installed.
     pub async fn start() -> Option<Self> {
         let program = find_program("tansu", "`.ci/run` shows how to get it")?;
-        let (directory, port) = (TempDir::new().expect("a directory can be made"), free_port());
+        let directory = TempDir::new().expect("a directory can be made");
+        let port = free_port();
         let limits = Limits::start(port, None).await;
         let proxy = Proxy::start(limits.port()).await;
         let mut command = Command::new(program);
@@ -76,12 +77,13 @@ impl BrokerServer for Kafka {
     }
 
     async fn held(&self) -> Vec<Held> {
-        let (client, mut held) = (self.connect().await, Vec::new());
+        let client = self.connect().await;
+        let mut held = Vec::new();
         for index in 0..PARTITION_COUNT {
             let partition = client.partition_client(TOPIC, index, UnknownTopicHandling::Retry).await;
             let partition = partition.expect("the partition has a leader");
-            let (mut offset, end) =
-                (0, partition.get_offset(OffsetAt::Latest).await.expect("the partition has an end"));
+            let mut offset = 0;
+            let end = partition.get_offset(OffsetAt::Latest).await.expect("the partition has an end");
             while offset < end {
                 let (records, _) =
                     partition.fetch_records(offset, 1..16 << 20, 100).await.expect("records can be read");
@@ -90,7 +92,8 @@ impl BrokerServer for Kafka {
                     let record = found.record;
                     let text =
                         |bytes: Option<&Vec<u8>>| bytes.map_or("-".into(), |bytes| bytes.escape_ascii().to_string());
-                    let (key, kind) = (text(record.key.as_ref()), text(record.headers.get("content-type")));
+                    let key = text(record.key.as_ref());
+                    let kind = text(record.headers.get("content-type"));
                     Held { envelope: format!("{index} {key} {kind}"), body: record.value.unwrap_or_default() }
                 }));
             }

@@ -83,7 +83,8 @@ async fn serve(
         };
         if let Some(hidden_port) = hidden_port.filter(|_| request.starts_with(&METADATA)) {
             let address = |port: u16| [b"127.0.0.1\0\0".as_slice(), &port.to_be_bytes()].concat();
-            let (old, new) = (address(hidden_port), address(client.local_addr()?.port()));
+            let old = address(hidden_port);
+            let new = address(client.local_addr()?.port());
             let at = answer.windows(old.len()).position(|bytes| bytes == old).expect("the server names itself");
             answer[at..at + new.len()].copy_from_slice(&new);
         }
@@ -98,14 +99,17 @@ fn refusal(request: &[u8], code: u16) -> Vec<u8> {
     // The client's name is followed by the transaction (2 bytes), the acks (2) and the timeout (4).
     let topics = after_text(8) + 8;
     let place = &request[topics..after_text(topics + 4) + 8];
-    let (no_offsets_and_time, no_throttle) = ([0xff; 24], [0; 4]);
+    let no_offsets_and_time = [0xff; 24];
+    let no_throttle = [0; 4];
     [&request[4..8], place, &code.to_be_bytes(), &no_offsets_and_time, &no_throttle].concat()
 }
 
 /// The answer to a PLAIN login.
 fn login_response(request: &[u8]) -> Vec<u8> {
     let code = if request.ends_with(b"\0vestibule\0sesame\0") { 0 } else { AUTHENTICATION_FAILED };
-    let (no_tags, no_words_and_bytes, no_lifetime) = ([0], [0, 1], [0; 8]);
+    let no_tags = [0];
+    let no_words_and_bytes = [0, 1];
+    let no_lifetime = [0; 8];
     [&request[4..8], &no_tags, &code.to_be_bytes(), &no_words_and_bytes, &no_lifetime, &no_tags].concat()
 }
 

@@ -29,7 +29,8 @@ impl Nats {
     /// Starts the broker if it is installed.
     pub async fn start() -> Option<Self> {
         let program = find_program("nats-server", "Debian's package has the same name")?;
-        let (directory, server_port) = (TempDir::new().expect("a directory can be made"), free_port());
+        let directory = TempDir::new().expect("a directory can be made");
+        let server_port = free_port();
         let identity = rcgen::generate_simple_self_signed(["127.0.0.1".to_owned()]).expect("a certificate can be made");
         let config = format!(
             "listen: 127.0.0.1:{server_port}
@@ -38,7 +39,8 @@ impl Nats {
              tls {{ cert_file: cert.pem, key_file: key.pem, timeout: 30 }}
              allow_non_tls: true"
         );
-        let (certificate, key) = (identity.cert.pem(), identity.signing_key.serialize_pem());
+        let certificate = identity.cert.pem();
+        let key = identity.signing_key.serialize_pem();
         for (name, text) in [("nats.conf", config), ("cert.pem", certificate), ("key.pem", key)] {
             std::fs::write(directory.path().join(name), text + "\n").expect("the file can be written");
         }

@@ -42,7 +42,8 @@ impl Rabbit {
         // The script of the same name on `PATH` would switch to the system's user and directories.
         let program = find_program("/usr/lib/rabbitmq/bin/rabbitmq-server", "Debian's package is rabbitmq-server")?;
         let epmd = find_program("epmd", "it comes with Erlang")?;
-        let (directory, port) = (TempDir::new().expect("a directory can be made"), free_port());
+        let directory = TempDir::new().expect("a directory can be made");
+        let port = free_port();
         let processes = run(&program, &epmd, directory.path(), port).await;
 
         let arguments = OpenConnectionArguments::new("127.0.0.1", port, "vestibule", "sesame");

@@ -22,7 +22,8 @@ fn move_showtime_entry() -> Entry {
     Entry {
         verb: "move",
         read: |words| {
-            let (showtime, at) = (script::showtime_id(&words.name()), script::millis(&words.option("to").unwrap()));
+            let showtime = script::showtime_id(&words.name());
+            let at = script::millis(&words.option("to").unwrap());
             move_showtime_command(
                 showtime,
                 at,
@@ -170,7 +171,8 @@ fn amend_venue_entry() -> Entry {
     Entry {
         verb: "amend",
         read: |words| {
-            let (venue, count) = (words.find_id("venue").unwrap(), words.number("count").unwrap_or(1));
+            let venue = words.find_id("venue").unwrap();
+            let count = words.number("count").unwrap_or(1);
             amend_venue_command(venue, words.number("if"), words.option("name").unwrap_or_else(|| "Hall".into()), count)
         },
         samples: vec![(481, amend_venue_command(1, None, "Hall".into(), 1))],

@@ -347,7 +347,10 @@ fn delete_event_entry() -> Entry {
 }
 
 fn update_venue(map: Option<Arc<SeatMap>>) -> DirectoryCommand {
-    let (by, venue) = (ADMIN, VenueId(1));
-    let (name, city, country) = (None, None, None);
+    let by = ADMIN;
+    let venue = VenueId(1);
+    let name = None;
+    let city = None;
+    let country = None;
     DirectoryCommand::UpdateVenue(UpdateVenue { by, venue, expected_version: None, name, city, country, map })
 }

@@ -99,7 +99,8 @@ fn rotate_token_key_entry() -> Entry {
                 row!(RotateTokenKey, "OutOfBounds", |args| args.add.as_mut().unwrap().der.clear()),
                 row!(RotateTokenKey, "AlreadyExists", |args| {
                     let key = args.add.as_mut().unwrap();
-                    (key.kid, key.algorithm) = ("r1".into(), KeyAlgorithm::Ed25519);
+                    key.kid = "r1".into();
+                    key.algorithm = KeyAlgorithm::Ed25519;
                 }),
                 row!(RotateTokenKey, "VersionMismatch", |args| args.expected_version = Some(99)),
                 // Retires the only key of its algorithm while the other keys fill the limit.
@@ -286,7 +287,10 @@ fn set_node_state_entry() -> Entry {
                 ),
                 row!(SetNodeState, "VersionMismatch", |args| args.expected_version = Some(9)),
                 exclusive_with(
-                    row!(SetNodeState, "InUse", |args| (args.node, args.state) = (NodeNumber(1), NodeState::Removed)),
+                    row!(SetNodeState, "InUse", |args| {
+                        args.node = NodeNumber(1);
+                        args.state = NodeState::Removed;
+                    }),
                     &["NoSuchNode"],
                 ),
             ]
@@ -435,7 +439,9 @@ fn sample_key(kid: &str, algorithm: KeyAlgorithm) -> TokenKey {
 }
 
 fn sample_node(node: u64, address: &str) -> DirectoryCommand {
-    let (node, address, incarnation) = (NodeNumber(node), address.into(), 0x0123_4567_89ab_cdef);
+    let node = NodeNumber(node);
+    let address = address.into();
+    let incarnation = 0x0123_4567_89ab_cdef;
     DirectoryCommand::RegisterNode(RegisterNode { expected_version: None, node, address, incarnation })
 }
 

@@ -263,7 +263,8 @@ fn put_sign_in_entry() -> Entry {
                 row!(PutSignIn, "OutOfBounds", |args| args.role = Role::Guest),
                 row!(PutSignIn, "NoSuchOrganisation", |args| args.organisation = Some(OrganisationId(9))),
                 row!(PutSignIn, "AlreadyExists", |world| run(world, put_sign_in(1_000)), |args| {
-                    (args.secret_hash, args.user) = (1_000, UserId(99));
+                    args.secret_hash = 1_000;
+                    args.user = UserId(99);
                 }),
                 row!(
                     PutSignIn,
@@ -317,7 +318,9 @@ fn grant(organisation: u64) -> DirectoryCommand {
 }
 
 fn put_sign_in(secret_hash: u128) -> DirectoryCommand {
-    let (user, role, organisation) = (ADMIN, Role::Organizer, Some(OrganisationId(1)));
+    let user = ADMIN;
+    let role = Role::Organizer;
+    let organisation = Some(OrganisationId(1));
     DirectoryCommand::PutSignIn(PutSignIn { secret_hash, user, role, organisation, ends_at: Timestamp(5_000) })
 }
 

@@ -44,10 +44,8 @@ fn begin_job() -> Entry {
     Entry {
         verb: "begin",
         read: |words| {
-            let (first, options) = (
-                words.version().and_then(|it| setting(Some(it))),
-                words.option("exclusive").map(|_| JobOption::Exclusive),
-            );
+            let first = words.version().and_then(|it| setting(Some(it)));
+            let options = words.option("exclusive").map(|_| JobOption::Exclusive);
             begin(
                 words.id("org"),
                 first,

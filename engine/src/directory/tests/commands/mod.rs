@@ -118,7 +118,8 @@ pub(in crate::directory) fn random(like: &DirectoryCommand, dice: &mut SeededRng
 pub(super) fn base_state() -> Directory {
     let mut directory = Directory::with_bounds(GroupId::DIRECTORY, Bounds::SMALL);
     let groups = DirectoryCommand::SetGroups(SetGroups { expected_version: Some(0), count: 2 });
-    let (first, second) = (OrganisationId(1), OrganisationId(2));
+    let first = OrganisationId(1);
+    let second = OrganisationId(2);
     let commands = [groups, organisation(), organisation(), create_venue(first), create_venue(second)];
     let events = [create_event(first, "Aida"), create_event(first, "Tosca"), schedule(1, 100, 1)];
     let rest = [user(10), user(11), node(1), node(2), node(3), placement_command(1, &[1]), sink("broker")];
@@ -153,7 +154,9 @@ fn organisation() -> DirectoryCommand {
 }
 
 fn user(id: u128) -> DirectoryCommand {
-    let (email, password_hash, name) = (format!("u{id}@example.org"), String::new(), String::new());
+    let email = format!("u{id}@example.org");
+    let password_hash = String::new();
+    let name = String::new();
     DirectoryCommand::CreateUser(CreateUser { user: UserId(id), email, password_hash, name })
 }
 

@@ -3,7 +3,8 @@
 use super::*;
 
 fn room_command(organisation: u64, room: u64, change: RoomChange) -> DirectoryCommand {
-    let (room, organisation) = (RoomId(room), OrganisationId(organisation));
+    let room = RoomId(room);
+    let organisation = OrganisationId(organisation);
     DirectoryCommand::ChangeRoom(Box::new(ChangeRoom { room, organisation, change }))
 }
 
@@ -16,7 +17,8 @@ fn change_of(kind: &str, name: &str, secret: u8, expected_version: Option<u64>) 
         binds_address: false,
     };
     let sale = Sale { closes_at: Some(Timestamp(9_000)), ..Sale::default() };
-    let (secret, draw_secret) = (RoomSecret([secret; 32]), [secret; 32]);
+    let draw_secret = [secret; 32];
+    let secret = RoomSecret([secret; 32]);
     match kind {
         "create" => RoomChange::Create { settings, secret, sale, draw_secret },
         "update" => RoomChange::Update { expected_version, settings, sale },
@@ -36,7 +38,8 @@ pub(super) fn entries() -> Vec<Entry> {
     vec![Entry {
         verb: "room",
         read: |words| {
-            let (name, secret) = (words.option("name").unwrap_or("Shop".into()), words.number("secret").unwrap_or(1));
+            let name = words.option("name").unwrap_or("Shop".into());
+            let secret = words.number("secret").unwrap_or(1);
             room_command(words.id("org"), words.id("r"), change_of(&words.name(), &name, secret, words.version()))
         },
         samples: (480..).zip(kinds.map(|kind| valid(kind, 1))).collect(),
@@ -66,7 +69,8 @@ pub(super) fn entries() -> Vec<Entry> {
             let known = model.rooms.get(dice.below(3) as usize).filter(|_| kind != "create");
             let any = (dice.pick(&[1, 1, 1, 2, 9]), dice.below(6));
             let (organisation, room) = known.map_or(any, |room| (room.organisation.0, room.room.0));
-            let (name, version) = (if dice.one_in(15) { "" } else { "Shop" }, dice.pick(&[None, Some(1), Some(2)]));
+            let name = if dice.one_in(15) { "" } else { "Shop" };
+            let version = dice.pick(&[None, Some(1), Some(2)]);
             room_command(organisation, room, change_of(kind, name, dice.below(9) as u8, version))
         },
     }]

@@ -7,7 +7,8 @@ pub(super) fn entries() -> Vec<Entry> {
 }
 
 fn put(organisation: u64, name: &str, expected_version: Option<u64>, value: Option<String>) -> DirectoryCommand {
-    let (organisation, value) = (OrganisationId(organisation), value.map(Secret));
+    let organisation = OrganisationId(organisation);
+    let value = value.map(Secret);
     DirectoryCommand::PutSetting(PutSetting { organisation, name: name.into(), expected_version, value })
 }
 
@@ -36,7 +37,8 @@ fn put_setting_entry() -> Entry {
             if dice.one_in(2) {
                 return put(1, &dice.below(40).to_string(), None, Some(text_of_len(SETTING_LEN_MAX)));
             }
-            let (organisation, name) = (dice.number(model.organisations.len() as u64), dice.text(1, 40));
+            let organisation = dice.number(model.organisations.len() as u64);
+            let name = dice.text(1, 40);
             let version = model.settings(OrganisationId(organisation)).get(&name).map_or(0, |setting| setting.version);
             put(
                 organisation,

@@ -113,7 +113,9 @@ fn schedule_overlapping_entry() -> Entry {
                 unreachable!("another command")
             };
             let named = |name: &str| words.all(name).iter().map(|text| script::showtime_id(text)).collect();
-            let (beside, replaced, hours) = (named("beside"), named("replaces"), words.number("hours"));
+            let beside = named("beside");
+            let replaced = named("replaces");
+            let hours = words.number("hours");
             DirectoryCommand::ScheduleOverlapping(ScheduleOverlapping {
                 beside,
                 replaced,
@@ -162,7 +164,8 @@ fn schedule_overlapping_entry() -> Entry {
                 Planned::Draft(args) => (args.venue, args.dates.iter().map(|date| date.starts_at).collect()),
             };
             // Usually name the conflicting showtimes.
-            let (mut beside, mut replaced) = (Vec::new(), Vec::new());
+            let mut beside = Vec::new();
+            let mut replaced = Vec::new();
             for record in model.overlapping_showtimes(venue, &starts) {
                 match dice.below(12) {
                     0 => {}
@@ -177,7 +180,8 @@ fn schedule_overlapping_entry() -> Entry {
                 _ => {}
             }
             let hours = dice.pick(&[None, Some(24), Some(8_760), Some(8_761)]);
-            let (names_all, original) = (hours.is_none() || !replaced.is_empty(), beside.first().copied());
+            let names_all = hours.is_none() || !replaced.is_empty();
+            let original = beside.first().copied();
             DirectoryCommand::ScheduleOverlapping(ScheduleOverlapping {
                 beside,
                 replaced,
@@ -463,7 +467,9 @@ fn schedule_accessible(command: DirectoryCommand) -> DirectoryCommand {
 }
 
 fn schedule_overlapping(command: DirectoryCommand, replaced: Vec<ShowtimeId>) -> DirectoryCommand {
-    let (beside, hours, planned) = (Vec::new(), Some(24), planned(command));
+    let beside = Vec::new();
+    let hours = Some(24);
+    let planned = planned(command);
     DirectoryCommand::ScheduleOverlapping(ScheduleOverlapping {
         beside,
         original: replaced.first().copied(),

@@ -4,7 +4,8 @@ use super::*;
 use crate::identity_store::tests::{api_key, key_rotation, unmatched_payment};
 
 pub(super) fn entries() -> Vec<Entry> {
-    let (erasure, begin) = (Erasure::Account(ADMIN), TeamChange::Begin("refund".into(), vec!["o1".into()]));
+    let erasure = Erasure::Account(ADMIN);
+    let begin = TeamChange::Begin("refund".into(), vec!["o1".into()]);
     vec![Entry {
         verb: "staff",
         read: |words| match words.number("months") {
@@ -41,8 +42,9 @@ fn team(organisation: u64, change: TeamChange) -> DirectoryCommand {
 }
 
 fn random_staff_command(dice: &mut SeededRng, model: &Model) -> DirectoryCommand {
-    let (id, user, rank) =
-        (dice.below(2), UserId(dice.below(2).into()), dice.pick(&[MemberRole::Door, MemberRole::Admin]));
+    let id = dice.below(2);
+    let user = UserId(dice.below(2).into());
+    let rank = dice.pick(&[MemberRole::Door, MemberRole::Admin]);
     let email = format!("u{id}@example.org");
     let change = match dice.below(26) {
         0 => return staff(StaffCommand::FixAccountGroups),
@@ -63,7 +65,8 @@ fn random_staff_command(dice: &mut SeededRng, model: &Model) -> DirectoryCommand
         19..22 => TeamChange::Begin("refund".into(), vec![id.to_string()]),
         22 => TeamChange::ConfirmKey(id),
         23 => {
-            let (organisation, payment) = (OrganisationId(1 + id), unmatched_payment());
+            let organisation = OrganisationId(1 + id);
+            let payment = unmatched_payment();
             return staff(match dice.below(4) {
                 3 => StaffCommand::SetSuppressed(Suppression::Bounced(ExactAddress(id.into())), user.0 == 0),
                 0 => StaffCommand::Resume(PausedActivity::Email),

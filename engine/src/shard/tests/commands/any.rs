@@ -9,7 +9,9 @@ use std::sync::{Arc, LazyLock};
 /// A venue with three sections, aisles, wheelchair spaces with companion seats, mixed-category rows and two areas. The
 /// last section lists its rows and seats out of physical order, and marks no aisle.
 static MIXED_VENUE: LazyLock<Arc<SeatMap>> = LazyLock::new(|| {
-    let (wheelchair, companion, gap) = (SEAT_WHEELCHAIR, SEAT_COMPANION, SEAT_GAP_AFTER);
+    let wheelchair = SEAT_WHEELCHAIR;
+    let companion = SEAT_COMPANION;
+    let gap = SEAT_GAP_AFTER;
     let row = |name: &str, x: i32, y: i32, seats: &[(u16, u8)]| SeatRow {
         name: name.into(),
         seats: (seats.iter().zip(1..))
@@ -172,7 +174,8 @@ impl Targets {
             let live: Vec<(&ModelTicket, u64)> = tickets.iter().zip(1..).filter(|(it, _)| is_it(&it.at)).collect();
             if !live.is_empty() {
                 let (found, number) = dice.pick(&live);
-                (user, ticket) = (found.user, TicketNumber(number));
+                user = found.user;
+                ticket = TicketNumber(number);
             }
         }
         let mut hold = (HoldId::new(GROUP, (model.holds_made() + 2).saturating_sub(dice.below(6))), user);
@@ -191,12 +194,17 @@ impl Targets {
         }
         let made = model.orders.len() as u64;
         let mut order = (OrderId::new(GROUP, (model.orders_made + 2).saturating_sub(dice.below(6))), user);
-        let (mut total, mut due, mut order_seats) = (eur(5_000), 1_000, vec![SeatId(dice.below(seats) as u32)]);
-        let (mut refund, mut order_areas) = (None, Vec::new());
+        let mut total = eur(5_000);
+        let mut due = 1_000;
+        let mut order_seats = vec![SeatId(dice.below(seats) as u32)];
+        let mut refund = None;
+        let mut order_areas = Vec::new();
         if made > 0 && !dice.one_in(10) {
             let back = if dice.one_in(5) { dice.below(made) } else { dice.below(made.min(5)) };
             let view = &model.orders[(made - 1 - back) as usize];
-            (order, total, due) = ((view.order, view.user), view.total, view.refund_due.amount);
+            order = (view.order, view.user);
+            total = view.total;
+            due = view.refund_due.amount;
             let refunds: Vec<&PaymentView> = view.payments.iter().filter(|payment| payment.refund).collect();
             refund = (!refunds.is_empty()).then(|| dice.pick(&refunds)).map(|refund| (refund.payment, refund.amount));
             if !view.places.seats.is_empty() {

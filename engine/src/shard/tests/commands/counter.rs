@@ -121,7 +121,10 @@ fn sale(
     total: Money,
     payment: CounterPayment,
 ) -> SellAtCounter {
-    let (clerk, payment_id, email, name) = (CLERK, PaymentId(1), None, None);
+    let clerk = CLERK;
+    let payment_id = PaymentId(1);
+    let email = None;
+    let name = None;
     SellAtCounter { hold, customer, clerk, selection, expected_total: total, payment, payment_id, email, name }
 }
 
@@ -133,7 +136,9 @@ fn sell_at_counter() -> Entry {
     let plain = |payment| {
         sale(QuoteRequest { hold: NEW_HOLD, user: CUSTOMER, selection: parse_selection(&[]) }, eur(3_000), payment)
     };
-    let (email, name, selection) = (Some("a@b".into()), Some("Ann".into()), parse_selection(&["B1=1", "code=TEN"]));
+    let email = Some("a@b".into());
+    let name = Some("Ann".into());
+    let selection = parse_selection(&["B1=1", "code=TEN"]);
     Entry {
         verb: "sell",
         // `sell h1 7500 cash A1=1 mail=a@b.example`; instead of `cash` also `card`, `free` or `invoice=900s`.
@@ -190,8 +195,10 @@ fn sell_at_counter() -> Entry {
                 1 => CounterPayment::Complimentary { reason: any::name(dice) },
                 _ => CounterPayment::Now(random_tender(dice)),
             };
-            let (total, payment_id) = (random_total(dice, model, &request), random_payment_id(dice));
-            let (email, name) = (dice.one_in(3).then(|| "a@b.example".into()), dice.one_in(5).then(|| any::name(dice)));
+            let total = random_total(dice, model, &request);
+            let payment_id = random_payment_id(dice);
+            let email = dice.one_in(3).then(|| "a@b.example".into());
+            let name = dice.one_in(5).then(|| any::name(dice));
             sell(SellAtCounter { payment_id, email, name, ..sale(request, total, payment) })
         },
     }
@@ -291,7 +298,9 @@ fn refund_at_counter() -> Entry {
 /// Parses `o1 h2 A1 A2 B1=1`: the order, the hold, the old lines, and the types of the new ones.
 pub(in crate::shard::tests) fn parse_exchange(words: &[&str], customer: UserId) -> Exchange {
     let line_ids = words[2..].iter().filter(|word| !word.contains('=')).map(|word| parse_line_id(word)).collect();
-    let (order, hold, types) = (parse_order(words), parse_hold(&words[1..]), parse_selection(words).types);
+    let order = parse_order(words);
+    let hold = parse_hold(&words[1..]);
+    let types = parse_selection(words).types;
     Exchange { order, spots: line_ids, hold, customer, types }
 }
 
@@ -310,7 +319,8 @@ fn random_exchange(dice: &mut SeededRng, model: &Model, of: &Targets) -> Exchang
     let showtime = model.holds.get(&hold).map(|it| it.showtime);
     let mut paid: Vec<_> = model.orders.iter().filter(|it| Some(it.showtime) == showtime).collect();
     paid.retain(|it| it.state == OrderState::Completed || dice.one_in(10));
-    let (order, mut line_ids) = (of.order.0, vec![LineId(1)]);
+    let order = of.order.0;
+    let mut line_ids = vec![LineId(1)];
     let found = (!paid.is_empty() && !dice.one_in(15)).then(|| dice.pick(&paid));
     if let Some(live) = found.map(|it| model.live_line_ids(it)).filter(|it| !it.is_empty()) {
         line_ids = (0..dice.pick(&[0, 1, 1, 1, 1, 2, 2, 3, 9])).map(|_| dice.pick(&live)).collect();
@@ -461,7 +471,8 @@ fn amend_order() -> Entry {
         generate: |dice, model, of| {
             let mut useful = vec![amend(of.order.0, collect(random_payment_id(dice), of.amount(dice)))];
             for it in &model.orders {
-                let (owed, shortfall) = (model.outstanding(it), model.shortfall(it.order));
+                let owed = model.outstanding(it);
+                let shortfall = model.shortfall(it.order);
                 useful.extend((owed.amount > 0).then(|| amend(it.order, collect(random_payment_id(dice), owed))));
                 useful.extend(
                     (shortfall > 0)

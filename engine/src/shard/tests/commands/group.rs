@@ -132,7 +132,8 @@ fn raise_level() -> Entry {
     Entry {
         verb: "raise",
         read: |Line { words, .. }| {
-            let (to, history) = (words[0].parse().unwrap(), words.get(1).map_or(7, |word| word.parse().unwrap()));
+            let to = words[0].parse().unwrap();
+            let history = words.get(1).map_or(7, |word| word.parse().unwrap());
             ShardCommand::RaiseLevel(RaiseLevel { to, history })
         },
         samples: vec![(360, ShardCommand::RaiseLevel(RaiseLevel { to: 2, history: 1 << 40 }))],
@@ -141,7 +142,8 @@ fn raise_level() -> Entry {
         weight: 4,
         may_have_effect: |_, _| true,
         generate: |dice, _, _| {
-            let (to, history) = (dice.pick(&[0, 1, 1, 2, 3, 4, 5, 6, 7]), dice.pick(&[0, 1, 2, 3]));
+            let to = dice.pick(&[0, 1, 1, 2, 3, 4, 5, 6, 7]);
+            let history = dice.pick(&[0, 1, 2, 3]);
             ShardCommand::RaiseLevel(RaiseLevel { to, history })
         },
     }

@@ -114,7 +114,8 @@ fn hold_seats() -> Entry {
         },
         generate: |dice, _, of @ &Targets { showtime, user, ticket, .. }| {
             let ticket = (!dice.one_in(12)).then_some(ticket);
-            let (channel, choice) = (any::channel(dice), of.choice(dice));
+            let channel = any::channel(dice);
+            let choice = of.choice(dice);
             ShardCommand::HoldSeats(HoldSeats { showtime, user, ticket, channel, choice })
         },
     }
@@ -477,8 +478,8 @@ fn size_area() -> Entry {
         weight: 6,
         may_have_effect: |_, _| true,
         generate: |dice, _, &Targets { showtime, .. }| {
-            let (capacity, blocked) =
-                ((!dice.one_in(3)).then(|| dice.below(14) as u32), dice.one_in(2).then(|| dice.below(4) as u32));
+            let capacity = (!dice.one_in(3)).then(|| dice.below(14) as u32);
+            let blocked = dice.one_in(2).then(|| dice.below(4) as u32);
             ShardCommand::SizeArea(SizeArea {
                 showtime,
                 area: AreaId(dice.below(2) as u16),
@@ -553,6 +554,7 @@ fn change_hold_command(add: Option<SeatChoice>, remove: Option<SeatChoice>) -> S
 
 fn any_block(dice: &mut SeededRng, of: &Targets) -> BlockSeats {
     let reason = if dice.one_in(20) { "" } else { "camera" }.into();
-    let (seats, channel) = (of.seats(dice), any::channel(dice));
+    let seats = of.seats(dice);
+    let channel = any::channel(dice);
     BlockSeats { showtime: of.showtime, seats, reason, channel }
 }

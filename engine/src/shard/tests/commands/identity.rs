@@ -74,17 +74,18 @@ fn random_identity_command(
     model: &Model,
     &Targets { showtime, user, .. }: &Targets,
 ) -> ShardCommand {
-    let (other, organisation) =
-        (UserId(1 + u128::from(dice.below(6))), OrganisationId(if dice.one_in(6) { 2 } else { 1 }));
-    let (email, number) = (dice.pick(&["a@b.example", "A+x@b.example", "b@c.example"]), u128::from(dice.below(4)));
+    let other = UserId(1 + u128::from(dice.below(6)));
+    let organisation = OrganisationId(if dice.one_in(6) { 2 } else { 1 });
+    let email = dice.pick(&["a@b.example", "A+x@b.example", "b@c.example"]);
+    let number = u128::from(dice.below(4));
     let key = AddressKey::of_mail(email);
     identity_command(match dice.below(32) {
         0 => IdentityCommand::Register(registration(number, email)),
         1 => IdentityCommand::Address(key, dice.pick(&[AddressStep::Try, AddressStep::Mail(Purpose::Reset)])),
         2 => IdentityCommand::Change(account_id(number), dice.pick(&[AccountChange::SignOut(1), AccountChange::Close])),
         3..5 => {
-            let (provider, open) =
-                (SaleAudience::Provider(dice.pick(&["", "uni", "uni"]).into()), SaleAudience::Anybody);
+            let provider = SaleAudience::Provider(dice.pick(&["", "uni", "uni"]).into());
+            let open = SaleAudience::Anybody;
             let all = [
                 SaleAudience::Invited,
                 SaleAudience::Invited,

@@ -34,7 +34,8 @@ fn changes(showtime: ShowtimeId, job: u64, words: &[&str]) -> ShardCommand {
 /// Random quotas, phases, entry windows or corrections of the seat map. A few are invalid.
 fn random_option(dice: &mut SeededRng, model: &Model, id: ShowtimeId) -> Option<ShowtimeChange> {
     let mut map = SeatMap::clone(&model.shows.get(&id)?.seat_map);
-    let (categories, mut at) = (map.categories.len() as u64, model.now);
+    let categories = map.categories.len() as u64;
+    let mut at = model.now;
     let category = |dice: &mut SeededRng| {
         CategoryId(if dice.one_in(30) { categories } else { dice.below(categories.max(1)) } as u16)
     };
@@ -72,7 +73,8 @@ fn random_option(dice: &mut SeededRng, model: &Model, id: ShowtimeId) -> Option<
             ShowtimeChange::EntryWindows(windows.collect())
         }
         _ => {
-            let (section, category) = (map.sections.first()?.name.clone(), category(dice));
+            let section = map.sections.first()?.name.clone();
+            let category = category(dice);
             let seats = [(); 2].map(|()| SeatId(dice.below(map.seat_count() as u64) as u32)).into();
             match dice.below(3) {
                 0 => map.change_seats(&seats, |it| it.flags ^= SEAT_REMOVED),

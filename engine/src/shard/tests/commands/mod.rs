@@ -128,8 +128,13 @@ pub(super) fn read(verb: &str, line: Line<'_>) -> ShardCommand {
 /// Parses `who verb words…`, without options, for the first showtime.
 pub(super) fn read_plain(text: &str) -> ShardCommand {
     let words: Vec<&str> = text.split(' ').collect();
-    let (who, user, verb, words) = (words[0], user_id(words[0]), words[1], &words[2..]);
-    let (showtime, known, area) = (SHOWTIME, TICKET, AreaId(0));
+    let who = words[0];
+    let user = user_id(words[0]);
+    let verb = words[1];
+    let words = &words[2..];
+    let showtime = SHOWTIME;
+    let known = TICKET;
+    let area = AreaId(0);
     let (ticket, channel, price, capacity, blocked) = Default::default();
     read(verb, Line { words, who, user, showtime, ticket, known, channel, area, price, capacity, blocked })
 }

@@ -313,7 +313,9 @@ fn record_payment() -> Entry {
         may_have_effect: |model, _| !model.orders.is_empty(),
         generate: |dice, _, of| {
             let payment = PaymentId(dice.below(6));
-            let (order, outcome, amount) = (of.order.0, any::outcome(dice), of.amount(dice));
+            let order = of.order.0;
+            let outcome = any::outcome(dice);
+            let amount = of.amount(dice);
             ShardCommand::RecordPayment(RecordPayment { order, payment, outcome, amount })
         },
     }
@@ -445,7 +447,8 @@ fn refund_part() -> Entry {
                     OrderPart::Area { area, quantity }
                 }
             };
-            let (keeps_places, reason) = (dice.one_in(3), "asked".into());
+            let keeps_places = dice.one_in(3);
+            let reason = "asked".into();
             ShardCommand::RefundPart(RefundPart { order: of.order.0, part, keeps_places, reason })
         },
     }

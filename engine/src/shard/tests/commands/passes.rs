@@ -98,7 +98,8 @@ fn set_waitlist_terms() -> Entry {
 }
 
 fn enter(request: JoinWaitlist, email: &str) -> ShardCommand {
-    let (language, email) = (LanguageCode::USUAL, Some(email.to_owned()));
+    let language = LanguageCode::USUAL;
+    let email = Some(email.to_owned());
     let contact = Some(Contact { language, email, phone: None, push: None, place_code: String::new() });
     ShardCommand::EnterWaitlist(Box::new(EnterWaitlist { request, contact }))
 }
@@ -116,7 +117,8 @@ fn enter_waitlist() -> Entry {
     Entry {
         verb: "enter",
         read: |Line { words, who, user, showtime, .. }| {
-            let (quantity, category) = (words[0].parse().unwrap(), value_of(words, "category").map(str::to_owned));
+            let quantity = words[0].parse().unwrap();
+            let category = value_of(words, "category").map(str::to_owned);
             let email = format!("{}@b.example", value_of(words, "mail").unwrap_or(who));
             enter(JoinWaitlist { showtime, user, quantity, category, together: false }, &email)
         },
@@ -152,7 +154,9 @@ fn enter_waitlist() -> Entry {
         weight: 25,
         may_have_effect: |_, show| show.sale.waitlist && !is_before_opening(show),
         generate: |dice, _, &Targets { showtime, user, .. }| {
-            let (quantity, category, together) = (1 + dice.below(4) as u32, any::category(dice), dice.one_in(2));
+            let quantity = 1 + dice.below(4) as u32;
+            let category = any::category(dice);
+            let together = dice.one_in(2);
             let request = JoinWaitlist { showtime, user, quantity, category, together };
             match dice.one_in(5) {
                 true => ShardCommand::EnterWaitlist(Box::new(EnterWaitlist { request, contact: None })),
@@ -209,9 +213,11 @@ fn record_scans() -> Entry {
         generate: |dice, model, of| {
             let ((order, _), showtime, line) = some_line(dice, model, of);
             let (line_id, generation) = line.map_or((LineId(1), 1), |it| (it.spot, it.generation));
-            let (showtime, count) = (if dice.one_in(10) { of.showtime } else { showtime }, dice.below(4));
+            let showtime = if dice.one_in(10) { of.showtime } else { showtime };
+            let count = dice.below(4);
             let scan = |_| {
-                let (undo, enter) = (ScanAction::Undo(dice.one_in(2).then(|| dice.below(6))), ScanAction::In);
+                let undo = ScanAction::Undo(dice.one_in(2).then(|| dice.below(6)));
+                let enter = ScanAction::In;
                 Scan {
                     order,
                     spot: line_id,

@@ -153,7 +153,8 @@ pub(super) fn random_total(dice: &mut SeededRng, model: &Model, request: &QuoteR
 
 fn checkout(request: QuoteRequest, expected_total: Money, name: Option<String>) -> ShardCommand {
     let order = PlaceOrder { hold: request.hold, user: request.user, email: "a@b.example".into() };
-    let (reference, selection) = (name.as_ref().map(|_| "cart".into()), request.selection);
+    let reference = name.as_ref().map(|_| "cart".into());
+    let selection = request.selection;
     ShardCommand::PlacePricedOrder(Box::new(PlacePricedOrder { order, name, reference, selection, expected_total }))
 }
 
@@ -211,7 +212,9 @@ fn place_priced_order() -> Entry {
 }
 
 pub(in crate::shard::tests) fn tax(showtime: ShowtimeId, rate: u32, prefix: &str) -> ShardCommand {
-    let (seller, address, tax_id) = ("Hall".into(), "Road\nTown".into(), "DE1".into());
+    let seller = "Hall".into();
+    let address = "Road\nTown".into();
+    let tax_id = "DE1".into();
     let terms = TaxTerms { seller, address, tax_id, prefix: prefix.into(), rate: TaxRate(rate) };
     ShardCommand::SetTaxTerms(Box::new(SetTaxTerms { showtime, terms }))
 }

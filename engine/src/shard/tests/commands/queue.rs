@@ -121,11 +121,15 @@ fn claim_admission() -> Entry {
                 // Mutually exclusive: a ticket has only one state.
                 exclusive_with(
                     row!(ClaimAdmission, "NotCalledYet", |args| {
-                        (args.user, args.ticket) = (user_id("bob"), TicketNumber(5))
+                        args.user = user_id("bob");
+                        args.ticket = TicketNumber(5);
                     }),
                     &["TicketOver"],
                 ),
-                row!(ClaimAdmission, "TicketOver", |args| (args.user, args.ticket) = (user_id("dan"), TicketNumber(2))),
+                row!(ClaimAdmission, "TicketOver", |args| {
+                    args.user = user_id("dan");
+                    args.ticket = TicketNumber(2);
+                }),
             ]
         },
         weight: 90,
@@ -197,11 +201,16 @@ fn extend_session() -> Entry {
                 row!(ExtendSession, "WrongQueueState", "5s org close", |_ask| {}),
                 // Mutually exclusive: a ticket has only one state.
                 exclusive_with(
-                    row!(ExtendSession, "TicketOver", |args| (args.user, args.ticket) =
-                        (user_id("dan"), TicketNumber(2))),
+                    row!(ExtendSession, "TicketOver", |args| {
+                        args.user = user_id("dan");
+                        args.ticket = TicketNumber(2);
+                    }),
                     &["NotAdmitted"],
                 ),
-                row!(ExtendSession, "NotAdmitted", |args| (args.user, args.ticket) = (user_id("bob"), TicketNumber(5))),
+                row!(ExtendSession, "NotAdmitted", |args| {
+                    args.user = user_id("bob");
+                    args.ticket = TicketNumber(5);
+                }),
                 row!(ExtendSession, "SessionTotalReached", "5s org update hold=4s total=4s", |_ask| {}),
             ]
         },
@@ -272,8 +281,10 @@ fn join_waitlist() -> Entry {
                 }),
                 with_setup(row!(JoinWaitlist, "AtCapacity", |_ask| {}), |world| {
                     for number in 0..500 {
-                        let (user, category) = (UserId(1 << 100 | number), Some("back".into()));
-                        let (showtime, quantity) = (showtime_id(), 4);
+                        let user = UserId(1 << 100 | number);
+                        let category = Some("back".into());
+                        let showtime = showtime_id();
+                        let quantity = 4;
                         let wish = JoinWaitlist { showtime, user, quantity, category, together: true };
                         let _ = apply_request(world, None, ShardCommand::JoinWaitlist(wish));
                     }
@@ -284,7 +295,8 @@ fn join_waitlist() -> Entry {
         may_have_effect: |_, show| show.sale.waitlist && !is_before_opening(show),
         generate: |dice, _, &Targets { showtime, user, .. }| {
             let quantity = if dice.one_in(20) { 0 } else { 1 + dice.below(4) as u32 };
-            let (category, together) = (any::category(dice), dice.one_in(2));
+            let category = any::category(dice);
+            let together = dice.one_in(2);
             ShardCommand::JoinWaitlist(JoinWaitlist { showtime, user, quantity, category, together })
         },
     }

@@ -10,7 +10,8 @@ pub(super) fn entries() -> Vec<Entry> {
 const LANE: Lane = Lane { receiver: 1, showtime: Some(SHOWTIME), key: 0 };
 
 fn message(sequence: Sequence) -> OutboxMessage {
-    let (at, event) = (Timestamp(sequence), Event::QueueOpened);
+    let at = Timestamp(sequence);
+    let event = Event::QueueOpened;
     OutboxMessage { record: EventRecord { sequence, at, showtime: Some(SHOWTIME), event, chain: [1; 32] }, part: 0 }
 }
 
@@ -175,7 +176,8 @@ fn acknowledge_leased() -> Entry {
                 ..delivery_attempt(dice.below(3), any_message(dice), model.now)
             });
             let tries = tries.collect();
-            let (seconds, closes_gap) = (any_seconds(dice), dice.one_in(4));
+            let seconds = any_seconds(dice);
+            let closes_gap = dice.one_in(4);
             let sequence = (model.last_sequence() + 1).saturating_sub(dice.below(30));
             let args = AcknowledgeLeased { sink, owner, seconds, sequence, closes_gap, progress, tries };
             ShardCommand::AcknowledgeLeased(args)
@@ -258,7 +260,8 @@ fn mend_lanes() -> Entry {
         weight: 4,
         may_have_effect: |model, _| !model.lanes.is_empty(),
         generate: |dice, model, _| {
-            let (lane, id) = (any_lane(dice, model), any_message(dice).id());
+            let lane = any_lane(dice, model);
+            let id = any_message(dice).id();
             let lanes = dice.pick(&[Lanes::All, Lanes::Of(lane.receiver), Lanes::One(lane)]);
             dead_letter_command(
                 &any_sink(dice, model),

@@ -12,7 +12,8 @@ pub(super) fn entries() -> Vec<Entry> {
 /// A run that admits one visitor at a time.
 fn run_command(showtime: ShowtimeId, idle_timeout: Option<u64>, purge_at: u64) -> ShardCommand {
     let admission = Admission { active_max: 1, rate_per_minute: 6_000, ..Admission::default() };
-    let (opens_at, closes_at) = (Some(Timestamp(0)), Some(Timestamp(1_000_000)));
+    let opens_at = Some(Timestamp(0));
+    let closes_at = Some(Timestamp(1_000_000));
     ShardCommand::PutRoomRun(Box::new(PutRoomRun {
         showtime,
         organisation: OrganisationId(1),

@@ -153,14 +153,18 @@ fn open_refund() -> Entry {
 fn note_transaction() -> Entry {
     let noted =
         |id| NoteTransaction { order: ORDER, id: PaymentId(id), reference: "cs_1".into(), ..Default::default() };
-    let (charge, url, state, poll_at) =
-        ("pi_1".into(), "https://pay.example/1".into(), Some(Pending), Some(Timestamp(9)));
+    let charge = "pi_1".into();
+    let url = "https://pay.example/1".into();
+    let state = Some(Pending);
+    let poll_at = Some(Timestamp(9));
     Entry {
         verb: "note",
         read: |Line { words, .. }| {
             let [reference, charge, url] = ["as", "charge", "url"].map(|name| option(words, name).to_owned());
             let poll_at = Some(option(words, "look")).filter(|at| !at.is_empty()).map(|at| Timestamp(parse_time(at)));
-            let (order, id, state) = (parse_order(words), parse_payment_id(words[1]), parse_state(words));
+            let order = parse_order(words);
+            let id = parse_payment_id(words[1]);
+            let state = parse_state(words);
             ShardCommand::NoteTransaction(NoteTransaction {
                 order,
                 id,
@@ -233,7 +237,9 @@ fn swap_memo() -> Entry {
 }
 
 fn withdrawal_command((order, of): (OrderId, PaymentId), id: u64, state: TransactionState) -> NoteWithdrawal {
-    let (id, kind, reference) = (PaymentId(id), TransactionKind::Dispute, "du_1".into());
+    let id = PaymentId(id);
+    let kind = TransactionKind::Dispute;
+    let reference = "du_1".into();
     NoteWithdrawal { order, id, of, kind, state, amount: eur(500), reference }
 }
 
@@ -263,7 +269,8 @@ fn note_withdrawal() -> Entry {
         weight: 8,
         may_have_effect: has_transactions,
         generate: |dice, model, of| {
-            let (id, state) = (dice.pick(&[1, 20, 20, 21, 22, 23]), dice.pick(&[Pending, Pending, Done, Ended, Open]));
+            let id = dice.pick(&[1, 20, 20, 21, 22, 23]);
+            let state = dice.pick(&[Pending, Pending, Done, Ended, Open]);
             let kind = if dice.one_in(4) { TransactionKind::OutsideRefund } else { TransactionKind::Dispute };
             ShardCommand::NoteWithdrawal(NoteWithdrawal {
                 kind,
@@ -368,7 +375,8 @@ fn await_transfer() -> Entry {
 }
 
 pub(super) fn record_transfer_command(order: OrderId, payment: u64, amount: Money, line: &str) -> ShardCommand {
-    let (payment, at) = (PaymentId(payment), Timestamp(3_000));
+    let payment = PaymentId(payment);
+    let at = Timestamp(3_000);
     ShardCommand::RecordTransfer(RecordTransfer { order, payment, amount, at, line: line.into(), memo: text() })
 }
 
@@ -410,7 +418,9 @@ fn record_transfer() -> Entry {
 }
 
 fn manual_refund_command(order: OrderId, refund: u64, amount: Money) -> ShardCommand {
-    let (refund, payment_method, at) = (PaymentId(refund), "cash".into(), Timestamp(4_000));
+    let refund = PaymentId(refund);
+    let payment_method = "cash".into();
+    let at = Timestamp(4_000);
     ShardCommand::RecordOwnRefund(RecordOwnRefund { order, refund, amount, way: payment_method, at, memo: text() })
 }
 

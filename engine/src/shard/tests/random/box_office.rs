@@ -80,7 +80,8 @@ impl MachineAndModel {
         let priced = model.orders.iter().filter(|it| model.pricing.lines.contains_key(&it.order));
         let wanted = ShardAnswer::PricedOrders(priced.map(|it| model.order_lines(it)).collect());
         self.compare_query(ShardQuery::PricedOrders(model.orders.iter().map(|it| it.order).collect()), wanted)?;
-        let (all, second) = ((Timestamp(0), Timestamp(u64::MAX)), Some(ShowtimeId::new(GROUP, 2)));
+        let all = (Timestamp(0), Timestamp(u64::MAX));
+        let second = Some(ShowtimeId::new(GROUP, 2));
         let lately = (Timestamp(model.now.0 / 2), model.now);
         for (organisation, showtime, (from, until)) in [(1, None, all), (1, second, lately), (2, None, all)] {
             let organisation = OrganisationId(organisation);
@@ -141,7 +142,8 @@ pub(super) fn details(reply: &Reply, events: &[EventRecord]) -> Vec<String> {
 fn generator(seed: u64) -> CommandGenerator {
     // The list of changes reserves the time 0 for orders from before level 4.
     let mut it = CommandGenerator { at: 1, favours_relays: None, ..CommandGenerator::new(seed) };
-    (it.favours_box_office, it.favours_identity) = (true, seed.is_multiple_of(4));
+    it.favours_box_office = true;
+    it.favours_identity = seed.is_multiple_of(4);
     let mut first = vec![ShardCommand::RaiseLevel(RaiseLevel { to: LEVEL_MAX, history: 1 })];
     for showtime in [1, 2].map(|number| ShowtimeId::new(GROUP, number)) {
         first.push(pricing::random_types(&mut it.dice, showtime, 0));

@@ -75,7 +75,8 @@ fn require_equal<T: PartialEq + Debug>(what: &str, machine: &T, model: &T) -> Re
 
 impl MachineAndModel {
     fn new(bounds: Bounds) -> Self {
-        let (shard, model) = (Shard::with_bounds(GROUP, bounds), Model::with_bounds(GROUP, bounds));
+        let shard = Shard::with_bounds(GROUP, bounds);
+        let model = Model::with_bounds(GROUP, bounds);
         Self {
             shard,
             model,
@@ -104,7 +105,8 @@ impl MachineAndModel {
     }
 
     fn apply(&mut self, at: Timestamp, envelope: &Envelope<ShardCommand>, tally: &mut Coverage) -> Result<(), String> {
-        let (from, kind) = (self.model.last_sequence() + 1, name_of(&envelope.command));
+        let from = self.model.last_sequence() + 1;
+        let kind = name_of(&envelope.command);
         self.has_box_office |= box_office::OWN.iter().any(|it| it.0 == kind);
         if self.has_box_office {
             self.compare_quote(&envelope.command)?;
@@ -193,7 +195,8 @@ impl MachineAndModel {
             args(ShardQuery::Entrants(showtime), ShardAnswer::Entrants(show.final_entrants()))?;
             let views = model.ticket_views(showtime);
             for view in &views {
-                let (number, user) = (view.number, view.user);
+                let number = view.number;
+                let user = view.user;
                 let last = views.iter().rfind(|other| other.user == user).cloned();
                 args(ShardQuery::TicketOf { showtime, user }, ShardAnswer::Ticket(last))?;
                 let is_kept = model.level >= 3 && show.tickets[number.0 as usize - 1].at == ModelTicketState::Missed;
@@ -282,7 +285,8 @@ impl MachineAndModel {
         self.compare_notifications()?;
         self.compare_relays()?;
         let mut under_way = model.payments_under_way();
-        let (after, limit) = (under_way.first().map(|view| view.order.order), 2);
+        let after = under_way.first().map(|view| view.order.order);
+        let limit = 2;
         under_way.truncate(100);
         let first = ShardQuery::PaymentsUnderWay { after: None, limit: 1_000 };
         args(first, ShardAnswer::PaymentsUnderWay(under_way.clone()))?;
@@ -300,7 +304,8 @@ impl MachineAndModel {
 
     /// Compares the transactions due for polling, and checks that the ledger sums to each order's net amount.
     fn compare_money(&self) -> Result<(), String> {
-        let (model, filter) = (&self.model, MoneyFilter { due_at: Some(self.model.now), ..MoneyFilter::default() });
+        let model = &self.model;
+        let filter = MoneyFilter { due_at: Some(self.model.now), ..MoneyFilter::default() };
         let ShardAnswer::MoneyDue(page) = self.shard.query(&ShardQuery::MoneyDue(filter)) else { panic!() };
         require_equal("due", &page.orders, &model.money_due().into_iter().take(50).collect())?;
         let ShardAnswer::PollQueues(queues) = self.shard.query(&ShardQuery::PollQueues(model.now)) else { panic!() };
@@ -347,7 +352,8 @@ impl MachineAndModel {
 
     /// All orders that match, fetched page by page.
     fn all_pages(&self, filter: &OrderFilter) -> Result<Vec<BoughtView>, String> {
-        let (mut filter, mut found) = (filter.clone(), Vec::new());
+        let mut filter = filter.clone();
+        let mut found = Vec::new();
         loop {
             let ShardAnswer::Orders { orders, next } = self.shard.query(&ShardQuery::Orders(filter.clone())) else {
                 return Err("orders were asked for".into());
@@ -405,7 +411,8 @@ fn shrink(mut moves: Vec<RunStep>, mut reason: String, bounds: Bounds) -> (Vec<R
             match run_steps(&fewer, bounds) {
                 Err((index, why)) if keeps_level => {
                     fewer.truncate(index + 1);
-                    (moves, reason) = (fewer, why);
+                    moves = fewer;
+                    reason = why;
                 }
                 _ => from += chunk,
             }
@@ -458,11 +465,13 @@ impl CommandGenerator {
         let is_scarce = dice.one_in(2);
         let creations = [1, 2].map(|number| any::create(&mut dice, number));
         for args in creations {
-            let (showtime, seats) = (args.showtime, args.seat_map.seat_count() as u64);
+            let showtime = args.showtime;
+            let seats = args.seat_map.seat_count() as u64;
             planned.push(ShardCommand::CreateShowtime(args));
             if is_scarce {
                 let seats = (0..dice.pick(&[12, 40])).map(|_| SeatId(dice.below(seats) as u32)).collect();
-                let (reason, channel) = ("scarce".into(), None);
+                let reason = "scarce".into();
+                let channel = None;
                 planned.push(ShardCommand::BlockSeats(BlockSeats { showtime, seats, reason, channel }));
             }
         }
@@ -638,7 +647,8 @@ const LONG: u64 = 1_000_000;
 fn run_half_of_seeds(number: u64, usual: u64) {
     let mut tally = Coverage::default();
     let wanted = command_count(usual) / 2;
-    let (mut seed, mut played) = (number, 0);
+    let mut seed = number;
+    let mut played = 0;
     while played < wanted {
         // Some runs are long enough to fill pages.
         let count = match seed {

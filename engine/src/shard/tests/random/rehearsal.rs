@@ -5,7 +5,9 @@ use super::*;
 
 #[test]
 fn purge_of_a_rehearsal_agrees_with_the_model_whatever_its_orders_went_through() {
-    let (showtime, mut tally, mut purged) = (ShowtimeId::rehearsal(GROUP, 1), Coverage::default(), 0);
+    let showtime = ShowtimeId::rehearsal(GROUP, 1);
+    let mut tally = Coverage::default();
+    let mut purged = 0;
     for seed in 4..44 {
         let mut generator = CommandGenerator { at: 1, favours_relays: None, ..CommandGenerator::new(seed) };
         generator.favours_identity = seed.is_multiple_of(4);

@@ -49,7 +49,8 @@ impl MachineAndModel {
         for organisation in
             self.model.shows.keys().filter(|id| !id.is_rehearsal()).map(|id| self.shard.showtimes[id].organisation())
         {
-            let (after, mut has_more) = (self.replica.cursors.entry(organisation).or_default(), true);
+            let after = self.replica.cursors.entry(organisation).or_default();
+            let mut has_more = true;
             while has_more {
                 let query = ShardQuery::OrderChanges { organisation, after: *after, limit: 2 };
                 let ShardAnswer::OrderChanges(Some(page)) = self.shard.query(&query) else { panic!() };

@@ -17,7 +17,8 @@ pub(in crate::pages) async fn details(
     page: &Page,
     query: &Query,
 ) -> Result<SeatDetails, Problem> {
-    let (layout, sale) = (&context.showtime.layout, &context.status.view.sale);
+    let layout = &context.showtime.layout;
+    let sale = &context.status.view.sale;
     let mut details = SeatDetails::default();
     let held = context.current_hold();
     details.kinds = seat_kinds(layout, held.iter().flat_map(|hold| hold.places.seats.iter().copied()));
@@ -59,7 +60,8 @@ async fn offer(
     asked: OfferRequest,
     query: &Query,
 ) -> Result<(SeatOffer, Vec<SeatId>), Problem> {
-    let (showtime, held) = (&context.showtime, context.current_hold());
+    let showtime = &context.showtime;
+    let held = context.current_hold();
     let mine = held.map(|hold| &*hold.places.seats).unwrap_or_default();
     let count = |seats: &[SeatId]| u32::try_from(seats.len()).unwrap_or(u32::MAX);
     let in_basket = held.map_or(0, |hold| quantity(&hold.places));

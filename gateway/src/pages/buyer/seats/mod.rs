@@ -34,9 +34,11 @@ pub(super) async fn view(
             *state = State::Available as u8;
         }
     }
-    let (status, layout) = (&context.status.view, &context.showtime.layout);
+    let status = &context.status.view;
+    let layout = &context.showtime.layout;
 
-    let (mut sections, mut first) = (Vec::<SectionLink>::with_capacity(layout.map.sections.len()), 0);
+    let mut sections = Vec::<SectionLink>::with_capacity(layout.map.sections.len());
+    let mut first = 0;
     // By default, list the section with the visitor's seats, or else the one with the seats that their code unlocks.
     let of_interest = held.and_then(|hold| hold.places.seats.first()).or(context.channel_seats.first());
     let of_interest =

@@ -66,7 +66,8 @@ pub(super) fn basket_view(
     let line = |line: QuotedLine| {
         let mut ticket = ticket(layout, line.spot, Money { amount: line.price, ..quote.total });
         if let Some(chosen) = line.ticket_type.find_in(types) {
-            (ticket.type_name, ticket.condition) = (chosen.name.clone(), chosen.condition.clone());
+            ticket.type_name = chosen.name.clone();
+            ticket.condition = chosen.condition.clone();
         }
         let block = line.spot.as_seat().and_then(|seat| blocks.iter().find(|block| block.seats.contains(&seat)));
         CounterLine {

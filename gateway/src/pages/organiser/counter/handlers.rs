@@ -104,7 +104,8 @@ pub(crate) async fn exchange_seats(
 
 impl Submission {
     async fn new(visit: &Visit, caller: Caller, id: ShowtimeId, form: &Form) -> Result<Self, Problem> {
-        let (app, language) = (Arc::clone(&visit.app), visit.language);
+        let app = Arc::clone(&visit.app);
+        let language = visit.language;
         let (_, showtime) = with_retry(|| app.ctx.get_own_showtime(caller, id)).await?;
         let mut fields = Fields::of_form(form);
         // An API key may be limited to the showtime in the path, so a hold of another one is ignored.
@@ -158,7 +159,8 @@ impl Submission {
         if let Some(area) = from.strip_prefix("area:") {
             return SeatRequest::Area { area: area.to_owned(), quantity };
         }
-        let (category, accessible) = (from.strip_prefix("band:"), self.fields.get("wheelchair").is_some());
+        let category = from.strip_prefix("band:");
+        let accessible = self.fields.get("wheelchair").is_some();
         let category = category.map(str::to_owned);
         SeatRequest::Best(BestSeats {
             quantity,
@@ -203,7 +205,10 @@ impl Submission {
     async fn add(&mut self, wanted: SeatRequest) -> Result<(), Problem> {
         let channel = self.fields.get("channel").map(str::to_owned);
         let change = CounterHoldChange { add: Some(wanted), remove: None, channel };
-        let (counter, caller, id, key) = (&self.app.counter, self.caller, self.showtime.id(), &self.key);
+        let counter = &self.app.counter;
+        let caller = self.caller;
+        let id = self.showtime.id();
+        let key = &self.key;
         let written = match self.fields.parsed::<HoldId>("hold") {
             Some(hold) => with_retry(|| counter.change_hold(caller, hold, change.clone(), key)).await?,
             None => with_retry(|| counter.create_hold(caller, id, change.clone(), key)).await?,
@@ -215,7 +220,8 @@ impl Submission {
 
     /// Releases seats, or one standing place.
     async fn remove(&mut self, list: &str) -> Result<(), Problem> {
-        let (hold, line_ids) = (self.hold()?, parse_line_ids(list));
+        let hold = self.hold()?;
+        let line_ids = parse_line_ids(list);
         let standing = line_ids
             .iter()
             .find_map(|&line_id| Some((line_id, self.showtime.layout.map.area(line_id.as_standing()?.0)?)));
@@ -285,7 +291,9 @@ impl Submission {
     }
 
     async fn sell(&self, payment: CounterPayment) -> Result<OrderId, Problem> {
-        let (counter, caller, hold) = (&self.app.counter, self.caller, self.hold()?);
+        let counter = &self.app.counter;
+        let caller = self.caller;
+        let hold = self.hold()?;
         let sale = CounterSale {
             hold,
             selection: self.fields.selection(),

@@ -17,13 +17,15 @@ use vestibule_notifications::passes::OrderPass;
 use vestibule_web::views::{CounterExchange, CounterResult, CounterTicket};
 
 fn line_ticket(layout: &Layout, line: &OrderLine) -> CounterTicket {
-    let (type_name, condition) = (line.type_name.clone(), line.condition.clone());
+    let type_name = line.type_name.clone();
+    let condition = line.condition.clone();
     CounterTicket { type_name, condition, ..ticket(layout, line.spot, line.price) }
 }
 
 /// The lines to be exchanged. Until the clerk has chosen, these are all that can be.
 pub(super) fn chosen_lines<'a>(lines: &'a OrderLines, fields: &Fields) -> Vec<&'a OrderLine> {
-    let (has_chosen, chosen) = (fields.get("chosen").is_some(), fields.old_line_ids());
+    let has_chosen = fields.get("chosen").is_some();
+    let chosen = fields.old_line_ids();
     lines.lines.iter().filter(|line| can_exchange(line) && (!has_chosen || chosen.contains(&line.spot))).collect()
 }
 

@@ -31,7 +31,9 @@ pub(super) fn render(
     mut refused: Option<Problem>,
 ) -> BoxFuture<'static, Result<Response, Problem>> {
     Box::pin(async move {
-        let (app, id, layout) = (Arc::clone(&visit.app), showtime.id(), &showtime.layout);
+        let app = Arc::clone(&visit.app);
+        let id = showtime.id();
+        let layout = &showtime.layout;
         let event = load_event(&app, &showtime).await;
         visit.add_stage_layout(&showtime, event.as_deref());
         let show = show(&showtime, event.as_deref());
@@ -50,11 +52,13 @@ pub(super) fn render(
             None => None,
         };
 
-        let (now, time_zone) = (app.ctx.clock.now(), time_zones::named(zone.as_deref()));
+        let now = app.ctx.clock.now();
+        let time_zone = time_zones::named(zone.as_deref());
         let channels: BTreeSet<String> = blocks.iter().filter_map(|block| block.channel.clone()).collect();
         let error = refused.as_ref().and_then(known_error);
         visit.path = fields.url(id);
-        let (options, mut types) = (with_retry(|| showtime.options()).await?, types_on_sale(&pricing.types));
+        let options = with_retry(|| showtime.options()).await?;
+        let mut types = types_on_sale(&pricing.types);
         // An exchange may keep a type that has sold out.
         types.retain(|it| {
             exchange.is_some() || options.tickets_left(vestibule_engine::TicketTypeId(it.0), now) != Some(0)
@@ -108,7 +112,9 @@ fn types_on_sale(types: &[TicketType]) -> Vec<(u8, String)> {
 async fn load_sources(app: &AppState, caller: Caller, showtime: &Arc<Showtime>) -> Result<Vec<CounterSource>, Problem> {
     let status = with_retry(|| showtime.status()).await?;
     let areas = with_retry(|| app.inventory.list_areas(caller, showtime.id())).await?;
-    let (map, mut bands, mut standing) = (&showtime.layout.map, Vec::new(), Vec::new());
+    let map = &showtime.layout.map;
+    let mut bands = Vec::new();
+    let mut standing = Vec::new();
     for band in &status.view.availability {
         let mut left = band.available;
         for (_, area) in map.areas.iter().zip(&areas).filter(|(area, _)| area.category == band.category) {
@@ -171,7 +177,8 @@ async fn load_basket(
     let mut quote = match with_retry(|| app.counter.quote(caller, id, hold_id, selection.clone())).await {
         Err(problem) if selection.promo_code.is_some() && !problem.code().is_server_error() => {
             fields.remove("promo");
-            (selection.promo_code, *refused) = (None, Some(problem));
+            selection.promo_code = None;
+            *refused = Some(problem);
             with_retry(|| app.counter.quote(caller, id, hold_id, selection.clone())).await?
         }
         quoted => quoted?,
@@ -180,7 +187,10 @@ async fn load_basket(
     if let (Some((order, _)), Some(view), false) = (&order, &mut exchange, line_ids.is_empty()) {
         let wanted = ExchangeRequest { line_ids, hold: hold_id, types: selection.types };
         match with_retry(|| app.counter.quote_exchange(caller, order, wanted.clone())).await {
-            Ok(quoted) => (view.quote, quote) = (Some((money(quoted.old), money(quoted.difference))), quoted.new),
+            Ok(quoted) => {
+                view.quote = Some((money(quoted.old), money(quoted.difference)));
+                quote = quoted.new;
+            }
             Err(problem) => *refused = Some(problem),
         }
     }

@@ -25,7 +25,8 @@ const LONGEST_DAY_MILLIS: u64 = 25 * 60 * 60 * 1_000;
 
 /// `GET /organiser/box-office`
 pub(crate) async fn list(caller: Caller, visit: Visit) -> Result<Response, Problem> {
-    let (app, organisation) = (visit.app.clone(), caller.organiser()?.organisation()?);
+    let app = visit.app.clone();
+    let organisation = caller.organiser()?.organisation()?;
     let is_upgrading = !with_retry(|| app.ctx.level.supports(Feature::Counter)).await?;
     let now = app.ctx.clock.now();
     let period = Period::Current(Timestamp(now.0.saturating_sub(LONGEST_DAY_MILLIS)));
@@ -50,7 +51,8 @@ pub(crate) async fn list(caller: Caller, visit: Visit) -> Result<Response, Probl
 /// A performance is listed until it ends, and for the whole day on which it starts.
 fn row(record: &ShowtimeRecord, event: &CachedEvent, now: Timestamp) -> Option<CounterPerformance> {
     let zone = time_zones::named(event.zone(record.venue));
-    let (day, today) = (time_zones::day(record.starts_at, &zone), time_zones::day(now, &zone));
+    let day = time_zones::day(record.starts_at, &zone);
+    let today = time_zones::day(now, &zone);
     let is_listed =
         record.state != vestibule_engine::ShowtimeState::Archived && (day == today || event.is_current(record, now));
     is_listed.then(|| CounterPerformance { show: show_of_record(record, event), is_today: day <= today, left: None })

@@ -75,7 +75,8 @@ pub(crate) async fn extend_deadline(
     visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
-    let (app, mut refused) = (visit.app.clone(), None);
+    let app = visit.app.clone();
+    let mut refused = None;
     if let Some(day) = form.parsed::<jiff::civil::Date>("payBy") {
         match with_retry(|| app.bank_transfers.extend_transfer_deadline(caller, id, day, &form.key)).await {
             Ok(written) => return redirect_to_order(visit, id, "deadline", &written),
@@ -87,12 +88,15 @@ pub(crate) async fn extend_deadline(
 }
 
 async fn book(id: OrderId, caller: Caller, visit: Visit, form: &Form, kind: BookingKind) -> Result<Response, Problem> {
-    let (app, [amount, day, note]) = (visit.app.clone(), kind.fields());
+    let app = visit.app.clone();
+    let [amount, day, note] = kind.fields();
     let (here, _) = with_retry(|| app.ctx.get_organisation_order(caller, id)).await?;
     let found = with_retry(|| app.bank_transfers.get_order_payment_status(&here, false)).await?;
     let chosen = Currency::new(form.text("currency")).or(outstanding_refund(&found).map(|owed| owed.currency));
     let currency = chosen.filter(|_| kind == BookingKind::Refund).unwrap_or(here.order.total.currency);
-    let (mut wrong, mut reported, mut refused) = (FieldErrors::new(), None, None);
+    let mut wrong = FieldErrors::new();
+    let mut reported = None;
+    let mut refused = None;
     match parse_booking(form, kind, currency) {
         _ if form.text("booked") != booking_fingerprint(&found) => reported = Some("outdated"),
         Err(fields) => wrong = fields,

@@ -19,7 +19,8 @@ const ROWS_MAX: usize = 500;
 
 /// `GET /organiser/box-office/cash-up`
 pub(crate) async fn show_page(caller: Caller, visit: Visit, query: Query) -> Result<Response, Problem> {
-    let (app, day) = (visit.app.clone(), query.day("day")?);
+    let app = visit.app.clone();
+    let day = query.day("day")?;
     let start_hour: u8 = query.parsed("startHour")?.unwrap_or(0);
     let mut cash_up = with_retry(|| app.back_office.get_cash_up(caller, day, start_hour)).await?;
     let heading = app.ctx.organisation_name(caller.organiser()?.organisation()?).await;
@@ -32,20 +33,25 @@ pub(crate) async fn show_page(caller: Caller, visit: Visit, query: Query) -> Res
 
 fn page_view(cash_up: &CashUp) -> CashUpPage {
     let mut page = CashUpPage::default();
-    (page.day, page.zone, page.count) = (cash_up.day.to_string(), cash_up.zone.clone(), cash_up.entries.len() as u64);
+    page.day = cash_up.day.to_string();
+    page.zone = cash_up.zone.clone();
+    page.count = cash_up.entries.len() as u64;
     for sum in cash_up.sums() {
         if sum.clerk.is_none() && sum.adjustments[1].amount != 0 {
             page.rounding.push(money(sum.adjustments[1]));
         }
         let rows = if sum.clerk.is_some() { &mut page.by_clerk } else { &mut page.totals };
-        let (method, amounts) = (method_name(sum.method), sum.amounts.map(money));
+        let method = method_name(sum.method);
+        let amounts = sum.amounts.map(money);
         rows.push(CashUpSumRow { clerk: sum.clerk_name, method, tickets: sum.tickets, amounts });
     }
-    [page.given_away, page.retained] = [0, 2].map(|index| {
+    let adjusted_entries = |index: usize| {
         let values = cash_up.entries.iter().rev().map(|it| (it, cash_up.adjustments(it)[index]));
         let shown = values.filter(|it| it.1.amount != 0).take(ROWS_MAX);
         shown.map(|(entry, value)| (counter_row(entry, &cash_up.clerks, Some(&cash_up.zone)), money(value))).collect()
-    });
+    };
+    page.given_away = adjusted_entries(0);
+    page.retained = adjusted_entries(2);
     let latest = cash_up.entries.iter().rev().take(ROWS_MAX);
     page.rows = latest.map(|entry| counter_row(entry, &cash_up.clerks, Some(&cash_up.zone))).collect();
     page

@@ -34,7 +34,8 @@ pub(crate) async fn reverse_entry(
     visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
-    let (app, entry) = (visit.app.clone(), form.text("entry").parse().unwrap_or_default());
+    let app = visit.app.clone();
+    let entry = form.text("entry").parse().unwrap_or_default();
     match with_retry(|| {
         app.payments.reverse_entry(caller, id, entry, form.text("reversalReason"), form.has("recalled"))
     })
@@ -71,7 +72,8 @@ pub(crate) async fn take_payment(
     visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
-    let (app, amount) = (visit.app.clone(), expected_amount(&visit, caller, id, &form).await?);
+    let app = visit.app.clone();
+    let amount = expected_amount(&visit, caller, id, &form).await?;
     let terms = (if form.text("tender") == "terminal" { Tender::Terminal } else { Tender::Cash }, amount);
     match with_retry(|| app.counter.take_payment(caller, id, terms, &form.key)).await {
         Ok(written) => visit.redirect(&format!("{}?booked=paid", path_of(id)), Some((id.group(), written.index)), None),
@@ -86,7 +88,8 @@ pub(crate) async fn write_off(
     visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
-    let (app, amount) = (visit.app.clone(), expected_amount(&visit, caller, id, &form).await?);
+    let app = visit.app.clone();
+    let amount = expected_amount(&visit, caller, id, &form).await?;
     let terms = (amount, form.text("writeOffReason"));
     match with_retry(|| app.counter.write_off(caller, id, terms, &form.key)).await {
         Ok(written) => {

@@ -47,7 +47,8 @@ pub(crate) async fn show_ledger(caller: Caller, visit: Visit, query: Query) -> R
 
 /// `POST /organiser/money/bank`
 pub(crate) async fn save_bank(caller: Caller, visit: Visit, form: Form) -> Result<Response, Problem> {
-    let (app, organisation) = (visit.app.clone(), caller.organiser()?.organisation()?);
+    let app = visit.app.clone();
+    let organisation = caller.organiser()?.organisation()?;
     // Both fields are required, unless both are empty, which removes the account.
     let needed = ["accountHolder", "iban"];
     let is_removed = needed.iter().all(|name| form.text(name).is_empty());
@@ -109,7 +110,8 @@ async fn render_ledger(
     mut visit: Visit,
     Extras { query, refused, unreadable }: Extras<'_>,
 ) -> Result<Response, Problem> {
-    let (app, organisation) = (visit.app.clone(), caller.organiser()?.organisation()?);
+    let app = visit.app.clone();
+    let organisation = caller.organiser()?.organisation()?;
     let asked = |name| query.and_then(|query| query.text(name)).filter(|text| !text.is_empty());
     let profile =
         with_retry(|| app.bank_transfers.get_organisation_profile(organisation, Consistency::Linearizable)).await?;

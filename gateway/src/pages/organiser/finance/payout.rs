@@ -41,8 +41,8 @@ pub(crate) async fn compare(caller: Caller, visit: Visit, request: Request) -> R
     let agrees = |row: &PayoutRow| ["same", "account"].contains(&row.result);
     let mut rows: Vec<_> = listed.chain(missing).collect();
     rows.sort_by_key(agrees);
-    let (differences, more) =
-        (rows.iter().filter(|row| !agrees(row)).count() as u64, rows.len().saturating_sub(ROWS_MAX) as u64);
+    let differences = rows.iter().filter(|row| !agrees(row)).count() as u64;
+    let more = rows.len().saturating_sub(ROWS_MAX) as u64;
     rows.truncate(ROWS_MAX);
     let sums = payout.sums().into_iter().map(|sums| sums.map(money)).collect();
     render_finance_page(caller, visit, StatusCode::OK, &Page::Payout(PayoutPage { sums, differences, rows, more }))

@@ -34,7 +34,8 @@ pub(crate) async fn load(caller: Caller, mut visit: Visit, request: Request) -> 
     let organisation = caller.organiser()?.organisation()?;
     let (form, upload) = Form::with_file(request, &app).await?;
     let typed = form.has("packed").then(|| parse_mapping(|name| form.text(name))).transpose()?;
-    let (packed, len_max) = (form.text("packed").to_owned(), app.ctx.config.plan_len_max);
+    let packed = form.text("packed").to_owned();
+    let len_max = app.ctx.config.plan_len_max;
     let convert = move || match &*packed {
         "" => Some((pack(&upload)?, upload)),
         _ => unpack(&packed, len_max).map(|file| (packed, file)),
@@ -49,9 +50,11 @@ pub(crate) async fn load(caller: Caller, mut visit: Visit, request: Request) -> 
     let mut preview = StatementPreview::default();
     preview.mapping = mapping_parameters(&mapping);
     preview.fingerprint = preview.mapping.values().cloned().collect::<Vec<_>>().join(";");
-    (preview.file, preview.currency) = (packed, usual.to_string());
+    preview.file = packed;
+    preview.currency = usual.to_string();
     if let Some(sample) = &sample {
-        (preview.headings, preview.rows) = (sample.headings.clone(), sample.rows.clone());
+        preview.headings = sample.headings.clone();
+        preview.rows = sample.rows.clone();
     }
     let parsed = match parsed {
         Ok(parsed) => parsed,
@@ -85,7 +88,8 @@ fn pack(file: &[u8]) -> Option<String> {
 }
 
 fn unpack(text: &str, len_max: usize) -> Option<Bytes> {
-    let (packed, mut file) = (URL_SAFE_NO_PAD.decode(text).ok()?, Vec::new());
+    let packed = URL_SAFE_NO_PAD.decode(text).ok()?;
+    let mut file = Vec::new();
     ZlibDecoder::new(&packed[..]).take(len_max as u64 + 1).read_to_end(&mut file).ok()?;
     (file.len() <= len_max).then(|| file.into())
 }
@@ -100,7 +104,9 @@ fn question(error: &StatementError) -> Option<StatementQuestion> {
             "line"
         }
         StatementError::Cell { line, column, cell, expected, .. } => {
-            (question.line, question.column, question.cell) = (*line as u64, *column as u64, cell.clone());
+            question.line = *line as u64;
+            question.column = *column as u64;
+            question.cell = cell.clone();
             match expected {
                 Expected::Date => "date",
                 Expected::Sign => "sign",
@@ -131,7 +137,8 @@ async fn render(
             row.carried.clear();
         }
         if let Some(note) = results.add(row) {
-            (note.reason, note.orders) = (reason, line.orders.iter().copied().map(order_id_and_number).collect());
+            note.reason = reason;
+            note.orders = line.orders.iter().copied().map(order_id_and_number).collect();
         }
         if preview.is_none() {
             results.booked.extend(line.earlier.iter().map(|it| entry_id(it.order, it.payment)));
@@ -147,7 +154,8 @@ async fn render(
         }
     });
     let details = &mut visit.details.organiser.statement;
-    (details.preview, details.debits) = (preview, debits.collect());
+    details.preview = preview;
+    details.debits = debits.collect();
     details.has_balance_mismatch = statement.has_balance_mismatch;
     let others = statement.others.saturating_sub(details.debits.len());
     results.render(caller, visit, others).await

@@ -124,7 +124,8 @@ impl Results {
         let is_refused = self.page.rows.iter().any(|row| row.refused.is_some());
         let status = if is_refused { StatusCode::UNPROCESSABLE_ENTITY } else { StatusCode::OK };
         let details = &mut visit.details.organiser.statement;
-        (details.notes, details.booked) = (self.notes, self.booked);
+        details.notes = self.notes;
+        details.booked = self.booked;
         let view = StatementPage { counts: self.counts.into_iter().collect(), others: others as u64, ..self.page };
         render_finance_page(caller, visit, status, &Page::Statement(view)).await
     }
@@ -134,7 +135,8 @@ impl Results {
 ///
 /// A line is booked only once the page has shown its order, because most mistyped numbers match another order.
 pub(crate) async fn assign(caller: Caller, visit: Visit, form: Form) -> Result<Response, Problem> {
-    let (app, mut results) = (visit.app.clone(), Results::default());
+    let app = visit.app.clone();
+    let mut results = Results::default();
     caller.organiser()?;
     for (at, carried) in form.fields_with_prefix("line-").take(ROWS_MAX) {
         let line: Line = serde_json::from_str(carried)
@@ -172,7 +174,8 @@ async fn look_up(
     let orders: Option<Vec<_>> = numbers.map(parse_order_id).collect();
     let mut orders = orders.filter(|all| (1..=SHARES_MAX).contains(&all.len())).ok_or_else(no_such_order)?;
     orders.dedup();
-    let (mut rows, mut rest) = (Vec::new(), line.amount.amount);
+    let mut rows = Vec::new();
+    let mut rest = line.amount.amount;
     for (at, &order) in orders.iter().enumerate() {
         let (here, _) = with_retry(|| app.ctx.get_organisation_order(caller, order)).await?;
         if line.assumed && here.order.total.currency != line.amount.currency {
@@ -210,7 +213,8 @@ async fn book(
     let today = time_zones::day(app.ctx.clock.now(), &time_zones::named(None));
     let day = line.day.parse().ok().filter(|day| *day < today);
     let transfer = ManualTransaction { amount, day, note: payer_memo(&line.payer, line.iban.as_deref()) };
-    let (id, key) = (split_id(&line.id, line.amount), form.key.step(&format!("{} {order}", line.id)));
+    let id = split_id(&line.id, line.amount);
+    let key = form.key.step(&format!("{} {order}", line.id));
     let written =
         with_retry(|| app.bank_transfers.confirm_transfer(caller, order, (transfer.clone(), Some(&id)), &key));
     let after = written.await?.value.order;
@@ -242,7 +246,8 @@ pub(crate) async fn undo(caller: Caller, mut visit: Visit, request: Request) -> 
         let payments = &app.payments;
         async move { (order, with_retry(|| payments.reverse_entry(caller, order, payment, memo, false)).await) }
     };
-    let (mut reversed, mut refused) = (0, Vec::new());
+    let mut reversed = 0;
+    let mut refused = Vec::new();
     let mut results = stream::iter(entries).map(reverse).buffered(CONCURRENCY);
     while let Some((order, result)) = results.next().await {
         match result {
@@ -252,6 +257,7 @@ pub(crate) async fn undo(caller: Caller, mut visit: Visit, request: Request) -> 
         }
     }
     let details = &mut visit.details.organiser.statement;
-    (details.reversed, details.not_reversed) = (Some(reversed), refused);
+    details.reversed = Some(reversed);
+    details.not_reversed = refused;
     Results::default().render(caller, visit, 0).await
 }

@@ -111,15 +111,15 @@ async fn render_page(
     visit.add_schedule_change(&showtime, Some(&cached_event));
     let cancelled_orders =
         showtime.terms().cancellation.as_ref().map(|_| counts.under_way + counts.failed + counts.refunded);
-    let (orders, left) =
-        (counts.waiting + cancelled_orders.unwrap_or(0), MESSAGES_MAX.saturating_sub(messages.len()) as u64);
+    let orders = counts.waiting + cancelled_orders.unwrap_or(0);
+    let left = MESSAGES_MAX.saturating_sub(messages.len()) as u64;
     let sent = messages
         .into_iter()
         .rev()
         .map(|it| (moment(it.at, cached_event.zone(showtime.info.venue)), it.subject, it.text))
         .collect();
-    let (organisation, is_refused) =
-        (with_retry(|| app.notifications.get_notification_settings(caller)).await?, !forms.wrong.is_empty());
+    let organisation = with_retry(|| app.notifications.get_notification_settings(caller)).await?;
+    let is_refused = !forms.wrong.is_empty();
     let view = NotificationsPage::Messages {
         show: show(&showtime, Some(&cached_event)),
         forms,

@@ -128,16 +128,16 @@ async fn render_page(
     refused: Option<(&Form, FieldErrors)>,
     written: Option<&str>,
 ) -> Result<Response, Problem> {
-    let (organisation, (kind, language)) =
-        (with_retry(|| visit.app.notifications.get_notification_settings(caller)).await?, which);
+    let organisation = with_retry(|| visit.app.notifications.get_notification_settings(caller)).await?;
+    let (kind, language) = which;
     let EmailTemplate { subject, text } = organisation.wording(kind, language);
     let (form, wrong) = refused.unzip();
     let values =
         [("subject", subject.as_str()), ("text", &text), ("to", organisation.text("email").unwrap_or_default())];
     let values =
         values.map(|(name, saved)| (name, form.filter(|form| form.has(name)).map_or(saved, |form| form.text(name))));
-    let (is_own, forms) =
-        (organisation.own_wording(kind, language).is_some(), form_state(values, wrong.unwrap_or_default(), written));
+    let is_own = organisation.own_wording(kind, language).is_some();
+    let forms = form_state(values, wrong.unwrap_or_default(), written);
     let view = NotificationsPage::Wording { kind: kind.name(), written_in: language.code(), is_own, forms };
     render_notifications_page(visit, &organisation, path(which), form.is_some(), &Page::Notifications(view)).await
 }

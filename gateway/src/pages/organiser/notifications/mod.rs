@@ -45,7 +45,8 @@ fn unvalidated_template(form: &Form) -> EmailTemplate {
 fn form_state<const N: usize>(values: [(&str, &str); N], wrong: FieldErrors, written: Option<&str>) -> Forms {
     let mut forms = Forms::default();
     forms.values = values.map(|(name, value)| (name.to_owned(), value.to_owned())).into();
-    (forms.wrong, forms.done) = (wrong, written.map(str::to_owned));
+    forms.wrong = wrong;
+    forms.done = written.map(str::to_owned);
     forms
 }
 
@@ -58,10 +59,9 @@ async fn render_notifications_page(
     page: &Page,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
-    (visit.path, visit.details.channels) = (
-        path,
-        app.notifications.fetch_relay_capabilities(app.ctx.organisation_home_group(organisation.id).await?).await?,
-    );
+    visit.path = path;
+    visit.details.channels =
+        app.notifications.fetch_relay_capabilities(app.ctx.organisation_home_group(organisation.id).await?).await?;
     let status = if is_refused { StatusCode::UNPROCESSABLE_ENTITY } else { StatusCode::OK };
     visit
         .render(status, page, FrameSettings { heading: Some(organisation.name.clone()), ..FrameSettings::default() })

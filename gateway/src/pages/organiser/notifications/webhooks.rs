@@ -35,7 +35,8 @@ struct Extras<'a> {
 }
 
 fn row(endpoint: &Endpoint) -> EndpointRow {
-    let (url, events) = (endpoint.url.clone(), endpoint.events.clone());
+    let url = endpoint.url.clone();
+    let events = endpoint.events.clone();
     EndpointRow { id: endpoint_name(endpoint.id), url, events, state: endpoint.off.map_or("on", DisabledReason::name) }
 }
 
@@ -108,7 +109,9 @@ pub(crate) async fn handle_action(
     visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
-    let (app, name, key) = (visit.app.clone(), name.as_str(), &form.key);
+    let app = visit.app.clone();
+    let name = name.as_str();
+    let key = &form.key;
     let change = async |change: EndpointChange| {
         with_retry(|| app.notifications.update_webhook_endpoint(caller, name, change.clone())).await
     };
@@ -122,10 +125,8 @@ pub(crate) async fn handle_action(
         {
             Ok(_) => "saved",
             Err(problem) => {
-                let (refused, endpoint) = (
-                    Some((&form, to_field_errors(problem)?)),
-                    app.notifications.get_webhook_endpoint(caller, name).await?,
-                );
+                let refused = Some((&form, to_field_errors(problem)?));
+                let endpoint = app.notifications.get_webhook_endpoint(caller, name).await?;
                 return render_endpoint(&endpoint, caller, visit, Extras { refused, ..Extras::default() }).await;
             }
         },
@@ -166,8 +167,8 @@ pub(crate) async fn handle_action(
 }
 
 async fn render_list(caller: Caller, visit: Visit, extras: Extras<'_>) -> Result<Response, Problem> {
-    let (organisation, (form, wrong)) =
-        (with_retry(|| visit.app.notifications.get_notification_settings(caller)).await?, extras.refused.unzip());
+    let organisation = with_retry(|| visit.app.notifications.get_notification_settings(caller)).await?;
+    let (form, wrong) = extras.refused.unzip();
     let view = NotificationsPage::Endpoints {
         endpoints: organisation.endpoints.iter().map(row).collect(),
         forms: form_state([("url", form.map_or("", |form| form.text("url")))], wrong.unwrap_or_default(), extras.done),
@@ -185,13 +186,14 @@ async fn render_endpoint(
     visit: Visit,
     extras: Extras<'_>,
 ) -> Result<Response, Problem> {
-    let (app, (form, wrong)) = (visit.app.clone(), extras.refused.unzip());
-    let (organisation, (log, lanes)) = (
-        with_retry(|| app.notifications.get_notification_settings(caller)).await?,
-        with_retry(|| app.notifications.list_webhook_deliveries(endpoint)).await?,
-    );
+    let app = visit.app.clone();
+    let (form, wrong) = extras.refused.unzip();
+    let organisation = with_retry(|| app.notifications.get_notification_settings(caller)).await?;
+    let (log, lanes) = with_retry(|| app.notifications.list_webhook_deliveries(endpoint)).await?;
     let tried = |WebhookLogEntry { name, event, kind, attempt: tried }| {
-        let (at, took, is_delivered) = (moment(tried.at, None), tried.took, tried.is_delivered);
+        let at = moment(tried.at, None);
+        let took = tried.took;
+        let is_delivered = tried.is_delivered;
         DeliveryAttemptRow { id: name, event, kind: kind.to_owned(), at, took, is_delivered, said: tried.said }
     };
     let ordering = if organisation.webhook_flow(endpoint.id).is_ordered_per_order { "order" } else { "showtime" };

@@ -39,8 +39,10 @@ impl PlannerContext {
             None => None,
         };
         let has_pricing = with_retry(|| app.ctx.level.supports(Feature::Pricing)).await?;
-        let (outline, now) = (draft.outline.clone(), app.ctx.clock.now());
-        let (app, theirs) = (Arc::clone(app), None);
+        let outline = draft.outline.clone();
+        let now = app.ctx.clock.now();
+        let app = Arc::clone(app);
+        let theirs = None;
         Ok(Self {
             app,
             caller,
@@ -62,7 +64,8 @@ impl PlannerContext {
         let mut outline = Outline { sale: recommended_sale(), zone, ..Outline::default() };
         outline.event.city = venues.last().map(|venue| venue.city.clone()).unwrap_or_default();
         let now = app.ctx.clock.now();
-        let (app, theirs) = (Arc::clone(app), None);
+        let app = Arc::clone(app);
+        let theirs = None;
         Ok(Self {
             app,
             caller,

@@ -83,9 +83,12 @@ mod tests {
 
     #[test]
     fn currency_follows_country_then_time_zone() {
-        let (organisation, venue) = (vestibule_engine::OrganisationId(1), vestibule_engine::VenueId(1));
+        let organisation = vestibule_engine::OrganisationId(1);
+        let venue = vestibule_engine::VenueId(1);
         let of = |country: &str, zone: &str| {
-            let (name, city, country) = (String::new(), String::new(), country.to_owned());
+            let name = String::new();
+            let city = String::new();
+            let country = country.to_owned();
             of_venue(Some(&VenueDetails { venue, organisation, name, city, country, time_zone: None }), Some(zone))
         };
         assert_eq!(of("", "Europe/London"), Some("GBP"));

@@ -128,7 +128,9 @@ pub(super) fn draw_invalid_plan(plan: &str, problems: &PlanProblems) -> Option<D
     for (zone_at, zone) in list(&plan, "zones").iter().enumerate() {
         for (row_at, row) in list(zone, "rows").iter().enumerate() {
             for (seat_at, seat) in list(row, "seats").iter().enumerate() {
-                let [zone, row, own] = [place(zone), place(row), place(seat)];
+                let zone = place(zone);
+                let row = place(row);
+                let own = place(seat);
                 let path = format!("zones[{zone_at}].rows[{row_at}].seats[{seat_at}]");
                 let is_marked = problems.named.iter().any(|problem| {
                     problem.path.strip_prefix(&path).is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
@@ -169,7 +171,8 @@ impl Projection {
             let sides = || dots.iter().map(side);
             (sides().fold(f64::INFINITY, f64::min), sides().fold(f64::NEG_INFINITY, f64::max))
         };
-        let ((left, right), (top, bottom)) = (bounds(|dot| dot.x), bounds(|dot| dot.y));
+        let (left, right) = bounds(|dot| dot.x);
+        let (top, bottom) = bounds(|dot| dot.y);
         if dots.is_empty() || ![left, right, top, bottom].iter().all(|side| side.is_finite()) {
             return None;
         }

@@ -11,15 +11,18 @@ const MINUTE: u64 = 60_000;
 const HOLD_PERIODS_MAX: u64 = 11;
 
 pub(super) fn apply_form(context: &mut PlannerContext, form: &Form) -> PlannerErrors {
-    let (mut wrong, expects_rush) = (PlannerErrors::new(), !form.text("rush").is_empty());
+    let mut wrong = PlannerErrors::new();
+    let expects_rush = !form.text("rush").is_empty();
     if expects_rush != context.outline.crowd.is_hot() {
         context.outline.crowd.own_group = Some(expects_rush);
     }
     let sale = &mut context.outline.sale;
     let seats = parse_number_field(form, "seats", SEATS_PER_HOLD_MAX, &mut wrong);
-    (sale.seats_per_hold_max, sale.seats_per_buyer_max) = (seats, seats);
+    sale.seats_per_hold_max = seats;
+    sale.seats_per_buyer_max = seats;
     let hold = u64::from(parse_number_field(form, "minutes", 120, &mut wrong)) * MINUTE;
-    (sale.hold_ttl, sale.hold_total_max) = (Millis(hold), Millis(hold * HOLD_PERIODS_MAX));
+    sale.hold_ttl = Millis(hold);
+    sale.hold_total_max = Millis(hold * HOLD_PERIODS_MAX);
     sale.prevent_orphans = !form.text("no-single").is_empty();
     if sale.method != Method::Passthrough {
         sale.admission.rate_per_minute = parse_number_field(form, "rate", 60_000_000, &mut wrong);

@@ -22,7 +22,8 @@ pub(super) async fn overlaps_on_other_plans(context: &PlannerContext) -> Result<
     let Some(own) = context.venues.iter().find(|venue| Some(venue.venue) == context.outline.venue) else {
         return Ok(Vec::new());
     };
-    let (name, original) = (own.name.to_lowercase(), original_layout(context).await.map(|(venue, _)| venue));
+    let name = own.name.to_lowercase();
+    let original = original_layout(context).await.map(|(venue, _)| venue);
     let mut venues = Vec::new();
     for other in context.venues.iter().rev().filter(|other| other.venue != own.venue) {
         venues.extend((other.name.to_lowercase() == name || Some(other.venue) == original).then_some(other.venue));
@@ -40,7 +41,8 @@ pub(super) async fn overlaps_on_other_plans(context: &PlannerContext) -> Result<
 /// Adds the overlapping showtimes to the page, and whether a copied draft keeps its original's layout. Lists none if
 /// the directory is unavailable; the directory checks again on publication.
 pub(super) async fn add_overlaps(context: &PlannerContext, details: &mut PlannerDetails) {
-    let (app, outline) = (&context.app, &context.outline);
+    let app = &context.app;
+    let outline = &context.outline;
     let (Some(venue), Some(layout)) = (outline.venue, &context.layout) else { return };
     details.inherits_blocks =
         original_layout(context).await.map(|original| original == (venue, layout.seat_map_version));

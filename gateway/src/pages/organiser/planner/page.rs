@@ -25,13 +25,16 @@ impl PlannerContext {
     ) -> Result<Response, Problem> {
         if let PlanStep::House(step) = &mut step_view {
             step.venues = venue::choices(&self.app, &self.venues).await;
-            if let Some(layout) = self.layout.as_ref().filter(|_| step.taken.is_some()) {
+            if let Some(layout) = &self.layout
+                && step.taken.is_some()
+            {
                 let mut profile = vestibule_engine::Profile::new();
                 if let Some(venue) = self.outline.venue {
-                    (_, profile) = self.app.catalogue.get_own_venue(self.caller, venue).await?;
+                    profile = self.app.catalogue.get_own_venue(self.caller, venue).await?.1;
                 }
-                (step.drawing, visit.details.organiser.planner.labels) =
-                    drawing::draw_venue(&layout.corrected_map, &profile);
+                let (drawing, labels) = drawing::draw_venue(&layout.corrected_map, &profile);
+                step.drawing = drawing;
+                visit.details.organiser.planner.labels = labels;
             }
             visit.details.organiser.planner.venue_dates =
                 venue::creation_dates(&self.app, &self.venues, &step.venues).await;

@@ -45,7 +45,8 @@ pub(super) async fn publish(
     form: &Form,
 ) -> Result<Response, Problem> {
     let app = Arc::clone(&visit.app);
-    let (seen, answers) = (changes::version_of(form), parse_answers(form));
+    let seen = changes::version_of(form);
+    let answers = parse_answers(form);
     let publish = async || {
         if let Ok(draft) = app.sales.get_own_draft(caller, id).await {
             let others = overlaps_on_other_plans(&PlannerContext::from_draft(&app, caller, draft).await?).await?;

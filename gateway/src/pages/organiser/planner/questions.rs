@@ -24,7 +24,8 @@ pub(super) fn encode_file(file: &[u8]) -> Result<String, Problem> {
 /// Decodes and decompresses a file from a form field.
 pub(super) fn decode_file(text: &str) -> Result<Vec<u8>, Problem> {
     let damaged = || Problem::malformed("the file in the form is damaged: choose it again").with("field", "carried");
-    let (compressed, mut file) = (URL_SAFE_NO_PAD.decode(text).map_err(|_| damaged())?, Vec::new());
+    let compressed = URL_SAFE_NO_PAD.decode(text).map_err(|_| damaged())?;
+    let mut file = Vec::new();
     let len = DeflateDecoder::new(&compressed[..]).take(PLAN_LEN_MAX as u64 + 1).read_to_end(&mut file);
     len.is_ok_and(|len| len <= PLAN_LEN_MAX).then_some(file).ok_or_else(damaged)
 }

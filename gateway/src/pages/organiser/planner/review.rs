@@ -8,7 +8,8 @@ use crate::services::PublishBlocker;
 use vestibule_web::views::{Missing, PricedGroup, ReviewStep};
 
 pub(super) fn view(context: &PlannerContext) -> ReviewStep {
-    let (outline, sale) = (&context.outline, &context.outline.sale);
+    let outline = &context.outline;
+    let sale = &context.outline.sale;
     let zone = outline.effective_time_zone(&context.venues);
     let costs = outline.prices.values().copied();
     let span = costs.clone().min_by_key(|price| price.amount).zip(costs.max_by_key(|price| price.amount));

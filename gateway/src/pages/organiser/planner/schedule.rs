@@ -16,7 +16,8 @@ const DEFAULT_PREQUEUE_LEAD: u64 = 30 * MINUTE;
 
 pub(super) fn apply_form(context: &mut PlannerContext, form: &Form) -> PlannerErrors {
     let mut wrong = PlannerErrors::new();
-    let (clock, now) = (context.clock(), context.now);
+    let clock = context.clock();
+    let now = context.now;
     let sale = &mut context.outline.sale;
     let mut time = |name: &str, kept: Option<Timestamp>| match form.text(name) {
         "" => None,
@@ -25,15 +26,18 @@ pub(super) fn apply_form(context: &mut PlannerContext, form: &Form) -> PlannerEr
             at.map_err(|error| wrong.insert(name.to_owned(), error)).ok()
         }
     };
-    let (joins, opens, closes) =
-        (time("joins", sale.prequeue_at), time("opens", sale.opens_at), time("closes", sale.closes_at));
+    let joins = time("joins", sale.prequeue_at);
+    let opens = time("opens", sale.opens_at);
+    let closes = time("closes", sale.closes_at);
     sale.method = match form.text("method") {
         "fifo" => Method::Fifo,
         "passthrough" => Method::Passthrough,
         _ => Method::Draw,
     };
     let early = opens.map(|at| Timestamp(at.0.saturating_sub(DEFAULT_PREQUEUE_LEAD)));
-    (sale.prequeue_at, sale.opens_at, sale.closes_at) = (joins.or(early), opens, closes);
+    sale.prequeue_at = joins.or(early);
+    sale.opens_at = opens;
+    sale.closes_at = closes;
     if sale.method == Method::Passthrough {
         sale.prequeue_at = None;
     }
@@ -54,7 +58,8 @@ pub(super) fn apply_form(context: &mut PlannerContext, form: &Form) -> PlannerEr
 }
 
 pub(super) fn view(context: &PlannerContext, form: Option<&Form>) -> ScheduleStep {
-    let (sale, clock) = (&context.outline.sale, context.clock());
+    let sale = &context.outline.sale;
+    let clock = context.clock();
     // Suggests tomorrow at ten, if that is before the show.
     let tomorrow = clock.format(Timestamp(context.now.0 + DAY));
     let ten = tomorrow.split_once('T').and_then(|(day, _)| clock.parse(&format!("{day}T10:00"), "", &[]).ok());

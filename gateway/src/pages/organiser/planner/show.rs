@@ -14,7 +14,8 @@ const EMPTY_DATE_FIELDS_EXPANDED: usize = 6;
 
 pub(super) fn apply_form(context: &mut PlannerContext, form: &Form) -> PlannerErrors {
     let mut wrong = PlannerErrors::new();
-    let (clock, now) = (context.clock(), context.now);
+    let clock = context.clock();
+    let now = context.now;
     let outline = &mut context.outline;
     if context.existing_title.is_none() {
         let event = &mut outline.event;
@@ -90,7 +91,8 @@ pub(super) fn saved_end(context: &PlannerContext) -> Option<String> {
 }
 
 pub(super) fn view(context: &PlannerContext, form: Option<&Form>) -> ShowStep {
-    let (event, clock) = (&context.outline.event, context.clock());
+    let event = &context.outline.event;
+    let clock = context.clock();
     let kept = || context.outline.dates.iter().map(|&date| clock.format(date)).collect();
     let mut dates: Vec<String> = form.map_or_else(kept, |form| form.all("date"));
     dates.extend(vec![

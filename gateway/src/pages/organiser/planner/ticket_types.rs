@@ -25,7 +25,8 @@ pub(super) fn apply_form(
     let Some(layout) = context.layout.as_ref().filter(|_| context.has_pricing && form.has("type-0")) else { return };
     let mut types: Vec<TicketTypeSpec> = Vec::new();
     for row in 0..TICKET_TYPES_MAX {
-        let (field, saved) = (format!("type-{row}"), context.outline.ticket_types.get(row));
+        let field = format!("type-{row}");
+        let saved = context.outline.ticket_types.get(row);
         let mut spec = saved.cloned().unwrap_or_default();
         spec.name = form.text(&field).to_owned();
         spec.prices.clear();

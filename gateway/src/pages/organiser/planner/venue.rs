@@ -38,7 +38,8 @@ pub(super) async fn apply_form(
     file: Bytes,
     page: (&mut VenueStep, &mut PlannerDetails),
 ) -> Result<PlannerErrors, Problem> {
-    let (mut wrong, before) = (PlannerErrors::new(), context.clock());
+    let mut wrong = PlannerErrors::new();
+    let before = context.clock();
     let known = context.venues.iter().map(|known| known.venue).find(|venue| venue.to_string() == form.text("house"));
     if let Some(venue) = known {
         context.outline.notes.clear();
@@ -84,7 +85,8 @@ pub(in crate::pages::organiser) async fn parse_new_venue(
     let pool = &app.ctx.file_pool;
     let made = match source {
         "file" if form.has("carried") => {
-            let (carried, answers) = (form.text("carried").to_owned(), questions::parse_answers(form));
+            let carried = form.text("carried").to_owned();
+            let answers = questions::parse_answers(form);
             pool.run(move || inspect_upload(&questions::decode_file(&carried)?, &answers)).await??
         }
         "file" if file.is_empty() => {
@@ -107,7 +109,8 @@ pub(in crate::pages::organiser) async fn parse_new_venue(
     };
     let FileContent { map, notes, drawing, prices, types, unanswered: open } = made;
     let Some(map) = map else {
-        (seen.notes, seen.drawing) = (notes, drawing);
+        seen.notes = notes;
+        seen.drawing = drawing;
         wrong.insert("file".to_owned(), PlannerFieldError::File);
         return Ok(None);
     };
@@ -126,7 +129,8 @@ pub(in crate::pages::organiser) async fn parse_new_venue(
         return Ok(None);
     }
     if let Some((asked, file)) = open {
-        (details.questions, details.encoded_file) = (asked.into_iter().map(questions::view).collect(), file);
+        details.questions = asked.into_iter().map(questions::view).collect();
+        details.encoded_file = file;
         return Ok(None);
     }
     Ok(Some(ParsedVenue { details: new, map, notes, prices, types }))
@@ -182,7 +186,8 @@ fn set_prices(context: &mut PlannerContext, prices: &[CategoryPrice]) {
     let named = prices.iter().find_map(|it| Currency::new(it.price.as_ref()?.currency.as_ref()?));
     let outline = &mut context.outline;
     let Some(currency) = named.or(outline.currency).or(usual).filter(|_| !prices.is_empty()) else { return };
-    let (code, before) = (currency.to_string(), outline.prices.clone());
+    let code = currency.to_string();
+    let before = outline.prices.clone();
     outline.currency = Some(currency);
     outline.prices.retain(|_, price| price.currency == currency);
     for CategoryPrice { category, price, .. } in prices {

@@ -111,8 +111,8 @@ impl CheckoutService {
             let wanted = if use_engine_search {
                 SeatRequest::Best(to_best_seats(preferences))
             } else {
-                let (seat_view, wished) =
-                    (self.buyer_seat_view(shopper.showtime, shopper.channel, None, &lost).await?, preferences.clone());
+                let seat_view = self.buyer_seat_view(shopper.showtime, shopper.channel, None, &lost).await?;
+                let wished = preferences.clone();
                 let layout = Arc::clone(&seat_view.layout);
                 let Some(seats) = self.ctx.blocking_pool.run(move || seat_view.find_exact_match(&wished)).await? else {
                     break;
@@ -313,13 +313,13 @@ impl CheckoutService {
             made.as_ref().map_or((None, 0), |(current, index)| (Some(current.hold.hold), *index));
         for (number, wanted) in again.into_iter().enumerate() {
             let key = step(&format!("again {number}"));
-            (hold, index) = match hold {
-                Some(id) => (hold, self.change_hold(shopper.caller, id, Some(wanted), None, &key).await?.index),
-                None => {
-                    let (current, index) = self.create_basket(BasketRequest { key: &key, ..shopper }, wanted).await?;
-                    (Some(current.hold.hold), index)
-                }
-            };
+            if let Some(id) = hold {
+                index = self.change_hold(shopper.caller, id, Some(wanted), None, &key).await?.index;
+            } else {
+                let (current, created_at) = self.create_basket(BasketRequest { key: &key, ..shopper }, wanted).await?;
+                hold = Some(current.hold.hold);
+                index = created_at;
+            }
         }
         made.map(|_| index)
     }

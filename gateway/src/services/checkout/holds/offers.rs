@@ -74,7 +74,8 @@ impl BuyerSeatView {
 
     /// Offers the closest match to the preferences as a replacement for the seats in the basket.
     pub(super) fn offer(&self, preferences: &SeatPreferences) -> Offer {
-        let (all, wanted) = (self.search(true), self.criteria(preferences));
+        let all = self.search(true);
+        let wanted = self.criteria(preferences);
         let is_of_code = |seat: &SeatId| self.channel_seats.binary_search(seat).is_ok();
         let grown = self
             .extend_basket(&all, wanted)
@@ -101,7 +102,8 @@ impl BuyerSeatView {
             return offer;
         }
         let first = self.basket_seats_with_section().next();
-        let (section, category) = (first.map(|(section, _)| section), first.map(|(_, seat)| seat.category));
+        let section = first.map(|(section, _)| section);
+        let category = first.map(|(_, seat)| seat.category);
         let mut like_mine =
             [SeatCriteria { section, category, ..group }, SeatCriteria { section, ..group }].into_iter();
         if let Some(seats) = like_mine.find_map(|wanted| all.find_together(wanted).filter(|it| !all.may_be_refused(it)))

@@ -77,8 +77,12 @@ struct PartRank {
 
 impl SeatSearch {
     pub(super) fn new(map: &SeatMap, is_free: impl Fn(SeatId) -> bool, prevents_orphans: bool) -> Self {
-        let (mut seats, mut runs, mut steps) = (Vec::new(), Vec::<Range<usize>>::new(), Vec::new());
-        let (mut left, mut right, mut front) = (i32::MAX, i32::MIN, i32::MAX);
+        let mut seats = Vec::new();
+        let mut runs = Vec::<Range<usize>>::new();
+        let mut steps = Vec::new();
+        let mut left = i32::MAX;
+        let mut right = i32::MIN;
+        let mut front = i32::MAX;
         let sections = map.sections.iter().enumerate().map(|(at, it)| (map.original_section(at), it));
         let rows = sections.flat_map(|(at, it)| it.rows.iter().map(move |row| (at, row)));
         let mut ids = (0..).map(SeatId);
@@ -89,7 +93,9 @@ impl SeatSearch {
             }
             let mut goes_on = false;
             for (seat, id) in row.seats.iter().zip(&mut ids) {
-                (left, right, front) = (left.min(seat.x), right.max(seat.x), front.min(seat.y));
+                left = left.min(seat.x);
+                right = right.max(seat.x);
+                front = front.min(seat.y);
                 let is_free = is_free(id);
                 if is_free {
                     match runs.last_mut() {
@@ -194,8 +200,8 @@ impl SeatSearch {
         let (row, position) = map.row_of(to)?;
         let seat = row.row.seats.get(position)?;
         let section = map.sections.iter().position(|section| section.name == row.section.name)?;
-        let (to, wanted) =
-            (Point(seat.x.into(), seat.y.into()), SeatCriteria { quantity: 1, ..SeatCriteria::default() });
+        let to = Point(seat.x.into(), seat.y.into());
+        let wanted = SeatCriteria { quantity: 1, ..SeatCriteria::default() };
         let parts = (0..self.runs.len()).filter_map(|run| self.best_in_run(run, wanted, to));
         parts.min_by_key(|part| self.cost(part, to, section)).map(|part| self.seats[part.seats.start].id)
     }
@@ -209,9 +215,11 @@ impl SeatSearch {
         capacities: &[usize],
         wanted: SeatCriteria<'_>,
     ) -> Option<(u64, Vec<Part>)> {
-        let (to, section) = (self.middle(&first.seats), self.seats[first.seats.start].section);
+        let to = self.middle(&first.seats);
+        let section = self.seats[first.seats.start].section;
         let mut missing = wanted.quantity - first.seats.len();
-        let (mut cost, mut parts) = (self.cost(&first, to, section), vec![first]);
+        let mut cost = self.cost(&first, to, section);
+        let mut parts = vec![first];
         while missing > 0 {
             let unused = near.iter().filter(|&&run| parts.iter().all(|part| part.run != run));
             // Taking one seat fewer may avoid an orphan seat.
@@ -219,7 +227,8 @@ impl SeatSearch {
             let found =
                 sized.filter_map(|(run, quantity)| self.best_in_run(run, SeatCriteria { quantity, ..wanted }, to));
             let next = found.min_by_key(|part| self.cost(part, to, section) / part.seats.len() as u64)?;
-            (cost, missing) = (cost + self.cost(&next, to, section), missing - next.seats.len());
+            cost = cost + self.cost(&next, to, section);
+            missing = missing - next.seats.len();
             parts.push(next);
         }
         Some((cost, parts))
@@ -239,7 +248,8 @@ impl SeatSearch {
 
     /// The nearest runs that have room.
     fn runs_near(&self, start: usize, capacities: &[usize], count: usize) -> Vec<usize> {
-        let (to, section) = (self.middle(&self.runs[start]), self.seats[self.runs[start].start].section);
+        let to = self.middle(&self.runs[start]);
+        let section = self.seats[self.runs[start].start].section;
         let with_room = self.runs.iter().enumerate().filter(|&(at, _)| capacities[at] > 0);
         let mut near: Vec<_> = with_room
             .map(|(at, run)| (self.seats[run.start].section != section, self.middle(run).distance(to), at))
@@ -294,7 +304,8 @@ impl SeatSearch {
     }
 
     fn middle(&self, seats: &Range<usize>) -> Point {
-        let (first, last) = (self.seats[seats.start].at, self.seats[seats.end - 1].at);
+        let first = self.seats[seats.start].at;
+        let last = self.seats[seats.end - 1].at;
         Point(first.0.midpoint(last.0), first.1.midpoint(last.1))
     }
 
@@ -334,7 +345,8 @@ impl FreeSeat {
 
 impl Point {
     fn distance(self, other: Self) -> u64 {
-        let (x, y) = (self.0.abs_diff(other.0), self.1.abs_diff(other.1));
+        let x = self.0.abs_diff(other.0);
+        let y = self.1.abs_diff(other.1);
         x.saturating_mul(x).saturating_add(y.saturating_mul(y)).isqrt()
     }
 }

@@ -51,7 +51,8 @@ async fn sign_in_link_is_single_use() {
 #[tokio::test(start_paused = true)]
 async fn active_organiser_stays_signed_in_for_a_day() {
     let world = World::new().with_public_url(ORIGIN);
-    let (mut busy, mut idle) = (signed_in(&world, ORGANISATION).await, signed_in(&world, ORGANISATION).await);
+    let mut busy = signed_in(&world, ORGANISATION).await;
+    let mut idle = signed_in(&world, ORGANISATION).await;
     for _ in 0..47 {
         world.advance(Duration::from_secs(30 * 60)).await;
         busy.open("/organiser").await.expect(200, "evenings");
@@ -226,10 +227,12 @@ fn body_of(right: &Right, event: &str, venue: &str, hook: &str, hold: &str) -> V
 
 #[tokio::test(start_paused = true)]
 async fn organisations_are_isolated() {
-    let (fixture, hook) = (RelayFixture::open().await, Receiver::start().await.url("/shop"));
-    let (world, showtime) = (&fixture.world, &fixture.showtime);
-    let (kept, spare) =
-        (fixture.endpoint(&hook, &["waitlist.*"]).await, fixture.endpoint(&hook, &["waitlist.*"]).await);
+    let fixture = RelayFixture::open().await;
+    let hook = Receiver::start().await.url("/shop");
+    let world = &fixture.world;
+    let showtime = &fixture.showtime;
+    let kept = fixture.endpoint(&hook, &["waitlist.*"]).await;
+    let spare = fixture.endpoint(&hook, &["waitlist.*"]).await;
     let delivery = fixture.staff("POST", &format!("{}/test", kept.path), Value::Null).await.expect(StatusCode::OK);
     let member = fixture.member("bob@theatre.example", "door").await.id;
     let invitation =
@@ -244,7 +247,8 @@ async fn organisations_are_isolated() {
     let pay = world.post(&format!("/orders/{}/payments", order["orderId"].as_str().unwrap())).token(&guest).key("pay");
     pay.json(json!({"method": {"type": "card", "token": "tok_ok"}})).send().await.expect(StatusCode::OK);
     let info = world.get(&format!("/showtimes/{showtime}")).send().await.expect(StatusCode::OK);
-    let (event, venue) = (info["eventId"].as_str().unwrap(), info["venueId"].as_str().unwrap());
+    let event = info["eventId"].as_str().unwrap();
+    let venue = info["venueId"].as_str().unwrap();
     let counter_holds = format!("/showtimes/{showtime}/counter-holds");
     let counter_hold =
         text(&fixture.staff("POST", &counter_holds, json!({"seats": ["Stalls-B-1"]})).await.json()["holdId"]);

@@ -105,7 +105,8 @@ async fn run(
         ("another organisation", Some(organiser)),
         ("another organisation's key", Some(key)),
     ];
-    let (mut covered, mut outcomes) = (BTreeSet::new(), Vec::new());
+    let mut covered = BTreeSet::new();
+    let mut outcomes = Vec::new();
     for (number, operation) in operations.iter().enumerate() {
         let Some(name) = name_of(operation) else { continue };
         for (who, token) in strangers.clone() {
@@ -149,8 +150,10 @@ async fn order_seat(world: &World, showtime: &str, seat: &str) -> (String, Strin
 
 /// Sets up the sales of one organisation, and returns the operations in an order in which their owners succeed.
 async fn operations(world: &World) -> Vec<Operation> {
-    let (queue, show) = (world.open_sale("fifo").await, world.open_sale("passthrough").await);
-    let (staff, guest) = (&world.organizer().await, &world.guest().await);
+    let queue = world.open_sale("fifo").await;
+    let show = world.open_sale("passthrough").await;
+    let staff = &world.organizer().await;
+    let guest = &world.guest().await;
     let event = text(&world.ok("", &format!("GET /showtimes/{show}"), Value::Null).await["eventId"]);
     let (queuer, ticket, admission) = &world.admitted(&queue).await;
     let (holder, hold) = &hold_seat(world, &show, "Stalls-A-1").await;
@@ -164,7 +167,8 @@ async fn operations(world: &World) -> Vec<Operation> {
     let of_queue = v1::ShowtimeRequest { showtime_id: queue.clone() };
     let of_seats = v1::SeatsRequest { showtime_id: show.clone(), since: None };
     let of_ticket = v1::QueueTicketRequest { showtime_id: queue.clone(), ticket_id: ticket.clone() };
-    let (of_hold, of_order) = (v1::HoldRequest { hold_id: hold.clone() }, v1::OrderRequest { order_id: order.clone() });
+    let of_hold = v1::HoldRequest { hold_id: hold.clone() };
+    let of_order = v1::OrderRequest { order_id: order.clone() };
     let entry = format!("/showtimes/{queue}/queue/entries/{ticket}");
     let entry_arguments = format!("showtimeId: '{queue}', ticketId: '{ticket}'");
     let area = v1::hold_seats_request::Selection::Area(v1::AreaSelection { name: "Standing".into(), quantity: 1 });

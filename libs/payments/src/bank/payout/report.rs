@@ -78,7 +78,8 @@ fn is_payment_export(table: &Table, columns: &Columns) -> bool {
 
 impl Columns {
     fn detect(table: &Table) -> Result<Self, BadFile> {
-        let (ids, fee) = (table.columns(ID), table.column(FEE));
+        let ids = table.columns(ID);
+        let fee = table.column(FEE);
         let is_mollie = fee.is_none() && table.column(METHOD).or(table.column(SETTLED)).is_some();
         let kind = table.column(if is_mollie { METHOD } else { KIND });
         if ids.is_empty() || !(is_mollie || fee.is_some() || kind.is_some()) {

@@ -20,10 +20,13 @@ pub(super) fn read(file: &[u8]) -> Result<ParsedStatement, BadFile> {
     if archive.len() > FILES_MAX {
         return Err(BadFile::TooLong);
     }
-    let (mut all, mut checksums, mut room) = (None::<ParsedStatement>, BTreeSet::new(), LEN_MAX);
+    let mut all = None::<ParsedStatement>;
+    let mut checksums = BTreeSet::new();
+    let mut room = LEN_MAX;
     for index in 0..archive.len() {
         // The declared size may be false, so the limit applies to the bytes that are read.
-        let (member, mut bytes) = (archive.by_index(index).map_err(|_| BadFile::Format)?, Vec::new());
+        let member = archive.by_index(index).map_err(|_| BadFile::Format)?;
+        let mut bytes = Vec::new();
         let len = member.take(room + 1).read_to_end(&mut bytes).map_err(|_| BadFile::Format)?;
         room = room.checked_sub(len as u64).ok_or(BadFile::TooLong)?;
         let statement = match table::decode(&bytes) {

@@ -55,7 +55,8 @@ pub(super) fn read(text: &str, mapping: &Mapping, default_currency: Currency) ->
     let mut entries = Entries::default();
     for record in &table.records {
         let text = reader.text(record);
-        let (date, has_order) = (record.cell(reader.columns.date), !orders_in(&text).is_empty());
+        let date = record.cell(reader.columns.date);
+        let has_order = !orders_in(&text).is_empty();
         if !has_order && record.cells().any(|cell| BALANCES.contains(&normalise(cell).as_str())) {
             continue;
         }
@@ -76,7 +77,8 @@ pub(super) fn read(text: &str, mapping: &Mapping, default_currency: Currency) ->
 
 /// The date in a column. A date without a year takes it from another date in the row.
 fn day(record: &Record, column: usize, mapping: &Mapping) -> Option<Date> {
-    let (cell, format) = (record.cell(column), mapping.date_format.unwrap_or(DateFormat::DayFirst));
+    let cell = record.cell(column);
+    let format = mapping.date_format.unwrap_or(DateFormat::DayFirst);
     parse_date_as(cell, format).or_else(|| {
         // Eight plain digits may be an account number.
         let mut others = record.cells().filter(|cell| cell.contains(['.', '-', '/']));
@@ -122,13 +124,15 @@ fn join(record: &Record, columns: &[usize]) -> String {
 impl Reader<'_> {
     /// Refuses a file without signs if a row is labelled as a reversal, or the balance falls by a row's amount.
     fn check_all_credits(&self, rows: &[&Record]) -> Result<(), StatementError> {
-        let (amount, balance) = (self.columns.amount, balance_column(self.table));
+        let amount = self.columns.amount;
+        let balance = balance_column(self.table);
         let number = |cell: &str| self.notation.parse(cell, self.default_currency).map(|it| i128::from(it.amount));
         // Rows may be listed oldest or newest first.
         let has_debit = |pair: &[&Record]| {
             let [first, second] = pair else { return None };
             let step = number(second.cell(balance?))? - number(first.cell(balance?))?;
-            let [first, second] = [number(first.cell(amount))?, number(second.cell(amount))?];
+            let first = number(first.cell(amount))?;
+            let second = number(second.cell(amount))?;
             Some((step == -second || step == first) && step != second && step != -first)
         };
         let falling = rows.windows(2).find(|pair| has_debit(pair) == Some(true)).and_then(<[_]>::last);
@@ -146,7 +150,8 @@ impl Reader<'_> {
     /// The text columns, followed by the references that are only in other cells.
     fn text(&self, record: &Record) -> String {
         let text = join(record, &self.columns.texts);
-        let (known, all) = (orders_in(&text), orders_in(&record.cells().collect::<String>()));
+        let known = orders_in(&text);
+        let all = orders_in(&record.cells().collect::<String>());
         let more = all.into_iter().filter(|order| known.binary_search(order).is_err()).map(reference::of);
         std::iter::once(text).chain(more).collect::<Vec<_>>().join(" ")
     }

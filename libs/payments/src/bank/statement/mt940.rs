@@ -31,19 +31,24 @@ pub(super) fn read(text: &str) -> Result<Entries, BadFile> {
     let mut entries = Entries::default();
     // Set between a statement's opening and closing balance.
     let mut currency = None;
-    let (mut is_closed, mut opening, mut sum) = (false, None, 0);
+    let mut is_closed = false;
+    let mut opening = None;
+    let mut sum = 0;
     let mut fields = fields(text).peekable();
     while let Some(field) = fields.next() {
         let bad = || BadFile::Line(field.line);
         match field.tag {
             "20" => is_closed = false,
             "60F" | "60M" => {
-                (opening, sum) = (parse_balance(&field.value), 0);
-                (currency, is_closed) = (Some(field.value.get(7..10).and_then(Currency::new).ok_or_else(bad)?), false);
+                opening = parse_balance(&field.value);
+                sum = 0;
+                currency = Some(field.value.get(7..10).and_then(Currency::new).ok_or_else(bad)?);
+                is_closed = false;
             }
             "62F" | "62M" => {
                 entries.check_balances(opening.take(), sum, parse_balance(&field.value));
-                (currency, is_closed) = (None, true);
+                currency = None;
+                is_closed = true;
             }
             "61" => {
                 let (line, rest) = currency.and_then(|it| parse_entry(&field.value, it)).ok_or_else(bad)?;
@@ -90,12 +95,16 @@ fn split_tag(line: &str) -> Option<(&str, &str)> {
 /// Parses a `:61:` field into a line without texts, and the remainder.
 fn parse_entry(value: &str, currency: Currency) -> Option<(Line, &str)> {
     let pair = |at: usize| value.get(at..at + 2)?.parse::<i8>().ok();
-    let (mut year, mut month, mut day) = (2_000 + i16::from(pair(0)?), pair(2)?, pair(4)?);
+    let mut year = 2_000 + i16::from(pair(0)?);
+    let mut month = pair(2)?;
+    let mut day = pair(4)?;
     let mut rest = value.get(6..)?.trim_start();
     if let (Some(booked_month), Some(booked_day)) = (pair(6), pair(8)) {
         // The booking date has no year. It is close to the value date, but may fall in an adjacent year.
         year += (i16::from(month) - i16::from(booked_month)) / 7;
-        (month, day, rest) = (booked_month, booked_day, value.get(10..)?);
+        rest = value.get(10..)?;
+        month = booked_month;
+        day = booked_day;
     }
     // Banks that count 30 days in every month write 30 February.
     let day = if month == 2 && day <= 30 { day.min(Date::new(year, 2, 1).ok()?.days_in_month()) } else { day };
@@ -143,7 +152,9 @@ fn is_code(letter: char) -> bool {
 fn parse_numbered_details(details: &str, separator: char) -> Option<Details> {
     let subfields = details.trim_start_matches(is_code).strip_prefix(separator)?;
     let number = |piece: &str| piece.get(..2).filter(|it| !it.starts_with('+'))?.parse::<u8>().ok();
-    let (mut parsed, mut current, literal) = (Details::default(), number(subfields)?, separator.to_string());
+    let mut parsed = Details::default();
+    let mut current = number(subfields)?;
+    let literal = separator.to_string();
     for piece in subfields.split(separator) {
         let content = match number(piece) {
             Some(next) => {

@@ -86,7 +86,8 @@ pub(super) fn is_formatted_amount(cell: &str) -> bool {
 impl RawAmount {
     fn new(cell: &str) -> Option<Self> {
         let is_number = |it: char| it.is_ascii_digit() || matches!(it, '.' | ',');
-        let (start, end) = (cell.find(is_number)?, cell.rfind(is_number)? + 1);
+        let start = cell.find(is_number)?;
+        let end = cell.rfind(is_number)? + 1;
         let number = cell[start..end].chars().filter(|it| !it.is_whitespace() && !matches!(it, '\'' | '’')).collect();
         let around = format!("{} {}", &cell[..start], &cell[end..]);
         let minus = ['-', '−', '–', '('];

@@ -26,7 +26,8 @@ pub(super) fn mark_reversed_credits(entries: &mut [Entry]) {
     for at in by_day {
         let entry = &entries[at];
         let amount = Money { amount: entry.amount.amount.abs(), ..entry.amount };
-        let (exact, payer) = (Key::OrdersAndAmount(entry.orders.clone(), amount), normalise(&entry.payer));
+        let exact = Key::OrdersAndAmount(entry.orders.clone(), amount);
+        let payer = normalise(&entry.payer);
         let by_order = entry.orders.iter().copied().map(Key::Order);
         if entry.kind == EntryKind::Credit {
             for key in by_order.chain([exact, Key::PayerAndAmount(payer, amount), Key::Amount(amount)]) {

@@ -49,7 +49,8 @@ pub(super) fn is_debit(cell: &str) -> Option<bool> {
     is_debit_indicator(cell).or_else(|| {
         let words = words(cell);
         let has = |list: &[&str]| words.iter().any(|word| list.contains(&word.as_str()));
-        let (debit, credit) = (has(DEBIT_WORDS) || has(&["out"]), has(CREDIT_WORDS));
+        let debit = has(DEBIT_WORDS) || has(&["out"]);
+        let credit = has(CREDIT_WORDS);
         (debit != credit && !has(&["card", "karte"]) && !mentions_reversal(cell)).then_some(debit)
     })
 }

@@ -11,7 +11,10 @@ const FOUR: [(NodeId, NodeState); 4] = [(1, ACTIVE), (2, ACTIVE), (3, ACTIVE), (
 /// A group on nodes 1 to 3 that uses this percentage of a core.
 fn group_with_cost(leader: NodeId, percent: u64) -> ObservedGroup {
     let mut group = group(&ALL, leader, &ALL);
-    group.leader_view.iter_mut().for_each(|led| (led.cost, led.has_history) = (percent * 10_000, true));
+    group.leader_view.iter_mut().for_each(|led| {
+        led.cost = percent * 10_000;
+        led.has_history = true;
+    });
     group
 }
 
@@ -115,7 +118,8 @@ fn second_replica_in_a_zone_is_moved_with_reason() {
     update_group(&mut zoned, 0, |group| group.leader_view.iter_mut().for_each(|led| led.learners = nodes([4])));
     assert_eq!(steps(&zoned), [Step::Place { group: GroupId(0), voters: nodes([1, 3, 4]), expected: 1 }]);
     update_group(&mut zoned, 0, |group| {
-        (group.desired_voters, _) = (nodes([1, 3, 4]), group.hosts.insert(4, true));
+        group.desired_voters = nodes([1, 3, 4]);
+        _ = group.hosts.insert(4, true);
         group.leader_view.iter_mut().for_each(|led| _ = led.matched.insert(4, 1_000));
     });
     assert_eq!(explanations(&zoned), ["g0 moves from node 2 to node 4: it had two replicas in one zone"]);

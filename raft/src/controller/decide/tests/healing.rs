@@ -20,7 +20,11 @@ fn change(view: &mut View, node: NodeId, change: impl FnOnce(&mut ObservedNode))
 }
 
 fn kill(view: &mut View, node: NodeId) {
-    change(view, node, |it| (it.is_reachable, it.is_current, it.is_dead) = (false, false, true));
+    change(view, node, |it| {
+        it.is_reachable = false;
+        it.is_current = false;
+        it.is_dead = true;
+    });
     view.groups.values_mut().for_each(|group| _ = group.hosts.remove(&node));
 }
 
@@ -57,10 +61,14 @@ fn nothing_is_replaced_without_a_substitute_a_leader_or_a_majority() {
 
 #[test]
 fn node_is_dead_after_the_timeout_and_gets_its_share_back_once_stable() {
-    let (mut liveness, start) = (Liveness::default(), Instant::now());
+    let mut liveness = Liveness::default();
+    let start = Instant::now();
     let mut at = |seconds, is_reachable, is_heard| {
         let mut view = cluster(4, &[[1, 2, 3], [1, 2, 3]]);
-        change(&mut view, 4, |it| (it.is_reachable, it.is_heard) = (is_reachable, is_heard));
+        change(&mut view, 4, |it| {
+            it.is_reachable = is_reachable;
+            it.is_heard = is_heard;
+        });
         liveness.update(&mut view, start + Duration::from_secs(seconds), TIMEOUT);
         (view.is_dead(4), !texts(&view).is_empty())
     };
@@ -75,13 +83,19 @@ fn planned_group_that_lost_its_quorum_is_formed_again_after_its_voters_are_remov
     let mut view = cluster(5, &[[1, 4, 5]]);
     view.group_count = 0;
     let edit = |view: &mut View, change: fn(&mut ObservedGroup)| view.groups.get_mut(&GroupId(1)).map(change);
-    edit(&mut view, |group| (group.leader_view, group.memberships) = (None, [(1, nodes([1, 4, 5]))].into()));
+    edit(&mut view, |group| {
+        group.leader_view = None;
+        group.memberships = [(1, nodes([1, 4, 5]))].into();
+    });
     [4, 5].into_iter().for_each(|node| kill(&mut view, node));
     assert_eq!(steps(&view), [4, 5].map(|node| Step::Retire { node, expected: 7 }));
 
     [4, 5].into_iter().for_each(|node| change(&mut view, node, |it| it.state = NodeState::Leaving));
     assert_eq!(texts(&view), ["place g1 on nodes 1,2,3"]);
-    edit(&mut view, |group| (group.desired_voters, group.version) = (nodes([1, 2, 3]), 2));
+    edit(&mut view, |group| {
+        group.desired_voters = nodes([1, 2, 3]);
+        group.version = 2;
+    });
     edit(&mut view, |group| group.hosts.extend([(2, false), (3, false)]));
     assert_eq!(texts(&view), ["remove node 4", "remove node 5"]);
 

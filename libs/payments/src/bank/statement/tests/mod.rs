@@ -124,7 +124,8 @@ fn released_checksum(amount: i64, about: &str) -> String {
 fn released_checksums_are_kept() {
     let by_order = released_checksum(4_500, &format!("orders {ORDER}"));
     let file = "Date;Name;Text;End-to-end;Amount\n2.1.27;Ann;Tickets;<1><2>;45\n";
-    let (found, former) = (entries(file).remove(0), released_checksum(4_500, "text anntickets"));
+    let found = entries(file).remove(0);
+    let former = released_checksum(4_500, "text anntickets");
     assert_eq!((&found.checksum, found.former_checksum.as_ref()), (&by_order, Some(&former)));
     assert_eq!(read(filled(file).as_bytes(), EUR).unwrap().credits[0].checksum, former);
     assert_eq!(entries(&format!("{file}2.1.27;Ann;<1><2>;;45\n"))[1].checksum, by_order);

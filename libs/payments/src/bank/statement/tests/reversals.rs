@@ -22,7 +22,9 @@ fn credit_and_its_reversal_pay_nothing_in_any_format() {
 
 #[test]
 fn debit_takes_back_one_earlier_credit_of_its_amount() {
-    let (credit, reversed, debit) = ("Credit 4500 1", "ReversedCredit 4500 1", "Debit -4500 1");
+    let credit = "Credit 4500 1";
+    let reversed = "ReversedCredit 4500 1";
+    let debit = "Debit -4500 1";
     assert_eq!(csv("3.1.27;;<1><2>;-45\n2.1.27;;<1><2>;45\n2.1.27;;<1><2>;45"), [debit, credit, reversed]);
     assert_eq!(csv("2.1.27;;<1><2>;-45\n3.1.27;;<1><2>;45"), [debit, credit]);
     assert_eq!(
