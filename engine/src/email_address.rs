@@ -40,8 +40,11 @@ pub fn canonical_email(text: &str) -> String {
 /// Returns the canonical form of a valid address: RFC 5322 without quoted local parts and domain literals, and with
 /// the letters of all scripts (RFC 6532).
 pub fn parse_email_address(text: &str) -> Option<String> {
+    if text.len() > INPUT_LEN_MAX {
+        return None;
+    }
     let address = canonical_email(text);
-    let (local, domain) = address.rsplit_once('@').filter(|_| text.len() <= INPUT_LEN_MAX)?;
+    let (local, domain) = address.rsplit_once('@')?;
     let is_label = |label: &str| is_word(label, "-") && !label.starts_with('-') && !label.ends_with('-');
     let is_valid = is_local_part(local)
         && domain.is_ascii()
@@ -61,7 +64,9 @@ pub fn is_same_email(one: &str, other: &str) -> bool {
 pub fn email_spellings(text: &str) -> Vec<String> {
     let canonical = canonical_email(text);
     let mut all = vec![text.trim().to_owned()];
-    if let Some((local, domain)) = canonical.rsplit_once('@').filter(|_| text.len() <= INPUT_LEN_MAX) {
+    if let Some((local, domain)) = canonical.rsplit_once('@')
+        && text.len() <= INPUT_LEN_MAX
+    {
         let unicode = decode_domain(domain).unwrap_or_else(|| domain.to_owned());
         let domains = [domain.to_owned(), unicode.clone(), unicode.to_uppercase(), capitalise(&unicode)];
         for local in [local.to_owned(), local.to_uppercase(), capitalise(local), local.replace('\'', "’")] {
@@ -184,9 +189,9 @@ fn encode_domain(domain: &str) -> String {
     }
     // The lower case of `İ` has two characters.
     let domain: String = domain.replace('İ', "i\u{307}").nfkc().map(lowercase).nfc().collect();
-    let encode = |label: &str| match idna::punycode::encode_str(label).filter(|_| !label.is_ascii()) {
-        Some(encoded) => format!("{ACE_PREFIX}{encoded}"),
-        None => label.to_owned(),
+    let encode = |label: &str| match idna::punycode::encode_str(label) {
+        Some(encoded) if !label.is_ascii() => format!("{ACE_PREFIX}{encoded}"),
+        _ => label.to_owned(),
     };
     domain.split('.').map(encode).collect::<Vec<_>>().join(".")
 }

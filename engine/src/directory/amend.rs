@@ -27,7 +27,10 @@ impl Directory {
             let earlier = self.moves.get(&args.showtime);
             let before = record.starts_at;
             let from = earlier.map(|moved| moved.from).filter(|from| *from != args.starts_at).unwrap_or(before);
-            let reason = earlier.filter(|_| args.reason.is_empty()).map_or(&args.reason, |moved| &moved.reason).clone();
+            let reason = match earlier {
+                Some(moved) if args.reason.is_empty() => moved.reason.clone(),
+                _ => args.reason.clone(),
+            };
             let moved = Move { from, at: self.state.now, reason, before };
             self.moves.insert(args.showtime, moved);
             record.starts_at = args.starts_at;

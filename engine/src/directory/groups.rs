@@ -214,7 +214,8 @@ impl Directory {
             (self.upcoming_count(candidate.group) - usize::from(is_home), !is_home, Reverse(candidate.group))
         };
         let free = self.groups_with_capacity(candidates).filter(|(_, candidate)| !candidate.is_reserved);
-        free.min_by_key(rank).map(|(at, _)| at).filter(|_| self.can_reserve_another(candidates))
+        let (best, _) = free.min_by_key(rank)?;
+        self.can_reserve_another(candidates).then_some(best)
     }
 
     /// The group for an ordinary showtime.

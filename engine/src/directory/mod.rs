@@ -415,7 +415,7 @@ impl StateMachine for Directory {
         // A retry gets the cached reply and adds nothing. Letting it through allows its showtime to finish
         // provisioning.
         let is_new = !args.request.is_some_and(|request| self.state.has_cached_reply(request));
-        args.command.growth().filter(|_| is_new)
+        if is_new { args.command.growth() } else { None }
     }
 
     fn needs(command: &DirectoryCommand) -> Needs {

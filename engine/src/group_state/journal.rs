@@ -181,7 +181,8 @@ impl Journal {
             last = record.at;
             // A purged showtime that is created again starts a new chain.
             let is_first = matches!(record.event, Event::ShowtimeCreated { .. });
-            if let Some(previous) = chains.insert(record.showtime, record.chain).filter(|_| !is_first)
+            if let Some(previous) = chains.insert(record.showtime, record.chain)
+                && !is_first
                 && link(&previous, &bytes[..bytes.len() - LINK_LEN]) != record.chain
             {
                 return Err(format!("event {} does not follow in its chain", number + 1));

@@ -254,11 +254,12 @@ impl AccountStore {
                 self.details.insert(split_u128(user.0), details);
             }
         }
-        let event = |mail| match SecurityChange::of(change).filter(|_| rules.names_security_changes) {
-            Some(what) => notice_event(AccountNotice::Changed(user, what)),
-            None => mail_event((user, mail)),
+        let event = |mail| match SecurityChange::of(change) {
+            Some(what) if rules.names_security_changes => notice_event(AccountNotice::Changed(user, what)),
+            _ => mail_event((user, mail)),
         };
-        Ok((outcome, mail.filter(|_| was_confirmed).map(event)))
+        let event = if was_confirmed { mail.map(event) } else { None };
+        Ok((outcome, event))
     }
 
     fn apply_address_step(
@@ -279,7 +280,7 @@ impl AccountStore {
             AddressStep::Mail(purpose) => {
                 // An unconfirmed account gets only reset links: a magic link would open an account whose password an
                 // attacker may have chosen.
-                let newcomer = address.newcomer.filter(|_| purpose == Purpose::Reset);
+                let newcomer = if purpose == Purpose::Reset { address.newcomer } else { None };
                 let user = address.owner.or(newcomer).map(|(user, _)| user);
                 address.mails_whole_at = consume_quota(address.mails_whole_at, now, MAILS_PER_HOUR)?;
                 mail = user.map(|user| (user, AccountMail::Link(purpose)));

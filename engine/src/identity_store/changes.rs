@@ -251,7 +251,8 @@ impl Account {
         now: Timestamp,
     ) -> Result<(), Refusal> {
         let (minutes, address) = match purpose {
-            Purpose::Confirm => (24 * 60, self.email.as_deref().filter(|_| !self.is_confirmed)),
+            Purpose::Confirm if self.is_confirmed => (24 * 60, None),
+            Purpose::Confirm => (24 * 60, self.email.as_deref()),
             Purpose::SignIn => (10, self.confirmed()),
             Purpose::Reset => (30, self.email.as_deref()),
             Purpose::Move => (24 * 60, self.new_email.as_deref()),

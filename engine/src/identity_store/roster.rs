@@ -457,7 +457,7 @@ impl Team {
                 let member = self.members.get_mut(&user).ok_or(Refusal::NoSuchUser)?;
                 let before = std::mem::replace(&mut member.rank, rank);
                 self.revoke_invitations_by(user, rank != MemberRole::Admin);
-                logged("role", &[&self.members[&user].name, rank.as_str()]).filter(|_| before != rank)
+                if before != rank { logged("role", &[&self.members[&user].name, rank.as_str()]) } else { None }
             }
             TeamChange::Remove(user) => {
                 let member = self.members.remove(user).ok_or(Refusal::NoSuchUser)?;
@@ -505,7 +505,7 @@ impl Team {
             }
             &TeamChange::SetRetention(months) => {
                 let is_new = std::mem::replace(&mut self.retention_months, months) != months;
-                logged("retention", &[&months.unwrap_or(0).to_string()]).filter(|_| is_new)
+                if is_new { logged("retention", &[&months.unwrap_or(0).to_string()]) } else { None }
             }
             &TeamChange::SetClosed(is_closed) if is_closed != self.is_closed => {
                 *self = Self { is_closed, retention_months: self.retention_months, ..Self::default() };

@@ -23,7 +23,9 @@ fn numbers<'a>(names: impl Iterator<Item = &'a str>) -> Option<Vec<u64>> {
     let mut common = None;
     let number = |name: &'a str| {
         let (letters, digits) = name.split_at(name.find(|letter: char| letter.is_ascii_digit())?);
-        digits.parse().ok().filter(|_| *common.get_or_insert(letters) == letters)
+        let number = digits.parse().ok()?;
+        let first_letters = *common.get_or_insert(letters);
+        (first_letters == letters).then_some(number)
     };
     names.map(number).collect()
 }

@@ -14,6 +14,9 @@ pub fn json_text(bytes: &[u8]) -> Option<Cow<'_, str>> {
 
 fn utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Option<Cow<'static, str>> {
     let (pairs, rest) = bytes.as_chunks::<2>();
+    if !rest.is_empty() {
+        return None;
+    }
     let text: Result<String, _> = char::decode_utf16(pairs.iter().map(|&pair| unit(pair))).collect();
-    text.ok().filter(|_| rest.is_empty()).map(Cow::Owned)
+    text.ok().map(Cow::Owned)
 }

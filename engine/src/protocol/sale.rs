@@ -143,7 +143,10 @@ impl Sale {
     /// order. Returns `None` if joining begins at the opening, and for a draw, which randomises all buyers who join
     /// before the opening.
     pub fn lots_until(&self) -> Option<Timestamp> {
-        let joins_at = self.prequeue_at.filter(|_| self.method == Method::Fifo)?;
+        if self.method != Method::Fifo {
+            return None;
+        }
+        let joins_at = self.prequeue_at?;
         let until = self.opens_at.map_or(joins_at + LOTTERY_WINDOW, |opens_at| opens_at.min(joins_at + LOTTERY_WINDOW));
         (until > joins_at).then_some(until)
     }

@@ -306,7 +306,8 @@ impl<'a> SeatSearch<'a> {
             !(avoid_orphans && self.leaves_orphan(stretch, first, first + quantity))
                 && (!needs_accessible || self.includes_accessible(first, first + quantity))
         };
-        let Some(valley) = stretch.valley.filter(|_| stretch.len <= 64) else {
+        let valley = if stretch.len <= 64 { stretch.valley } else { None };
+        let Some(valley) = valley else {
             self.runs(stretch, quantity, |first| {
                 let run = run_at(first);
                 if best.is_none_or(|best| run < best) && is_right(first) {
@@ -356,7 +357,10 @@ impl<'a> SeatSearch<'a> {
     fn cached_run(&self, avoid_orphans: bool) -> Option<Option<Run>> {
         let is_plain =
             self.need == AccessibleNeed::Nothing && self.channel_blocks.is_none() && self.given_back.is_empty();
-        let runs = self.showtime.seats.best_runs(self.quantity, avoid_orphans).filter(|_| is_plain)?;
+        if !is_plain {
+            return None;
+        }
+        let runs = self.showtime.seats.best_runs(self.quantity, avoid_orphans)?;
         let mut best: Option<Run> = None;
         for ((distances, stale), stretches) in runs.chunks().zip(self.layout.by_distance.chunks(64)) {
             // The remaining stretches are at least as far away, so none can be better.

@@ -150,7 +150,10 @@ impl Shard {
             details.exemption_note.clone_from(note);
         }
         let latest = self.receipts.details.with_prefix(&[id.0]).next_back().map(|it| it.1);
-        let series = self.receipts.series.get(&[id.0]).filter(|_| latest.is_some()).map_or(&[][..], Vec::as_slice);
+        let series = match self.receipts.series.get(&[id.0]) {
+            Some(series) if latest.is_some() => series.as_slice(),
+            _ => &[],
+        };
         if latest != Some(&details) {
             self.receipts.details.insert([id.0, series.len() as u64, series.last().map_or(0, |it| it.last)], details);
         }
@@ -179,10 +182,11 @@ impl Shard {
             let before = [it.showtime.0, 0, 0]..[it.showtime.0, u64::from(it.series) + 1, it.sequence];
             self.receipts.details.range(before).next_back().map(|it| it.1.clone())
         };
-        let credited = self
-            .receipts
-            .original_of(document.order, &document.corrects)
-            .filter(|_| document.kind != ReceiptKind::Sale);
+        let credited = if document.kind != ReceiptKind::Sale {
+            self.receipts.original_of(document.order, &document.corrects)
+        } else {
+            None
+        };
         let DocumentDetails { exemption_note, seller_address, .. } = at_issue_of(self.first_version(document))?;
         Some(DocumentDetails { exemption_note, seller_address, ..at_issue_of(credited.unwrap_or(document))? })
     }

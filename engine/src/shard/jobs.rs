@@ -31,10 +31,10 @@ impl Shard {
         // A refused change is tried again, so that every run of the job learns of the refusal.
         let complete =
             is_complete.into_iter().filter_map(|(kind, is_complete)| is_complete.then_some((kind, args.job)));
-        self.attributes
-            .get_or_default(args.showtime)
-            .last_jobs
-            .extend(complete.filter(|_| args.job != ApplyChanges::NO_JOB));
+        let attributes = self.attributes.get_or_default(args.showtime);
+        if args.job != ApplyChanges::NO_JOB {
+            attributes.last_jobs.extend(complete);
+        }
         Ok(Outcome::ChangesApplied { refused })
     }
 

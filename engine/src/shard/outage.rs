@@ -43,7 +43,9 @@ impl Shard {
     /// Moves the deadlines of buyers if the group had no leader until now.
     pub(super) fn compensate_outage(&mut self) {
         let shift = Shift::for_outage(self.deadlines.first(), self.state.now);
-        if let Some(shift) = shift.filter(|_| self.state.rules().outages_stop_time) {
+        if let Some(shift) = shift
+            && self.state.rules().outages_stop_time
+        {
             let mut events = std::mem::take(&mut self.events);
             self.move_deadlines(None, shift, &mut events);
             self.record(&mut events);
@@ -130,8 +132,9 @@ impl Shard {
     /// Adjusts the deadlines in a query answer as of `at`. During an outage, overdue items have not expired: they will
     /// be extended by at least the elapsed time.
     pub(super) fn adjust_for_outage(&self, at: Timestamp, mut answer: ShardAnswer) -> ShardAnswer {
-        let shift = Shift::for_outage(self.deadlines.first(), at).filter(|_| self.state.rules().outages_stop_time);
-        if let Some(shift) = shift {
+        if let Some(shift) = Shift::for_outage(self.deadlines.first(), at)
+            && self.state.rules().outages_stop_time
+        {
             match &mut answer {
                 ShardAnswer::Hold(HoldAnswer::Live(hold)) => shift.apply_to_hold(hold),
                 ShardAnswer::Ticket(Some(ticket)) => shift.apply_to_ticket(ticket),

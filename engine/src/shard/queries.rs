@@ -214,7 +214,7 @@ impl Shard {
         let is_closed = self.state.rules().may_reopen
             && showtime.queue.head.state == QueueState::Closed
             && matches!(standing, TicketStanding::Waiting | TicketStanding::Called { .. });
-        let ahead = place.filter(|_| !is_closed).map(|place| showtime.queue.ahead(place));
+        let ahead = if is_closed { None } else { place.map(|place| showtime.queue.ahead(place)) };
         let is_stalled = showtime.free_seats_for_admission() == 0;
         let eta = |ahead| match is_stalled {
             true => None,
@@ -227,7 +227,7 @@ impl Shard {
             state: if is_closed { TicketState::Closed } else { standing.state() },
             place,
             ahead,
-            eta_secs: ahead.filter(|_| standing == TicketStanding::Waiting).and_then(eta),
+            eta_secs: if standing == TicketStanding::Waiting { ahead.and_then(eta) } else { None },
             claim_by: match standing {
                 TicketStanding::Called { claim_by, .. } if !is_closed => Some(claim_by),
                 _ => None,
@@ -244,7 +244,8 @@ impl Shard {
         for (id, showtime, cost) in self.showtimes.after(after, None) {
             if let Some(showtime) = showtime
                 && matches!(showtime.queue.head.state, QueueState::Scheduled | QueueState::Prequeue)
-                && let Some(plan) = showtime.sale().beacon.as_ref().filter(|_| showtime.lacks_beacon())
+                && let Some(plan) = showtime.sale().beacon.as_ref()
+                && showtime.lacks_beacon()
             {
                 planned.push(PlannedBeacon { showtime: id, opens_at: showtime.sale().opens_at, plan: plan.clone() });
             }
@@ -297,8 +298,11 @@ impl Shard {
     }
 
     pub(super) fn holder(&self, id: HoldId) -> Option<Holder> {
+        if id.group() != self.state.group {
+            return None;
+        }
         let live = self.live_hold(id).map(|hold| Holder { showtime: hold.showtime, user: hold.user });
-        let past = self.past_holders.get(id.counter()).filter(|_| id.group() == self.state.group);
+        let past = self.past_holders.get(id.counter());
         live.or(past.copied())
     }
 

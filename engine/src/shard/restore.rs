@@ -111,7 +111,10 @@ impl Shard {
 
     /// The current epoch, which may not be stored yet. `None` if the group was never restored.
     pub(super) fn restore_epoch(&self) -> Option<RestoreEpoch> {
-        let since = self.state.restored_at().filter(|_| self.state.rules().skips_after_restores)?;
+        if !self.state.rules().skips_after_restores {
+            return None;
+        }
+        let since = self.state.restored_at()?;
         Some(self.epoch.get().filter(|epoch| epoch.since == since).unwrap_or_else(|| RestoreEpoch {
             since,
             last_order: self.counters.order,

@@ -291,10 +291,13 @@ impl Showtime {
             Some(since) => vec![(since + FREEZE_MAX, Due::Unfreeze(id))],
             None => self.admission_deadlines(),
         };
+        let prequeue_due = if state == QueueState::Scheduled { sale.prequeue_at } else { None };
+        let opening_due = if is_ahead && !self.queue.head.awaits_beacon { sale.opens_at } else { None };
+        let closing_due = if state == QueueState::Closed { None } else { sale.closes_at };
         for (at, due) in [
-            (sale.prequeue_at.filter(|_| state == QueueState::Scheduled), Due::Prequeue(id)),
-            (sale.opens_at.filter(|_| is_ahead && !self.queue.head.awaits_beacon), Due::Opening(id)),
-            (sale.closes_at.filter(|_| state != QueueState::Closed), Due::Closing(id)),
+            (prequeue_due, Due::Prequeue(id)),
+            (opening_due, Due::Opening(id)),
+            (closing_due, Due::Closing(id)),
             (self.step_due, Due::Admission(id)),
             (self.lottery_due, Due::Lottery(id)),
             (self.offers_due(), Due::Offers(id)),

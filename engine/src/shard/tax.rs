@@ -230,7 +230,8 @@ impl Shard {
         self.receipts.series.insert([showtime.0], all);
 
         let versions = &self.receipts.terms[&[showtime.0]];
-        let original = self.receipts.original_of(id, &corrects).filter(|_| self.state.rules().freezes_documents);
+        let original =
+            if self.state.rules().freezes_documents { self.receipts.original_of(id, &corrects) } else { None };
         let terms_version = original.map_or(versions.len() - 1, |it| it.terms_version as usize);
         let restore = if history_from > 1 { format!("R{:X}-", begun_at.0 / 1_000) } else { String::new() };
         let prefix = &versions[terms_version].prefix;

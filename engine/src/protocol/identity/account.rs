@@ -93,7 +93,7 @@ impl Account {
 
     /// The email address, if confirmed.
     pub fn confirmed(&self) -> Option<&str> {
-        self.email.as_deref().filter(|_| self.is_confirmed)
+        if self.is_confirmed { self.email.as_deref() } else { None }
     }
 
     /// All lookup keys of the account.

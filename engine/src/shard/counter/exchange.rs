@@ -144,7 +144,7 @@ impl Shard {
         let tender = match args.settlement {
             Settlement::Refund if difference.amount > 0 => return Err(CounterRefusal::DifferenceUnpaid.into()),
             Settlement::Refund => None,
-            Settlement::Now(tender) => Some(tender).filter(|_| difference.amount != 0),
+            Settlement::Now(tender) => (difference.amount != 0).then_some(tender),
             Settlement::Waive => {
                 let discount = new.total.amount + new.discount.amount - old_price.amount;
                 set_discount(&mut new, discount);

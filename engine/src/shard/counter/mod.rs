@@ -249,8 +249,10 @@ impl Shard {
     fn compute_counter_index(&self) -> Result<EntryIndex, String> {
         let mut index = EntryIndex::new();
         for (counter, record) in self.counter.records.iter() {
-            let order = self.orders.get(counter).filter(|_| !record.entries.is_empty());
-            let order = order.ok_or_else(|| format!("the counter record of order {counter} has no order or entry"))?;
+            let order = match self.orders.get(counter) {
+                Some(order) if !record.entries.is_empty() => order,
+                _ => return Err(format!("the counter record of order {counter} has no order or entry")),
+            };
             let showtime = &self.showtimes[&order.showtime];
             if !record.lifted.iter().flat_map(|block| &block.seats).all(|&seat| showtime.seats.contains(seat)) {
                 return Err(format!("{} lifted the block of an unknown seat", order.order));

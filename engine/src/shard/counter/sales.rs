@@ -209,8 +209,10 @@ impl Shard {
         let user = order.user;
         let is_paid = order.state == OrderState::Completed;
         // The blocks of an unpaid order's seats are still in place.
-        let lifted = self.counter.records.get(id.counter()).filter(|_| is_paid).map(|it| it.lifted.clone());
-        let lifted = lifted.unwrap_or_default();
+        let lifted = match self.counter.records.get(id.counter()) {
+            Some(record) if is_paid => record.lifted.clone(),
+            _ => Vec::new(),
+        };
         if self.showtimes[&showtime].blocks.len() + lifted.len() > BLOCKS_MAX {
             return Err(Refusal::AtCapacity { what: "blocks".into() });
         }

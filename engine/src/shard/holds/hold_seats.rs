@@ -68,7 +68,8 @@ impl Shard {
         }
 
         // Mutate and emit events.
-        let ticket = args.ticket.filter(|_| matches!(standing, Some(TicketStanding::Shopping { .. })));
+        let is_shopping = matches!(standing, Some(TicketStanding::Shopping { .. }));
+        let ticket = if is_shopping { args.ticket } else { None };
         let ttl = sale.hold_ttl;
         let id = self.create_hold(args.showtime, args.user, ticket, places, ttl, events);
         if args.channel.is_some() {

@@ -97,7 +97,10 @@ impl Shard {
     }
 
     pub(super) fn live_hold(&self, id: HoldId) -> Option<&Hold> {
-        self.holds.get(id.counter()).filter(|_| id.group() == self.state.group)
+        if id.group() != self.state.group {
+            return None;
+        }
+        self.holds.get(id.counter())
     }
 
     /// Whether a hold with this id ever existed.

@@ -111,7 +111,10 @@ impl Shard {
             }
             SaleAudience::Shop => (shown.shop == Some(organisation)).then_some(None),
         };
-        let claim = claim.filter(|_| shown.has_worked || !view.gate.needs_work).ok_or(Denial::NotEligible)?;
+        if view.gate.needs_work && !shown.has_worked {
+            return Err(Denial::NotEligible.into());
+        }
+        let claim = claim.ok_or(Denial::NotEligible)?;
         let claim = claim.map(|claim| key(showtime, claim));
         let before = claim.and_then(|claim| self.identity.claims.get(&claim).copied());
         match before {

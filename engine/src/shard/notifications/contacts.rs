@@ -117,8 +117,8 @@ impl Shard {
     }
 
     pub(crate) fn reachable(&self, id: ShowtimeId, from: u64, to: u64) -> QueryStep<Self> {
-        let showtime =
-            self.showtimes.get(&id).filter(|_| self.notifications.contacts.with_prefix(&[id.0]).next().is_some());
+        let has_contacts = self.notifications.contacts.with_prefix(&[id.0]).next().is_some();
+        let showtime = if has_contacts { self.showtimes.get(&id) } else { None };
         let Some(showtime) = showtime else { return QueryStep::Answer(ShardAnswer::Reachable(Reachable::default())) };
         let to = to.min(showtime.queue.head.joined);
         let last = to.min(from.saturating_add(PLACES_PER_ANSWER_MAX - 1));

@@ -33,10 +33,12 @@ impl Shard {
         if consent.is_some() {
             self.attributes_mut(order).consent = consent;
         }
-        match free_payment.filter(|_| amount.amount == 0) {
-            Some(payment) => self
-                .record_payment(&RecordPayment { order, payment, outcome: PaymentOutcome::Succeeded, amount }, events),
-            None => Ok(placed),
+        if let Some(payment) = free_payment
+            && amount.amount == 0
+        {
+            let paid = RecordPayment { order, payment, outcome: PaymentOutcome::Succeeded, amount };
+            return self.record_payment(&paid, events);
         }
+        Ok(placed)
     }
 }

@@ -100,8 +100,10 @@ pub(super) fn capture(order: &mut OrderView, amount: Money, is_kept: bool) {
 
 impl Shard {
     pub(super) fn order(&self, id: OrderId) -> Result<&OrderView, Refusal> {
-        let order = self.orders.get(id.counter()).filter(|_| id.group() == self.state.group);
-        order.ok_or(Refusal::NoSuchOrder)
+        if id.group() != self.state.group {
+            return Err(Refusal::NoSuchOrder);
+        }
+        self.orders.get(id.counter()).ok_or(Refusal::NoSuchOrder)
     }
 
     /// An order of this buyer.

@@ -45,6 +45,6 @@ impl Shard {
                 reached = reached.saturating_sub(amount.amount);
             }
         }
-        found.pop().filter(|_| found.is_empty())
+        if found.len() == 1 { found.pop() } else { None }
     }
 }

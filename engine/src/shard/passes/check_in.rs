@@ -69,8 +69,8 @@ impl Shard {
         let results = args.scans.iter().map(|scan| {
             let result = self.record_scan(args.showtime, &args.door, scan, events);
             let is_here = self.order(scan.order).is_ok_and(|order| order.showtime == args.showtime);
-            let line =
-                self.passes.lines.get(scan.order.counter()).filter(|_| is_here).and_then(|it| it.line(scan.spot));
+            let lines = if is_here { self.passes.lines.get(scan.order.counter()) } else { None };
+            let line = lines.and_then(|it| it.line(scan.spot));
             ScanResult { ticket_type: line.map(StoredLine::ticket_type).unwrap_or_default(), ..result }
         });
         Ok(Outcome::Scanned { results: results.collect() })
@@ -140,7 +140,7 @@ impl Shard {
             return Decision::Repeated(if is_undone { ScanVerdict::NotInside } else { ScanVerdict::Valid });
         }
         if let Some(verdict) = self.invalid_because(order, &all, line, scan) {
-            let earlier = line.inside.clone().filter(|_| verdict == ScanVerdict::Replaced);
+            let earlier = if verdict == ScanVerdict::Replaced { line.inside.clone() } else { None };
             return Decision::Refuse(ScanResult { earlier, ..result(verdict) });
         }
         match (scan.action, &line.inside) {

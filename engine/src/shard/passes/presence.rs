@@ -114,11 +114,11 @@ fn decide(log: &mut Vec<LoggedScan>, action: ScanAction, new: LoggedScan) -> Sca
         return result(ScanVerdict::Valid);
     }
     if new.is_entry && !new.is_offline && (visit.is_some() || new.verdict != ScanVerdict::Valid) {
-        let earlier = visit.filter(|_| new.verdict == ScanVerdict::Valid).map(|index| log[index].scan.clone());
+        let earlier = if new.verdict == ScanVerdict::Valid { visit.map(|index| log[index].scan.clone()) } else { None };
         return ScanResult { earlier, ..result(already_used) };
     }
     let index = scan_log::insert(log, new);
-    let earlier = conflicting(log, index).filter(|_| already_used == ScanVerdict::AlreadyUsed);
+    let earlier = if already_used == ScanVerdict::AlreadyUsed { conflicting(log, index) } else { None };
     log[index].verdict = match replay(log).effects[index] {
         Effect::None => not_inside,
         Effect::CheckOut(_) => ScanVerdict::Valid,

@@ -96,11 +96,13 @@ impl Shard {
     pub(crate) fn store_quote(&mut self, id: OrderId, quote: &Quote) {
         let all = self.lines_mut(id);
         all.lines.iter_mut().zip(&quote.lines).for_each(|(line, quoted)| line.price = Some(quoted.into()));
-        let used = quote.promo.as_ref().filter(|_| quote.uses_promo);
+        let used = if quote.uses_promo { quote.promo.as_ref() } else { None };
         all.promo = used.map(|promo| PromoUse { code: promo.code.clone(), is_counted: false });
         self.count_promo_use(id, true);
         self.pricing.changed_orders.push(id.counter());
-        if let Some(promo) = used.filter(|_| self.state.rules().reprices_exchanges) {
+        if let Some(promo) = used
+            && self.state.rules().reprices_exchanges
+        {
             let limits = self.promo_limits(self.order(id).expect("the order was just placed").showtime, &promo.code);
             self.attributes_mut(id).promo_rule = Some((promo.effect, limits));
         }

@@ -190,9 +190,10 @@ impl Shard {
 
     /// Tells the recipients of an order's passes that the order is no longer paid, or is paid again.
     pub(crate) fn report_to_recipients(&self, id: OrderId, event: impl Fn(u32) -> Event, events: &mut Events) {
-        let Some(all) = self.passes.lines.get(id.counter()).filter(|_| self.state.rules().reversals_keep_seats) else {
+        if !self.state.rules().reversals_keep_seats {
             return;
-        };
+        }
+        let Some(all) = self.passes.lines.get(id.counter()) else { return };
         let showtime = self.order(id).expect("the caller found the order").showtime;
         let transfers = all.lines.iter().filter(|line| !line.is_void).flat_map(|line| all.live_transfers(line.id));
         transfers.for_each(|it| events.push(showtime, event(it.number)));

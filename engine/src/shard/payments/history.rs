@@ -218,8 +218,11 @@ impl Shard {
         }
         order.payments.push(payment);
         let mut named = successes(&order.payments);
-        let oldest = named.next().map(|(index, _)| index).filter(|_| named.count() >= listed_max);
-        if let Some(index) = oldest {
+        let oldest = named.next().map(|(index, _)| index);
+        let is_full = named.count() >= listed_max;
+        if let Some(index) = oldest
+            && is_full
+        {
             let payment = order.payments.remove(index);
             self.older_payments.push(id, payment);
         }

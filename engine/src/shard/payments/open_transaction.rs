@@ -14,7 +14,9 @@ impl Shard {
         let total = found.total;
         let is_recorded = self.known_payment(found, payment).is_some();
         let known = self.transactions.get(order, payment).cloned();
-        if let Some(known) = known.as_ref().filter(|_| !is_recorded) {
+        if let Some(known) = &known
+            && !is_recorded
+        {
             if known.kind != TransactionKind::Payment {
                 return Err(Refusal::PaymentIdReused);
             }

@@ -97,7 +97,7 @@ impl Shard {
         let orders = due.iter().filter_map(|it| self.orders.get(it.order.counter()));
         PollPage {
             orders: orders.map(|order| self.money_view(order)).collect(),
-            next: due.last().copied().filter(|_| due.len() == PAGE_LEN),
+            next: if due.len() == PAGE_LEN { due.last().copied() } else { None },
         }
     }
 }

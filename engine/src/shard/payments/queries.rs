@@ -59,8 +59,8 @@ impl Shard {
                 && has_come(self.transactions.next_poll(counter, Kind::Refund));
             if has_payment || has_refund {
                 let view = self.money_view(order);
-                let payment = view.payment.filter(|_| has_payment);
-                let refund = view.refund.filter(|_| has_refund);
+                let payment = if has_payment { view.payment } else { None };
+                let refund = if has_refund { view.refund } else { None };
                 page.orders.push(MoneyView { payment, refund, ..view });
             }
         }
@@ -142,13 +142,8 @@ impl Shard {
         let mut page = ProviderUse::default();
         let mut budget = QueryBudget::new(&self.state.bounds);
         for (counter, order) in self.orders.iter_before(before).take_while(|(_, it)| it.placed_at >= since) {
-            for it in self
-                .transactions
-                .of(order.order)
-                .filter(|_| !order.showtime.is_rehearsal())
-                .into_iter()
-                .flat_map(|it| &it.transactions)
-            {
+            let history = if order.showtime.is_rehearsal() { None } else { self.transactions.of(order.order) };
+            for it in history.into_iter().flat_map(|it| &it.transactions) {
                 match (it.kind, it.state) {
                     (Kind::Payment, TransactionState::Done) if order.captured.amount > order.refunded.amount => {
                         page.methods.extend([it.way.clone()])

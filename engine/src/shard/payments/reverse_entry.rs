@@ -40,8 +40,9 @@ impl Shard {
         let recorded = self.known_payment(order, args.id).filter(|(_, it)| {
             (it.outcome, it.refund, it.amount) == (PaymentOutcome::Succeeded, is_refund, entry.amount)
         });
-        let Some((index, _)) = recorded.filter(|_| entry.is_manual() && entry.state == TransactionState::Done) else {
-            return Err(Refusal::out_of_bounds("id", "only a bank transfer or a manual refund can be reversed"));
+        let index = match recorded {
+            Some((index, _)) if entry.is_manual() && entry.state == TransactionState::Done => index,
+            _ => return Err(Refusal::out_of_bounds("id", "only a bank transfer or a manual refund can be reversed")),
         };
         let amount = entry.amount;
         let showtime = order.showtime;

@@ -150,7 +150,9 @@ impl Shard {
             if let Some(known) = all.iter_mut().find(|known| known.id == stored.id) {
                 return *known = stored;
             }
-            if let Some(spent) = all.iter().position(is_evictable).filter(|_| all.len() >= len_max) {
+            if all.len() >= len_max
+                && let Some(spent) = all.iter().position(is_evictable)
+            {
                 all.remove(spent);
             }
             all.push(stored);

@@ -31,11 +31,10 @@ impl Shard {
 
     /// Keeps the texts that `new` replaces, if the showtime has orders.
     pub(super) fn keep_former_types(&mut self, showtime: ShowtimeId, new: &[TicketType]) -> Result<(), Refusal> {
-        let Some(&last_order) =
-            self.showtimes[&showtime].orders.last().filter(|_| self.state.rules().freezes_documents)
-        else {
+        if !self.state.rules().freezes_documents {
             return Ok(());
-        };
+        }
+        let Some(&last_order) = self.showtimes[&showtime].orders.last() else { return Ok(()) };
         let mut all = self.former_types(showtime).to_vec();
         for ((old, new), id) in self.pricing.types_of(showtime).iter().zip(new).zip((1..).map(TicketTypeId)) {
             if old.name != new.name || old.condition != new.condition {

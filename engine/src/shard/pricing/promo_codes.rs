@@ -100,7 +100,9 @@ impl Shard {
         let all = self.pricing.promo_codes.with_prefix(&[id.0]);
         let mut similar =
             all.map(|it| it.1).filter(|it| it.promo.code.bytes().filter(|it| *it != b'-').eq(folded.bytes()));
-        similar.next().filter(|_| self.state.rules().folds_promo_codes && similar.next().is_none())
+        let first = similar.next()?;
+        let is_unique = similar.next().is_none();
+        (is_unique && self.state.rules().folds_promo_codes).then_some(first)
     }
 
     /// Counts the uses that an existing code had in replaced sales, up to its limit.

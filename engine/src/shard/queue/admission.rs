@@ -221,9 +221,10 @@ impl Queue {
 
     /// The recent number of calls per minute, capped at the configured rate. 0 if no buyer was called.
     pub(crate) fn rate_achieved(&self, now: Timestamp, sale: &Sale) -> u32 {
-        let Some((elapsed, called)) = self.measurement_window(now).filter(|_| self.stalled_secs(now).is_none()) else {
+        if self.stalled_secs(now).is_some() {
             return 0;
-        };
+        }
+        let Some((elapsed, called)) = self.measurement_window(now) else { return 0 };
         let rate = u128::from(called) * 60_000 / u128::from(elapsed.max(1));
         u32::try_from(rate).unwrap_or(u32::MAX).min(sale.admission.rate_per_minute)
     }

@@ -123,7 +123,10 @@ impl Queue {
     /// cached.
     pub(crate) fn inclusion(&self, number: TicketNumber) -> Option<Inclusion> {
         let Entrants { count, merkle_root } = self.entrants()?;
-        let user = self.owner(number).filter(|_| number.0 <= count)?;
+        if number.0 > count {
+            return None;
+        }
+        let user = self.owner(number)?;
         let leaf = |index: u64| Some(leaf_of(TicketNumber(index + 1), self.owner(TicketNumber(index + 1))?));
         let mut perfect = |from: u64, count: u64| match self.known_root(from, count) {
             None if count == 1 => leaf(from),

@@ -96,6 +96,8 @@ impl Shard {
             self.deadlines.replace(None, joins_at, Due::Prequeue(id));
             events.push(id, Event::QueueScheduled);
         }
-        self.deadlines.replace(None, opens_at.filter(|_| !awaits_beacon), Due::Opening(id));
+        if !awaits_beacon {
+            self.deadlines.replace(None, opens_at, Due::Opening(id));
+        }
     }
 }

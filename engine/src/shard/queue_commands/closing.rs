@@ -41,7 +41,7 @@ impl Shard {
         let showtime = &self.showtimes[&id];
         let now = self.state.now;
         let was_ahead = matches!(showtime.queue.head.state, QueueState::Scheduled | QueueState::Prequeue);
-        let still_since = Some(now).filter(|_| showtime.queue.head.active > 0);
+        let still_since = (showtime.queue.head.active > 0).then_some(now);
         if still_since.is_some() {
             showtime.admission_deadlines().into_iter().for_each(|(at, due)| self.deadlines.remove(at, due));
             self.deadlines.insert(now + FREEZE_MAX, Due::Unfreeze(id));

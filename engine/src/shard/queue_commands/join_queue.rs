@@ -26,7 +26,9 @@ impl Shard {
         let rules = self.state.rules();
         let comes_again = before.is_some_and(|number| rules.may_rejoin && showtime.queue.standing(number).is_over());
         let keeps_place = before.filter(|&number| rules.keeps_missed_places && showtime.queue.has_missed_call(number));
-        if let Some(number) = before.filter(|_| !comes_again) {
+        if let Some(number) = before
+            && !comes_again
+        {
             return Ok(Outcome::Queued { ticket: Box::new(self.ticket_view(showtime, number)), joined: false });
         }
         if matches!(showtime.queue.head.state, QueueState::Scheduled | QueueState::Closed) {

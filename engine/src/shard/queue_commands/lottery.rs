@@ -31,7 +31,10 @@ impl Showtime {
     /// When the lottery is due, if it has entrants and has not run yet. Depends only on the state.
     pub(in crate::shard) fn compute_lottery_due(&self, rules: Rules) -> Option<Timestamp> {
         let is_wanted = self.queue.head.joined > 0 && self.accepts_lottery_entrants(rules);
-        self.sale().prequeue_at.filter(|_| is_wanted).map(|joins_at| joins_at + LOTTERY_WINDOW)
+        if !is_wanted {
+            return None;
+        }
+        Some(self.sale().prequeue_at? + LOTTERY_WINDOW)
     }
 }
 
@@ -53,7 +56,10 @@ impl Shard {
             return;
         }
         let sale = showtime.sale();
-        let lots = sale.prequeue_at.filter(|_| sale.method == Method::Fifo).map(|joins_at| joins_at + LOTTERY_WINDOW);
+        let lots = match sale.prequeue_at {
+            Some(joins_at) if sale.method == Method::Fifo => Some(joins_at + LOTTERY_WINDOW),
+            _ => None,
+        };
         let planned = [sale.opens_at, lots].into_iter().flatten().filter(|&at| at <= now).min();
         let closed_at = planned.map_or(now, |at| at.max(showtime.updated_at));
         showtime.set_closed_at(closed_at);

@@ -111,7 +111,8 @@ impl Shard {
             Some(showtime) => {
                 let state = showtime.queue.head.state;
                 let is_ahead = matches!(state, QueueState::Scheduled | QueueState::Prequeue);
-                Refusal::WrongQueueState { state, opens_at: showtime.sale().opens_at.filter(|_| is_ahead) }
+                let opens_at = if is_ahead { showtime.sale().opens_at } else { None };
+                Refusal::WrongQueueState { state, opens_at }
             }
             None => Refusal::NoSuchShowtime,
         }
@@ -248,7 +249,9 @@ impl Shard {
         if showtime.queue.head.state == QueueState::Scheduled {
             self.start_prequeue(id, events);
         }
-        if let Some(entrants) = entrants.filter(|_| self.state.rules().tells_entrants) {
+        if let Some(entrants) = entrants
+            && self.state.rules().tells_entrants
+        {
             events.push(id, Event::EntrantsFixed(entrants));
         }
     }
@@ -264,7 +267,10 @@ impl Shard {
     /// waitlist entries.
     pub(crate) fn compute_step_due(showtime: &Showtime, waitlist_until: Option<Timestamp>) -> Option<Timestamp> {
         if showtime.queue.head.state == QueueState::Closed {
-            return showtime.queue.after_last_step().max(waitlist_until).filter(|_| showtime.waitlist.len() > 0);
+            if showtime.waitlist.len() == 0 {
+                return None;
+            }
+            return showtime.queue.after_last_step().max(waitlist_until);
         }
         match showtime.sale().method {
             Method::Draw | Method::Fifo => {

@@ -86,7 +86,9 @@ impl Shard {
         let leased = self.relays.leases.get_mut([number]).expect("the sink has a lease");
         leased.until = now + Millis::from_secs(args.seconds.into());
         leased.reached = journal.time_of(journal.sinks[&args.sink].acknowledged + 1).unwrap_or(now);
-        leased.gap = leased.gap.filter(|_| !args.closes_gap);
+        if args.closes_gap {
+            leased.gap = None;
+        }
         args.progress.iter().for_each(|progress| self.relays.dead_letters.record_progress(number, progress, now));
         self.relays.record_attempts(number, &args.tries, &self.state.bounds);
         Ok(Outcome::Done)

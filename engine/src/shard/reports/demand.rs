@@ -89,7 +89,7 @@ impl Shard {
                         self.count_buyer_without_ticket(showtime, order, has_queue, &mut count, &mut budget);
                     }
                 }
-            } else if let Some(progress) = showtime.queue.progress(number).filter(|_| has_queue) {
+            } else if has_queue && let Some(progress) = showtime.queue.progress(number) {
                 count.tickets_counted += 1;
                 budget.spend(usize::from(number.0.is_multiple_of(FLAGS_PER_UNIT)));
                 self.count_ticket(showtime, number, progress, &mut count, &mut budget);
@@ -109,7 +109,9 @@ impl Shard {
             funnel.entered.gave_up += chose.gave_up;
         }
         let is_ahead = matches!(showtime.queue.head.state, QueueState::Scheduled | QueueState::Prequeue);
-        demand.opened_at = demand.opened_at.or_else(|| opening(showtime, self.state.now).filter(|_| !is_ahead));
+        if demand.opened_at.is_none() && !is_ahead {
+            demand.opened_at = opening(showtime, self.state.now);
+        }
         demand.line = has_queue.then_some(funnel);
         demand.sold = sold;
         demand.for_sale = demand.for_sale.max(sold);

@@ -181,7 +181,9 @@ impl Shard {
     /// reason.
     pub(super) fn sold_by_channel(&self, id: ShowtimeId) -> QueryStep<Self> {
         let add = |sold: &mut BTreeMap<String, Vec<SeatId>>, _: &Self, order: &OrderView| {
-            if let Some(channel) = order.channel.as_ref().filter(|_| order.state == OrderState::Completed) {
+            if let Some(channel) = &order.channel
+                && order.state == OrderState::Completed
+            {
                 sold.entry(channel.clone()).or_default().extend(&order.places.seats);
             }
         };

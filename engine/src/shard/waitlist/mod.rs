@@ -239,7 +239,10 @@ impl Shard {
     }
 
     pub(super) fn leave_waitlist(&mut self, args: &LeaveWaitlist, events: &mut Events) -> Result<Outcome, Refusal> {
-        let entry = self.entries.get(args.entry.counter()).filter(|_| args.entry.group() == self.state.group);
+        if args.entry.group() != self.state.group {
+            return Err(Refusal::NoSuchEntry);
+        }
+        let entry = self.entries.get(args.entry.counter());
         let entry = entry.filter(|entry| entry.user == args.user).ok_or(Refusal::NoSuchEntry)?;
 
         match entry.hold {
@@ -397,7 +400,10 @@ impl Shard {
     }
 
     pub(super) fn waitlist_view(&self, id: OfferId) -> Option<WaitlistView> {
-        let entry = self.entries.get(id.counter()).filter(|_| id.group() == self.state.group)?;
+        if id.group() != self.state.group {
+            return None;
+        }
+        let entry = self.entries.get(id.counter())?;
         let waitlist = &self.showtimes.get(&entry.showtime)?.waitlist;
         Some(WaitlistView {
             entry: id,
@@ -459,8 +465,9 @@ impl Shard {
                 }
             }
             // While offers are due, entries may wait for seats that are free.
-            let left = Self::next_offer(showtime).filter(|_| showtime.offers_due().is_none());
-            if let Some((counter, _)) = left {
+            if showtime.offers_due().is_none()
+                && let Some((counter, _)) = Self::next_offer(showtime)
+            {
                 return Err(format!("entry {counter} of the waitlist waits for seats that are free"));
             }
         }
