@@ -17,8 +17,16 @@ const SPACING_SAMPLES_MIN: usize = 3;
 pub(crate) struct PlacedRow {
     /// Its index in the section.
     pub(crate) row: usize,
-    /// The seats in physical order: each one's index in the row, and whether an aisle follows it.
-    pub(crate) seats: Vec<(usize, bool)>,
+    /// The seats in physical order.
+    pub(crate) seats: Vec<PlacedSeat>,
+}
+
+#[derive(Clone, Copy)]
+pub(crate) struct PlacedSeat {
+    /// Its index in the row's list.
+    pub(crate) index: usize,
+    /// Whether an aisle follows it.
+    pub(crate) has_aisle: bool,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -49,7 +57,8 @@ fn points(row: &SeatRow) -> Vec<Point> {
 
 /// The rows and seats of a section in the order of the plan, with the aisles that are marked.
 pub(crate) fn as_listed(section: &Section) -> Vec<PlacedRow> {
-    let seats = |row: &SeatRow| row.seats.iter().map(|seat| seat.flags & SEAT_GAP_AFTER != 0).enumerate().collect();
+    let place = |(index, seat): (usize, &Seat)| PlacedSeat { index, has_aisle: seat.flags & SEAT_GAP_AFTER != 0 };
+    let seats = |row: &SeatRow| row.seats.iter().enumerate().map(place).collect();
     section.rows.iter().enumerate().map(|(number, row)| PlacedRow { row: number, seats: seats(row) }).collect()
 }
 
@@ -70,7 +79,8 @@ pub(crate) fn by_position(section: &Section) -> Vec<PlacedRow> {
         let is_marked =
             |one: usize, next: usize| one.abs_diff(next) == 1 && listed[one.min(next)].flags & SEAT_GAP_AFTER != 0;
         let gaps = order.windows(2).zip(steps).map(|(pair, step)| is_wide(step) || is_marked(pair[0], pair[1]));
-        let seats = order.iter().copied().zip(gaps.chain([false])).collect();
+        let seats =
+            order.iter().zip(gaps.chain([false])).map(|(&index, has_aisle)| PlacedSeat { index, has_aisle }).collect();
         PlacedRow { row, seats }
     };
     rows_in_order(&rows, &orders).into_iter().map(place).collect()
@@ -81,8 +91,8 @@ pub(crate) fn sort_seats_by_position(section: &mut Section) {
     for placed in by_position(section) {
         let row = &mut section.rows[placed.row].seats;
         let mut listed: Vec<Option<Seat>> = std::mem::take(row).into_iter().map(Some).collect();
-        let seats = placed.seats.into_iter().map(|(seat, has_aisle)| {
-            let mut seat = listed[seat].take().expect("each seat is listed once");
+        let seats = placed.seats.into_iter().map(|PlacedSeat { index, has_aisle }| {
+            let mut seat = listed[index].take().expect("each seat is listed once");
             seat.flags = seat.flags & !SEAT_GAP_AFTER | if has_aisle { SEAT_GAP_AFTER } else { 0 };
             seat
         });
@@ -98,8 +108,10 @@ impl SeatMap {
         for (number, section) in self.sections.iter().enumerate() {
             for PlacedRow { row, seats } in by_position(section) {
                 let mut is_beside = vec![false; seats.len()];
-                for pair in seats.windows(2).filter(|pair| !pair[0].1 && pair[0].0.abs_diff(pair[1].0) == 1) {
-                    is_beside[pair[0].0.min(pair[1].0)] = true;
+                for pair in
+                    seats.windows(2).filter(|pair| !pair[0].has_aisle && pair[0].index.abs_diff(pair[1].index) == 1)
+                {
+                    is_beside[pair[0].index.min(pair[1].index)] = true;
                 }
                 let listed = &section.rows[row].seats;
                 for seat in (0..seats.len() - 1).filter(|&seat| !is_beside[seat]) {
@@ -193,8 +205,8 @@ mod tests {
     fn format_rows(section: &Section, placed: &[PlacedRow]) -> String {
         let row = |placed: &PlacedRow| {
             let row = &section.rows[placed.row];
-            let seat = |&(seat, has_aisle): &(usize, bool)| {
-                format!(" {}{}", row.seats[seat].number, if has_aisle { " |" } else { "" })
+            let seat = |&PlacedSeat { index, has_aisle }: &PlacedSeat| {
+                format!(" {}{}", row.seats[index].number, if has_aisle { " |" } else { "" })
             };
             row.name.clone() + &placed.seats.iter().map(seat).collect::<String>()
         };

@@ -16,12 +16,19 @@ const EVENTS_LIMIT_MAX: usize = 1_000;
 /// The maximum number of profiles in one answer.
 const PROFILES_MAX: usize = 200;
 
+/// A half-open range of times. Either end may be absent.
+#[derive(Clone, Copy)]
+struct StartRange {
+    from: Option<Timestamp>,
+    to: Option<Timestamp>,
+}
+
 /// A search for events that is in progress.
 struct EventSearch {
     wanted: EventMatcher,
     organisation: Option<OrganisationId>,
-    /// The half-open range in which a showtime must start, if filtering by date.
-    starts: Option<(Option<Timestamp>, Option<Timestamp>)>,
+    /// The range in which a showtime must start, if filtering by date.
+    starts: Option<StartRange>,
     /// The last event scanned.
     after: Option<EventId>,
     limit: usize,
@@ -217,7 +224,7 @@ impl Directory {
         self.find_more_events(EventSearch {
             wanted: EventMatcher::new(filter),
             organisation,
-            starts: (from.is_some() || to.is_some()).then_some((from, to)),
+            starts: (from.is_some() || to.is_some()).then_some(StartRange { from, to }),
             after,
             limit,
             found: Vec::new(),
@@ -262,7 +269,7 @@ impl Directory {
         if organisation.is_none() && self.index.is_planned(entry.event) {
             return false;
         }
-        if starts.is_some_and(|(from, to)| !self.index.starts_between(entry.event, from, to)) {
+        if starts.is_some_and(|StartRange { from, to }| !self.index.starts_between(entry.event, from, to)) {
             return false;
         }
         wanted.is_anything()

@@ -14,12 +14,20 @@ use std::hash::BuildHasher;
 /// The length of a record's header, which holds the request id, the body fingerprint and the log time.
 const HEAD_LEN: usize = 16 + 16 + 8;
 
+#[derive(Debug, Clone, Copy)]
+struct IndexEntry {
+    /// The hash of the request's id.
+    hash: u64,
+    /// The record's number.
+    number: u64,
+}
+
 /// Recent replies, oldest first, with an index by request id.
 pub(crate) struct IdempotencyCache {
     pub(super) records: RecordLog,
     /// Record numbers by request id, each with the hash of its id so that the table grows without reading the records.
     /// Only looked up, never iterated.
-    index: Index<(u64, u64)>,
+    index: Index<IndexEntry>,
     /// The time of the oldest record, cached because every command needs it.
     oldest_at: Option<Timestamp>,
     /// See [`Bounds::requests_evicted_max`].
@@ -89,10 +97,10 @@ impl IdempotencyCache {
     /// The record of a request, unless it has expired.
     fn record_of(&self, id: RequestId, retention: Retention) -> Option<&[u8]> {
         let hash = hash_of(id);
-        let same = |&(other, number): &(u64, u64)| {
+        let same = |&IndexEntry { hash: other, number }: &IndexEntry| {
             other == hash && self.records.get(number).is_some_and(|record| id_of(record) == id)
         };
-        let (_, number) = self.index.find(hash, same)?;
+        let IndexEntry { number, .. } = self.index.find(hash, same)?;
         let record = self.records.get(*number)?;
         (!self.has_expired(*number, timestamp_of(record), retention)).then_some(record)
     }
@@ -102,7 +110,7 @@ impl IdempotencyCache {
     pub(crate) fn insert(&mut self, id: RequestId, fingerprint: RequestFingerprint, at: Timestamp, reply: &Reply) {
         let hash = hash_of(id);
         let records = &self.records;
-        let same = |&(other, number): &(u64, u64)| {
+        let same = |&IndexEntry { hash: other, number }: &IndexEntry| {
             other == hash && records.get(number).is_some_and(|record| id_of(record) == id)
         };
         self.index.remove(hash, same);
@@ -112,7 +120,7 @@ impl IdempotencyCache {
             bytes.extend_from_slice(&at.0.to_le_bytes());
             codec::encode_into(&reply.result, bytes);
         });
-        self.index.insert(hash, (hash, number), |&(hash, _)| hash);
+        self.index.insert(hash, IndexEntry { hash, number }, |entry| entry.hash);
     }
 
     /// Whether a record has expired: it is too old, or it and all newer records together exceed the count or size
@@ -131,7 +139,7 @@ impl IdempotencyCache {
 
     /// Releases index memory after a load spike.
     pub(crate) fn shrink(&mut self) {
-        self.index.shrink(|&(hash, _)| hash);
+        self.index.shrink(|entry| entry.hash);
     }
 
     /// Evicts expired records, oldest first, up to the per-command limit.
@@ -145,7 +153,7 @@ impl IdempotencyCache {
             }
             self.oldest_at = None;
             let record = self.records.get(first).expect("the oldest record was just read");
-            self.index.remove(hash_of(id_of(record)), |&(_, number)| number == first);
+            self.index.remove(hash_of(id_of(record)), |entry| entry.number == first);
             first += 1;
         }
         if first > self.records.first() {
@@ -171,11 +179,11 @@ impl IdempotencyCache {
                 codec::decode(&record[HEAD_LEN..]).map_err(|error| format!("remembered request {number}: {error}"))?;
             let id = id_of(record);
             let records = &self.records;
-            let same = |&(_, other): &(u64, u64)| records.get(other).is_some_and(|record| id_of(record) == id);
+            let same = |entry: &IndexEntry| records.get(entry.number).is_some_and(|record| id_of(record) == id);
             let hash = hash_of(id);
             // Any earlier record with this id has expired and awaits eviction.
             self.index.remove(hash, same);
-            self.index.insert(hash, (hash, number), |&(hash, _)| hash);
+            self.index.insert(hash, IndexEntry { hash, number }, |entry| entry.hash);
         }
         Ok(())
     }
@@ -191,7 +199,7 @@ impl IdempotencyCache {
             return Err(format!("{} requests are indexed, {} remembered", self.index.len(), last.len()));
         }
         for (id, number) in last {
-            if self.index.find(hash_of(id), |&(_, other)| other == number).is_none() {
+            if self.index.find(hash_of(id), |entry| entry.number == number).is_none() {
                 return Err(format!("remembered request {number} is not indexed"));
             }
         }

@@ -105,12 +105,21 @@ impl Events {
     }
 }
 
+/// A stretch of the event stream. Each restore begins a new one.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+struct History {
+    /// Its first event.
+    from: Sequence,
+    /// 0 until one is assigned.
+    id: u64,
+}
+
 /// The rules level and event history ids of a group that has applied `RaiseLevel`.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 struct LevelRecord {
     level: Level,
     /// The first event and id of each history, oldest first. After a restore, the last id is 0 until one is assigned.
-    histories: Vec<(Sequence, u64)>,
+    histories: Vec<History>,
 }
 
 /// The maximum number of histories that a group remembers. Each restore adds one.
@@ -181,17 +190,17 @@ impl GroupState {
 
     /// The id of the current event history, or 0 if none is assigned.
     pub(crate) fn history(&self) -> u64 {
-        self.raised.as_ref().and_then(|raised| raised.histories.last()).map_or(0, |(_, history)| *history)
+        self.raised.as_ref().and_then(|raised| raised.histories.last()).map_or(0, |history| history.id)
     }
 
     /// The first event and id of each history, oldest first.
     pub(crate) fn histories(&self) -> Vec<(Sequence, u64)> {
-        self.raised.as_ref().map(|raised| raised.histories.clone()).unwrap_or_default()
+        self.raised.iter().flat_map(|raised| &raised.histories).map(|history| (history.from, history.id)).collect()
     }
 
     /// The first event after the latest restore, if there was one.
     pub(crate) fn restored_at(&self) -> Option<Sequence> {
-        self.raised.as_ref()?.histories.last().map(|(from, _)| *from).filter(|from| *from > 1)
+        self.raised.as_ref()?.histories.last().map(|history| history.from).filter(|from| *from > 1)
     }
 
     /// The retention limits of the idempotency cache at the current time.
@@ -299,10 +308,12 @@ impl GroupState {
         }
 
         let before = self.raised.clone();
-        let raised = self.raised.get_or_insert(LevelRecord { level: 1, histories: vec![(1, 0)] });
+        let raised = self.raised.get_or_insert(LevelRecord { level: 1, histories: vec![History { from: 1, id: 0 }] });
         raised.level = raised.level.max(args.to);
-        if let Some((_, history @ 0)) = raised.histories.last_mut() {
-            *history = args.history;
+        if let Some(history) = raised.histories.last_mut()
+            && history.id == 0
+        {
+            history.id = args.history;
         }
         self.raised_dirty |= self.raised != before;
         Ok(Outcome::Done)
@@ -312,7 +323,7 @@ impl GroupState {
     pub(crate) fn raise_restored(&mut self, to: Level) {
         // The level row is valid only after a header.
         self.advance(self.now);
-        let raised = self.raised.get_or_insert(LevelRecord { level: 1, histories: vec![(1, 0)] });
+        let raised = self.raised.get_or_insert(LevelRecord { level: 1, histories: vec![History { from: 1, id: 0 }] });
         raised.level = raised.level.max(to);
         self.raised_dirty = true;
     }

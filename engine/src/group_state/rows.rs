@@ -1,5 +1,6 @@
 //! Serialises the state that both machines share to storage rows, and loads it from them.
 
+use super::History;
 use super::{GroupState, HISTORIES_MAX, LevelRecord, Limits};
 use crate::group_state::idempotency::IdempotencyCache;
 use crate::group_state::journal::{Journal, Sink};
@@ -23,6 +24,13 @@ const HEADER: TableDef<GroupState> =
 const LEVEL: TableDef<GroupState> =
     table!(0x03, dirty: raised_dirty, value: GroupState::level_row, load: GroupState::load_level);
 
+/// The number of a log's first record, and the number that its next one gets.
+#[derive(Clone, Copy, Serialize, Deserialize)]
+struct LogBounds {
+    first: u64,
+    next: u64,
+}
+
 #[derive(Serialize, Deserialize)]
 struct Header {
     group: GroupId,
@@ -30,8 +38,8 @@ struct Header {
     limits: Limits,
     chain: [u8; 32],
     sinks: BTreeMap<String, Sink>,
-    events: (u64, u64),
-    requests: (u64, u64),
+    events: LogBounds,
+    requests: LogBounds,
 }
 
 impl GroupState {
@@ -44,8 +52,8 @@ impl GroupState {
             limits: self.limits.clone(),
             chain: self.chain,
             sinks: self.journal.sinks.clone(),
-            events: (events.first(), events.next()),
-            requests: (requests.first(), requests.next()),
+            events: LogBounds { first: events.first(), next: events.next() },
+            requests: LogBounds { first: requests.first(), next: requests.next() },
         })
     }
 
@@ -70,7 +78,7 @@ impl GroupState {
         if header.group != self.group {
             return Err(row.corrupt(format!("these are the rows of {}", header.group)));
         }
-        let in_order = |(first, next): (u64, u64)| first <= next && next < u64::MAX / 2;
+        let in_order = |LogBounds { first, next }| first <= next && next < u64::MAX / 2;
         if self.started || !in_order(header.events) || !in_order(header.requests) {
             return Err(row.corrupt("a second header, or its logs end before they begin"));
         }
@@ -79,8 +87,8 @@ impl GroupState {
         self.now = header.now;
         self.limits = header.limits;
         self.chain = header.chain;
-        self.journal = Journal::new(RecordLog::with_bounds(header.events.0, header.events.1), header.sinks);
-        let requests = RecordLog::with_bounds(header.requests.0, header.requests.1);
+        self.journal = Journal::new(RecordLog::with_bounds(header.events.first, header.events.next), header.sinks);
+        let requests = RecordLog::with_bounds(header.requests.first, header.requests.next);
         self.idempotency = IdempotencyCache::new(requests, &self.bounds);
         Ok(())
     }
@@ -93,8 +101,8 @@ impl GroupState {
             return Err(row.corrupt(reason));
         }
         let next = self.journal.last_sequence() + 1;
-        let is_in_order = raised.histories.is_sorted_by_key(|(from, _)| *from);
-        if raised.histories.last().is_none_or(|(from, _)| *from > next) || !is_in_order {
+        let is_in_order = raised.histories.is_sorted_by_key(|history| history.from);
+        if raised.histories.last().is_none_or(|history| history.from > next) || !is_in_order {
             return Err(row.corrupt("the histories are out of order"));
         }
         self.raised = Some(raised);
@@ -109,7 +117,7 @@ pub fn begin_history(row: Row, from: Sequence) -> Result<Row, CorruptRow> {
         return Ok(row);
     }
     let mut raised: LevelRecord = row.decode()?;
-    raised.histories.push((from, 0));
+    raised.histories.push(History { from, id: 0 });
     let too_many = raised.histories.len().saturating_sub(HISTORIES_MAX);
     raised.histories.drain(..too_many);
     Ok(Row { key: row.key, value: row_value(&raised) })

@@ -45,13 +45,19 @@ pub(crate) struct Common {
     operator: Option<TokenKey>,
 }
 
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct StoredErasure {
+    pub(crate) erasure: Erasure,
+    pub(crate) is_done: bool,
+}
+
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Roster {
     pub(crate) common: StoredMap<[u64; 0], Common>,
     pub(crate) teams: StoredMap<[u64; 1], Team>,
     pub(crate) audit_log: AuditLog,
     /// Erasure tombstones, keyed by [`erasure_key`].
-    pub(crate) erasures: StoredMap<[u64; 3], (Erasure, bool)>,
+    pub(crate) erasures: StoredMap<[u64; 3], StoredErasure>,
     /// The keys of unfinished erasures. Derived.
     pending_erasures: BTreeSet<[u64; 3]>,
     /// An index of team memberships by user. Derived.
@@ -221,7 +227,7 @@ impl Roster {
     ) -> Result<Outcome, Refusal> {
         let key = erasure_key(at, erasure);
         check_capacity("erasures under way", self.pending_erasures.len() * usize::from(!is_done), ERASURES_MAX / 10)?;
-        self.erasures.insert(key, (erasure, is_done));
+        self.erasures.insert(key, StoredErasure { erasure, is_done });
         _ = if is_done { self.pending_erasures.remove(&key) } else { self.pending_erasures.insert(key) };
         let is_old = |key: &[u64; 3]| Timestamp(key[0]) + ERASURE_TTL < now || self.erasures.len() > ERASURES_MAX;
         for key in self.erasures.keys().copied().take(2).filter(is_old).collect::<Vec<_>>() {
@@ -375,7 +381,9 @@ impl Roster {
                     true => Box::new(self.pending_erasures.range(rest)),
                     false => Box::new(self.erasures.range(rest).map(|(key, _)| key)),
                 };
-                StaffAnswer::Erasures(keys.take(1_000).map(|key| (Timestamp(key[0]), self.erasures[key].0)).collect())
+                StaffAnswer::Erasures(
+                    keys.take(1_000).map(|key| (Timestamp(key[0]), self.erasures[key].erasure)).collect(),
+                )
             }
         }
     }
@@ -385,7 +393,7 @@ impl Roster {
         for (&[organisation], team) in self.teams.iter() {
             self.memberships.extend(team.members.keys().map(|user| (*user, OrganisationId(organisation))));
         }
-        self.pending_erasures.extend(self.erasures.iter().filter(|(_, erasure)| !erasure.1).map(|(&key, _)| key));
+        self.pending_erasures.extend(self.erasures.iter().filter(|(_, erasure)| !erasure.is_done).map(|(&key, _)| key));
         self.audit_log.finish_load();
         self.suppressions.finish_load();
     }

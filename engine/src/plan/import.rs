@@ -1,6 +1,7 @@
 //! Imports a seating plan and reports the location of every problem.
 
 use super::format::{Area as PlanArea, Category as PlanCategory, Plan, Position, Row, Seat as PlanSeat, Zone};
+use super::json::Item;
 use super::json::{List, Members, Part, Scalar};
 use super::keywords::normalised_seat_key;
 use super::location::{Location, LocationFormatter};
@@ -105,7 +106,7 @@ pub fn read_answered(json: &[u8], extra: &[ExtraArea], answers: &Answers) -> Res
     let name = draft.read_name(Location::Whole, "name", "the plan", &plan.name, NAME_LEN_MAX);
     draft.add_categories(&plan.categories);
     draft.check_list(&plan.zones, Location::Whole, "zones", Location::Zone);
-    for (z, zone) in &plan.zones.items {
+    for Item { index: z, value: zone } in &plan.zones.items {
         draft.add_zone(*z, zone);
     }
     for (position, area) in extra.iter().enumerate() {
@@ -229,7 +230,7 @@ impl<'a> SeatMapBuilder<'a> {
         if let Some(kind) = list.not {
             self.report_problem(location, field, format!("{field} is {kind}, and should be a list"));
         }
-        for &(at, kind) in &list.wrong {
+        for &Item { index: at, value: kind } in &list.wrong {
             self.report_problem(item(at), "", format!("is {kind}, and should be an object"));
         }
     }
@@ -266,7 +267,7 @@ impl<'a> SeatMapBuilder<'a> {
             );
             return;
         }
-        for &(c, ref category) in &categories.items {
+        for &Item { index: c, value: ref category } in &categories.items {
             let location = Location::Category(c);
             let Some(name) = self.read_name(location, "name", "the category", &category.name, NAME_LEN_MAX) else {
                 continue;
@@ -296,14 +297,14 @@ impl<'a> SeatMapBuilder<'a> {
         // A row whose seats were deleted is ignored.
         let has_seats =
             |row: &Row| !row.seats.items.is_empty() || row.seats.not.is_some() || !row.seats.wrong.is_empty();
-        if zone.rows.items.iter().any(|(_, row)| has_seats(row)) {
+        if zone.rows.items.iter().any(|row| has_seats(&row.value)) {
             let section = self.section_of(z, zone);
-            for (r, row) in zone.rows.items.iter().filter(|(_, row)| has_seats(row)) {
+            for Item { index: r, value: row } in zone.rows.items.iter().filter(|row| has_seats(&row.value)) {
                 self.add_row(section, [z, *r], corner, row);
             }
         }
         self.check_list(&zone.areas, location, "areas", |a| Location::Area([z, a]));
-        for (a, area) in &zone.areas.items {
+        for Item { index: a, value: area } in &zone.areas.items {
             self.add_zone_area(Location::Area([z, *a]), area);
         }
     }
@@ -357,7 +358,7 @@ impl<'a> SeatMapBuilder<'a> {
         let called = section.zip(name).map(|(section, name)| (section, self.sections[section].name.clone(), name));
         let names = called.as_ref().map(|(_, section, row)| [section.as_str(), row.as_str()]);
         let mut seats = Vec::with_capacity(row.seats.items.len());
-        for (s, seat) in &row.seats.items {
+        for Item { index: s, value: seat } in &row.seats.items {
             seats.extend(self.read_seat(names, [z, r, *s], corner, seat));
         }
         let Some((section, _, name)) = called else { return };

@@ -32,12 +32,19 @@ pub(super) enum Part<T> {
     Not(&'static str),
 }
 
+/// An item of a list.
+#[derive(Debug)]
+pub(super) struct Item<T> {
+    pub(super) index: usize,
+    pub(super) value: T,
+}
+
 /// A list of objects, each with its index in the list.
 #[derive(Debug)]
 pub(super) struct List<T> {
-    pub(super) items: Vec<(usize, T)>,
+    pub(super) items: Vec<Item<T>>,
     /// The index and type of each item that is not an object.
-    pub(super) wrong: Vec<(usize, &'static str)>,
+    pub(super) wrong: Vec<Item<&'static str>>,
     /// The type of the value, if it is not a list.
     pub(super) not: Option<&'static str>,
     pub(super) is_absent: bool,
@@ -101,8 +108,8 @@ impl<T> Default for List<T> {
 
 impl<T> List<T> {
     pub(super) fn get(&self, at: usize) -> Option<&T> {
-        let found = self.items.binary_search_by_key(&at, |(at, _)| *at).ok()?;
-        Some(&self.items[found].1)
+        let found = self.items.binary_search_by_key(&at, |item| item.index).ok()?;
+        Some(&self.items[found].value)
     }
 }
 
@@ -148,9 +155,9 @@ impl<T: DeserializeOwned> FromAnyJson for List<T> {
         let mut at = 0;
         while let Some(part) = list.next_element::<Part<T>>()? {
             match part {
-                Part::Is(item) => taken.items.push((at, item)),
-                Part::Not(kind) if taken.wrong.len() < WRONG_MAX => taken.wrong.push((at, kind)),
-                Part::Absent if taken.wrong.len() < WRONG_MAX => taken.wrong.push((at, "nothing")),
+                Part::Is(item) => taken.items.push(Item { index: at, value: item }),
+                Part::Not(kind) if taken.wrong.len() < WRONG_MAX => taken.wrong.push(Item { index: at, value: kind }),
+                Part::Absent if taken.wrong.len() < WRONG_MAX => taken.wrong.push(Item { index: at, value: "nothing" }),
                 Part::Not(_) | Part::Absent => {}
             }
             at += 1;

@@ -1,6 +1,7 @@
 //! Third-party JSON fields on zones, rows and seats, such as `"wheelchair": true` or `"soldTo": "…"`.
 
 use super::format::{Others, Plan, Seat};
+use super::json::Item;
 use super::json::{Members, Part};
 use super::problems::PlanProblems;
 use super::remarks::{Answers, Question, Remarks};
@@ -29,12 +30,14 @@ impl ThirdPartyFlags {
         let mut seats = Vec::new();
         let mut rows = Vec::new();
         let name = |name: &super::json::Scalar| super::problems::excerpt(&name.text().unwrap_or_default());
-        for (z, zone) in &plan.zones.items {
+        for Item { index: z, value: zone } in &plan.zones.items {
             let of_zone = seats.len();
             let section = name(&zone.name);
-            for (r, row) in &zone.rows.items {
+            for Item { index: r, value: row } in &zone.rows.items {
                 let of_row = seats.len();
-                for (s, seat) in row.seats.items.iter().filter(|(_, seat)| !has_explicit_sale_flag(seat)) {
+                for Item { index: s, value: seat } in
+                    row.seats.items.iter().filter(|seat| !has_explicit_sale_flag(&seat.value))
+                {
                     collect_remarks(&mut remarks, &seat.others, seats.len()..seats.len() + 1);
                     seats.push(([*z, *r, *s], rows.len(), name(&seat.seat_number)));
                 }

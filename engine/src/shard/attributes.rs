@@ -6,6 +6,7 @@ use crate::{
     DocumentDetails, Invoice, LineId, OrderId, PaymentId, PostalAddress, PromoEffect, PromoLimits, ShowtimeId, TaxRate,
     Timestamp, UserId,
 };
+use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
 attributes! {
@@ -15,13 +16,10 @@ attributes! {
         is_replaced: bool,
         /// The uses of each promo code in replaced sales.
         inherited_uses: BTreeMap<String, u32>,
-        /// How often the scans were reset, and when that last happened.
-        scan_resets: (u32, Timestamp),
-        /// When the next batch of the waitlist is informed, and the buyer with whom it begins.
-        waitlist_notice: Option<(Timestamp, UserId)>,
+        scan_resets: ScanResets,
+        waitlist_notice: Option<WaitlistNotice>,
         promo_limits: BTreeMap<String, PromoLimits>,
-        /// The showtime's own tax rate and exemption note.
-        own_tax: Option<(TaxRate, String)>,
+        own_tax: Option<OwnTax>,
         documents: Option<DocumentDetails>,
         /// Oldest first.
         former_types: Vec<super::pricing::FormerType>,
@@ -44,13 +42,13 @@ attributes! {
 attributes! {
     pub(super) struct OrderAttributes {
         /// The promo code as it was when the order was placed.
-        promo_rule: Option<(PromoEffect, PromoLimits)>,
+        promo_rule: Option<PromoRule>,
         /// The code's share of the discount, for lines from an exchange. The rest was waived.
         promo_shares: BTreeMap<LineId, i64>,
         /// How many former ticket types the showtime had when an exchange added a line.
         type_versions: BTreeMap<LineId, u32>,
         given_away: BTreeMap<PaymentId, i64>,
-        refunds: Vec<(i64, Vec<LineId>)>,
+        refunds: Vec<RefundRecord>,
         /// Whether a reversal has set the total, which then need not be the price of the lines.
         has_adjusted_total: bool,
         /// See [`OrderAccount::returned`](crate::OrderAccount::returned).
@@ -58,18 +56,70 @@ attributes! {
         /// The money that an order with documents keeps from before its showtime had tax terms.
         undocumented: i64,
         buyer_address: Option<Box<PostalAddress>>,
-        /// Each corrected address, after the number of documents up to its credit note.
-        former_invoices: Vec<(u32, Option<Invoice>, Option<PostalAddress>)>,
+        former_invoices: Vec<FormerInvoice>,
         /// When the bank booked the transfer that a document is for, by the document's index.
         paid_at: BTreeMap<u32, Timestamp>,
         retained: BTreeMap<PaymentId, i64>,
         /// Its share of the showtime's used quotas.
         quota_used: BTreeMap<crate::TicketTypeId, u32>,
-        consent: Option<(Timestamp, String)>,
+        consent: Option<Consent>,
         cancelled_places: Option<crate::Places>,
         /// The latest refunds without an idempotency key, oldest first.
         recent_refunds: Vec<super::payments::refund_once::RecentRefund>,
     }
+}
+
+/// How often the scans of a showtime were reset.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct ScanResets {
+    pub(super) count: u32,
+    pub(super) last_at: Timestamp,
+}
+
+/// The next batch of a waitlist to inform.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct WaitlistNotice {
+    pub(super) due_at: Timestamp,
+    /// The buyer with whom the batch begins.
+    pub(super) from: UserId,
+}
+
+/// A showtime's exception from its organisation's tax terms.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct OwnTax {
+    pub(super) rate: TaxRate,
+    pub(super) exemption_note: String,
+}
+
+/// What a promo code gives.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct PromoRule {
+    pub(super) effect: PromoEffect,
+    pub(super) limits: PromoLimits,
+}
+
+/// One refund of an order.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct RefundRecord {
+    pub(super) amount: i64,
+    /// The lines that it took back.
+    pub(super) lines: Vec<LineId>,
+}
+
+/// A billing address that was corrected.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct FormerInvoice {
+    /// The number of documents up to its credit note.
+    pub(super) document_count: u32,
+    pub(super) invoice: Option<Invoice>,
+    pub(super) address: Option<PostalAddress>,
+}
+
+/// A buyer's marketing consent.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct Consent {
+    pub(super) given_at: Timestamp,
+    pub(super) text: String,
 }
 
 impl Shard {

@@ -36,10 +36,17 @@ pub(super) struct CompressedShowtime {
     is_read: AtomicBool,
 }
 
+#[derive(Serialize, Deserialize)]
+struct CompressedBuyer {
+    user: UserId,
+    taken: u32,
+    orders: Vec<OrderId>,
+}
+
 /// The showtime's state that is derived from the shard's tables.
 #[derive(Serialize, Deserialize)]
 struct Derived {
-    buyers: Vec<(UserId, u32, Vec<OrderId>)>,
+    buyers: Vec<CompressedBuyer>,
     addresses: Addresses,
 }
 
@@ -74,10 +81,13 @@ impl Showtime {
 impl CompressedShowtime {
     /// Serialises a showtime that [can be compressed](Showtime::can_compress) and has no unwritten changes.
     pub(super) fn of(showtime: &Showtime, rules: Rules) -> Self {
-        let mut buyers: Vec<_> =
-            showtime.buyers.iter().map(|(user, it)| (*user, it.taken, it.orders.to_vec())).collect();
+        let mut buyers: Vec<_> = showtime
+            .buyers
+            .iter()
+            .map(|(&user, it)| CompressedBuyer { user, taken: it.taken, orders: it.orders.to_vec() })
+            .collect();
         // Ascending numbers compress better.
-        buyers.sort_unstable_by_key(|(.., orders)| orders.first().copied());
+        buyers.sort_unstable_by_key(|buyer| buyer.orders.first().copied());
         let mut user_hashes: Vec<u32> =
             showtime.queue.owners().chain(showtime.buyers.keys().copied()).map(user_hash).collect();
         user_hashes.sort_unstable();
@@ -158,10 +168,11 @@ impl CompressedShowtime {
             ShowtimeLoader::from_rows(&rows, laid_out, bounds).expect("the rows were written from a valid showtime"),
         );
         showtime.queue.set_rules(self.rules);
-        showtime.orders = buyers.iter().flat_map(|(.., orders)| orders).map(|order| order.counter()).collect();
+        showtime.orders = buyers.iter().flat_map(|buyer| &buyer.orders).map(|order| order.counter()).collect();
         showtime.orders.sort_unstable();
-        let buyer =
-            |(user, taken, orders): (_, _, Vec<_>)| (user, Buyer { taken, orders: orders.into(), ..Buyer::default() });
+        let buyer = |CompressedBuyer { user, taken, orders }| {
+            (user, Buyer { taken, orders: orders.into(), ..Buyer::default() })
+        };
         showtime.buyers.extend(buyers.into_iter().map(buyer));
         showtime.addresses = addresses;
         showtime.step_due = Shard::compute_step_due(&showtime, None);

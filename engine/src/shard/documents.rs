@@ -2,6 +2,7 @@
 //! keeps what applied when it was issued.
 
 use super::Shard;
+use super::attributes::{FormerInvoice, OwnTax};
 use super::deadlines::Due;
 use super::pricing::check_tax_rate;
 use super::shops::check_line;
@@ -118,7 +119,8 @@ impl Shard {
             self.append_receipt(id, ReceiptKind::Sale, lines, corrects);
         }
         let stored = self.attributes_mut(id);
-        stored.former_invoices.push((count, former, stored.buyer_address.take().map(|it| *it)));
+        let address = stored.buyer_address.take().map(|it| *it);
+        stored.former_invoices.push(FormerInvoice { document_count: count, invoice: former, address });
     }
 
     pub(super) fn set_document_details(&mut self, id: ShowtimeId, details: &DocumentDetails) -> Result<(), Refusal> {
@@ -137,7 +139,8 @@ impl Shard {
             }
         }
 
-        self.attributes.get_or_default(id).own_tax = own.cloned();
+        self.attributes.get_or_default(id).own_tax =
+            own.cloned().map(|(rate, exemption_note)| OwnTax { rate, exemption_note });
         self.append_details_version(id);
         Ok(())
     }
@@ -146,7 +149,9 @@ impl Shard {
     fn append_details_version(&mut self, id: ShowtimeId) {
         let stored = &self.attributes[&id];
         let Some(mut details) = stored.documents.clone() else { return };
-        if let Some((_, note)) = stored.own_tax.as_ref().filter(|it| !it.1.is_empty()) {
+        if let Some(OwnTax { exemption_note: note, .. }) = &stored.own_tax
+            && !note.is_empty()
+        {
             details.exemption_note.clone_from(note);
         }
         let latest = self.receipts.details.with_prefix(&[id.0]).next_back().map(|it| it.1);
@@ -199,13 +204,13 @@ impl Shard {
         let stored = self.attributes_of(id);
         let issued = self.receipts.of(id);
         let content = |index: u32| {
-            let (invoice, buyer_address) = match stored.and_then(|it| it.former_invoices.iter().find(|it| index < it.0))
-            {
-                Some((_, invoice, fields)) => (invoice.as_ref(), fields.as_ref()),
-                None => {
-                    (self.receipts.invoices.get(&[id.counter()]), stored.and_then(|it| it.buyer_address.as_deref()))
-                }
-            };
+            let (invoice, buyer_address) =
+                match stored.and_then(|it| it.former_invoices.iter().find(|it| index < it.document_count)) {
+                    Some(former) => (former.invoice.as_ref(), former.address.as_ref()),
+                    None => {
+                        (self.receipts.invoices.get(&[id.counter()]), stored.and_then(|it| it.buyer_address.as_deref()))
+                    }
+                };
             let details = issued.get(index as usize).and_then(|it| self.details_of(it));
             DocumentContent {
                 details,

@@ -92,6 +92,13 @@ pub(super) fn check_party(
     if tax_id.is_empty() { Ok(()) } else { check_line(rules, "taxId", tax_id, 50) }
 }
 
+/// A line that a credit note takes back.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct CreditedLine {
+    pub(super) id: LineId,
+    pub(super) price: i64,
+}
+
 impl Shard {
     pub(super) fn set_tax_terms(&mut self, args: &SetTaxTerms, events: &mut Events) -> Result<Outcome, Refusal> {
         let SetTaxTerms { showtime: id, ref terms } = *args;
@@ -130,7 +137,7 @@ impl Shard {
         if self.state.rules().reversals_keep_seats && prices.iter().any(|(_, it)| !it.is_refunded) {
             prices.retain(|(_, it)| !it.is_refunded);
         }
-        let own_rate = self.attributes.get(&order.showtime).and_then(|it| Some(it.own_tax.as_ref()?.0));
+        let own_rate = self.attributes.get(&order.showtime).and_then(|it| Some(it.own_tax.as_ref()?.rate));
         let shares = allocate(amount, &prices.iter().map(|(_, it)| it.price).collect::<Vec<_>>());
         let lines = prices.iter().zip(shares).map(|(&(line_id, price), gross)| {
             let ticket_type = price.ticket_type.find_in(self.pricing.types_of(order.showtime));
@@ -160,11 +167,11 @@ impl Shard {
     /// Issues a credit note for `amount`, if the order has receipts. It credits `tickets` up to their prices, at the
     /// rates of their receipts, and spreads the rest over the rates in proportion to what the order keeps.
     /// Returns the credited amount, which leaves out money that had no receipt.
-    pub(super) fn issue_credit_note(&mut self, id: OrderId, mut amount: i64, tickets: &[(LineId, i64)]) -> i64 {
+    pub(super) fn issue_credit_note(&mut self, id: OrderId, mut amount: i64, tickets: &[CreditedLine]) -> i64 {
         if self.undocumented(id) > 0 {
             let lines = self.receipts.of(id).iter().flat_map(|it| &it.lines);
             let of_tickets: i64 =
-                lines.filter(|line| tickets.iter().any(|it| Some(it.0) == line.spot)).map(|it| it.gross).sum();
+                lines.filter(|line| tickets.iter().any(|it| Some(it.id) == line.spot)).map(|it| it.gross).sum();
             let without_receipt =
                 (amount - of_tickets.clamp(0, self.receipts.gross_of(id))).clamp(0, self.undocumented(id));
             self.attributes_mut(id).undocumented -= without_receipt;
@@ -180,7 +187,7 @@ impl Shard {
         let mut lines = Vec::new();
         let mut corrects = BTreeSet::new();
         let mut rest = amount;
-        for &(line_id, price) in tickets {
+        for &CreditedLine { id: line_id, price } in tickets {
             let mut all = sales().rev().flat_map(|receipt| receipt.lines.iter().map(move |line| (receipt, line)));
             let Some((receipt, line)) = all.find(|(_, line)| line.spot == Some(line_id)) else { continue };
             let left = left.entry(line.rate).or_default();

@@ -4,9 +4,11 @@ use super::sales::check_customer;
 use super::{NewEntry, negated};
 use crate::group_state::Events;
 use crate::shard::Shard;
+use crate::shard::attributes::PromoRule;
 use crate::shard::holds::{apply_place_changes, count};
 use crate::shard::orders::{AMOUNT_MAX, CAPTURED_MAX, capture, net_captured};
 use crate::shard::pricing::{PricedFor, apply_promo, check_selection, require_amount, set_discount};
+use crate::shard::tax::CreditedLine;
 use crate::{
     CounterEntryKind, CounterMethod, CounterRefusal, Event, Exchange, ExchangeQuote, ExchangeSeats, LineId, Money,
     ORDER_LINES_MAX, OrderAccount, OrderId, OrderState, OrderView, Outcome, PaymentId, PaymentOutcome, PaymentView,
@@ -21,7 +23,7 @@ const REASON: &str = "the seats were exchanged";
 struct CheckedExchange {
     quote: ExchangeQuote,
     /// The old lines with their prices, ordered by id.
-    old: Vec<(LineId, i64)>,
+    old: Vec<CreditedLine>,
     /// The value of the further free or discounted tickets that the order gets.
     given_away: i64,
 }
@@ -61,7 +63,8 @@ impl Shard {
         let Some(current) = self.current_promo_effect(order) else { return };
         let stored = self.attributes_of(order.order);
         let rule = stored.and_then(|it| it.promo_rule.as_ref());
-        let (mut effect, mut limits) = rule.cloned().unwrap_or((current, PromoLimits::default()));
+        let PromoRule { mut effect, mut limits } =
+            rule.cloned().unwrap_or(PromoRule { effect: current, limits: PromoLimits::default() });
         // The other lines keep their share of the code, even if they were refunded.
         let mut listed = 0;
         let mut discounted = 0;
@@ -131,7 +134,8 @@ impl Shard {
         let old = Money { amount: prices.iter().map(|it| it.1.price).sum(), ..order.total };
         let difference = Money { amount: (new.total.amount - old.amount).max(-net_captured(order)), ..old };
         let quote = ExchangeQuote { new, old, difference };
-        Ok(CheckedExchange { quote, given_away, old: prices.iter().map(|it| (it.0, it.1.price)).collect() })
+        let old = prices.iter().map(|it| CreditedLine { id: it.0, price: it.1.price }).collect();
+        Ok(CheckedExchange { quote, given_away, old })
     }
 
     pub(crate) fn exchange_seats(&mut self, args: &ExchangeSeats, events: &mut Events) -> Result<Outcome, Refusal> {
@@ -170,7 +174,7 @@ impl Shard {
 
         let showtime = order.showtime;
         let credited = old_price.amount.min(net_captured(order));
-        let voided: Vec<LineId> = old.iter().map(|it| it.0).collect();
+        let voided: Vec<LineId> = old.iter().map(|it| it.id).collect();
         let documented = self.issue_credit_note(id, credited, &old);
         self.release_unordered_hold(args.exchange.hold, events);
         let added = self.swap_places(id, &voided, &new, events);

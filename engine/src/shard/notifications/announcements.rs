@@ -14,11 +14,18 @@ use crate::{
 use serde::{Deserialize, Serialize};
 use std::collections::VecDeque;
 
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+struct Start {
+    at: Timestamp,
+    /// The version of the `SetStart` that set it.
+    version: u64,
+}
+
 /// A showtime's pending announcements and reminder.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub(in crate::shard) struct NotificationSchedule {
-    /// The showtime's start, and the version of the `SetStart` that set it.
-    start: Option<(Timestamp, u64)>,
+    /// The showtime's start.
+    start: Option<Start>,
     pub(super) remind_at: Option<Timestamp>,
     /// Pending announcements. The first is in progress.
     pub(super) announcements: VecDeque<Announcement>,
@@ -36,7 +43,7 @@ pub(super) struct Announcement {
 impl NotificationSchedule {
     /// When the contact details of queued buyers are removed.
     pub(super) fn contacts_end(&self) -> Option<Timestamp> {
-        self.start.map(|(starts_at, _)| Timestamp(starts_at.0.saturating_add(DAY.0)))
+        self.start.map(|start| Timestamp(start.at.0.saturating_add(DAY.0)))
     }
 
     /// Schedules an announcement for the existing orders. An identical pending announcement is restarted.
@@ -54,13 +61,13 @@ impl Notifications {
 
     pub(crate) fn forget_start_versions(&mut self) {
         for key in self.schedules.keys().copied().collect::<Vec<_>>() {
-            self.schedules.get_or_default(key).start.iter_mut().for_each(|(_, version)| *version = 0);
+            self.schedules.get_or_default(key).start.iter_mut().for_each(|start| start.version = 0);
         }
     }
 
     /// A showtime's start, if the shard has been told.
     pub(crate) fn start_of(&self, id: ShowtimeId) -> Option<Timestamp> {
-        self.schedules.get(&[id.0])?.start.map(|(starts_at, _)| starts_at)
+        self.schedules.get(&[id.0])?.start.map(|start| start.at)
     }
 
     /// The messages to the ticket holders of a showtime, the oldest first.
@@ -90,11 +97,11 @@ impl Shard {
         let starts_at = args.starts_at;
         let showtime = self.seated_showtime(id)?;
         let mut schedule = self.notifications.schedule(id);
-        if schedule.start.is_some_and(|(_, version)| version >= args.version) {
+        if schedule.start.is_some_and(|start| start.version >= args.version) {
             return Ok(Outcome::Done);
         }
 
-        let before = schedule.start.replace((starts_at, args.version)).map(|(before, _)| before);
+        let before = schedule.start.replace(Start { at: starts_at, version: args.version }).map(|before| before.at);
         if before != Some(starts_at) {
             schedule.remind_at = starts_at.0.checked_sub(DAY.0).map(Timestamp).filter(|at| *at > now);
             // A reminder in progress refers to the old start time.
@@ -141,8 +148,9 @@ impl Shard {
         let now = self.state.now;
         let showtime = &self.showtimes[&id];
         if schedule.remind_at.take_if(|at| *at <= now).is_some()
-            && let Some((starts_at, _)) =
-                schedule.start.filter(|(at, _)| *at > now && showtime.require_not_cancelled().is_ok())
+            && let Some(Start { at: starts_at, .. }) = schedule.start
+            && starts_at > now
+            && showtime.require_not_cancelled().is_ok()
         {
             schedule.add(News::Reminder, showtime.orders.len(), now);
             events.push(id, Event::ReminderDue { starts_at });

@@ -5,6 +5,7 @@
 
 use crate::group_state::Events;
 use crate::shard::Shard;
+use crate::shard::attributes::RefundRecord;
 
 use crate::{
     AmendOrder, LineId, Money, OrderAccount, OrderAmendment, OrderId, OrderState, OrderView, OrganisationId, Outcome,
@@ -82,7 +83,7 @@ impl Shard {
         let count = self.attributes_of(id).map_or(0, |it| it.refunds.len());
         let is_partial = count > 0 || self.order(id).is_ok_and(|it| it.state == OrderState::Completed);
         if self.state.rules().keeps_order_accounts && is_partial && count < REFUNDS_RECORDED_MAX {
-            self.attributes_mut(id).refunds.push((amount, lines));
+            self.attributes_mut(id).refunds.push(RefundRecord { amount, lines });
         }
     }
 
@@ -91,10 +92,12 @@ impl Shard {
         let shortfall = self.shortfall(id);
         let [shortfall, written_off] =
             [shortfall.open, shortfall.written_off].map(|amount| Money { amount, ..order.total });
-        let (given_away, refunds) =
-            self.attributes_of(id).map(|it| (it.given_away.clone(), it.refunds.clone())).unwrap_or_default();
+        let attributes = self.attributes_of(id);
+        let given_away = attributes.map(|it| it.given_away.clone()).unwrap_or_default();
+        let refunds = attributes.iter().flat_map(|it| &it.refunds).map(|it| (it.amount, it.lines.clone())).collect();
+        let consent = attributes.and_then(|it| it.consent.as_ref());
         Some(OrderAccount {
-            consent: self.attributes_of(id).and_then(|it| it.consent.clone()),
+            consent: consent.map(|it| (it.given_at, it.text.clone())),
             cancelled_places: self.attributes_of(id).and_then(|it| it.cancelled_places.clone()),
             order: id,
             outstanding: self.outstanding(order),

@@ -3,6 +3,7 @@
 use crate::group_state::Events;
 use crate::protocol::validation::check_user_text;
 use crate::shard::Shard;
+use crate::shard::attributes::Consent;
 use crate::shard::notifications::check_language;
 use crate::{CreateOrder, LanguageCode, OrderOption, Outcome, PaymentOutcome, RecordPayment, Refusal, SetLanguage};
 
@@ -17,7 +18,7 @@ impl Shard {
                 OrderOption::CompleteIfFree(payment) => free_payment = Some(payment),
                 OrderOption::MarketingConsent(ref text) => {
                     check_user_text(self.state.rules(), "marketingConsent", text, 1, crate::PROFILE_TEXT_LEN_MAX)?;
-                    consent = Some((self.state.now, text.clone()));
+                    consent = Some(Consent { given_at: self.state.now, text: text.clone() });
                 }
                 OrderOption::Name(_) | OrderOption::Reference(_) | OrderOption::Priced(..) => {}
             }

@@ -1,5 +1,6 @@
 //! `RecordScans`: check-in at the doors. From level 5, `presence` records the scans of known passes.
 
+use super::RecordedScan;
 use super::{StoredLine, StoredLines};
 use crate::group_state::Events;
 use crate::protocol::validation::check_user_text;
@@ -134,9 +135,9 @@ impl Shard {
         // Level 1 did not record refunded places, so a signed code may name a line that is gone.
         let Some(line) = all.line(scan.spot) else { return refuse(ScanVerdict::Void) };
         let is_inside_by = |nonce| line.inside.as_ref().is_some_and(|it| it.nonce == nonce);
-        if let Some(index) = line.scans.iter().position(|it| *it == (scan.nonce, scan.action)) {
+        if let Some(index) = line.scans.iter().position(|it| it.nonce == scan.nonce && it.action == scan.action) {
             // A door that retries a check-in must not admit its guest after the check-in was undone.
-            let is_undone = matches!(line.scans.get(index + 1), Some((_, ScanAction::Undo(_))));
+            let is_undone = matches!(line.scans.get(index + 1), Some(RecordedScan { action: ScanAction::Undo(_), .. }));
             return Decision::Repeated(if is_undone { ScanVerdict::NotInside } else { ScanVerdict::Valid });
         }
         if let Some(verdict) = self.invalid_because(order, &all, line, scan) {
@@ -177,7 +178,7 @@ impl Shard {
 
     fn apply_scan(&mut self, id: ShowtimeId, scan: &Scan, check_in: &CheckIn) {
         let line = self.lines_mut(scan.order).line_mut(scan.spot);
-        line.scans.push((scan.nonce, scan.action));
+        line.scans.push(RecordedScan { nonce: scan.nonce, action: scan.action });
         line.scans.drain(..line.scans.len().saturating_sub(REMEMBERED_SCANS));
         let was_used = line.check_ins > 0;
         let before = line.inside.take();

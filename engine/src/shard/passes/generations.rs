@@ -10,7 +10,7 @@ const SKIPPED_MAX: u16 = 65_000;
 impl Shard {
     pub(super) fn generation(&self, id: OrderId, all: &StoredLines, line_id: LineId) -> u16 {
         let returns = all.line(line_id).map_or(0, |line| line.exchanges.saturating_sub(line.is_exchanged.into()));
-        let skipped = self.passes.attributes.get(&line_key(id, line_id)).map_or(0, |it| it.skipped_generations.1);
+        let skipped = self.passes.attributes.get(&line_key(id, line_id)).map_or(0, |it| it.skipped_generations.count);
         skipped.saturating_add(1 + u16::from(returns) + all.transfers_of(line_id).count() as u16)
     }
 
@@ -24,7 +24,7 @@ impl Shard {
         for line_id in line_ids {
             self.lines_mut(id);
             self.skip_lost_generations(id, line_id);
-            self.passes.attributes.get_or_default(line_key(id, line_id)).skipped_generations.1 += 1;
+            self.passes.attributes.get_or_default(line_key(id, line_id)).skipped_generations.count += 1;
         }
         self.mark_changed(id);
         Ok(outcome)
@@ -34,9 +34,9 @@ impl Shard {
     pub(in crate::shard) fn check_generations_left(&self, id: OrderId) -> Result<(), Refusal> {
         let Some(epoch) = self.restore_epoch() else { return Ok(()) };
         let mut lines = self.passes.attributes.with_prefix(&[id.counter()]).map(|(_, it)| it.skipped_generations);
-        match lines
-            .any(|(since, skipped)| since != epoch.since && skipped.saturating_add(epoch.generation_jump) > SKIPPED_MAX)
-        {
+        match lines.any(|skipped| {
+            skipped.epoch != epoch.since && skipped.count.saturating_add(epoch.generation_jump) > SKIPPED_MAX
+        }) {
             true => Err(Refusal::AtCapacity { what: "entry codes of the order".into() }),
             false => Ok(()),
         }
@@ -47,11 +47,10 @@ impl Shard {
     pub(in crate::shard) fn skip_lost_generations(&mut self, id: OrderId, line_id: LineId) {
         self.begin_restore_epoch();
         if let Some(epoch) = self.restore_epoch().filter(|epoch| id.counter() <= epoch.last_order) {
-            let (since, skipped) =
-                &mut self.passes.attributes.get_or_default(line_key(id, line_id)).skipped_generations;
-            if *since != epoch.since {
-                *since = epoch.since;
-                *skipped = skipped.saturating_add(epoch.generation_jump);
+            let skipped = &mut self.passes.attributes.get_or_default(line_key(id, line_id)).skipped_generations;
+            if skipped.epoch != epoch.since {
+                skipped.epoch = epoch.since;
+                skipped.count = skipped.count.saturating_add(epoch.generation_jump);
             }
         }
     }

@@ -49,11 +49,25 @@ pub(super) struct Passes {
 
 attributes! {
     pub(super) struct LineAttributes {
-        /// How often the showtime's scans had been reset, and the scans since then. These replace the scans of [`StoredLine`].
-        scans: Option<(u32, Vec<scan_log::LoggedScan>)>,
-        /// The latest restore epoch in which the code changed, and the generations that were skipped in all epochs.
-        skipped_generations: (crate::Sequence, u16),
+        /// These replace the scans of [`StoredLine`].
+        scans: Option<ScansSinceReset>,
+        skipped_generations: SkippedGenerations,
     }
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct ScansSinceReset {
+    /// How often the showtime's scans had been reset.
+    pub(super) resets: u32,
+    pub(super) log: Vec<scan_log::LoggedScan>,
+}
+
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct SkippedGenerations {
+    /// The latest restore epoch in which the code changed.
+    pub(super) epoch: crate::Sequence,
+    /// The generations that were skipped in all epochs.
+    pub(super) count: u16,
 }
 
 fn line_key(order: OrderId, line_id: LineId) -> [u64; 2] {
@@ -68,6 +82,12 @@ pub(super) struct StoredLines {
     promo: Option<PromoUse>,
 }
 
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+struct RecordedScan {
+    nonce: u64,
+    action: ScanAction,
+}
+
 #[derive(Debug, Clone, Serialize, Deserialize)]
 struct StoredLine {
     id: LineId,
@@ -75,8 +95,8 @@ struct StoredLine {
     /// The number of check-ins that were not undone.
     check_ins: u32,
     inside: Option<CheckIn>,
-    /// The nonces and actions of the latest recorded scans, oldest first.
-    scans: Vec<(u64, ScanAction)>,
+    /// The latest recorded scans, oldest first.
+    scans: Vec<RecordedScan>,
     /// `None` if the line costs the list price of the order's hold.
     price: Option<LinePrice>,
     /// Whether the line is void because of an exchange.

@@ -1,11 +1,14 @@
 //! Who is inside, from level 5. The log of commands decides each verdict, but presence, counts and conflicts are derived
 //! from each pass's [`scan_log`], so the order in which doors sync does not matter.
 
+use super::RecordedScan;
+use super::ScansSinceReset;
 use super::check_in::{CONFLICTS_MAX, result};
 use super::scan_log::{self, Effect, LoggedScan, replay};
 use super::{StoredLine, line_key};
 use crate::group_state::Events;
 use crate::shard::Shard;
+use crate::shard::attributes::ScanResets;
 use crate::shard::seat_state::BLOCKS_MAX;
 use crate::{
     CheckIn, Event, LineId, OCCUPIED_BLOCK_REASON, OrderId, OrderView, Scan, ScanAction, ScanConflict, ScanResult,
@@ -129,15 +132,15 @@ fn decide(log: &mut Vec<LoggedScan>, action: ScanAction, new: LoggedScan) -> Sca
 }
 
 impl Shard {
-    /// How often a showtime's scans were reset, and when that last happened.
-    pub(in crate::shard) fn scan_resets(&self, id: ShowtimeId) -> (u32, Timestamp) {
+    pub(in crate::shard) fn scan_resets(&self, id: ShowtimeId) -> ScanResets {
         self.attributes.get(&id).map(|it| it.scan_resets).unwrap_or_default()
     }
 
     /// Each pass's log becomes stale, so this takes no time per pass.
     pub(in crate::shard) fn reset_scans(&mut self, id: ShowtimeId) {
         let resets = &mut self.attributes.get_or_default(id).scan_resets;
-        *resets = (resets.0.saturating_add(1), self.state.now);
+        resets.count = resets.count.saturating_add(1);
+        resets.last_at = self.state.now;
         self.passes.attendance.remove([id.0]);
         self.attributes.get_or_default(id).inside_by_window.clear();
         for key in self.passes.conflicts.with_prefix(&[id.0]).map(|(key, _)| *key).collect::<Vec<_>>() {
@@ -148,10 +151,10 @@ impl Shard {
     /// A line's scans since the last reset, and its current generation. A line that was scanned is stored.
     fn scan_log(&self, order: &OrderView, line_id: LineId) -> Option<(Cow<'_, [LoggedScan]>, u16)> {
         let all = self.passes.lines.get(order.order.counter())?;
-        let (resets, _) = self.scan_resets(order.showtime);
+        let resets = self.scan_resets(order.showtime).count;
         let generation = self.generation(order.order, all, line_id);
         match self.passes.attributes.get(&line_key(order.order, line_id)).and_then(|it| it.scans.as_ref()) {
-            Some((after_resets, log)) if *after_resets == resets => Some((Cow::Borrowed(log), generation)),
+            Some(scans) if scans.resets == resets => Some((Cow::Borrowed(&scans.log), generation)),
             None if resets == 0 => Some((Cow::Owned(seed_log(all.line(line_id)?, generation)), generation)),
             _ => None,
         }
@@ -172,7 +175,7 @@ impl Shard {
         check_in: &CheckIn,
         events: &mut Events,
     ) -> Option<ScanResult> {
-        if check_in.at < self.scan_resets(id).1 {
+        if check_in.at < self.scan_resets(id).last_at {
             return Some(result(ScanVerdict::Valid));
         }
         let order = self.order(scan.order).ok().filter(|order| order.showtime == id)?;
@@ -195,7 +198,7 @@ impl Shard {
         match scan.action {
             ScanAction::In if is_other_conflict(scan.nonce) => return None,
             ScanAction::Undo(Some(nonce)) if is_other_conflict(nonce) => return None,
-            action if line.scans.contains(&(scan.nonce, action)) => return None,
+            action if line.scans.contains(&RecordedScan { nonce: scan.nonce, action }) => return None,
             _ => {}
         }
         let is_on_time = scan.action != ScanAction::In || self.is_valid_at(id, scan.spot, check_in.at);
@@ -232,7 +235,7 @@ impl Shard {
         attendance.inside = attendance.inside + is.people - was.people;
         self.lines_mut(scan.order);
         self.passes.attributes.get_or_default(line_key(scan.order, scan.spot)).scans =
-            Some((self.scan_resets(id).0, log));
+            Some(ScansSinceReset { resets: self.scan_resets(id).count, log });
         if is_entry || decided.verdict == ScanVerdict::Valid {
             let Scan { order, spot: line_id, action, .. } = *scan;
             let scan = Box::new(check_in.clone());

@@ -3,6 +3,7 @@
 
 use super::{StoredLine, StoredLines};
 use crate::shard::Shard;
+use crate::shard::attributes::PromoRule;
 use crate::shard::holds::apply_place_changes;
 use crate::{
     CounterRefusal, LineId, LineState, Money, OrderId, OrderState, OrderView, PassHolder, Places, Quote, QuotedLine,
@@ -104,7 +105,7 @@ impl Shard {
             && self.state.rules().reprices_exchanges
         {
             let limits = self.promo_limits(self.order(id).expect("the order was just placed").showtime, &promo.code);
-            self.attributes_mut(id).promo_rule = Some((promo.effect, limits));
+            self.attributes_mut(id).promo_rule = Some(PromoRule { effect: promo.effect, limits });
         }
     }
 

@@ -5,6 +5,7 @@ use crate::protocol::validation::check_user_text;
 use crate::shard::Shard;
 use crate::shard::holds::{apply_place_changes, count, sorted_union};
 use crate::shard::orders::{closed_state, net_captured};
+use crate::shard::tax::CreditedLine;
 use crate::{
     Event, LineId, Money, OrderId, OrderPart, OrderState, OrderView, Outcome, Places, RECEIPTS_MAX, RefundOrder,
     RefundPart, Refusal,
@@ -22,7 +23,7 @@ pub(crate) struct Refund {
     /// The lines of `part`, if the caller named them or the order has line prices.
     line_ids: Option<Vec<LineId>>,
     /// The lines of `charged` with their prices, if the order has line prices.
-    tickets: Vec<(LineId, i64)>,
+    tickets: Vec<CreditedLine>,
 }
 
 impl Shard {
@@ -78,10 +79,13 @@ impl Shard {
     ) -> Result<Refund, Refusal> {
         let (charged, price, line_ids, tickets) = match self.lines_to_refund(order.order, &part, exact) {
             Some(lines) => {
-                let tickets: Vec<_> =
-                    lines.iter().filter(|it| !it.1.is_refunded).map(|it| (it.0, it.1.price)).collect();
-                let charged = tickets.iter().map(|it| it.0).collect();
-                let price = tickets.iter().map(|it| it.1).sum();
+                let tickets: Vec<_> = lines
+                    .iter()
+                    .filter(|it| !it.1.is_refunded)
+                    .map(|it| CreditedLine { id: it.0, price: it.1.price })
+                    .collect();
+                let charged = tickets.iter().map(|it| it.id).collect();
+                let price = tickets.iter().map(|it| it.price).sum();
                 (charged, price, Some(lines.iter().map(|it| it.0).collect()), tickets)
             }
             None => {

@@ -14,6 +14,7 @@ use crate::shard::Shard;
 use crate::shard::deadlines::Due;
 use crate::shard::holds::Hold;
 use crate::shard::orders::{due_in, has_refund_due, net_captured};
+use crate::shard::tax::CreditedLine;
 use crate::{
     Event, Money, OrderId, OrderState, Outcome, PaymentOutcome, PaymentView, Places, Refusal, ReverseEntry, Timestamp,
     Transaction, TransactionKind, TransactionState,
@@ -94,7 +95,11 @@ impl Shard {
         let is_whole = kept == order.total.amount && self.price_of_order(order) == order.total;
         if !self.receipts.of(id).is_empty() {
             let lines = self.line_prices(order);
-            let tickets: Vec<_> = lines.iter().filter(|it| !it.1.is_refunded).map(|it| (it.0, it.1.price)).collect();
+            let tickets: Vec<_> = lines
+                .iter()
+                .filter(|it| !it.1.is_refunded)
+                .map(|it| CreditedLine { id: it.0, price: it.1.price })
+                .collect();
             self.issue_credit_note(id, kept, &tickets);
         }
         if is_whole {

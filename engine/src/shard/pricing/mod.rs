@@ -141,7 +141,7 @@ impl Shard {
         let Some(it) = self.attributes.get(&id) else { return PricingDetails::default() };
         PricingDetails {
             promo_limits: it.promo_limits.clone(),
-            own_tax: it.own_tax.clone(),
+            own_tax: it.own_tax.as_ref().map(|tax| (tax.rate, tax.exemption_note.clone())),
             options: it.options.clone(),
             presence_since: it.options.windows.iter().map(|it| it.until).rfind(|until| *until <= self.state.now),
             documents: it.documents.clone(),

@@ -10,6 +10,7 @@
 //! A ticket's `ahead` counts the tickets that will be called up to and including it. The count may include abandoned
 //! tickets until the queue has passed them.
 
+use super::ProgressSample;
 use super::ticket::Flag;
 use super::{Queue, Segment};
 use crate::{Calls, Millis, QueueState, Sale, TicketNumber, Timestamp};
@@ -179,7 +180,7 @@ impl Queue {
 
     /// Restarts the rate measurement, for when the past rate no longer predicts the next minutes.
     pub(crate) fn reset_rate_samples(&mut self, now: Timestamp) {
-        self.head.samples = vec![(now, self.progress_counter())];
+        self.head.samples = vec![ProgressSample { at: now, counted: self.progress_counter() }];
         self.head_dirty = true;
     }
 
@@ -199,8 +200,8 @@ impl Queue {
     fn sample(&mut self, now: Timestamp) {
         let counted = self.progress_counter();
         let samples = &mut self.head.samples;
-        if samples.last().is_none_or(|&(at, _)| (now - at).0 >= SAMPLE_EVERY.0) {
-            samples.push((now, counted));
+        if samples.last().is_none_or(|last| (now - last.at).0 >= SAMPLE_EVERY.0) {
+            samples.push(ProgressSample { at: now, counted });
             if samples.len() > SAMPLES_MAX {
                 samples.remove(0);
             }
@@ -209,13 +210,13 @@ impl Queue {
 
     /// The length of the measurement window in milliseconds, and the number of buyers called in it.
     fn measurement_window(&self, now: Timestamp) -> Option<(u64, u64)> {
-        let &(from, counted) = self.head.samples.first()?;
+        let &ProgressSample { at: from, counted } = self.head.samples.first()?;
         Some(((now - from).0, self.progress_counter().saturating_sub(counted)))
     }
 
     /// How many seconds the queue has been stalled, or `None` if it is not stalled.
     fn stalled_secs(&self, now: Timestamp) -> Option<u64> {
-        let stood = now - self.head.samples.last()?.0;
+        let stood = now - self.head.samples.last()?.at;
         (self.rules.tells_standstill && stood >= STALL_THRESHOLD).then_some(stood.0 / 1_000)
     }
 

@@ -57,6 +57,13 @@ pub(crate) struct Segment {
     pub(crate) is_over: bool,
 }
 
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+struct ProgressSample {
+    at: Timestamp,
+    /// The queue's progress counter at that time.
+    counted: u64,
+}
+
 /// A queue's cursor, counters and other small fields. Stored as one row.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct QueueHead {
@@ -87,7 +94,7 @@ pub(crate) struct QueueHead {
     pub(crate) awaits_beacon: bool,
     /// Samples of [`Queue::progress_counter`], oldest first. They cover the start of the measurement and the last
     /// minute.
-    samples: Vec<(Timestamp, u64)>,
+    samples: Vec<ProgressSample>,
 }
 
 /// A completed draw, which shuffles positions 1 to `entrants`.
@@ -173,7 +180,7 @@ impl TicketStanding {
 impl Queue {
     /// The latest timestamp that the queue has recorded.
     pub(crate) fn latest_timestamp(&self) -> Timestamp {
-        let sampled = self.head.samples.iter().map(|&(at, _)| at);
+        let sampled = self.head.samples.iter().map(|sample| sample.at);
         sampled.chain(self.head.stepped_at).fold(self.head.credit_at, Timestamp::max)
     }
 

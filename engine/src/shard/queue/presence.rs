@@ -17,12 +17,19 @@ const REPORT_GAP_MAX: Millis = Millis(45_000);
 /// The minimum interval between entries of `Reports::marks`.
 const MARK_EVERY: Millis = Millis(5_000);
 
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+struct Mark {
+    at: Timestamp,
+    /// The queue's next segment at that time.
+    next_segment: u64,
+}
+
 /// The timing of recent presence reports from gateways.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Reports {
     last: Timestamp,
     /// The times of the reports within the idle timeout, oldest first, each with the next segment number at that time.
-    marks: Vec<(Timestamp, u64)>,
+    marks: Vec<Mark>,
     /// Buyers called in segments before this number count as absent until they are seen.
     silent_before: u64,
 }
@@ -189,14 +196,14 @@ impl Queue {
             reports.marks.clear();
         }
         reports.last = now;
-        if reports.marks.last().is_none_or(|&(at, _)| now - at >= MARK_EVERY) {
-            reports.marks.push((now, self.head.next_segment));
+        if reports.marks.last().is_none_or(|mark| now - mark.at >= MARK_EVERY) {
+            reports.marks.push(Mark { at: now, next_segment: self.head.next_segment });
         }
         self.attendance_dirty = true;
-        let old = reports.marks.partition_point(|&(at, _)| at + idle_timeout <= now);
+        let old = reports.marks.partition_point(|mark| mark.at + idle_timeout <= now);
         let Some(latest) = old.checked_sub(1) else { return };
         reports.marks.drain(..latest);
-        let (listened_at, next_segment) = reports.marks[0];
+        let Mark { at: listened_at, next_segment } = reports.marks[0];
 
         let from = reports.silent_before;
         reports.silent_before = from.max(next_segment);

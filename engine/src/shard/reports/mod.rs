@@ -65,9 +65,20 @@ struct OrderSums {
 /// Sums over the orders of a showtime, by the day on which they were placed.
 struct DaySums {
     days: Vec<Timestamp>,
-    /// Quantity and revenue.
-    sold: BTreeMap<(usize, Option<String>, CategoryId), (u64, i64)>,
-    returned: BTreeMap<(usize, Option<String>), i64>,
+    sold: BTreeMap<DayAndChannel, BTreeMap<CategoryId, Sold>>,
+    returned: BTreeMap<DayAndChannel, i64>,
+}
+
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+struct DayAndChannel {
+    day: u32,
+    channel: Option<String>,
+}
+
+#[derive(Default)]
+struct Sold {
+    quantity: u64,
+    revenue: i64,
 }
 
 impl Shard {
@@ -282,31 +293,36 @@ impl Shard {
 impl DaySums {
     fn add(&mut self, shard: &Shard, order: &OrderView) {
         let day = self.days.partition_point(|&begins| begins <= order.placed_at).saturating_sub(1);
+        let key = || DayAndChannel { day: day as u32, channel: order.channel.clone() };
         let back = order.refunded.amount.saturating_add(order.refund_due.amount);
         if back > 0 {
-            let sum = self.returned.entry((day, order.channel.clone())).or_default();
+            let sum = self.returned.entry(key()).or_default();
             *sum = sum.saturating_add(back);
         }
         for (category, quantity, worth) in shard.sold_places_of(order) {
-            let sums = self.sold.entry((day, order.channel.clone(), category)).or_default();
-            *sums = (sums.0 + u64::from(quantity), sums.1.saturating_add(worth));
+            let sold = self.sold.entry(key()).or_default().entry(category).or_default();
+            sold.quantity += u64::from(quantity);
+            sold.revenue = sold.revenue.saturating_add(worth);
         }
     }
 
+    /// The view, and the revenue of each of its `sold` rows.
     fn view(self, showtime: &Showtime) -> (SalesView, Vec<Money>) {
-        let worth = self.sold.values().map(|&(_, amount)| Money { amount, ..showtime.zero_amount() }).collect();
-        let sold = self.sold.into_iter().map(|((day, channel, category), (quantity, _))| SoldOnDay {
-            day: day as u32,
+        let money = |amount| Money { amount, ..showtime.zero_amount() };
+        let mut sold = Vec::new();
+        let mut revenues = Vec::new();
+        for (DayAndChannel { day, channel }, categories) in self.sold {
+            for (category, Sold { quantity, revenue }) in categories {
+                sold.push(SoldOnDay { day, channel: channel.clone(), category, quantity });
+                revenues.push(money(revenue));
+            }
+        }
+        let returned = self.returned.into_iter().map(|(DayAndChannel { day, channel }, amount)| ReturnedOnDay {
+            day,
             channel,
-            category,
-            quantity,
+            amount: money(amount),
         });
-        let returned = self.returned.into_iter().map(|((day, channel), amount)| ReturnedOnDay {
-            day: day as u32,
-            channel,
-            amount: Money { amount, ..showtime.zero_amount() },
-        });
-        (SalesView { sold: sold.collect(), returned: returned.collect() }, worth)
+        (SalesView { sold, returned: returned.collect() }, revenues)
     }
 }
 

@@ -3,11 +3,18 @@
 
 use std::collections::BTreeMap;
 
+/// The free seats of one stretch.
+#[derive(Debug, Clone, Copy, Default)]
+struct FreeStretch {
+    seats: u32,
+    longest_run: u32,
+}
+
 /// Counts of publicly available seats, in one category or in all. Derived.
 #[derive(Debug)]
 pub(crate) struct FreeSeatCache {
-    /// The free-seat count and longest free run of each stretch, nearest first.
-    stretches: Vec<(u32, u32)>,
+    /// Nearest first.
+    stretches: Vec<FreeStretch>,
     seats: u32,
     /// A histogram of the stretches by the length of their longest run.
     runs: BTreeMap<u32, u32>,
@@ -20,7 +27,7 @@ impl FreeSeatCache {
     /// Creates a cache in which every stretch is stale.
     pub(crate) fn new(stretches: usize) -> Self {
         let mut room = Self {
-            stretches: vec![(0, 0); stretches],
+            stretches: vec![FreeStretch::default(); stretches],
             seats: 0,
             runs: BTreeMap::from([(0, stretches as u32)]),
             stale: vec![0; stretches.div_ceil(64)],
@@ -47,15 +54,16 @@ impl FreeSeatCache {
             while bits != 0 {
                 let stretch = 64 * word + bits.trailing_zeros() as usize;
                 bits &= bits - 1;
-                let now = count_free(stretch);
+                let (seats, longest_run) = count_free(stretch);
+                let now = FreeStretch { seats, longest_run };
                 let before = std::mem::replace(&mut self.stretches[stretch], now);
-                self.seats = self.seats - before.0 + now.0;
-                let of_before = self.runs.get_mut(&before.1).expect("every run of seats is counted");
+                self.seats = self.seats - before.seats + now.seats;
+                let of_before = self.runs.get_mut(&before.longest_run).expect("every run of seats is counted");
                 *of_before -= 1;
                 if *of_before == 0 {
-                    self.runs.remove(&before.1);
+                    self.runs.remove(&before.longest_run);
                 }
-                *self.runs.entry(now.1).or_default() += 1;
+                *self.runs.entry(now.longest_run).or_default() += 1;
             }
         }
     }

@@ -141,7 +141,7 @@ impl Layout {
             }
             for placed in if seats_by_place { by_position(section) } else { as_listed(section) } {
                 let listed = &section.rows[placed.row].seats;
-                for part in placed.seats.split_inclusive(|&(_, has_aisle)| has_aisle) {
+                for part in placed.seats.split_inclusive(|seat| seat.has_aisle) {
                     let number = layout.stretches.len() as u32;
                     let first = seat_at.len() as u32;
                     let seats = || part.iter().map(|&(seat, _)| &listed[seat]);
@@ -155,7 +155,7 @@ impl Layout {
                         layout.flags.push(seat.flags);
                         layout.removed[usize::from(seat.category.0)] += u32::from(seat.is_removed());
                     }
-                    seat_at.extend(part.iter().map(|&(seat, _)| SeatId(first_seats[placed.row] + seat as u32)));
+                    seat_at.extend(part.iter().map(|seat| SeatId(first_seats[placed.row] + seat.index as u32)));
                     let len = part.len() as u32;
                     let word = 0;
                     let rank = 0;

@@ -42,7 +42,8 @@ fn two_restores_of_one_backup_issue_different_ids_and_codes() {
 #[test]
 fn pass_without_generations_left_is_not_transferred() {
     let mut world = restore(&backup());
-    world.shard.passes.attributes.get_or_default([1, u64::from(seat_id("A1").0)]).skipped_generations = (2, 64_990);
+    world.shard.passes.attributes.get_or_default([1, u64::from(seat_id("A1").0)]).skipped_generations =
+        crate::shard::passes::SkippedGenerations { epoch: 2, count: 64_990 };
     assert_eq!(world.run("9s ann give o1 A1 cy@b.example"), "refused: entry codes of the order are at their limit");
 }
 

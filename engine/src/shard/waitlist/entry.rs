@@ -15,11 +15,17 @@ use crate::{
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(in crate::shard) struct GivenContact {
+    pub(in crate::shard) given_at: Timestamp,
+    pub(in crate::shard) contact: Contact,
+}
+
 #[derive(Debug, Default)]
 pub(in crate::shard) struct WaitlistRecords {
     pub(in crate::shard) settings: StoredMap<[u64; 1], Settings>,
     /// Contacts with the time at which they were stored, by entry counter.
-    pub(in crate::shard) contacts: Table<(Timestamp, Contact)>,
+    pub(in crate::shard) contacts: Table<GivenContact>,
     /// The hash of each contact's address, with the entry counter. Derived from the contacts.
     by_address: BTreeSet<(u128, u64)>,
 }
@@ -41,13 +47,13 @@ impl WaitlistRecords {
     }
 
     pub(in crate::shard) fn remove_contact(&mut self, counter: u64) {
-        if let Some(key) = self.contacts.remove(counter).and_then(|(_, contact)| address_key(counter, &contact)) {
+        if let Some(key) = self.contacts.remove(counter).and_then(|it| address_key(counter, &it.contact)) {
             self.by_address.remove(&key);
         }
     }
 
     pub(in crate::shard) fn finish_load(&mut self) {
-        self.by_address = self.contacts.iter().filter_map(|(counter, it)| address_key(counter, &it.1)).collect();
+        self.by_address = self.contacts.iter().filter_map(|(counter, it)| address_key(counter, &it.contact)).collect();
     }
 }
 
@@ -97,7 +103,7 @@ impl Shard {
         records.remove_contact(counter);
         if let Some(contact) = &args.contact {
             records.by_address.extend(address_key(counter, contact));
-            records.contacts.insert(counter, (self.state.now, contact.clone()));
+            records.contacts.insert(counter, GivenContact { given_at: self.state.now, contact: contact.clone() });
         }
         Ok(outcome)
     }
@@ -118,7 +124,7 @@ impl Shard {
 
     pub(in crate::shard) fn waitlist_entry(&self, id: OfferId) -> Option<WaitlistEntry> {
         let view = self.waitlist_view(id)?;
-        let contact = self.waitlist_records.contacts.get(id.counter()).map(|(_, contact)| contact.clone());
+        let contact = self.waitlist_records.contacts.get(id.counter()).map(|it| it.contact.clone());
         let hold = view.hold.and_then(|hold| self.live_hold(hold));
         let (offered_at, offer_expires_at) = hold.map(|hold| (hold.held_at, hold.expires_at)).unzip();
         Some(WaitlistEntry { view, contact, offered_at, offer_expires_at })
@@ -139,7 +145,7 @@ impl Shard {
         let counters = self.waitlist_records.by_address.range((address.0, 0)..=(address.0, u64::MAX)).map(|it| it.1);
         counters.filter_map(|counter| {
             let entry = self.waitlist_entry(OfferId::new(self.state.group, counter))?;
-            Some((self.waitlist_records.contacts.get(counter)?.0, entry))
+            Some((self.waitlist_records.contacts.get(counter)?.given_at, entry))
         })
     }
 

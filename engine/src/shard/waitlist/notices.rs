@@ -1,7 +1,9 @@
 //! Tells the waitlist of a new date or a cancellation, in batches.
 
+use super::entry::GivenContact;
 use crate::group_state::Events;
 use crate::shard::Shard;
+use crate::shard::attributes::WaitlistNotice;
 use crate::shard::deadlines::Due;
 use crate::{Event, Millis, News, OfferId, ShowtimeId, Timestamp, UserId};
 
@@ -13,13 +15,14 @@ impl Shard {
         if self.state.rules().informs_waitlists
             && self.seated_showtime(id).is_ok_and(|it| !it.waitlist.by_user.is_empty())
         {
-            let before = self.attributes.get_or_default(id).waitlist_notice.replace((self.state.now, UserId(0)));
-            self.deadlines.replace(before.map(|(at, _)| at), Some(self.state.now), Due::WaitlistNotice(id));
+            let first = WaitlistNotice { due_at: self.state.now, from: UserId(0) };
+            let before = self.attributes.get_or_default(id).waitlist_notice.replace(first);
+            self.deadlines.replace(before.map(|it| it.due_at), Some(self.state.now), Due::WaitlistNotice(id));
         }
     }
 
     pub(in crate::shard) fn waitlist_notice_deadlines(&self) -> impl Iterator<Item = (Timestamp, Due)> {
-        self.attributes.iter().filter_map(|(&id, it)| Some((it.waitlist_notice?.0, Due::WaitlistNotice(id))))
+        self.attributes.iter().filter_map(|(&id, it)| Some((it.waitlist_notice?.due_at, Due::WaitlistNotice(id))))
     }
 
     /// The caller has already removed the deadline. After a cancellation, this ends only the offers, because the closed
@@ -27,11 +30,11 @@ impl Shard {
     pub(in crate::shard) fn inform_waitlist_batch(&mut self, id: ShowtimeId, events: &mut Events) {
         let showtime = &self.showtimes[&id];
         let notice = &mut self.attributes.get_or_default(id).waitlist_notice;
-        let mut rest = showtime.waitlist.by_user.range(notice.map_or(UserId(0), |(_, from)| from)..);
+        let mut rest = showtime.waitlist.by_user.range(notice.map_or(UserId(0), |it| it.from)..);
         let batch: Vec<_> =
             rest.by_ref().take(self.state.bounds.ended_per_step).map(|(&user, it)| (user, it.counter)).collect();
-        *notice = rest.next().map(|(&next, _)| (self.state.now + STEP_PAUSE, next));
-        self.deadlines.replace(None, notice.map(|(at, _)| at), Due::WaitlistNotice(id));
+        *notice = rest.next().map(|(&from, _)| WaitlistNotice { due_at: self.state.now + STEP_PAUSE, from });
+        self.deadlines.replace(None, notice.map(|it| it.due_at), Due::WaitlistNotice(id));
         let takes_place = showtime.require_not_cancelled().is_ok();
         for (user, counter) in batch {
             if takes_place {
@@ -52,7 +55,7 @@ impl Shard {
         if self.state.rules().informs_waitlists
             && self.seated_showtime(id).is_ok_and(|it| it.require_not_cancelled().is_err())
         {
-            if let Some((given_at, contact)) = self.waitlist_records.contacts.get(counter).cloned() {
+            if let Some(GivenContact { given_at, contact }) = self.waitlist_records.contacts.get(counter).cloned() {
                 self.store_contact(id, user, Some(&contact), given_at);
             }
             let entry = OfferId::new(self.state.group, counter);
