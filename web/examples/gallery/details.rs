@@ -1,6 +1,7 @@
 //! Samples that copy another sample and add `PageDetails`.
 
-use super::{DAY, HOUR, OPENING, Sample, basic_console, euros, moment, sale_stats, show};
+use super::organiser::{basic_console, sale_stats};
+use super::{DAY, HOUR, OPENING, Sample, euros, moment, show};
 use vestibule_web::Page;
 use vestibule_web::views::{
     AreaPlaces, DedicatedGroupView, Lots, MovedDraw, Outstanding, PageDetails, RevenueRow, RevenueTables, SaleState,

@@ -1,37 +1,14 @@
 //! Exercises every client call. A call with optional fields is made once with all of them and once with none.
 
 use super::comparison::{CallFn, Comparison};
+use super::macros::{debug_result, define_calls, record_argument, with};
 use bytes::Bytes;
 use serde_json::json;
 use serde_json::value::RawValue;
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
-use std::fmt::Debug;
 use time::OffsetDateTime;
 use vestibule_client::*;
-
-/// Builds a request with some fields set.
-macro_rules! with {
-    ($request:expr, $($member:ident: $value:expr),+ $(,)?) => {{
-        let mut request = $request;
-        $(request.$member = $value;)+
-        request
-    }};
-}
-pub(super) use with;
-
-/// Defines `calls!`, which compares calls of the client with the document. `$d` must be a dollar sign.
-macro_rules! define_calls {
-    ($d:tt, $comparison:ident, $client:ident, $arguments:ident) => {
-        macro_rules! calls {
-            ($d($d name:ident($d($d argument:expr),*);)+) => {$d(
-                let make: CallFn<'_> = &|| Box::pin(async { debug_result($client.$d name($d(record_argument($d argument, $arguments)),*).await) });
-                $comparison.call(stringify!($d name), make).await;
-            )+};
-        }
-    };
-}
-pub(super) use define_calls;
 
 pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
     let client = &comparison.client.clone();
@@ -715,14 +692,4 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
         forward_payment_webhook("provider_1", &[][..], Bytes::from_static(b"file"));
     }
     arguments.take().iter().for_each(|printed| comparison.argument(printed));
-}
-
-/// Records an argument's `{:#?}` output and returns the argument.
-pub(super) fn record_argument<T: Debug>(argument: T, arguments: &RefCell<BTreeSet<String>>) -> T {
-    arguments.borrow_mut().insert(format!("{argument:#?}"));
-    argument
-}
-
-pub(super) fn debug_result<T: Debug>(result: Result<T, Error>) -> Result<String, Error> {
-    result.map(|read| format!("{read:#?}"))
 }

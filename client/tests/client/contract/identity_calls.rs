@@ -1,7 +1,7 @@
 //! Exercises the client's calls for accounts, teams, OAuth and entry rules, like `every_call`.
 
 use super::comparison::{CallFn, Comparison};
-use super::every_call::{debug_result, define_calls, record_argument, with};
+use super::macros::{debug_result, define_calls, record_argument, with};
 use std::cell::RefCell;
 use std::collections::BTreeSet;
 use time::OffsetDateTime;

@@ -7,6 +7,7 @@
 mod comparison;
 mod every_call;
 mod identity_calls;
+mod macros;
 mod recorder;
 mod schema;
 

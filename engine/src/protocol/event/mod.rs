@@ -1,41 +1,18 @@
 //! Domain events, which commands emit and subscribers read.
 
 mod kind;
+mod record;
+
+pub use record::EventRecord;
+
 use crate::{
     Entrants, EventId, GroupId, HoldId, Millis, Money, NodeNumber, NodeState, OfferId, OrderId, OrganisationId,
-    PaymentId, SeatId, Sequence, ShowtimeId, TicketNumber, Timestamp, UserId, VenueId, codec,
+    PaymentId, SeatId, Sequence, ShowtimeId, TicketNumber, Timestamp, UserId, VenueId,
 };
 use serde::{Deserialize, Serialize};
-use sha2::{Digest, Sha256};
 
 #[doc(hidden)]
 pub use crate::compat::event::*;
-
-/// An event with its position, its time and its link in the hash chain of its showtime.
-///
-/// `chain = SHA-256(previous chain of the showtime ‖ codec::encode(sequence, at, showtime, event))`; the first link
-/// follows 32 zero bytes. Events without a showtime have a chain of their own in each group.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct EventRecord {
-    /// Its position in the group.
-    pub sequence: Sequence,
-    /// Log time.
-    pub at: Timestamp,
-    /// The showtime it belongs to.
-    pub showtime: Option<ShowtimeId>,
-    /// The event.
-    pub event: Event,
-    /// Its link in the chain.
-    pub chain: [u8; 32],
-}
-
-impl EventRecord {
-    /// Computes this record's hash chain link from the previous link.
-    pub fn link(&self, previous: &[u8; 32]) -> [u8; 32] {
-        let bytes = codec::encode(&(self.sequence, self.at, self.showtime, &self.event));
-        Sha256::new().chain_update(previous).chain_update(bytes).finalize().into()
-    }
-}
 
 /// A domain event. New variants go at the end.
 ///
