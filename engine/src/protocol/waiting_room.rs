@@ -76,6 +76,9 @@ pub struct SetQueueMessage {
 /// Issues a queue ticket, or returns the buyer's existing one. From level 2, a buyer whose ticket has ended gets a new
 /// one. From level 3, a buyer who missed the call keeps the old ticket and position, and is called ahead of uncalled
 /// buyers.
+///
+/// A signed-in buyer joins with [`IdentityCommand::Qualify`](crate::IdentityCommand::Qualify) instead, which also passes
+/// the gate. The gateway sends that in `qualify_and_join`.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct JoinQueue {
     /// The showtime.

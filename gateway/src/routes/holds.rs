@@ -28,7 +28,8 @@ pub(super) async fn create(
         (None, None) if caller.by_cookie => app.inventory.channel_from_cookie(id, codes.get(&id)).await?,
         (channel, code) => app.inventory.authorise_channel(caller, id, channel, code.as_deref()).await?,
     };
-    let written = app.checkout.hold_seats(caller, id, parse_seat_request(input)?, channel, &key).await?;
+    let wanted = parse_seat_request(input)?;
+    let written = app.checkout.hold_seats(caller, id, wanted, channel, &key).await?;
     let response = hold_response(StatusCode::CREATED, &written)?;
     with_seen_cookie(&app, caller, (id.group(), written.index), response)
 }

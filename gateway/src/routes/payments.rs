@@ -47,39 +47,42 @@ pub(super) async fn pay(
             Ok(replayed(paid_response(&app, &written.value).await?, written.replayed))
         }
         PaymentMethod::Card { token: None } => {
-            let HostedPayment { payment, stage, loaded: here } = match &input.return_url {
+            let hosted = match &input.return_url {
                 Some(url) => Box::pin(app.checkout.start_payment_returning_to(caller, id, url, &key)).await?,
                 None => app.payments.start_hosted_payment(caller, id, &key).await?,
             };
-            let (status, redirect_url) = match stage {
-                PaymentStage::Finished(outcome) => {
-                    return paid_response(&app, &CardPaymentResult { payment, outcome, order_with_showtime: here })
-                        .await;
-                }
-                PaymentStage::Redirect(path) if path.starts_with('/') => {
-                    (PaymentProgress::RequiresAction, Some(app.ctx.site().url(&path)))
-                }
-                PaymentStage::Redirect(url) => (PaymentProgress::RequiresAction, Some(url)),
-                PaymentStage::Pending => (PaymentProgress::Pending, None),
-            };
-            json(
-                StatusCode::ACCEPTED,
-                &PaymentUnderWayBody { redirect_url, ..pending_body(&app, &here, Some(payment), status).await? },
-            )
+            hosted_payment_response(&app, hosted).await
         }
         PaymentMethod::Transfer {} => {
-            let here = app.bank_transfers.await_transfer(caller, id).await?.value;
-            let transfer =
-                app.bank_transfers.get_order_payment_status(&here, false).await?.transfer.and_then(transfer_body);
-            json(
-                StatusCode::ACCEPTED,
-                &PaymentUnderWayBody {
-                    transfer,
-                    ..pending_body(&app, &here, None, PaymentProgress::AwaitingTransfer).await?
-                },
-            )
+            let written = app.bank_transfers.await_transfer(caller, id).await?;
+            awaited_transfer_response(&app, &written.value).await
         }
     }
+}
+
+/// Tells the buyer where to pay, or how the payment has ended.
+async fn hosted_payment_response(app: &AppState, hosted: HostedPayment) -> Result<Response, Problem> {
+    let HostedPayment { payment, stage, loaded: order } = hosted;
+    let redirect_url = match stage {
+        PaymentStage::Finished(outcome) => {
+            return paid_response(app, &CardPaymentResult { payment, outcome, order_with_showtime: order }).await;
+        }
+        PaymentStage::Redirect(path) if path.starts_with('/') => Some(app.ctx.site().url(&path)),
+        PaymentStage::Redirect(url) => Some(url),
+        PaymentStage::Pending => None,
+    };
+    let status = if redirect_url.is_some() { PaymentProgress::RequiresAction } else { PaymentProgress::Pending };
+    let mut body = pending_body(app, &order, Some(payment), status).await?;
+    body.redirect_url = redirect_url;
+    json(StatusCode::ACCEPTED, &body)
+}
+
+/// Gives the buyer the bank details.
+async fn awaited_transfer_response(app: &AppState, order: &OrderWithShowtime) -> Result<Response, Problem> {
+    let payment_status = app.bank_transfers.get_order_payment_status(order, false).await?;
+    let mut body = pending_body(app, order, None, PaymentProgress::AwaitingTransfer).await?;
+    body.transfer = payment_status.transfer.and_then(transfer_body);
+    json(StatusCode::ACCEPTED, &body)
 }
 
 async fn paid_response(

@@ -45,13 +45,16 @@ pub(super) async fn join(
     key: IdempotencyKey,
     _: NoBody,
 ) -> Result<Response, Problem> {
-    let WriteResult { value: QueueJoinResult { ticket, joined }, replayed: was_replayed, index } =
-        app.queue.join_queue(caller, showtime, &key).await?;
+    let written = app.queue.join_queue(caller, showtime, &key).await?;
+    let QueueJoinResult { ticket, joined } = written.value;
+
     let id = TicketId { showtime, number: ticket.number };
-    let token = app.ctx.tokens.issue_ticket(caller, id, index, app.queue.showtime_start(showtime).await).await?;
+    let starts_at = app.queue.showtime_start(showtime).await;
+    let token = app.ctx.tokens.issue_ticket(caller, id, written.index, starts_at).await?;
+    let opens_in = app.queue.time_until_opening(&ticket).await;
+    let body = TicketBody::new(&ticket, opens_in, Some(token));
     let status = if joined { StatusCode::CREATED } else { StatusCode::OK };
-    let body = TicketBody::new(&ticket, app.queue.time_until_opening(&ticket).await, Some(token));
-    Ok(replayed(json(status, &body)?, was_replayed))
+    Ok(replayed(json(status, &body)?, written.replayed))
 }
 
 /// `GET /showtimes/{id}/queue/entries/{ticketId}`

@@ -9,7 +9,7 @@ use crate::shard::queue_commands::leave_queue::standing_of;
 use crate::shard::showtime::Showtime;
 use crate::{
     BestSeats, HoldSeats, HoldWithLatestTicket, Method, Outcome, Places, QueueState, Refusal, SEATS_PER_HOLD_MAX,
-    SeatChoice, SeatId, SeatList, ShowtimeId,
+    SeatChoice, SeatId, SeatList, ShowtimeId, UserId,
 };
 
 impl Shard {
@@ -36,23 +36,8 @@ impl Shard {
             SeatChoice::Best(best) => best.quantity,
             SeatChoice::Named(_) | SeatChoice::Area { .. } => count(&wanted),
         };
-        if wanted_count > sale.seats_per_hold_max {
-            return Err(Refusal::TooManySeats { max: sale.seats_per_hold_max });
-        }
-        let taken = self.taken_by_linked_ids(showtime, args.user);
-        if taken.saturating_add(wanted_count) > sale.seats_per_buyer_max {
-            return Err(Refusal::BuyerLimit { max: sale.seats_per_buyer_max, taken });
-        }
-        let unavailable = showtime.unavailable_seats(&wanted.seats, channel);
-        if !unavailable.is_empty() {
-            return Err(Refusal::SeatsUnavailable { seats: unavailable });
-        }
-        for &(area, quantity) in &wanted.areas {
-            let available = showtime.free_places(area);
-            if available < quantity {
-                return Err(Refusal::AreaFull { available });
-            }
-        }
+        self.check_seat_limits(showtime, args.user, wanted_count)?;
+        showtime.check_available(&wanted, channel)?;
         let places = match &args.choice {
             SeatChoice::Best(best) => {
                 let seats = showtime.best_free_seats(best, channel, &[])?;
@@ -86,6 +71,19 @@ impl Shard {
     ) -> Result<Outcome, Refusal> {
         let ticket = self.showtime(args.showtime).ok().and_then(|showtime| showtime.queue.ticket_of(args.user));
         self.hold_seats(&args.clone().with_ticket(ticket), events)
+    }
+
+    /// Enforces the sale's limits per hold and per buyer.
+    fn check_seat_limits(&self, showtime: &Showtime, user: UserId, wanted_count: u32) -> Result<(), Refusal> {
+        let sale = showtime.sale();
+        if wanted_count > sale.seats_per_hold_max {
+            return Err(Refusal::TooManySeats { max: sale.seats_per_hold_max });
+        }
+        let taken = self.taken_by_linked_ids(showtime, user);
+        if taken.saturating_add(wanted_count) > sale.seats_per_buyer_max {
+            return Err(Refusal::BuyerLimit { max: sale.seats_per_buyer_max, taken });
+        }
+        Ok(())
     }
 
     /// Refreshes the best-seat cache before a search. This only affects speed: no reply, event or row depends on it.
@@ -128,6 +126,21 @@ impl Shard {
 }
 
 impl Showtime {
+    /// Refuses unless every wanted seat and standing place is free for this channel.
+    fn check_available(&self, wanted: &Places, channel: Option<&str>) -> Result<(), Refusal> {
+        let unavailable = self.unavailable_seats(&wanted.seats, channel);
+        if !unavailable.is_empty() {
+            return Err(Refusal::SeatsUnavailable { seats: unavailable });
+        }
+        for &(area, quantity) in &wanted.areas {
+            let available = self.free_places(area);
+            if available < quantity {
+                return Err(Refusal::AreaFull { available });
+            }
+        }
+        Ok(())
+    }
+
     /// Whether buyers with a channel code may hold seats without a queue ticket. This applies only when no other seats
     /// are free: no waiting buyer loses out, and the queue would never call the code holders.
     pub(crate) fn channel_codes_bypass_queue(&self) -> bool {

@@ -5,7 +5,8 @@ use crate::group_state::Events;
 use crate::shard::Shard;
 use crate::shard::orders::{AMOUNT_MAX, CAPTURED_MAX, capture, captured_in, closed_state, exceeds_currency_limit};
 use crate::{
-    Event, Money, OrderId, OrderState, Outcome, PaymentOutcome, PaymentView, RecordPayment, Refusal, TransactionKind,
+    Event, Money, OrderId, OrderState, OrderView, Outcome, PaymentOutcome, PaymentView, RecordPayment, Refusal,
+    TransactionKind,
 };
 
 /// Validates the currency and amount of a payment or refund. For refunds, `min` is 1.
@@ -43,111 +44,140 @@ impl Shard {
         accumulates: bool,
         events: &mut Events,
     ) -> Result<Outcome, Refusal> {
+        // Validate first, so that a refused command changes nothing.
         check_amount(args.amount, 0)?;
         let order = self.order(args.order)?;
+        let has_succeeded = args.outcome == PaymentOutcome::Succeeded;
         // A mismatched payment of 0 would stay due for refund for ever, because a refund of 0 is refused.
-        let is_zero = args.outcome == PaymentOutcome::Succeeded && args.amount.amount == 0;
+        let is_zero = has_succeeded && args.amount.amount == 0;
         if is_zero && args.amount != order.total {
             let reason = "0 pays for nothing but a free order, in its currency";
             return Err(Refusal::out_of_bounds("amount", reason));
         }
-        let mut known = None;
-        let mut unremembered = None;
-        if let Some((index, payment)) = self.known_payment(order, args.payment) {
-            known = index;
-            // A duplicate report, or a failure reported after the success, changes nothing. A success reported after a
-            // failure is new: the provider retried under the same id.
-            let is_new = payment.outcome == PaymentOutcome::Failed
-                && args.outcome == PaymentOutcome::Succeeded
-                && !self.has_bounced(args.order, args.payment);
-            let is_same = payment.amount == args.amount;
-            if payment.refund || !is_same && payment.outcome == args.outcome {
-                return Err(Refusal::PaymentIdReused);
-            }
-            if !is_new {
+        let mut known_index = None;
+        let mut is_stored = true;
+        if let Some((index, earlier)) = self.known_payment(order, args.payment) {
+            if !self.is_new_report(args, &earlier)? {
                 return Ok(Outcome::PaymentKnown { payment: args.payment, order: Box::new(order.clone()) });
             }
-        } else if args.outcome == PaymentOutcome::Failed && is_at_failure_limit(order) {
-            // A failure beyond the limit gets the usual reply but is not stored.
-            unremembered = Some(Box::new(order.clone()));
+            known_index = index;
+        } else if !has_succeeded && is_at_failure_limit(order) {
+            is_stored = false;
         }
-        if args.outcome == PaymentOutcome::Succeeded
-            && args.amount.amount > CAPTURED_MAX - captured_in(order, args.amount.currency)
-        {
+        if has_succeeded {
+            self.check_payment_capacity(order, args.amount)?;
+        }
+        let effect = self.payment_effect(order, args.amount, accumulates);
+        if is_zero && matches!(effect, PaymentEffect::Refund(_)) {
+            // No money has moved, so reply without storing anything.
+            return Ok(Outcome::Ordered { order: Box::new(order.clone()) });
+        }
+        // A failure beyond the limit gets the usual reply, but only ends the payment.
+        let unstored_reply = (!is_stored).then(|| Box::new(order.clone()));
+
+        // Mutate and emit events.
+        let &RecordPayment { order: id, payment, outcome, amount } = args;
+        let showtime = order.showtime;
+        self.end_payment(id, payment);
+        self.close_transaction(id, (payment, TransactionKind::Payment), outcome, amount);
+        if let Some(order) = unstored_reply {
+            return Ok(Outcome::Ordered { order });
+        }
+        self.append_payment(
+            id,
+            known_index,
+            PaymentView { payment, outcome, amount, at: self.state.now, refund: false },
+        );
+        self.unpark_refund(id);
+        if has_succeeded {
+            events.push(showtime, Event::PaymentSucceeded { order: id, payment, amount });
+            self.capture_payment(id, amount, effect, accumulates, events);
+        } else {
+            events.push(showtime, Event::PaymentFailed { order: id, payment, amount });
+        }
+        Ok(Outcome::Ordered { order: Box::new(self.order_mut(id).clone()) })
+    }
+
+    /// A duplicate report, or a failure reported after the success, changes nothing. A success reported after a
+    /// failure is new: the provider retried under the same id.
+    fn is_new_report(&self, args: &RecordPayment, earlier: &PaymentView) -> Result<bool, Refusal> {
+        let is_new = earlier.outcome == PaymentOutcome::Failed
+            && args.outcome == PaymentOutcome::Succeeded
+            && !self.has_bounced(args.order, args.payment);
+        let is_contradicted = earlier.outcome == args.outcome && earlier.amount != args.amount;
+        if earlier.refund || is_contradicted {
+            return Err(Refusal::PaymentIdReused);
+        }
+        Ok(is_new)
+    }
+
+    /// Refuses a successful payment that the order has no room for.
+    fn check_payment_capacity(&self, order: &OrderView, amount: Money) -> Result<(), Refusal> {
+        if amount.amount > CAPTURED_MAX - captured_in(order, amount.currency) {
             return Err(Refusal::AtCapacity { what: "amounts of the order".into() });
         }
-        if args.outcome == PaymentOutcome::Succeeded && exceeds_currency_limit(order, args.amount.currency) {
+        if exceeds_currency_limit(order, amount.currency) {
             return Err(Refusal::AtCapacity { what: "currencies of the order".into() });
         }
-        if args.outcome == PaymentOutcome::Succeeded && self.is_at_success_limit(order, false) {
+        if self.is_at_success_limit(order, false) {
             return Err(Refusal::AtCapacity { what: "payments of the order".into() });
         }
-        let is_enough = args.amount.currency == order.total.currency
-            && args.amount.amount + order.refund_due.amount >= order.total.amount;
-        let is_right = args.amount == order.total || accumulates && is_enough && order.total.amount > 0;
-        let purpose = match order.state {
+        Ok(())
+    }
+
+    /// What a successful payment of this amount does to the order.
+    fn payment_effect(&self, order: &OrderView, amount: Money, accumulates: bool) -> PaymentEffect {
+        let is_enough =
+            amount.currency == order.total.currency && amount.amount + order.refund_due.amount >= order.total.amount;
+        let is_right = amount == order.total || accumulates && is_enough && order.total.amount > 0;
+        match order.state {
             OrderState::PendingPayment if is_right => PaymentEffect::Complete,
             _ if !is_right => PaymentEffect::Refund("the amount is not that of the order"),
             OrderState::PendingPayment | OrderState::Completed => PaymentEffect::Refund("the order was paid already"),
-            _ if accumulates && self.shortfall(args.order).open > 0 => {
+            _ if accumulates && self.shortfall(order.order).open > 0 => {
                 PaymentEffect::Refund("the amount is not that of the order")
             }
             // Orders in these states have lost their hold, whether or not a refund is due.
             OrderState::Canceled | OrderState::Expired | OrderState::RefundDue | OrderState::Refunded => {
                 self.check_rebook(order).map_or_else(PaymentEffect::Refund, |()| PaymentEffect::Rebook)
             }
-        };
-        if is_zero && matches!(purpose, PaymentEffect::Refund(_)) {
-            // No money has moved, so reply without storing anything, as for a failure beyond the limit.
-            return Ok(Outcome::Ordered { order: Box::new(order.clone()) });
         }
+    }
 
-        self.end_payment(args.order, args.payment);
-        self.close_transaction(args.order, (args.payment, TransactionKind::Payment), args.outcome, args.amount);
-        if let Some(order) = unremembered {
-            return Ok(Outcome::Ordered { order });
-        }
-        let now = self.state.now;
-        let payment =
-            PaymentView { payment: args.payment, outcome: args.outcome, amount: args.amount, at: now, refund: false };
-        self.append_payment(args.order, known, payment);
-        self.unpark_refund(args.order);
-        let order = self.order_mut(args.order);
-        let showtime = order.showtime;
-        let id = args.order;
-        let amount = args.amount;
-        match args.outcome {
-            PaymentOutcome::Failed => {
-                events.push(showtime, Event::PaymentFailed { order: id, payment: args.payment, amount });
-            }
-            PaymentOutcome::Succeeded => {
-                capture(order, amount, !matches!(purpose, PaymentEffect::Refund(_)));
-                events.push(showtime, Event::PaymentSucceeded { order: id, payment: args.payment, amount });
-                let surplus =
-                    if let PaymentEffect::Refund(_) = purpose { 0 } else { amount.amount - order.total.amount };
-                order.refund_due.amount += surplus;
-                match purpose {
-                    PaymentEffect::Complete => self.complete_order(id, events),
-                    PaymentEffect::Rebook => self.rebook_order(id, events),
-                    PaymentEffect::Refund(reason) => {
-                        if !matches!(order.state, OrderState::PendingPayment | OrderState::Completed) {
-                            order.state = closed_state(order, order.state);
-                        }
-                        // An unpaid order's tickets come before its shortfall.
-                        let settles = accumulates && order.state != OrderState::PendingPayment;
-                        let amount = if settles { self.offset_shortfall(id, amount) } else { amount };
-                        if amount.amount > 0 {
-                            events.push(showtime, Event::RefundDue { order: id, amount, reason: reason.to_owned() });
-                        }
-                        self.plan_refund(id, None);
-                    }
+    /// Adds the money to the order, and carries out the payment's effect.
+    fn capture_payment(
+        &mut self,
+        id: OrderId,
+        amount: Money,
+        effect: PaymentEffect,
+        accumulates: bool,
+        events: &mut Events,
+    ) {
+        let order = self.order_mut(id);
+        let is_kept = !matches!(effect, PaymentEffect::Refund(_));
+        capture(order, amount, is_kept);
+        let surplus = if is_kept { amount.amount - order.total.amount } else { 0 };
+        order.refund_due.amount += surplus;
+        match effect {
+            PaymentEffect::Complete => self.complete_order(id, events),
+            PaymentEffect::Rebook => self.rebook_order(id, events),
+            PaymentEffect::Refund(reason) => {
+                if !matches!(order.state, OrderState::PendingPayment | OrderState::Completed) {
+                    order.state = closed_state(order, order.state);
                 }
-                if surplus != 0 {
-                    self.record_surplus(id, Money { amount: surplus, ..amount }, events);
+                let showtime = order.showtime;
+                // An unpaid order's tickets come before its shortfall.
+                let settles = accumulates && order.state != OrderState::PendingPayment;
+                let amount = if settles { self.offset_shortfall(id, amount) } else { amount };
+                if amount.amount > 0 {
+                    events.push(showtime, Event::RefundDue { order: id, amount, reason: reason.to_owned() });
                 }
+                self.plan_refund(id, None);
             }
         }
-        Ok(Outcome::Ordered { order: Box::new(self.order_mut(id).clone()) })
+        if surplus != 0 {
+            self.record_surplus(id, Money { amount: surplus, ..amount }, events);
+        }
     }
 
     /// Updates the refund after a bank transfer completed an order. `amount` is positive for an overpayment, and

@@ -9,11 +9,11 @@ impl Shard {
         self.enqueue_buyer(args, false, events)
     }
 
-    /// Joins the queue. `passes` is true if this command also takes the buyer through the sale's gate.
+    /// Joins the queue. `passes_gate` is true if this command also takes the buyer through the sale's gate.
     pub(crate) fn enqueue_buyer(
         &mut self,
         args: &JoinQueue,
-        passes: bool,
+        passes_gate: bool,
         events: &mut Events,
     ) -> Result<Outcome, Refusal> {
         let showtime = self.showtime(args.showtime)?;
@@ -22,35 +22,41 @@ impl Shard {
             Method::Passthrough => return Err(Refusal::NoLine),
             Method::Reject => return Err(Refusal::SaleRejects),
         }
-        let before = showtime.queue.ticket_of(args.user);
         let rules = self.state.rules();
-        let comes_again = before.is_some_and(|number| rules.may_rejoin && showtime.queue.standing(number).is_over());
-        let keeps_place = before.filter(|&number| rules.keeps_missed_places && showtime.queue.has_missed_call(number));
-        if let Some(number) = before
-            && !comes_again
-        {
-            return Ok(Outcome::Queued { ticket: Box::new(self.ticket_view(showtime, number)), joined: false });
+        let previous_ticket = showtime.queue.ticket_of(args.user);
+        if let Some(number) = previous_ticket {
+            let may_rejoin = rules.may_rejoin && showtime.queue.standing(number).is_over();
+            if !may_rejoin {
+                return Ok(Outcome::Queued { ticket: Box::new(self.ticket_view(showtime, number)), joined: false });
+            }
         }
+        let is_rejoining = previous_ticket.is_some();
+        // A buyer who missed the call keeps their ticket. Everybody else gets a new one.
+        let missed_ticket =
+            previous_ticket.filter(|&number| rules.keeps_missed_places && showtime.queue.has_missed_call(number));
+        let needs_new_ticket = missed_ticket.is_none();
+
         if matches!(showtime.queue.head.state, QueueState::Scheduled | QueueState::Closed) {
             return Err(self.wrong_queue_state(args.showtime));
         }
-        if keeps_place.is_none() && showtime.queue.head.joined >= self.state.limits.tickets_max {
+        if needs_new_ticket && showtime.queue.head.joined >= self.state.limits.tickets_max {
             return Err(Refusal::QueueFull);
         }
-        if !passes && keeps_place.is_none() {
+        if !passes_gate && needs_new_ticket {
             self.check_gate(args.showtime, args.user)?;
         }
         self.require_single_position(args.user, |other| showtime.has_active_ticket(other))?;
         let max = showtime.sale().seats_per_buyer_max;
         let taken = self.taken_by_linked_ids(showtime, args.user);
-        if comes_again && taken >= max {
+        if is_rejoining && taken >= max {
             return Err(Refusal::BuyerLimit { max, taken });
         }
 
+        // Mutate and emit events.
         let now = self.state.now;
-        let is_drawn = showtime.sale().method == Method::Draw || showtime.accepts_lottery_entrants(self.state.rules());
+        let is_drawn = showtime.sale().method == Method::Draw || showtime.accepts_lottery_entrants(rules);
         let queue = &mut self.showtime_mut(args.showtime).queue;
-        let ticket = match keeps_place {
+        let ticket = match missed_ticket {
             Some(ticket) => {
                 queue.requeue_after_missed_call(ticket, now);
                 events.push(args.showtime, Event::QueueReturned { ticket });
@@ -67,6 +73,6 @@ impl Shard {
         // If nobody waits and there is room, the reply shows the ticket as called already.
         self.admit_if_due(args.showtime, events);
         let ticket = self.ticket_view(&self.showtimes[&args.showtime], ticket);
-        Ok(Outcome::Queued { ticket: Box::new(ticket), joined: keeps_place.is_none() })
+        Ok(Outcome::Queued { ticket: Box::new(ticket), joined: needs_new_ticket })
     }
 }

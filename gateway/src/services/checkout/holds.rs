@@ -23,7 +23,7 @@ use futures::FutureExt;
 use std::sync::Arc;
 use vestibule_cluster::{Applied, CallError, Consistency};
 use vestibule_engine::{
-    ChangeHold, ExtendHold, HoldAnswer, HoldId, HoldView, HoldWithLatestTicket, Outcome, Refusal, ReleaseHold,
+    ChangeHold, Denial, ExtendHold, HoldAnswer, HoldId, HoldView, HoldWithLatestTicket, Outcome, Refusal, ReleaseHold,
     RequestId, SeatChoice, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, TicketNumber, UserId,
 };
 
@@ -39,6 +39,22 @@ enum QueueTicket {
     Given(Option<TicketNumber>),
     /// Pages send no admission token. The engine checks whether the user's latest ticket was admitted.
     Latest,
+}
+
+impl QueueTicket {
+    /// The ticket that the caller's token gives for this showtime.
+    fn of(caller: Caller, id: ShowtimeId) -> Result<Self, ServiceError> {
+        let refuse = |reason| Err(ServiceError::NotAdmitted(reason));
+        match caller.grant {
+            Grant::Admission { showtime, number } if showtime == id => Ok(Self::Given(Some(number))),
+            Grant::Admission { .. } => refuse("this admission token is for another showtime"),
+            Grant::DeviceLink { .. } if !caller.covers_showtime(id) => refuse("this token is for another queue"),
+            Grant::Access { .. } | Grant::DeviceLink { .. } if caller.by_cookie => Ok(Self::Latest),
+            // Without a queue ticket, the engine allows a hold only if the sale has no queue.
+            Grant::Access { .. } | Grant::DeviceLink { .. } => Ok(Self::Given(None)),
+            Grant::Ticket { .. } => refuse("holding seats requires an admission token: claim it first"),
+        }
+    }
 }
 
 /// Pairs a new or changed hold with its showtime, and loads the hold's prices if needed.
@@ -61,45 +77,50 @@ impl CheckoutService {
         key: &IdempotencyKey,
     ) -> Result<WriteResult<HoldWithShowtime>, ServiceError> {
         key.required()?;
-        let ticket = match caller.grant {
-            Grant::Admission { showtime, number } if showtime == id => QueueTicket::Given(Some(number)),
-            Grant::Admission { .. } => {
-                return Err(ServiceError::NotAdmitted("this admission token is for another showtime"));
-            }
-            Grant::DeviceLink { .. } if !caller.covers_showtime(id) => {
-                return Err(ServiceError::NotAdmitted("this token is for another queue"));
-            }
-            Grant::Access { .. } | Grant::DeviceLink { .. } if caller.by_cookie => QueueTicket::Latest,
-            // Without a queue ticket, the engine allows a hold only if the sale has no queue.
-            Grant::Access { .. } | Grant::DeviceLink { .. } => QueueTicket::Given(None),
-            Grant::Ticket { .. } => {
-                return Err(ServiceError::NotAdmitted("holding seats requires an admission token: claim it first"));
-            }
-        };
+        let ticket = QueueTicket::of(caller, id)?;
         let user = caller.buyer()?;
         let showtime = self.ctx.cache.showtime(id).await?;
         let choice = self.resolve_seat_request(caller, &showtime, wanted, key).await?;
         let channel = channel.map(Channel::into_name);
-        let is_accessible = matches!(&choice, SeatChoice::Best(best) if best.accessible || best.companion);
+        let wants_accessible = matches!(&choice, SeatChoice::Best(best) if best.accessible || best.companion);
+
         let hold = HoldWithLatestTicket { showtime: id, user, channel, choice };
-        let again = caller.has_credentials().then(|| hold.clone());
-        let mut applied = self.send_hold(hold, ticket, key.request_id(&*self.ctx.ids, user)).await?;
-        if let Some(hold) = again.filter(|_| applied.result == Err(vestibule_engine::Denial::NotEligible.into())) {
-            self.queue.pass_gate(caller, id, Default::default()).boxed().await?;
-            applied = self.send_hold(hold, ticket, key.step("passed").request_id(&*self.ctx.ids, user)).await?;
-        }
-        if applied.result == Err(vestibule_engine::Refusal::NoSeatsFit)
-            && !is_accessible
+        let applied = self.send_hold_through_gate(caller, hold, ticket, key).await?;
+        if applied.result == Err(Refusal::NoSeatsFit)
+            && !wants_accessible
             && let Ok(status) = showtime.status().await
             && self.sales.is_only_accessible_left(&showtime, &status).await
         {
             return Err(ServiceError::OnlyAccessible { replayed: applied.replayed });
         }
+
         let written = applied.into_write_result(Some(&showtime.layout), extract_hold)?;
         if !written.replayed {
             self.ctx.cache.record_hold(written.value.hold, user, &showtime);
         }
         Ok(attach_showtime(written, showtime).await)
+    }
+
+    /// Sends the hold. If the sale is restricted, and the caller's account or shop qualifies them, it passes the gate
+    /// and sends the hold again.
+    async fn send_hold_through_gate(
+        &self,
+        caller: Caller,
+        hold: HoldWithLatestTicket,
+        ticket: QueueTicket,
+        key: &IdempotencyKey,
+    ) -> Result<Applied, ServiceError> {
+        let request = key.request_id(&*self.ctx.ids, hold.user);
+        if !caller.has_credentials() {
+            return self.send_hold(hold, ticket, request).await;
+        }
+        let applied = self.send_hold(hold.clone(), ticket, request).await?;
+        if applied.result != Err(Denial::NotEligible.into()) {
+            return Ok(applied);
+        }
+        self.queue.pass_gate(caller, hold.showtime, Default::default()).boxed().await?;
+        let second_request = key.step("passed").request_id(&*self.ctx.ids, hold.user);
+        self.send_hold(hold, ticket, second_request).await
     }
 
     async fn send_hold(

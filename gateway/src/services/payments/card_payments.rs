@@ -46,29 +46,41 @@ impl PaymentService {
     ) -> Result<WriteResult<CardPaymentResult>, ServiceError> {
         let payment = payment_id(id, key.required()?);
         let BoughtView { order, name, .. } = *self.ctx.get_own_order(caller, id).await?;
-        let is_known = order.payments.iter().any(|known| known.payment == payment);
-        let charged = match order.total.amount {
-            _ if order.state != OrderState::PendingPayment && !is_known => {
-                Err(Refusal::WrongOrderState { state: order.state }.into())
-            }
-            0 => Ok(PaymentOutcome::Succeeded),
-            _ => self.charge_card(&order, payment, card, is_known).await,
-        };
-        let outcome = match charged {
-            Err(refusal) if !refusal.is_server_error() && !is_known => {
-                earlier_outcome(&self.ctx.cluster, id, payment).await?.ok_or(refusal)?
-            }
-            charged => charged?,
-        };
+        let outcome = self.card_outcome(&order, payment, card).await?;
+
         let request = key.request_id(&*self.ctx.ids, caller.user);
         let WriteResult { value: order, replayed, index } =
             self.record_payment(id, payment, (outcome, order.total), request).await?;
+        let is_purchase = outcome == PaymentOutcome::Succeeded && order.state == OrderState::Completed;
         let order_with_showtime = self.ctx.with_showtime(order, name).await?;
-        if !replayed && outcome == PaymentOutcome::Succeeded && order_with_showtime.order.state == OrderState::Completed
-        {
+        if is_purchase && !replayed {
             order_with_showtime.showtime.record_write(SeatWrite::Purchased(id));
         }
         Ok(WriteResult { value: CardPaymentResult { payment, outcome, order_with_showtime }, replayed, index })
+    }
+
+    /// Charges the card if the order needs it. A retry gets the outcome of its first attempt.
+    async fn card_outcome(
+        self: &Arc<Self>,
+        order: &OrderView,
+        payment: PaymentId,
+        card: &str,
+    ) -> Result<PaymentOutcome, ServiceError> {
+        let is_known = order.payments.iter().any(|known| known.payment == payment);
+        let charged = if order.state != OrderState::PendingPayment && !is_known {
+            Err(Refusal::WrongOrderState { state: order.state }.into())
+        } else if order.total.amount == 0 {
+            Ok(PaymentOutcome::Succeeded)
+        } else {
+            self.charge_card(order, payment, card, is_known).await
+        };
+        match charged {
+            // The order does not list every payment, so the engine may know this one although it was refused now.
+            Err(refusal) if !refusal.is_server_error() && !is_known => {
+                earlier_outcome(&self.ctx.cluster, order.order, payment).await?.ok_or(refusal)
+            }
+            charged => charged,
+        }
     }
 
     /// Charges a card unless another payment for the order is in progress. On timeout, the provider call continues in

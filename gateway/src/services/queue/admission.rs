@@ -34,19 +34,22 @@ impl QueueService {
         self.ctx.cache.check_group(showtime.group(), no_such_showtime).await?;
         let _in_flight = self.joins.wait().await;
         let applied = if caller.has_credentials() {
-            self.submit_gate_credentials(caller, showtime, Default::default(), Some(key)).boxed().await?
+            // An account or a shop may qualify the buyer for a restricted sale.
+            self.qualify_and_join(caller, showtime, key).boxed().await?
         } else {
             let command = ShardCommand::JoinQueue(JoinQueue { showtime, user });
-            self.ctx.cluster.shard(showtime.group(), key.request_id(&*self.ctx.ids, user), command).await?
+            let request = key.request_id(&*self.ctx.ids, user);
+            self.ctx.cluster.shard(showtime.group(), request, command).await?
         };
         let written = applied.into_write_result(None, |outcome| match outcome {
-            Outcome::Queued { ticket, joined } => Ok((ticket, joined)),
+            Outcome::Queued { ticket, joined } => Ok(QueueJoinResult { ticket, joined }),
             other => Err(other),
         })?;
-        self.presence.record_ticket(&written.value.0);
-        let id = TicketId { showtime, number: written.value.0.number };
-        self.ctx.cache.record_ticket_change(id, written.index);
-        Ok(written.map(|(ticket, joined)| QueueJoinResult { ticket, joined }))
+
+        let ticket = &written.value.ticket;
+        self.presence.record_ticket(ticket);
+        self.ctx.cache.record_ticket_change(TicketId { showtime, number: ticket.number }, written.index);
+        Ok(written)
     }
 
     /// A showtime's start time, or 0 if the showtime cannot be loaded.

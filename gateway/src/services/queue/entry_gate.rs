@@ -174,9 +174,19 @@ impl QueueService {
         Ok(())
     }
 
+    /// Passes the gate with the caller's account and joins the queue, in one command. Guests send `JoinQueue` instead.
+    pub(super) async fn qualify_and_join(
+        &self,
+        caller: Caller,
+        showtime: ShowtimeId,
+        key: &IdempotencyKey,
+    ) -> Result<Applied, ServiceError> {
+        self.submit_gate_credentials(caller, showtime, GateProofs::default(), Some(key)).await
+    }
+
     /// Submits the caller's credentials to the gate. If `joins` has an idempotency key, the caller also joins the
     /// queue.
-    pub(crate) async fn submit_gate_credentials(
+    async fn submit_gate_credentials(
         &self,
         caller: Caller,
         showtime: ShowtimeId,
