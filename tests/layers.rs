@@ -134,6 +134,110 @@ fn no_test_is_skipped_silently() {
     assert_none(wrong);
 }
 
+#[test]
+fn one_statement_does_one_thing() {
+    let mut found = Vec::new();
+    for file in rust_files(repository()) {
+        let name = file.strip_prefix(repository()).expect("the file is inside the repository").display().to_string();
+        if name.contains("/generated/") || name.starts_with("tests/compat/src/release_") {
+            continue;
+        }
+        let statements = packed_statements(&tokens(&read(&file)));
+        found.extend(
+            statements.into_iter().map(|start| format!("{name}: write one statement for each value: {start} …")),
+        );
+    }
+    assert_none(found);
+}
+
+#[test]
+fn packed_statements_are_recognised() {
+    let count = |body: &str| packed_statements(&tokens(&format!("fn f() {{ {body} }}"))).len();
+    for packed in [
+        "let (a, mut b) = (x(1, 2), y);",
+        r#"let (a, b): (A, B) = ("x", "y");"#,
+        "let [a, b] = [x, y];",
+        "(it.a, it.b) = (x, y);",
+        "g(); [it.a, it.b] = f()",
+        "match it { A => (a, b) = (b, a), }",
+        "all.for_each(|it| (it.a, it.b) = (x, y));",
+    ] {
+        assert_eq!(count(packed), 1, "{packed}");
+    }
+    for plain in [
+        "let (a, b) = f(x, y);",
+        "let (a, b) = (x + y).split(1, 2);",
+        "let [a, b] = [x, y].map(f);",
+        "let (Some(a), Some(b)) = (x, y) else { return };",
+        "if let (A, B) = (x, y) { (a, b) == (x, y) }",
+        "match it { (a, b) => {} }",
+        "select! { (a, b) = next() => g(a, b), }",
+    ] {
+        assert_eq!(count(plain), 0, "{plain}");
+    }
+}
+
+/// Finds `let (a, b) = (x, y);` and `(a, b) = …`, also with arrays, and returns the first tokens of each.
+fn packed_statements(code: &[String]) -> Vec<String> {
+    let is_at = |at: usize, token: &str| code.get(at).is_some_and(|found| found == token);
+    let is_arrow = |at: usize| is_at(at, "=") && is_at(at + 1, ">");
+    let mut found = Vec::new();
+    for start in 2..code.len() {
+        let is_let = is_at(start - 1, "let");
+        let is_statement = [";", "{", "}", "|"].contains(&code[start - 1].as_str()) || is_arrow(start - 2);
+        if !is_let && !is_statement {
+            continue;
+        }
+        let Some(mut equals) = end_of_list(code, start) else { continue };
+        if is_let && is_at(equals, ":") {
+            equals = end_of_list(code, equals + 1).unwrap_or(equals);
+        }
+        if !is_at(equals, "=") || is_at(equals + 1, "=") || is_arrow(equals) {
+            continue;
+        }
+        let is_packed = if is_let {
+            end_of_list(code, equals + 1).is_some_and(|end| is_at(end, ";"))
+        } else {
+            // A branch of `select!` looks like an assignment, but its value ends with an arrow.
+            !is_arrow(end_of_value(code, equals + 1))
+        };
+        if is_packed {
+            found.push(code[start..equals].join(" "));
+        }
+    }
+    found
+}
+
+/// The position after the tuple or array that begins at `start`. `None` unless one with a comma begins there.
+fn end_of_list(code: &[String], start: usize) -> Option<usize> {
+    if !["(", "["].contains(&code.get(start)?.as_str()) {
+        return None;
+    }
+    let mut at = end_of_value(code, start + 1);
+    if code.get(at)? != "," {
+        return None;
+    }
+    while code.get(at)? == "," {
+        at = end_of_value(code, at + 1);
+    }
+    Some(at + 1)
+}
+
+/// The position of the first `,`, `;`, `=>` or closing bracket that is outside the brackets opened from `start` on.
+fn end_of_value(code: &[String], start: usize) -> usize {
+    let mut depth = 0;
+    for at in start..code.len() {
+        match code[at].as_str() {
+            "(" | "[" | "{" => depth += 1,
+            ")" | "]" | "}" if depth > 0 => depth -= 1,
+            ")" | "]" | "}" | "," | ";" if depth == 0 => return at,
+            "=" if depth == 0 && code.get(at + 1).is_some_and(|next| next == ">") => return at,
+            _ => {}
+        }
+    }
+    code.len()
+}
+
 fn rust_files(path: &Path) -> Vec<PathBuf> {
     match fs::read_dir(path) {
         Ok(_) if path.ends_with("target") || path.ends_with(".git") => Vec::new(),
