@@ -1,7 +1,8 @@
 //! Every change finishes, although its client hangs up or its gateway dies.
 
-use crate::sales::concurrent_edits::{hold, with};
+use crate::sales::concurrent_edits::with;
 use crate::support::browser::{ORIGIN, signed_in};
+use crate::support::checkout::hold;
 use crate::support::performance::{Performance, seat};
 use crate::support::shop::{lines, text};
 use crate::support::{InjectedFault, World, eur};

@@ -349,7 +349,7 @@ async fn reason_that_is_entered_after_an_erasure_is_not_stored() {
 async fn marketing_consent_is_exported_and_erased_with_its_order() {
     let it = crate::sales::runs::open().await;
     let (guest, held) =
-        crate::sales::concurrent_edits::hold(&it.world, &it.sales[0], crate::support::performance::seat(1)).await;
+        crate::support::checkout::hold(&it.world, &it.sales[0], crate::support::performance::seat(1)).await;
     let order =
         json!({"holdId": held.json()["holdId"], "email": "ann@example.org", "marketingConsent": "Send me news"});
     let id = crate::support::shop::text(&it.world.ok(&guest, "POST /orders", order).await["orderId"]);

@@ -3,6 +3,7 @@
 use crate::support;
 use crate::support::World;
 use crate::support::browser::{Browser, ORIGIN};
+use crate::support::checkout::buy_as;
 use expect_test::expect;
 use http::StatusCode;
 use serde_json::{Value, json};
@@ -26,15 +27,7 @@ async fn signed_in<'a>(world: &'a World, organisation: &str) -> Browser<'a> {
 
 /// Buys seats or places. Returns the order's id.
 async fn buy(world: &World, showtime: &str, wish: Value, email: &str) -> String {
-    let guest = world.guest().await;
-    let hold = world.post(&format!("/showtimes/{showtime}/holds")).token(&guest).key("hold");
-    let hold = hold.json(wish).send().await.expect(StatusCode::CREATED);
-    let order = world.post("/orders").token(&guest).key("order");
-    let order = order.json(json!({"holdId": hold["holdId"], "email": email})).send().await.expect(StatusCode::CREATED);
-    let id = order["orderId"].as_str().unwrap().to_owned();
-    let pay = world.post(&format!("/orders/{id}/payments")).token(&guest).key("pay");
-    pay.json(json!({"method": {"type": "card", "token": "tok_ok"}})).send().await.expect(StatusCode::OK);
-    id
+    buy_as(world, showtime, wish, json!({"email": email})).await
 }
 
 /// Searches orders. Returns their email addresses and the cursor of the next page.

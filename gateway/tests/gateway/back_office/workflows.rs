@@ -1,6 +1,7 @@
 //! Back office workflows: sponsor seats, the guest list, refund reasons and events with several dates.
 
 use crate::support::browser::{Browser, ORIGIN, signed_in};
+use crate::support::checkout::buy_as;
 use crate::support::{World, eur, venue};
 use http::StatusCode;
 use serde_json::{Value, json};
@@ -11,15 +12,7 @@ fn on_sale() -> Value {
 
 /// Buys seats or places. Returns the order's id.
 async fn buy(world: &World, showtime: &str, wish: Value, name: &str) -> String {
-    let guest = world.guest().await;
-    let hold = world.post(&format!("/showtimes/{showtime}/holds")).token(&guest).key("hold");
-    let hold = hold.json(wish).send().await.expect(StatusCode::CREATED);
-    let order = json!({"holdId": hold["holdId"], "email": "guest@example.org", "name": name});
-    let order = world.post("/orders").token(&guest).key("order").json(order).send().await.expect(StatusCode::CREATED);
-    let id = order["orderId"].as_str().unwrap().to_owned();
-    let pay = world.post(&format!("/orders/{id}/payments")).token(&guest).key("pay");
-    pay.json(json!({"method": {"type": "card", "token": "tok_ok"}})).send().await.expect(StatusCode::OK);
-    id
+    buy_as(world, showtime, wish, json!({"email": "guest@example.org", "name": name})).await
 }
 
 #[track_caller]

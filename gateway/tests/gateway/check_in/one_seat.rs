@@ -1,7 +1,8 @@
 //! One seat admits one person: across replaced sales, refunds, postponements and restores.
 
-use crate::sales::concurrent_edits::{hold, with};
+use crate::sales::concurrent_edits::with;
 use crate::support::browser::{ORIGIN, signed_in};
+use crate::support::checkout::hold;
 use crate::support::performance::{Performance, seat};
 use crate::support::{World, eur, venue};
 use http::StatusCode;

@@ -1,8 +1,8 @@
 //! Corrections of a published seating plan.
 
-use crate::sales::concurrent_edits::hold;
 use crate::sales::runs::{add_date, open};
 use crate::support::browser::signed_in;
+use crate::support::checkout::hold;
 use crate::support::eur;
 use crate::support::performance::{Performance, seat};
 use crate::support::shop::text;

@@ -255,12 +255,9 @@ async fn revoked_code_opens_no_seats() {
     let old = issue().await;
     it.ok("DELETE ~/channels/press/codes", serde_json::Value::Null).await;
     for (code, works) in [(old, false), (issue().await, true)] {
-        let (_, held) = crate::sales::concurrent_edits::hold(
-            &it.world,
-            &it.sales[0],
-            json!({"seats": ["Stalls-A-1"], "code": code}),
-        )
-        .await;
+        let (_, held) =
+            crate::support::checkout::hold(&it.world, &it.sales[0], json!({"seats": ["Stalls-A-1"], "code": code}))
+                .await;
         assert_eq!(held.status.is_success(), works, "{}", held.json());
     }
 }

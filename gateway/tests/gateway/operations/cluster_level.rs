@@ -1,7 +1,7 @@
 //! Requests that depend on the cluster's level, when that level is too low or cannot be read.
 
-use crate::sales::concurrent_edits::hold;
 use crate::support::browser::Browser;
+use crate::support::checkout::hold;
 use crate::support::performance::{Performance, seat};
 use crate::support::shop::text;
 use crate::support::{TestResponse, World};

@@ -1,7 +1,7 @@
 //! Cancelling, rescheduling and repricing a showtime that is on sale.
 
 use crate::support::browser::{Browser, ORIGIN, signed_in};
-use crate::support::{World, eur};
+use crate::support::{World, checkout, eur};
 use futures::future::BoxFuture;
 use http::StatusCode;
 use serde_json::{Value, json};
@@ -21,21 +21,13 @@ pub(crate) async fn open_sale(world: &World) -> String {
 
 /// Holds these seats as a new guest. Returns the token and the hold.
 async fn hold(world: &World, showtime: &str, seats: &[&str]) -> (String, Value) {
-    let token = world.guest().await;
-    let call =
-        world.post(&format!("/showtimes/{showtime}/holds")).token(&token).key("hold").json(json!({"seats": seats}));
-    let hold = call.send().await.expect(StatusCode::CREATED);
-    (token, hold)
+    let (token, held) = checkout::hold(world, showtime, json!({"seats": seats})).await;
+    (token, held.expect(StatusCode::CREATED))
 }
 
 /// Orders a hold and pays. Returns the order's id.
 async fn pay(world: &World, token: &str, hold: &Value) -> String {
-    let body = json!({"holdId": hold["holdId"], "email": "ann@example.org", "name": "Ann Byrne"});
-    let order = world.post("/orders").token(token).key("order").json(body).send().await.expect(StatusCode::CREATED);
-    let order = order["orderId"].as_str().unwrap().to_owned();
-    let call = world.post(&format!("/orders/{order}/payments")).token(token).key("pay");
-    assert!(call.json(json!({"method": {"type": "card", "token": "tok_ok"}})).send().await.status.is_success());
-    order
+    checkout::order_and_pay(world, token, hold, json!({"email": "ann@example.org", "name": "Ann Byrne"})).await
 }
 
 /// A browser that has bought these seats, on the page of its tickets.

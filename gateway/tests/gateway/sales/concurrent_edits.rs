@@ -3,6 +3,7 @@
 
 use crate::support;
 use crate::support::browser::{ORIGIN, signed_in};
+use crate::support::checkout::{buy_as, hold};
 use crate::support::{InjectedFault, World, eur, venue};
 use http::StatusCode;
 use serde_json::{Value, json};
@@ -38,23 +39,8 @@ pub(crate) async fn created(world: &World, token: &str, body: &Value) -> String 
     create(world, token, body).await.expect(StatusCode::CREATED)["showtimeId"].as_str().unwrap().to_owned()
 }
 
-/// A guest who holds seats or places.
-pub(crate) async fn hold(world: &World, showtime: &str, wanted: Value) -> (String, support::TestResponse) {
-    let guest = world.guest().await;
-    let holds = format!("/showtimes/{showtime}/holds");
-    let answer = world.post(&holds).token(&guest).key("hold").json(wanted).send().await;
-    (guest, answer)
-}
-
 async fn buy(world: &World, showtime: &str, wanted: Value) -> String {
-    let (guest, hold) = hold(world, showtime, wanted).await;
-    let hold = hold.expect(StatusCode::CREATED);
-    let order = json!({"holdId": hold["holdId"], "email": "ann@example.org"});
-    let order = world.post("/orders").token(&guest).key("order").json(order).send().await.expect(StatusCode::CREATED);
-    let order = order["orderId"].as_str().unwrap().to_owned();
-    let pay = world.post(&format!("/orders/{order}/payments")).token(&guest).key("pay");
-    pay.json(json!({"method": {"type": "card", "token": "tok_ok"}})).send().await.expect(StatusCode::OK);
-    order
+    buy_as(world, showtime, wanted, json!({"email": "ann@example.org"})).await
 }
 
 #[tokio::test(start_paused = true)]

@@ -1,8 +1,9 @@
 //! A high-demand sale gets a dedicated Raft group, either when it is planned or by moving before any buyer arrives.
 
-use super::concurrent_edits::{created, hold, planned, with};
+use super::concurrent_edits::{created, planned, with};
 use crate::support::browser::ORIGIN;
 use crate::support::browser::{Browser, signed_in};
+use crate::support::checkout::hold;
 use crate::support::shop::text;
 use crate::support::{InjectedFault, TestResponse, World, eur};
 use http::StatusCode;

@@ -1,8 +1,8 @@
 //! Sale phases, tiers and entry days.
 
-use super::concurrent_edits::hold;
 use super::runs::{HOUR, open};
 use crate::support::browser::{Browser, signed_in};
+use crate::support::checkout::{hold, order_and_pay};
 use crate::support::eur;
 use crate::support::performance::{Performance, seat};
 use crate::support::shop::{lines, text};
@@ -134,11 +134,8 @@ async fn day_ticket_is_not_sold_after_its_day() {
 /// Buys through the API, and returns the buyer's token and the order's id.
 async fn buy(it: &Performance, places: Value, tickets: Value, total: i64) -> (String, String) {
     let (guest, held) = hold(&it.world, &it.sales[0], places).await;
-    let order = json!({"holdId": held.json()["holdId"], "email": "ann@example.org", "tickets": tickets, "expectedTotal": eur(total)});
-    let order = text(&it.world.ok(&guest, "POST /orders", order).await["orderId"]);
-    it.world
-        .ok(&guest, &format!("POST /orders/{order}/payments"), json!({"method": {"type": "card", "token": "tok_ok"}}))
-        .await;
+    let buyer = json!({"email": "ann@example.org", "tickets": tickets, "expectedTotal": eur(total)});
+    let order = order_and_pay(&it.world, &guest, &held.json(), buyer).await;
     (guest, order)
 }
 

@@ -4,6 +4,7 @@
 
 pub mod browser;
 mod cache_policy;
+pub mod checkout;
 mod cluster;
 pub mod guarded_site;
 pub mod identity;
