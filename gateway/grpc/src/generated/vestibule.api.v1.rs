@@ -50,6 +50,89 @@ pub struct Showtime {
     #[prost(bool, tag = "8")]
     pub canceled: bool,
 }
+/// A showtime's ticket types.
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct TicketTypeList {
+    #[prost(message, repeated, tag = "1")]
+    pub items: ::prost::alloc::vec::Vec<TicketType>,
+}
+/// An alternative to the full price, such as a concession.
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct TicketType {
+    /// The type's number within its showtime, from 1. The full price is 0.
+    #[prost(uint32, tag = "1")]
+    pub ticket_type: u32,
+    #[prost(string, tag = "2")]
+    pub name: ::prost::alloc::string::String,
+    /// What the holder must show at the door. It may be empty.
+    #[prost(string, tag = "3")]
+    pub condition: ::prost::alloc::string::String,
+    /// Prices by category name. The type is not offered in other categories.
+    #[prost(btree_map = "string, message", tag = "4")]
+    pub prices: ::prost::alloc::collections::BTreeMap<
+        ::prost::alloc::string::String,
+        Money,
+    >,
+    /// How many tickets of this type an online order may have.
+    #[prost(uint32, optional, tag = "5")]
+    pub max_per_order: ::core::option::Option<u32>,
+    #[prost(enumeration = "TicketAudience", tag = "6")]
+    pub audience: i32,
+    /// Whether the type is no longer sold.
+    #[prost(bool, tag = "7")]
+    pub retired: bool,
+    /// How many tickets of this type paid and pending orders may have together.
+    #[prost(uint32, optional, tag = "8")]
+    pub quota: ::core::option::Option<u32>,
+    /// When its sale ends.
+    #[prost(message, optional, tag = "9")]
+    pub ends_at: ::core::option::Option<::prost_types::Timestamp>,
+    /// How many can still be ordered, if there is a quota or the sale has ended.
+    #[prost(uint32, optional, tag = "10")]
+    pub remaining: ::core::option::Option<u32>,
+}
+/// The phases of a sale.
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct Phases {
+    /// The name of the current phase. It may be empty.
+    #[prost(string, tag = "1")]
+    pub current_name: ::prost::alloc::string::String,
+    #[prost(message, repeated, tag = "2")]
+    pub upcoming: ::prost::alloc::vec::Vec<Phase>,
+}
+/// A scheduled change of a sale. Settings that are unset stay as they are.
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct Phase {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "2")]
+    pub starts_at: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(message, optional, tag = "3")]
+    pub entry: ::core::option::Option<Entry>,
+    /// The prices that change, by category name.
+    #[prost(btree_map = "string, message", tag = "4")]
+    pub prices: ::prost::alloc::collections::BTreeMap<
+        ::prost::alloc::string::String,
+        Money,
+    >,
+    #[prost(uint32, optional, tag = "5")]
+    pub max_seats_per_buyer: ::core::option::Option<u32>,
+    /// How many buyers are called per minute.
+    #[prost(uint32, optional, tag = "6")]
+    pub rate_per_minute: ::core::option::Option<u32>,
+}
+/// What a buyer needs to join a sale.
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct Entry {
+    #[prost(enumeration = "Admits", tag = "1")]
+    pub admits: i32,
+    /// For PROVIDER, the identity provider's name.
+    #[prost(string, optional, tag = "2")]
+    pub provider: ::core::option::Option<::prost::alloc::string::String>,
+    /// Whether RequestEntry requires a solved challenge.
+    #[prost(bool, tag = "3")]
+    pub proof_of_work: bool,
+}
 /// The public status of a queue.
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct Queue {
@@ -311,6 +394,53 @@ pub struct AreaPlaces {
     #[prost(message, optional, tag = "4")]
     pub price: ::core::option::Option<Money>,
 }
+/// Asks for the price of a hold.
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct QuoteHoldRequest {
+    #[prost(string, tag = "1")]
+    pub hold_id: ::prost::alloc::string::String,
+    /// The ticket types. Places that are not named have the full price.
+    #[prost(message, repeated, tag = "2")]
+    pub tickets: ::prost::alloc::vec::Vec<TicketChoice>,
+    #[prost(string, optional, tag = "3")]
+    pub promo_code: ::core::option::Option<::prost::alloc::string::String>,
+}
+/// What an order of a hold would cost.
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct Quote {
+    /// One line for each seat and standing place.
+    #[prost(message, repeated, tag = "1")]
+    pub tickets: ::prost::alloc::vec::Vec<QuotedTicket>,
+    /// The amount to pay.
+    #[prost(message, optional, tag = "2")]
+    pub total: ::core::option::Option<Money>,
+    /// The amount that has been taken off.
+    #[prost(message, optional, tag = "3")]
+    pub discount: ::core::option::Option<Money>,
+    /// The promo code, if an order would use it.
+    #[prost(string, optional, tag = "4")]
+    pub promo_code: ::core::option::Option<::prost::alloc::string::String>,
+}
+/// The price of a seat or standing place.
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct QuotedTicket {
+    /// Either the seat's label or the area's name is set.
+    #[prost(string, optional, tag = "1")]
+    pub seat: ::core::option::Option<::prost::alloc::string::String>,
+    #[prost(string, optional, tag = "2")]
+    pub area: ::core::option::Option<::prost::alloc::string::String>,
+    #[prost(string, tag = "3")]
+    pub category: ::prost::alloc::string::String,
+    /// The type's number. 0 is the full price.
+    #[prost(uint32, tag = "4")]
+    pub ticket_type: u32,
+    /// The price after the discount.
+    #[prost(message, optional, tag = "5")]
+    pub price: ::core::option::Option<Money>,
+    /// This ticket's share of the discount.
+    #[prost(message, optional, tag = "6")]
+    pub discount: ::core::option::Option<Money>,
+}
 /// Asks for an order. Emails use the language of the metadata `accept-language`.
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct PlaceOrderRequest {
@@ -330,9 +460,12 @@ pub struct PlaceOrderRequest {
     pub tickets: ::prost::alloc::vec::Vec<TicketChoice>,
     #[prost(string, optional, tag = "6")]
     pub promo_code: ::core::option::Option<::prost::alloc::string::String>,
-    /// The total that the buyer saw. Required with `tickets` or `promo_code`.
+    /// The total that the buyer saw. Required with `tickets` or `promo_code`. QuoteHold returns it.
     #[prost(message, optional, tag = "7")]
     pub expected_total: ::core::option::Option<Money>,
+    /// The text of the marketing consent, if the buyer gave it. It is stored with the time, and erased with the order.
+    #[prost(string, optional, tag = "8")]
+    pub marketing_consent: ::core::option::Option<::prost::alloc::string::String>,
 }
 /// The ticket type of a seat, or of standing places. Set either `seat`, or `area` with `quantity`.
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
@@ -532,6 +665,94 @@ pub struct ScannedPass {
     pub seat: ::prost::alloc::string::String,
     #[prost(string, tag = "3")]
     pub category: ::prost::alloc::string::String,
+    /// The name of the ticket type, such as `Student`. Unset for the full price.
+    #[prost(string, optional, tag = "4")]
+    pub ticket_type_name: ::core::option::Option<::prost::alloc::string::String>,
+    /// What the holder must show, such as `Student ID`. Check it before you admit them.
+    #[prost(string, optional, tag = "5")]
+    pub condition: ::core::option::Option<::prost::alloc::string::String>,
+}
+/// Who may choose a ticket type online.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
+#[repr(i32)]
+pub enum TicketAudience {
+    Unspecified = 0,
+    Anybody = 1,
+    /// Buyers whose promo code unlocks it.
+    PromoCode = 2,
+    /// Nobody: only the box office sells it.
+    Counter = 3,
+    /// One companion for each wheelchair space in the order.
+    Companion = 4,
+}
+impl TicketAudience {
+    /// String value of the enum field names used in the ProtoBuf definition.
+    ///
+    /// The values are not transformed in any way and thus are considered stable
+    /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+    pub fn as_str_name(&self) -> &'static str {
+        match self {
+            Self::Unspecified => "TICKET_AUDIENCE_UNSPECIFIED",
+            Self::Anybody => "TICKET_AUDIENCE_ANYBODY",
+            Self::PromoCode => "TICKET_AUDIENCE_PROMO_CODE",
+            Self::Counter => "TICKET_AUDIENCE_COUNTER",
+            Self::Companion => "TICKET_AUDIENCE_COMPANION",
+        }
+    }
+    /// Creates an enum from field names used in the ProtoBuf definition.
+    pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+        match value {
+            "TICKET_AUDIENCE_UNSPECIFIED" => Some(Self::Unspecified),
+            "TICKET_AUDIENCE_ANYBODY" => Some(Self::Anybody),
+            "TICKET_AUDIENCE_PROMO_CODE" => Some(Self::PromoCode),
+            "TICKET_AUDIENCE_COUNTER" => Some(Self::Counter),
+            "TICKET_AUDIENCE_COMPANION" => Some(Self::Companion),
+            _ => None,
+        }
+    }
+}
+/// Who may join a sale.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
+#[repr(i32)]
+pub enum Admits {
+    Unspecified = 0,
+    Anybody = 1,
+    /// Buyers with a confirmed email address.
+    Confirmed = 2,
+    /// Buyers with an invitation code.
+    Invited = 3,
+    /// Buyers who signed in with an identity provider.
+    Provider = 4,
+    /// Buyers for whom the organiser's shop vouches.
+    Shop = 5,
+}
+impl Admits {
+    /// String value of the enum field names used in the ProtoBuf definition.
+    ///
+    /// The values are not transformed in any way and thus are considered stable
+    /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+    pub fn as_str_name(&self) -> &'static str {
+        match self {
+            Self::Unspecified => "ADMITS_UNSPECIFIED",
+            Self::Anybody => "ADMITS_ANYBODY",
+            Self::Confirmed => "ADMITS_CONFIRMED",
+            Self::Invited => "ADMITS_INVITED",
+            Self::Provider => "ADMITS_PROVIDER",
+            Self::Shop => "ADMITS_SHOP",
+        }
+    }
+    /// Creates an enum from field names used in the ProtoBuf definition.
+    pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+        match value {
+            "ADMITS_UNSPECIFIED" => Some(Self::Unspecified),
+            "ADMITS_ANYBODY" => Some(Self::Anybody),
+            "ADMITS_CONFIRMED" => Some(Self::Confirmed),
+            "ADMITS_INVITED" => Some(Self::Invited),
+            "ADMITS_PROVIDER" => Some(Self::Provider),
+            "ADMITS_SHOP" => Some(Self::Shop),
+            _ => None,
+        }
+    }
 }
 /// The state of a queue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
@@ -833,6 +1054,16 @@ pub mod ticketing_server {
             &self,
             request: tonic::Request<super::ShowtimeRequest>,
         ) -> std::result::Result<tonic::Response<super::Showtime>, tonic::Status>;
+        /// Returns the ticket types that a buyer can choose without a promo code. Staff get all of them.
+        async fn list_ticket_types(
+            &self,
+            request: tonic::Request<super::ShowtimeRequest>,
+        ) -> std::result::Result<tonic::Response<super::TicketTypeList>, tonic::Status>;
+        /// Returns the current and upcoming phases of a sale, such as a presale and the general sale.
+        async fn get_phases(
+            &self,
+            request: tonic::Request<super::ShowtimeRequest>,
+        ) -> std::result::Result<tonic::Response<super::Phases>, tonic::Status>;
         /// Returns the public status of a queue.
         async fn get_queue(
             &self,
@@ -912,6 +1143,11 @@ pub mod ticketing_server {
             &self,
             request: tonic::Request<super::HoldRequest>,
         ) -> std::result::Result<tonic::Response<()>, tonic::Status>;
+        /// Prices a hold with ticket types and a promo code, and changes nothing. Its total is PlaceOrder's `expected_total`.
+        async fn quote_hold(
+            &self,
+            request: tonic::Request<super::QuoteHoldRequest>,
+        ) -> std::result::Result<tonic::Response<super::Quote>, tonic::Status>;
         /// Turns a hold into an order.
         async fn place_order(
             &self,
@@ -1096,6 +1332,96 @@ pub mod ticketing_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = GetShowtimeSvc(inner);
+                        let codec = tonic_prost::ProstCodec::default();
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(method, req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/vestibule.api.v1.Ticketing/ListTicketTypes" => {
+                    #[allow(non_camel_case_types)]
+                    struct ListTicketTypesSvc<T: Ticketing>(pub Arc<T>);
+                    impl<
+                        T: Ticketing,
+                    > tonic::server::UnaryService<super::ShowtimeRequest>
+                    for ListTicketTypesSvc<T> {
+                        type Response = super::TicketTypeList;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::ShowtimeRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as Ticketing>::list_ticket_types(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = ListTicketTypesSvc(inner);
+                        let codec = tonic_prost::ProstCodec::default();
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(method, req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/vestibule.api.v1.Ticketing/GetPhases" => {
+                    #[allow(non_camel_case_types)]
+                    struct GetPhasesSvc<T: Ticketing>(pub Arc<T>);
+                    impl<
+                        T: Ticketing,
+                    > tonic::server::UnaryService<super::ShowtimeRequest>
+                    for GetPhasesSvc<T> {
+                        type Response = super::Phases;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::ShowtimeRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as Ticketing>::get_phases(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = GetPhasesSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
@@ -1675,6 +2001,51 @@ pub mod ticketing_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ReleaseHoldSvc(inner);
+                        let codec = tonic_prost::ProstCodec::default();
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(method, req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/vestibule.api.v1.Ticketing/QuoteHold" => {
+                    #[allow(non_camel_case_types)]
+                    struct QuoteHoldSvc<T: Ticketing>(pub Arc<T>);
+                    impl<
+                        T: Ticketing,
+                    > tonic::server::UnaryService<super::QuoteHoldRequest>
+                    for QuoteHoldSvc<T> {
+                        type Response = super::Quote;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::QuoteHoldRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as Ticketing>::quote_hold(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = QuoteHoldSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
