@@ -188,9 +188,7 @@ fn commands() {
         ("hold", &|n| {
             let choice = SeatChoice::Named(vec![SeatId(n as u32)]);
             let user = UserId(u128::from(n) + 1);
-            let ticket = None;
-            let channel = None;
-            ShardCommand::HoldSeats(HoldSeats { showtime: SHOWTIME, user, ticket, channel, choice })
+            ShardCommand::HoldSeats(HoldSeats { showtime: SHOWTIME, user, ticket: None, channel: None, choice })
         }),
         ("hold, order, pay", &|n| {
             let user = UserId(u128::from(n / 3) + 1);
@@ -257,12 +255,11 @@ fn venue_memory() {
     let found = DirectoryCommand::CreateOrganisation(CreateOrganisation { by, name: "Odeon".into() });
     let venue = || {
         let organisation = OrganisationId(1);
-        let name = "Arena".into();
         let map = map();
         DirectoryCommand::CreateVenue(CreateVenue {
             by,
             organisation,
-            name,
+            name: "Arena".into(),
             city: String::new(),
             country: String::new(),
             map,

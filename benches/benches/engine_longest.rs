@@ -128,13 +128,12 @@ fn sold_out(quantity: u32, is_by_category: bool) -> Group {
     for user in 1..=u128::from(SEATS) {
         let category = is_by_category.then(|| format!("C{}", user % u128::from(CATEGORIES)));
         let user = UserId(user);
-        let together = false;
         group.time_command(ShardCommand::JoinWaitlist(JoinWaitlist {
             showtime: SHOWTIME,
             user,
             quantity,
             category,
-            together,
+            together: false,
         }));
     }
     group
@@ -191,9 +190,8 @@ fn joins() {
 
 fn wheelchair() {
     let wish = |quantity| {
-        let accessible = true;
-        let together = false;
-        let best = BestSeats { quantity, category: None, section: None, accessible, companion: false, together };
+        let best =
+            BestSeats { quantity, category: None, section: None, accessible: true, companion: false, together: false };
         let user = UserId(5);
         let choice = SeatChoice::Best(best);
         ShardCommand::HoldSeats(HoldSeats { showtime: SHOWTIME, user, ticket: None, channel: None, choice })

@@ -102,8 +102,7 @@ fn commands(criterion: &mut Criterion) {
             let order = OrderId::new(GROUP, number);
             let place = PlaceOrder { hold: HoldId::new(GROUP, number), user, email: "someone@example.org".into() };
             let amount = Money { amount: 5_000, currency: Currency(*b"EUR") };
-            let outcome = PaymentOutcome::Succeeded;
-            let pay = RecordPayment { order, payment: PaymentId(number), outcome, amount };
+            let pay = RecordPayment { order, payment: PaymentId(number), outcome: PaymentOutcome::Succeeded, amount };
             [hold(number, n as u32), ShardCommand::PlaceOrder(place), ShardCommand::RecordPayment(pay)]
         })
         .zip(1..)

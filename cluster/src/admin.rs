@@ -283,8 +283,7 @@ impl Admin {
         let incarnation = u128::from_str_radix(&status.incarnation, 16)
             .map_err(|_| AdminError::Failed(format!("{address} did not report a valid data incarnation")))?;
         let number = NodeNumber(node);
-        let address = address.to_owned();
-        let request = RegisterNode { node: number, expected_version: None, address, incarnation };
+        let request = RegisterNode { node: number, expected_version: None, address: address.to_owned(), incarnation };
         self.propose_to_directory(DirectoryCommand::RegisterNode(request)).await?;
         self.node(node).await
     }

@@ -99,13 +99,12 @@ pub struct NodeOptions {
 impl Default for NodeOptions {
     fn default() -> Self {
         let calm = Duration::from_secs(5 * 60);
-        let pack_after = crate::state::COMPRESS_AFTER;
         Self {
             meter: Arc::new(Unmeasured),
             version: Version::default(),
             zone: None,
             calm,
-            pack_after,
+            pack_after: crate::state::COMPRESS_AFTER,
             name: None,
             init_plan: None,
             replace_dead_after: Some(Duration::from_secs(5 * 60)),

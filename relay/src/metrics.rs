@@ -61,8 +61,8 @@ impl Metrics {
         for view in sinks {
             let [delay, parked, given_up] = sums.entry(&view.sink).or_default();
             *delay = (*delay).max(view.waits_since.map_or(0, |since| now.0.saturating_sub(since.0) / 1_000));
-            *parked = *parked + view.parked;
-            *given_up = *given_up + view.given_up;
+            *parked += view.parked;
+            *given_up += view.given_up;
         }
         let gauges = [
             (

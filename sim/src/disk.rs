@@ -556,8 +556,7 @@ impl Disk for SimDisk {
             self.power.check().await;
             let inner = self.lock();
             let file = inner.file_id(name)?;
-            let life = inner.life;
-            Ok(Arc::new(SimFile { disk: self.clone(), file, life }) as Arc<dyn DiskFile>)
+            Ok(Arc::new(SimFile { disk: self.clone(), file, life: inner.life }) as Arc<dyn DiskFile>)
         })
     }
 

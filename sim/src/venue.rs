@@ -10,10 +10,10 @@ const AREAS: [(&str, u32, &str); 2] = [("Terrace", 12, "Lower"), ("Gallery", 6, 
 /// A layout with this many seats, and with areas.
 pub(crate) fn layout(seats: usize) -> SeatMap {
     let plan = plan::arena(seats).expect("the options name sizes that there are plans for");
-    let areas = AREAS.map(|(name, capacity, category)| {
-        let name = name.to_owned();
-        let category = category.to_owned();
-        ExtraArea { name, capacity, category }
+    let areas = AREAS.map(|(name, capacity, category)| ExtraArea {
+        name: name.to_owned(),
+        capacity,
+        category: category.to_owned(),
     });
     plan::import_with_areas(plan.as_bytes(), &areas).expect("the generated plan is valid")
 }

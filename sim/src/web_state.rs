@@ -80,7 +80,7 @@ impl Web {
     pub fn enter(&self, gateway: usize) -> Presence {
         let mut inner = self.lock();
         let (lives, is_up) = inner.gateways.entry(gateway).or_default();
-        *lives = *lives + 1;
+        *lives += 1;
         *is_up = true;
         drop(inner);
         Presence { web: self.clone(), gateway }

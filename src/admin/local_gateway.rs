@@ -5,6 +5,7 @@ use crate::cli::{AdminArgs, Nodes};
 use crate::{gateway, security};
 use std::sync::Arc;
 use std::time::{Duration, Instant};
+use vestibule_cluster::Cluster;
 use vestibule_cluster::GrpcCluster;
 use vestibule_gateway::{Gateway, GatewayConfig, GatewayError};
 

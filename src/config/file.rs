@@ -26,9 +26,8 @@ pub(crate) struct ConfigFile {
 
 impl ConfigFile {
     pub(crate) fn load(path: &Path) -> anyhow::Result<Self> {
-        let options = BTreeMap::new();
-        let settings = BTreeMap::new();
-        let mut file = Self { path: path.to_owned(), root: super::command(), options, settings };
+        let mut file =
+            Self { path: path.to_owned(), root: super::command(), options: BTreeMap::new(), settings: BTreeMap::new() };
         let loaded = document::read_text(path).and_then(|text| file.add_section(&[], document::parse(&text)?));
         loaded.with_context(|| file.error_context())?;
         Ok(file)

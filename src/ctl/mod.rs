@@ -18,7 +18,6 @@ use crate::tools::draw;
 use std::process::ExitCode;
 use std::time::Duration;
 use vestibule_client::{Client, Settings, ShowtimeId, Token, entropy_seed};
-use vestibule_cluster::Cluster;
 use vestibule_gateway::{Gateway, GatewayError};
 use vestibule_raft::seams::{Clock, SystemClock};
 

@@ -233,6 +233,9 @@ fn page_details(old: Details) -> PageDetails {
                 payments_max: old.office.payments_max,
             },
             counter: None,
+            erasure: Default::default(),
+            plan_correction: Default::default(),
+            scanner: Default::default(),
             terms: TermsDetails {
                 has_email_limit: old.by_address,
                 other_dates: old.office.other_dates,
@@ -261,6 +264,7 @@ fn page_details(old: Details) -> PageDetails {
                 corrections: Default::default(),
                 audit_entries: old.deeds,
                 can_exchange: false,
+                consent: None,
                 can_void: false,
                 notes: old.office.notes,
                 sale: Default::default(),

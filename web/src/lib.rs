@@ -48,6 +48,7 @@ pub use crate::compat::root::*;
 #[cfg(test)]
 extern crate self as vestibule_web;
 #[cfg(test)]
+#[allow(clippy::field_reassign_with_default, reason = "the example, as another crate, cannot use struct literals")]
 #[path = "../examples/gallery/samples.rs"]
 mod samples;
 #[cfg(test)]

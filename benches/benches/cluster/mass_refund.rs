@@ -150,9 +150,9 @@ impl Shop {
         let user = UserId(self.buyers.fetch_add(1, Ordering::Relaxed).into());
         let payment = PaymentId(1);
         let seat = stock.seats[stock.sold.fetch_add(1, Ordering::Relaxed)];
-        let showtime = stock.showtime;
         let choice = SeatChoice::Named(vec![seat]);
-        let hold = ShardCommand::HoldSeats(HoldSeats { showtime, user, ticket: None, channel: None, choice });
+        let hold =
+            ShardCommand::HoldSeats(HoldSeats { showtime: stock.showtime, user, ticket: None, channel: None, choice });
         let Outcome::Held { hold } = self.send(hold).await else { panic!("no hold") };
         let place = PlaceOrder { hold: hold.hold, user, email: format!("{}@example.org", user.0) };
         let Outcome::Ordered { order } = self.send(ShardCommand::PlaceOrder(place)).await else { panic!("no order") };

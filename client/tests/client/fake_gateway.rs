@@ -460,12 +460,11 @@ impl GatewayState {
         };
         let place = if self.has_fault(Fault::ShufflesPositions) { (ticket as u64 ^ 1) + 1 } else { place };
         let now = Instant::now();
-        let state = "waiting";
         self.tickets.push(Ticket {
             user,
             number,
             place,
-            state,
+            state: "waiting",
             polls: 0,
             heard_at: now,
             called_at: now,

@@ -403,7 +403,7 @@ impl GrpcCluster {
                         self.record_leader(group, Some(failure.leader_address));
                         // Follow the redirect without backoff, but only once: redirects may form a loop.
                         if pause == BACKOFF_MIN {
-                            pause = pause * 2;
+                            pause *= 2;
                             now = Instant::now();
                             continue;
                         }

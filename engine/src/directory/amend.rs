@@ -34,7 +34,7 @@ impl Directory {
             let moved = Move { from, at: self.state.now, reason, before };
             self.moves.insert(args.showtime, moved);
             record.starts_at = args.starts_at;
-            record.version = record.version + 1;
+            record.version += 1;
             self.put_showtime(record.clone());
             events.push_group(Event::ShowtimeMoved { showtime: args.showtime, event: record.event });
         }

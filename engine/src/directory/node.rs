@@ -117,10 +117,10 @@ impl Directory {
             }
         }
 
-        let node = args.node;
-        let expected_version = args.expected_version;
-        let state = args.state;
-        self.set_node_state(&SetNodeState { node, expected_version, state }, events)
+        self.set_node_state(
+            &SetNodeState { node: args.node, expected_version: args.expected_version, state: args.state },
+            events,
+        )
     }
 
     pub(super) fn set_placement(&mut self, args: &SetPlacement, events: &mut Events) -> Result<Outcome, Refusal> {

@@ -40,13 +40,12 @@ impl Directory {
                 check_capacity("rooms", self.rooms.len(), bounds.rooms_max)?;
 
                 let run = self.next_run(group);
-                let previous_secret = None;
                 RoomRecord {
                     room: id,
                     organisation,
                     settings,
                     secret,
-                    previous_secret,
+                    previous_secret: None,
                     run,
                     sale,
                     draw_secret,

@@ -29,11 +29,10 @@ impl Directory {
     }
 
     pub(super) fn answer_staff(&self, query: &StaffQuery) -> StaffAnswer {
-        let now = self.state.now;
         let groups = self.group_count;
         let keys_version = self.keys_version;
         let around = DirectoryContext {
-            now,
+            now: self.state.now,
             rules: self.state.rules(),
             groups,
             keys: &self.keys,

@@ -30,10 +30,8 @@ pub(crate) fn registration(number: u128, email: &str) -> Registration {
 }
 
 pub(crate) fn unmatched_payment() -> UnmatchedPayment {
-    let account = "a".into();
-    let reference = "r".into();
     let amount = Money { amount: 5, currency: Currency(*b"EUR") };
-    UnmatchedPayment { account, reference, order: OrderId(7), amount, begun_at: Timestamp(3) }
+    UnmatchedPayment { account: "a".into(), reference: "r".into(), order: OrderId(7), amount, begun_at: Timestamp(3) }
 }
 
 pub(crate) fn api_key(ends_at: Timestamp) -> ApiKey {

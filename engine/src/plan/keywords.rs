@@ -146,7 +146,7 @@ pub(super) fn parse_remark(text: &str) -> (u8, bool) {
             (1..=rest.len().min(3)).rev().find_map(|len| Some((len, *FLAGS_BY_KEYWORD.get(&*rest[..len].concat())?)));
         match longest {
             Some((_, flag)) => {
-                flags = flags | flag;
+                flags |= flag;
                 has_known = true;
             }
             None if is_keyword_in(word, NEGATIONS) => return (0, false),

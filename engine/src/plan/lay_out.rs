@@ -54,7 +54,7 @@ pub fn lay_out_with_areas(name: &str, seats: &[ListedSeat], areas: &[ExtraArea])
     for (name, rows) in &mut sections {
         let LaidOutSection { name, rows, width } = LaidOutSection::new(name, rows, ROW_DEPTH / closer, &mut guids);
         let position = Position { x: 0, y: top };
-        top = top + (rows.len() as i64 * ROW_DEPTH + AISLE) / closer;
+        top += (rows.len() as i64 * ROW_DEPTH + AISLE) / closer;
         widest = widest.max(width);
         zones.push(Zone { name, position, rows });
     }

@@ -223,7 +223,7 @@ impl RemarkColumn {
         for (text, seats) in std::mem::take(&mut self.values) {
             let (flag, is_understood) = self.interpret_value(&text);
             seat_indexes(&seats).for_each(|seat| {
-                flags[seat] = flags[seat] | flag;
+                flags[seat] |= flag;
                 is_silent[seat] = false;
             });
             has_ordinary |=

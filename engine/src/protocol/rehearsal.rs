@@ -33,9 +33,7 @@ impl PutRehearsal {
     pub fn renewal(showtime: ShowtimeId, purge_after: Millis) -> Self {
         let seat_map = SeatMap { name: String::new(), categories: Vec::new(), sections: Vec::new(), areas: Vec::new() };
         let seat_map = Arc::new(seat_map);
-        let prices = Vec::new();
-        let sale = Sale::default();
-        Self { showtime, seat_map, prices, sale, draw_secret: [0; 32], purge_after }
+        Self { showtime, seat_map, prices: Vec::new(), sale: Sale::default(), draw_secret: [0; 32], purge_after }
     }
 
     /// The rehearsal as a showtime.

@@ -192,8 +192,8 @@ impl Shard {
             let Some((receipt, line)) = all.find(|(_, line)| line.spot == Some(line_id)) else { continue };
             let left = left.entry(line.rate).or_default();
             let gross = price.min(*left).min(rest);
-            *left = *left - gross;
-            rest = rest - gross;
+            *left -= gross;
+            rest -= gross;
             lines.push(ReceiptLine { gross: -gross, ..line.clone() });
             corrects.insert(&receipt.number);
         }

@@ -56,8 +56,8 @@ pub(crate) fn accept(
     let upgrade = upgrade.protocols([PROTOCOL]).read_buffer_size(READ_BUFFER_LEN).write_buffer_size(0);
     let upgrade = upgrade.max_message_size(MESSAGE_LEN_MAX).max_frame_size(MESSAGE_LEN_MAX);
     Ok(upgrade.on_upgrade(async move |socket| {
-        let subscriptions = BTreeMap::new();
-        let mut session = Session { socket, permit, schema, caller, subscriptions, is_initialised: false };
+        let mut session =
+            Session { socket, permit, schema, caller, subscriptions: BTreeMap::new(), is_initialised: false };
         let Err(close) = session.run().await;
         session.close(close).await;
         drop(extensions);

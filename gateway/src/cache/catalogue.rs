@@ -175,14 +175,12 @@ struct Search<'a> {
 
 impl CatalogueCache {
     pub(crate) fn new(cluster: ClusterCalls) -> Self {
-        let copy = RwLock::default();
-        let reading = Mutex::default();
         let ended = watch::Sender::new(());
         let searches = Mutex::new(LruCache::new(SEARCHES_MAX));
         Self(Arc::new(Inner {
             cluster,
-            copy,
-            reading,
+            copy: RwLock::default(),
+            reading: Mutex::default(),
             ended,
             turns: Semaphore::new(1),
             versions: AtomicU64::new(0),

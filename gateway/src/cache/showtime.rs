@@ -256,10 +256,10 @@ impl Showtime {
             .map_err(ServiceError::internal)?;
         let view = Arc::from(view);
         let body = SharedBody::new(body);
-        let index = position.index;
         let fetched_at = Instant::now();
         let age_max = self.config.status_age_max * STALE_FACTOR + LATE_MIN;
-        let status = Status { view, history, body, details_version, draw_seed, index, fetched_at, age_max };
+        let status =
+            Status { view, history, body, details_version, draw_seed, index: position.index, fetched_at, age_max };
         let mut index_min = self.index_min.lock();
         if position.index >= *index_min {
             *index_min = position.index;

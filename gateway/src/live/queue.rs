@@ -130,10 +130,9 @@ fn event_of(status: &Status) -> StatusEvent {
     // JSON without white space has no line breaks, so one `data:` line holds it.
     event.extend_from_slice(body);
     event.extend_from_slice(b"\n\n");
-    let history = status.history;
     let view = &status.view;
     StatusEvent {
-        history,
+        history: status.history,
         chain: view.chain,
         rate_achieved: view.rate_achieved,
         details_version: status.details_version,

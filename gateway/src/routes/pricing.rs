@@ -2,7 +2,7 @@
 
 use crate::cache::Showtime;
 use crate::common::cluster_level::Feature;
-use crate::common::error::{ServiceError, out_of_bounds};
+use crate::common::error::out_of_bounds;
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::{Body, Id};
 use crate::http::problem::Problem;

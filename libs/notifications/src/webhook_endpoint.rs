@@ -155,21 +155,19 @@ mod tests {
 
     #[test]
     fn delivery_depends_on_endpoint_state_at_event_time() {
-        let url = String::new();
         let events = vec!["*".to_owned()];
         let secret = Secret(String::new());
         let created_at = Timestamp(10);
-        let switched = Vec::new();
         let mut endpoint = Endpoint {
             id: 1,
             version: 0,
-            url,
+            url: String::new(),
             events,
             created_at,
             secret,
             former: None,
             off: None,
-            switched,
+            switched: Vec::new(),
             made_by: 1,
         };
         for (off, at) in [

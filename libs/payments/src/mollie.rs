@@ -137,10 +137,9 @@ impl Mollie {
         limits: Limits,
     ) -> Result<Self, http::Error> {
         let headers = api_client::headers(key, &[("content-type", "application/json")])?;
-        let base = base.to_owned();
         let wire = ApiClient {
             transport,
-            base,
+            base: base.to_owned(),
             headers,
             limiter: RateLimiter::new(limits),
             reason: |body| body["detail"].as_str().unwrap_or_default().to_owned(),

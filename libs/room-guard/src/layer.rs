@@ -46,13 +46,11 @@ struct Settings {
 impl RoomGuardLayer {
     /// Creates a layer from the public URLs of the gateway and of this site, and the room's id and secret.
     pub fn new(gateway: Origin, site: Origin, room: impl Into<String>, secret: impl Into<String>) -> Self {
-        let room = room.into();
-        let secret = secret.into();
         Self(Arc::new(Settings {
             gateway,
             site,
-            room,
-            secret,
+            room: room.into(),
+            secret: secret.into(),
             previous_secret: None,
             is_cross_site: false,
             client_address: |_| None,

@@ -123,8 +123,7 @@ mod tests {
     fn settings_determine_the_url_of_the_bucket() {
         let url = |bucket: &str, endpoint: Option<&str>, allows_http| {
             let endpoint = endpoint.map(str::to_owned);
-            let region = "eu-west-1".to_owned();
-            Settings { endpoint, region, allows_http, ..Settings::default() }
+            Settings { endpoint, region: "eu-west-1".to_owned(), allows_http, ..Settings::default() }
                 .bucket_url(bucket)
                 .unwrap_or_else(|error| error.to_string())
         };

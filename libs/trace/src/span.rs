@@ -175,19 +175,17 @@ impl Drop for Span {
 
 impl Tracer {
     fn start(&'static self, context: SpanContext, parent: Option<[u8; 8]>, name: &dyn Display, kind: SpanKind) -> Span {
-        let name = name.to_string();
         let start = self.backend.now();
-        let attributes = Vec::new();
         let record = SpanRecord {
             context,
             parent,
             link: None,
             trace_state: None,
-            name,
+            name: name.to_string(),
             kind,
             start,
             end: start,
-            attributes,
+            attributes: Vec::new(),
             is_error: false,
         };
         Span(Some(Box::new(ActiveSpan { tracer: self, record })))

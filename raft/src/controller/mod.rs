@@ -276,8 +276,7 @@ impl Controller {
             }
             Step::Transfer { group, leader, to } => (group, leader, Wire::TransferTo(to)),
             Step::Drop { group, on, seen } => {
-                let directory_applied = view.directory_applied;
-                (group, on, Wire::Drop(v1::Drop { seen: Some(seen), directory_applied }))
+                (group, on, Wire::Drop(v1::Drop { seen: Some(seen), directory_applied: view.directory_applied }))
             }
         };
         if let Err(error) = self.peers.change_group(on, group, wire).await {

@@ -178,9 +178,8 @@ impl View {
             (apart < calm).then(|| (*id, if opening > now { calm + apart } else { calm - apart }))
         };
         let calm = groups.iter().filter_map(calm_left).max_by_key(|(_, left)| *left);
-        let group_count = plan.count;
         let zones = Zones::of(reports.values());
-        Self { nodes, groups, group_count, zones, freeze: calm, directory_applied, ..Self::default() }
+        Self { nodes, groups, group_count: plan.count, zones, freeze: calm, directory_applied, ..Self::default() }
     }
 
     /// Adds the nodes' own measurements.
@@ -310,8 +309,8 @@ mod tests {
     fn freeze_covers_both_sides_of_an_opening() {
         let left = |minute: u64| {
             let membership = Some(v1::LogId::default());
-            let opening = Some(600_000);
-            let groups = vec![v1::GroupStatus { group: 1, leader: 1, membership, opening, ..Default::default() }];
+            let groups =
+                vec![v1::GroupStatus { group: 1, leader: 1, membership, opening: Some(600_000), ..Default::default() }];
             let reports = [(1, v1::StatusResponse { node: 1, groups, ..Default::default() })].into();
             let time = (Timestamp(minute * 60_000), Duration::from_secs(300));
             let plan = GroupPlan { count: 1, ..GroupPlan::default() };

@@ -141,7 +141,6 @@ impl Group {
         let received = LeaderContact::new();
         let removed = stop::channel();
         let forming = AtomicUsize::new(0);
-        let caught_up = Mutex::default();
         let group = Arc::new(Self {
             id,
             node,
@@ -157,7 +156,7 @@ impl Group {
             is_shut_down: AtomicBool::new(false),
             timers: Mutex::default(),
             leader_contact: received,
-            caught_up,
+            caught_up: Mutex::default(),
             formation_attempts: forming,
             removed,
         });

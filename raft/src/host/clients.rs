@@ -95,7 +95,7 @@ impl Clients {
     pub(crate) fn connect(self: &Arc<Self>, level: Level) -> ConnectionGuard {
         let mut seen = self.lock();
         let seen = seen.entry(level).or_insert(LevelClients { connected: 0, last: Instant::now() });
-        seen.connected = seen.connected + 1;
+        seen.connected += 1;
         seen.last = Instant::now();
         ConnectionGuard { clients: self.clone(), level }
     }
@@ -117,7 +117,7 @@ pub(crate) struct ConnectionGuard {
 impl Drop for ConnectionGuard {
     fn drop(&mut self) {
         if let Some(seen) = self.clients.lock().get_mut(&self.level) {
-            seen.connected = seen.connected - 1;
+            seen.connected -= 1;
             seen.last = Instant::now();
         }
     }

@@ -305,12 +305,11 @@ mod tests {
 
         let add = |seen: LogId| {
             let node_id = 2;
-            let address = "127.0.0.1:1".to_owned();
             let seen = Some(convert::log_id_to_proto(&seen));
             execute(
                 &node.replicas,
                 GroupId::DIRECTORY,
-                Step::AddLearner(v1::AddLearner { node: node_id, address, seen }),
+                Step::AddLearner(v1::AddLearner { node: node_id, address: "127.0.0.1:1".to_owned(), seen }),
             )
         };
         let learners = || {

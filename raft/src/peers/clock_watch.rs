@@ -144,9 +144,8 @@ fn drift_ms(wall_time: Timestamp, at: Instant, now: Timestamp) -> i64 {
 
 impl ClockWatch {
     pub(crate) fn new() -> Self {
-        let state = Mutex::default();
         let verdict = watch::Sender::new(SkewStatus::default());
-        Self { state, skew_status: verdict, stepped: Notify::new() }
+        Self { state: Mutex::default(), skew_status: verdict, stepped: Notify::new() }
     }
 
     /// The time for a log entry, if the clock can be trusted.

@@ -100,14 +100,10 @@ impl Peers {
         connector: Arc<dyn Connector>,
         health: PeerHealth,
     ) -> Result<Self, tonic::metadata::errors::InvalidMetadataValue> {
-        let channels = Mutex::default();
-        let instruments = Arc::default();
         let cluster = cluster.parse()?;
         let address = address.parse()?;
         let name = roster.name(roster.own_id()).map(|name| name.parse()).transpose()?;
         let broken_off = Mutex::default();
-        let program_level = LEVEL_MAX;
-        let contacts = Contacts::default();
         Ok(Self {
             cluster,
             address,
@@ -118,11 +114,11 @@ impl Peers {
             // RPCs must time out before an election starts, which takes the lease plus the election timeout.
             deadline: health.timing.election_max.mul_f64(0.8),
             health,
-            channels,
+            channels: Mutex::default(),
             abort_requests: broken_off,
-            instruments,
-            program_level,
-            contacts,
+            instruments: Arc::default(),
+            program_level: LEVEL_MAX,
+            contacts: Contacts::default(),
         })
     }
 

@@ -285,13 +285,11 @@ mod tests {
     #[test]
     fn name_is_pinned_to_its_id() {
         let roster = Roster::new(1, 10, &BTreeMap::new());
-        let address = "b:1".to_owned();
-        let state = NodeState::Active;
         roster.update(&[NodeRecord {
             node: vestibule_engine::NodeNumber(2),
-            address,
+            address: "b:1".to_owned(),
             incarnation: 20,
-            state,
+            state: NodeState::Active,
             version: 1,
         }]);
         assert!(!roster.accepts_name(2, "b"), "node 2 is registered without a name");

@@ -471,10 +471,9 @@ impl WalGroup {
                 Some(item) if item.on_flushed.is_none() => item.bodies = bodies,
                 _ => {
                     let bytes = record::record_len(1);
-                    let group = self.group;
                     let is_whole = false;
                     queue.push_back(PendingWrite {
-                        group,
+                        group: self.group,
                         bodies,
                         bytes,
                         is_atomic: is_whole,

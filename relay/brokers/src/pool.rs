@@ -82,7 +82,7 @@ impl<C: Client> Pool<C> {
             let Some([first, rest @ ..]) = messages.get(*published..) else { break Ok(()) };
             match self.client.send(&mut link, first, rest).await {
                 Ok(count) => {
-                    *published = *published + count;
+                    *published += count;
                     used_at = Instant::now();
                 }
                 Err(failure) => break Err(failure),

@@ -288,8 +288,8 @@ impl Backlog {
             };
             let fitting = state.waiting.iter().map(|(message, _)| message).take_while(|message| {
                 let fits = count < MESSAGES_PER_COMMAND_MAX && len < COMMAND_LEN;
-                count = count + 1;
-                len = len + vestibule_engine::codec::encode(message).len();
+                count += 1;
+                len += vestibule_engine::codec::encode(message).len();
                 fits
             });
             let messages: Vec<OutboxMessage> = fitting.cloned().collect();

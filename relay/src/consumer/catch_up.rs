@@ -106,9 +106,8 @@ impl<'a> MissedEvents<'a> {
     /// Routes an event if it happened during the gap. `part` maps the deliverer's part number to a unique one.
     async fn add(&mut self, event: Option<(Timestamp, Event)>, part: impl Fn(u64) -> u64) {
         let Some((at, event)) = event.filter(|(at, _)| (self.gap.from..=self.gap.to).contains(at)) else { return };
-        let sequence = self.gap.sequence;
-        let showtime = Some(self.showtime);
-        let record = EventRecord { sequence, at, showtime, event, chain: [0; 32] };
+        let record =
+            EventRecord { sequence: self.gap.sequence, at, showtime: Some(self.showtime), event, chain: [0; 32] };
         for (lane, routed) in route(self.target, &record).await {
             self.read.messages.push((lane, OutboxMessage { record: record.clone(), part: part(routed) }));
         }

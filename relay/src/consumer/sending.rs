@@ -136,10 +136,9 @@ async fn work(target: &GroupSink, lease_state: &LeaseState, job: Job) -> JobRepo
             let took = u32::try_from(called_at.elapsed().as_millis()).unwrap_or(u32::MAX);
             let tried = batch.iter().take(count + 1).enumerate().filter(|_| options.is_shared);
             report.attempts.extend(tried.map(|(index, Delivery { parcel: message, .. })| {
-                let receiver = lane.receiver;
                 let is_delivered = index < arrived;
                 DeliveryAttempt {
-                    receiver,
+                    receiver: lane.receiver,
                     parcel: message.clone(),
                     at,
                     took,

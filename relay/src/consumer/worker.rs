@@ -476,9 +476,8 @@ impl SinkWorker {
         let closes_gap = self.closes_gap();
         let reported = progress.len();
         let sink = self.target.sink();
-        let owner = self.owner;
         let seconds = lease.as_secs() as u32;
-        let request = AcknowledgeLeased { sink, owner, seconds, sequence, closes_gap, progress, tries };
+        let request = AcknowledgeLeased { sink, owner: self.owner, seconds, sequence, closes_gap, progress, tries };
         match self.submit(ShardCommand::AcknowledgeLeased(request)).await {
             // A lapsed sink cannot release its lease, so let it expire.
             Err(CallError::Refused { refusal: Refusal::SinkLapsed { .. }, .. }) if lease.is_zero() => return Ok(()),

@@ -67,11 +67,10 @@ impl MailDeliverer {
         ]
         .map(|(stream, priority, per_hour)| {
             let composer = Arc::clone(composer);
-            let transport = transport.clone();
             Arc::new(Self {
                 stream,
                 composer,
-                transport,
+                transport: transport.clone(),
                 concurrency,
                 destination: server.with_priority(priority),
                 quota: Quota::new(per_hour),

@@ -50,11 +50,10 @@ struct Office {
 /// Replaces the sale's cluster, and runs the staff. The outer error is a panic, and the inner one a violation.
 pub(crate) fn run(options: &Options, plant: &mut Plant, trace: &Trace) -> Result<Result<(), String>, String> {
     let (generators, backup, token, to_bounce, verdict) = Default::default();
-    let config = options.web.gateway.clone();
     let office = Rc::new(Office {
         seed: options.seed,
         trace: trace.clone(),
-        config,
+        config: options.web.gateway.clone(),
         generators,
         backup,
         token,

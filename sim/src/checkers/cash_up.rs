@@ -70,9 +70,8 @@ impl Checker for CashUp {
     fn finish(&mut self, last: &Observation) -> Result<(), String> {
         for ((node, group), replica) in &last.replicas {
             let Some(mut missing) = self.drawers.get(group).cloned() else { continue };
-            let organisation = self.organisation;
             let until = Timestamp(u64::MAX);
-            let mut filter = CounterFilter { organisation, until, ..CounterFilter::default() };
+            let mut filter = CounterFilter { organisation: self.organisation, until, ..CounterFilter::default() };
             while let ShardAnswer::CounterEntries(page) = replica.ask(&ShardQuery::CounterEntries(filter))? {
                 for entry in page.entries {
                     if let CounterMethod::Tender(tender) = entry.method {

@@ -75,14 +75,14 @@ fn verifies(leaf: &Hash, index: u64, count: u64, path: &[Hash], root: &Hash) -> 
         if node & 1 == 1 || node == last {
             hash = sha256(&[&[1], other, &hash]);
             while node & 1 == 0 && node != 0 {
-                node = node >> 1;
-                last = last >> 1;
+                node >>= 1;
+                last >>= 1;
             }
         } else {
             hash = sha256(&[&[1], &hash, other]);
         }
-        node = node >> 1;
-        last = last >> 1;
+        node >>= 1;
+        last >>= 1;
     }
     last == 0 && hash == *root
 }

@@ -83,22 +83,17 @@ fn burst(sale: &Sale) -> u64 {
 
 impl QueueModel {
     fn new(sale: Sale, at: Timestamp) -> Self {
-        let tickets = Vec::new();
-        let calls = Vec::new();
-        let reports = Reports::default();
-        let state = QueueState::Scheduled;
-        let draw = None;
         let still_since = None;
         Self {
             sale,
-            state,
-            tickets,
-            draw,
+            state: QueueState::Scheduled,
+            tickets: Vec::new(),
+            draw: None,
             cursor: 0,
-            calls,
+            calls: Vec::new(),
             allowed: 0,
             allowed_at: at,
-            reports,
+            reports: Reports::default(),
             stalled_since: still_since,
             was_sold_out: false,
         }

@@ -207,17 +207,15 @@ impl MoneyAtRest {
                     is_old: !self.repricing.contains(&order.group()),
                     shares: lines.iter().map(|(id, line)| (*id, line.discount)).collect(),
                 };
-                let currency = total.currency;
-                let accounts = BTreeMap::new();
                 let fresh = Order {
                     showtime,
                     prices,
                     lines,
                     rule,
                     places: places.clone(),
-                    currency,
+                    currency: total.currency,
                     completed: false,
-                    accounts,
+                    accounts: BTreeMap::new(),
                 };
                 self.orders.insert(*order, fresh);
                 let price = self.price(*order, places)?;
@@ -483,9 +481,8 @@ mod tests {
         checker.observe(&observation).expect("the unmodified history is valid");
         let order = OrderId::new(stage.group(), 1);
         let refund = PaymentId(4);
-        let outcome = PaymentOutcome::Failed;
         let amount = Money { amount: 5_007, ..super::super::stage::PRICE };
-        let request = RecordRefund { order, refund, outcome, amount };
+        let request = RecordRefund { order, refund, outcome: PaymentOutcome::Failed, amount };
         checker.observe(&stage.run(ShardCommand::RecordRefund(request.clone()))).expect("a refund may be due again");
         let last = Observation { replicas: stage.replicas(&[1]), ..Observation::default() };
         checker.finish(&last).expect_err("no refund may be due at the end");

@@ -119,8 +119,7 @@ mod tests {
 
     fn held(number: u64) -> Said {
         let hold = HoldId::new(GroupId(1), number);
-        let showtime = SHOWTIME;
-        Said::Hold(HoldSeen { hold, showtime, seats: vec![SeatId(4)], total: 1, expires_at: Timestamp(5) })
+        Said::Hold(HoldSeen { hold, showtime: SHOWTIME, seats: vec![SeatId(4)], total: 1, expires_at: Timestamp(5) })
     }
 
     fn refused(status: u16) -> Said {

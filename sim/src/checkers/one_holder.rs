@@ -189,9 +189,8 @@ mod tests {
 
     fn paid() -> (Option<UserId>, HttpAction, Said) {
         let hold = HoldId::new(GROUP, 1);
-        let state = OrderState::Completed;
         let seats = vec![SeatId(4)];
-        let order = OrderSeen { order: ORDER, hold, showtime: SHOWTIME, state, seats, total: 1 };
+        let order = OrderSeen { order: ORDER, hold, showtime: SHOWTIME, state: OrderState::Completed, seats, total: 1 };
         let said = Said::Payment(PaymentId(1), PaymentStatus::Succeeded, order);
         (Some(UserId(1)), HttpAction::Pay(ORDER, String::new()), said)
     }

@@ -84,11 +84,10 @@ mod tests {
         let hold = HoldId::new(GroupId(1), 1);
         let release = |user| {
             let ask = Ask::Shard(Box::new(ShardCommand::ReleaseHold(ReleaseHold { hold, user: UserId(user) })));
-            let by = String::new();
             let group = GroupId(1);
             let request = RequestId(1);
             let at = Duration::ZERO;
-            let call = Arc::new(crate::history::Call { number: 0, by, group, request, ask, at });
+            let call = Arc::new(crate::history::Call { number: 0, by: String::new(), group, request, ask, at });
             let reply = Reply { result: Ok(Outcome::Done), replayed: false };
             let answer = Answer::Reply(reply, Position { term: 1, index: 1 });
             let happenings = vec![Happening::Answered { call, answer, at }];

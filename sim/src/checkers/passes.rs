@@ -63,7 +63,7 @@ impl Pass {
             ScanAction::In if self.is_inside && !self.is_reordered() => return Err("a second person was admitted"),
             ScanAction::In if !self.nonces.insert(scan.nonce) => return Err("a repeated scan was recorded again"),
             ScanAction::In => {
-                self.check_ins = self.check_ins + 1;
+                self.check_ins += 1;
                 self.latest_nonce = scan.nonce;
             }
             _ if !self.is_inside => return Err("a check-in that does not exist was ended"),
@@ -149,7 +149,7 @@ impl Passes {
                     return Err("a used or refunded pass was transferred");
                 }
                 pass.is_pending = is_sent;
-                pass.renewals = pass.renewals + u16::from(is_sent);
+                pass.renewals += u16::from(is_sent);
                 pass.is_given_away |= state == PassTransferState::Accepted;
             }
             Event::PassesReturned { order, spots: line_ids, .. }
@@ -239,15 +239,13 @@ mod tests {
     #[test]
     fn overlooked_transfers_scans_and_returns_are_noticed() {
         let transferred = after_sale(|_, order| {
-            let email = "bob@example.org".into();
-            let language = LanguageCode::USUAL;
             vec![
                 ShardCommand::TransferPass(TransferPass {
                     order,
                     spot: LINE_ID,
                     from: PassHolder::Buyer,
-                    email,
-                    language,
+                    email: "bob@example.org".into(),
+                    language: LanguageCode::USUAL,
                 }),
                 ShardCommand::AcceptPassTransfer(AcceptPassTransfer { order, transfer: 0 }),
             ]

@@ -305,9 +305,7 @@ mod tests {
         let hold = HoldId::new(stage.group(), 1);
         let showtime = stage.showtime();
         let seats = vec![SeatId(4)];
-        let state = Seen::Completed;
-        let total = 2_500;
-        let seen = OrderSeen { order, hold, showtime, state, seats, total };
+        let seen = OrderSeen { order, hold, showtime, state: Seen::Completed, seats, total: 2_500 };
         let said = Said::Payment(PaymentId(payment), status, seen);
         visited(&[(Some(ANN), HttpAction::Pay(order, "tok_ok".to_owned()), said)])
     }
@@ -332,8 +330,8 @@ mod tests {
         let order = OrderId::new(stage.group(), 1);
         let amount = Money { amount, ..PRICE };
         let refund = PaymentId(refund);
-        let outcome = PaymentOutcome::Succeeded;
-        let returned = visits::Event::Refunded(Refunded { refund, order, of: None, amount, outcome });
+        let returned =
+            visits::Event::Refunded(Refunded { refund, order, of: None, amount, outcome: PaymentOutcome::Succeeded });
         Observation { visits: vec![returned], ..Observation::default() }
     }
 

@@ -192,8 +192,8 @@ mod tests {
         let read = |consistency, index| {
             let request = Ask::Read(ShardQuery::Showtimes, consistency);
             let at = Duration::ZERO;
-            let by = String::new();
-            let call = Call { number: 99, by, group: GroupId(1), request: RequestId(0), ask: request, at };
+            let call =
+                Call { number: 99, by: String::new(), group: GroupId(1), request: RequestId(0), ask: request, at };
             let call = Arc::new(call);
             let answer = Answer::Read(Box::new(ShardAnswer::Showtimes(Vec::new())), Position { term: 1, index });
             let happenings = vec![Happening::Called(call.clone()), Happening::Answered { call, answer, at }];
@@ -230,9 +230,8 @@ mod tests {
         let mut read = |index: u64| {
             let request = Ask::Read(query.clone(), Consistency::AppliedMin(0));
             let at = Duration::ZERO;
-            let by = String::new();
             let group = GroupId(1);
-            let call = Arc::new(Call { number: 99, by, group, request: RequestId(0), ask: request, at });
+            let call = Arc::new(Call { number: 99, by: String::new(), group, request: RequestId(0), ask: request, at });
             let answer = Answer::Read(Box::new(before.clone()), Position { term: 1, index });
             let happenings = vec![Happening::Called(call.clone()), Happening::Answered { call, answer, at }];
             checker.observe(&Observation { happenings, ..Observation::default() }).expect("reads are compared later");
@@ -263,9 +262,8 @@ mod tests {
         let read = |answer: &DirectoryAnswer| {
             let mut checker = Reads::default();
             let at = Duration::ZERO;
-            let by = String::new();
             let request = Ask::LookUp(query.clone(), Consistency::AppliedMin(0));
-            let call = Arc::new(Call { number: 99, by, group, request: RequestId(0), ask: request, at });
+            let call = Arc::new(Call { number: 99, by: String::new(), group, request: RequestId(0), ask: request, at });
             let answer = Answer::LookUp(Box::new(answer.clone()), Position { term: 1, index: 1 });
             let happenings = vec![Happening::Called(call.clone()), Happening::Answered { call, answer, at }];
             checker.observe(&Observation { applied: applied.clone(), happenings, ..Observation::default() })?;

@@ -67,8 +67,8 @@ pub(crate) fn check_documents(order: &OrderView, documents: &OrderReceipts, is_o
             });
         for total in &receipt.taxes {
             let (gross, tax) = balance.entry(total.rate).or_default();
-            *gross = *gross + total.gross;
-            *tax = *tax + total.tax;
+            *gross += total.gross;
+            *tax += total.tax;
             let lines = receipt.lines.iter().filter(|line| line.rate == total.rate);
             // The tax is within half a minor unit of gross × rate / (100 % + rate), and a tie is rounded up.
             let rate = i64::from(total.rate.0);

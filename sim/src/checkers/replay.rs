@@ -186,9 +186,8 @@ mod tests {
             let (mut checker, observation) = asked();
             let request = Ask::Read(ShardQuery::Showtimes, Consistency::AppliedMin(0));
             let at = Duration::ZERO;
-            let by = String::new();
             let group = observation.played[0].group;
-            let call = Arc::new(Call { number: 99, by, group, request: RequestId(0), ask: request, at });
+            let call = Arc::new(Call { number: 99, by: String::new(), group, request: RequestId(0), ask: request, at });
             let answer = Answer::Read(Box::new(ShardAnswer::Showtimes(Vec::new())), Position { term: 1, index });
             let happenings = vec![Happening::Called(call.clone()), Happening::Answered { call, answer, at }];
             checker

@@ -201,14 +201,13 @@ mod tests {
 
     fn called(command: ShardCommand) -> Happening {
         let request = Ask::Shard(Box::new(command));
-        let at = Duration::ZERO;
         Happening::Called(Arc::new(Call {
             number: 0,
             by: String::new(),
             group: GROUP,
             request: RequestId(0),
             ask: request,
-            at,
+            at: Duration::ZERO,
         }))
     }
 

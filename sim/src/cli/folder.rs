@@ -123,8 +123,8 @@ impl Folder {
     pub(super) fn record_pass(&mut self, seed: u64, simulated_ms: u64) {
         self.records.streak.passed += 1;
         let commit = self.close(seed);
-        commit.passed = commit.passed + 1;
-        commit.simulated_ms = commit.simulated_ms + simulated_ms;
+        commit.passed += 1;
+        commit.simulated_ms += simulated_ms;
     }
 
     /// Records a failed seed. Without a failure signature, it cannot be shrunk.

@@ -76,10 +76,9 @@ impl Browser {
         let map = &catalogue.seat_map;
         let ids = (0..map.seat_count() as u32).map(SeatId);
         let seats = ids.filter_map(|seat| Some((map.label(seat)?, seat))).collect();
-        let web = shop.web.clone();
         Self {
             name,
-            web,
+            web: shop.web.clone(),
             trace: trace.clone(),
             roaming,
             pinned,
@@ -254,9 +253,7 @@ impl Browser {
 
     pub(super) fn read_ticket(&self, ticket: &vestibule_client::Ticket) -> ParsedResponse {
         let id: TicketId = ticket.ticket_id.0.parse().ok()?;
-        let number = ticket.number;
-        let place = ticket.place;
-        Some(Said::Ticket(TicketSeen { ticket: id, number, state: ticket.state, place }))
+        Some(Said::Ticket(TicketSeen { ticket: id, number: ticket.number, state: ticket.state, place: ticket.place }))
     }
 
     pub(super) fn read_hold(&self, hold: &vestibule_client::Hold) -> ParsedResponse {
@@ -264,8 +261,7 @@ impl Browser {
         let seats = self.read_seats(&hold.seats)?;
         let expires_at = Timestamp(u64::try_from(hold.expires_at.unix_timestamp_nanos() / 1_000_000).ok()?);
         let showtime = hold.showtime_id.0.parse().ok()?;
-        let total = hold.total.amount;
-        Some(Said::Hold(HoldSeen { hold: id, showtime, seats, total, expires_at }))
+        Some(Said::Hold(HoldSeen { hold: id, showtime, seats, total: hold.total.amount, expires_at }))
     }
 
     pub(super) fn read_order(&self, order: &vestibule_client::Order) -> ParsedResponse {

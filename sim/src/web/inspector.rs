@@ -29,9 +29,8 @@ pub(super) async fn inspect(mut browser: Browser, shop: &Shop) {
     }
     if let Some(token) = shop.web.token() {
         loop {
-            let path = "/ledger".to_owned();
             let headers = vec![("authorization", format!("Bearer {}", token.as_str()))];
-            let request = Request { method: "GET", path, headers, body: String::new() };
+            let request = Request { method: "GET", path: "/ledger".to_owned(), headers, body: String::new() };
             let gateway = browser.random_gateway();
             if !matches!(
                 browser.send(gateway, None, HttpAction::SeeLedger, request, read_ledger).await,

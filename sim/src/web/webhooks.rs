@@ -100,9 +100,7 @@ mod tests {
     /// Builds a step in which a payment for the order is first recorded and emits these events.
     fn told(by: &str, number: usize, payment: u64, events: Vec<Event>) -> Observation {
         let payment = PaymentId(payment);
-        let outcome = PaymentOutcome::Succeeded;
-        let amount = TOTAL;
-        let ask = RecordPayment { order: ORDER, payment, outcome, amount };
+        let ask = RecordPayment { order: ORDER, payment, outcome: PaymentOutcome::Succeeded, amount: TOTAL };
         let ask = Ask::Shard(Box::new(ShardCommand::RecordPayment(ask)));
         let request = RequestId(number as u128);
         let at = Duration::ZERO;

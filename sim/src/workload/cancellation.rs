@@ -33,8 +33,8 @@ pub(super) async fn run(client: &Client, showtime: ShowtimeId, prices: &[Money],
         orders.push(order.order);
         if dice.percent(70) {
             let payment = PaymentId(dice.number());
-            let outcome = PaymentOutcome::Succeeded;
-            let paid = RecordPayment { order: order.order, payment, outcome, amount: order.total };
+            let paid =
+                RecordPayment { order: order.order, payment, outcome: PaymentOutcome::Succeeded, amount: order.total };
             request(ShardCommand::RecordPayment(paid)).await;
             request(ShardCommand::RenewLink(RenewLink { order: order.order })).await;
         }

@@ -66,8 +66,8 @@ impl CatalogueEditor {
                 let map = self.dice.percent(10).then(|| self.catalogue.seat_map.clone());
                 let city = Some(format!("Town {}", self.dice.within(1..=99)));
                 let venue = self.catalogue.venue;
-                let country = None;
-                let request = UpdateVenue { by: BY, venue, expected_version: None, name: None, city, country, map };
+                let request =
+                    UpdateVenue { by: BY, venue, expected_version: None, name: None, city, country: None, map };
                 self.propose(DirectoryCommand::UpdateVenue(request)).await;
                 let time_zone = (*self.dice.pick(&["Europe/Vienna", "America/Lima"])).to_owned();
                 self.propose(DirectoryCommand::DescribeVenue(DescribeVenue { by: BY, venue, time_zone })).await;
@@ -127,9 +127,8 @@ impl CatalogueEditor {
     async fn exercise_user(&mut self, organisation: OrganisationId) {
         let user = UserId(self.dice.wide());
         let email = format!("staff{}@example.org", self.dice.within(1..=12));
-        let password_hash = "$argon2id$none".to_owned();
         let name = "Staff".to_owned();
-        let request = CreateUser { user, email, password_hash, name };
+        let request = CreateUser { user, email, password_hash: "$argon2id$none".to_owned(), name };
         if let Some(Outcome::UserCreated { user }) = self.propose(DirectoryCommand::CreateUser(request)).await {
             self.users.push(user);
         }
@@ -140,10 +139,8 @@ impl CatalogueEditor {
         let expected_version = None;
         let organisation = Some(organisation);
         let is_active = Some(self.dice.percent(80));
-        let email = None;
-        let password_hash = None;
         let name = Some("Crew".to_owned());
-        let request = UpdateUser { user, expected_version, email, password_hash, name, is_active };
+        let request = UpdateUser { user, expected_version, email: None, password_hash: None, name, is_active };
         self.propose(DirectoryCommand::UpdateUser(request)).await;
         let grant = GrantRole { by: BY, user, expected_version, organisation, role: Role::Staff };
         self.propose(DirectoryCommand::GrantRole(grant)).await;

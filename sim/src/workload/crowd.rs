@@ -120,9 +120,9 @@ impl Buyer {
             self.client.shard(group, ShardCommand::SetWaitlistTerms(SetWaitlistTerms { showtime, terms })).await;
         }
         let command = if self.dice.percent(50) {
-            let language = LanguageCode::USUAL;
             let email = Some(format!("{}@example.org", request.user.0 % 16));
-            let contact = Contact { language, email, phone: None, push: None, place_code: String::new() };
+            let contact =
+                Contact { language: LanguageCode::USUAL, email, phone: None, push: None, place_code: String::new() };
             ShardCommand::EnterWaitlist(Box::new(EnterWaitlist { request, contact: Some(contact) }))
         } else {
             ShardCommand::JoinWaitlist(request)

@@ -94,9 +94,8 @@ impl Organiser {
             0..=29 if options.market.is_steady => {}
             0..=29 => {
                 let (rate, active_max) = pick_admission_limits(&mut self.dice, has_sold);
-                let rate_per_minute = Some(rate);
-                let active_max = Some(active_max);
-                let patch = SalePatch { rate_per_minute, active_max, ..SalePatch::default() };
+                let patch =
+                    SalePatch { rate_per_minute: Some(rate), active_max: Some(active_max), ..SalePatch::default() };
                 self.client.shard(group, ShardCommand::UpdateSale(UpdateSale { showtime, patch })).await;
             }
             30..=39 => {

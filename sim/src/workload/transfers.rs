@@ -34,8 +34,8 @@ impl Buyer {
         for amount in owed {
             let refund = PaymentId(self.dice.number());
             let payment_method = BY_TRANSFER.to_owned();
-            let memo = String::new();
-            let request = RecordOwnRefund { order: id, refund, amount, way: payment_method, at: NOW, memo };
+            let request =
+                RecordOwnRefund { order: id, refund, amount, way: payment_method, at: NOW, memo: String::new() };
             self.client.shard(group, ShardCommand::RecordOwnRefund(request)).await;
         }
     }

@@ -29,8 +29,8 @@ impl Location {
             let (bucket, key) = url.split_once('/').unwrap_or((url, ""));
             let (prefix, name) = key.split_at(key.rfind('/').map_or(0, |slash| slash + 1));
             let url = format!("s3://{bucket}/{prefix}");
-            let prefix = prefix.to_owned();
-            let store = Store::S3 { bucket: Box::new(Bucket::new(bucket, s3.settings()?)?), prefix, url };
+            let store =
+                Store::S3 { bucket: Box::new(Bucket::new(bucket, s3.settings()?)?), prefix: prefix.to_owned(), url };
             return Ok(if name.is_empty() { Self::Directory(store) } else { Self::File(store, name.into()) });
         }
         ensure!(!text.contains("://"), "unsupported location {text}: expected a path, `-` or s3://BUCKET/KEY");

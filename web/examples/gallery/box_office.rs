@@ -47,19 +47,17 @@ pub(super) fn add_all(add: &mut dyn FnMut(&str, Page, Change<'_>)) {
     let link =
         Some(TicketLink { url: "https://tickets.example/place/abc.def".to_owned(), ends_at: moment(SATURDAY + DAY) });
     let done = Some(OrderDone::Refund);
-    let standing = OrderStatusView::PartBack;
     let left = Some(euros(95));
     add(
         "office-order-link",
-        Page::OrganiserOrder(OrganiserOrder { link, done, standing, left, ..order() }),
+        Page::OrganiserOrder(OrganiserOrder { link, done, standing: OrderStatusView::PartBack, left, ..order() }),
         &of_organisation,
     );
     let email = FormField { value: "ann.example.org".to_owned(), problem: Some(FieldProblem::NoAt) };
-    let name = None;
     let called = FormField { value: "A\u{7}".to_owned(), problem: Some(FieldProblem::Wrong) };
     let over = OrganiserOrder {
         email,
-        name,
+        name: None,
         called,
         left: None,
         standing: OrderStatusView::Refunded,

@@ -146,7 +146,6 @@ fn rows() -> Vec<MoneyRow> {
     ];
     let row = |(kind, state, method, amount, reference): (_, _, &str, _, &str)| {
         let method = method.to_owned();
-        let reference = reference.to_owned();
         MoneyRow {
             at: moment(OPENING + HOUR),
             kind,
@@ -154,7 +153,7 @@ fn rows() -> Vec<MoneyRow> {
             way: method,
             amount: euros(amount),
             order: order(),
-            reference,
+            reference: reference.to_owned(),
         }
     };
     all.map(row).into()

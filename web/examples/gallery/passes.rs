@@ -104,10 +104,9 @@ fn add_organiser_pages(samples: &mut Vec<Sample>) {
     inside.inside = Some(("Main door".to_owned(), moment(SATURDAY)));
     let order = add_variant(samples, "office-order", "passes");
     order.ticket.passes.rows = vec![sent("7", false), inside, scanned("11")];
-    let what = "returned".to_owned();
     let at = moment(SATURDAY - DAY);
     order.organiser.order.notes =
-        vec![OrderNoteView { what, amount: Some(euros(95)), text: String::new(), at, after: 1 }];
+        vec![OrderNoteView { what: "returned".to_owned(), amount: Some(euros(95)), text: String::new(), at, after: 1 }];
 
     let mut forms = Forms::default();
     forms.wrong.insert("returns-until".to_owned(), "returns-until");

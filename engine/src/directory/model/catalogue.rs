@@ -88,9 +88,9 @@ impl Model {
         if name == args.name {
             return Ok(Outcome::Stored { version });
         }
-        let name = args.name.clone();
         let version = version + 1;
-        self.organisations[index_of(organisation.0)] = OrganisationRecord { organisation, name, version };
+        self.organisations[index_of(organisation.0)] =
+            OrganisationRecord { organisation, name: args.name.clone(), version };
         self.emit(Event::OrganisationUpdated { organisation });
         Ok(Outcome::Stored { version })
     }

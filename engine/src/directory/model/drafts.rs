@@ -97,8 +97,7 @@ impl Model {
                 self.last_event_number += 1;
                 let event = EventId(self.last_event_number);
                 let details = args.event.clone().unwrap();
-                let organisation = draft.organisation;
-                self.events.insert(event, EventEntry { event, organisation, version: 1, details });
+                self.events.insert(event, EventEntry { event, organisation: draft.organisation, version: 1, details });
                 self.emit(Event::EventCreated { event });
                 event
             }

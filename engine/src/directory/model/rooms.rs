@@ -32,7 +32,6 @@ impl Model {
                 check_capacity("rooms of the organisation", own, self.bounds.organisation_rooms_max)?;
                 check_capacity("rooms", self.rooms.len(), self.bounds.rooms_max)?;
                 self.last_showtime_number += 1;
-                let version = 0;
                 let new = RoomRecord {
                     room,
                     organisation,
@@ -42,7 +41,7 @@ impl Model {
                     run,
                     sale,
                     draw_secret,
-                    version,
+                    version: 0,
                 };
                 self.rooms.push(new);
                 self.rooms.len() - 1

@@ -33,15 +33,12 @@ impl Model {
     }
 
     pub(super) fn answer_staff(&self, query: &StaffQuery) -> StaffAnswer {
-        let now = self.now;
-        let groups = self.groups;
-        let keys_version = self.keys_version;
         let around = DirectoryContext {
-            now,
+            now: self.now,
             rules: crate::Rules::at(self.level),
-            groups,
+            groups: self.groups,
             keys: &self.keys,
-            keys_version,
+            keys_version: self.keys_version,
             has_organisation: &|_| true,
         };
         let name_of = |organisation: OrganisationId| self.organisations[organisation.0 as usize - 1].name.clone();

@@ -38,7 +38,7 @@ fn search_runs_in_short_steps() {
                 QueryStep::Answer(other) => panic!("{other:?}"),
                 QueryStep::More(rest) => {
                     step = rest(&directory);
-                    step_count = step_count + 1;
+                    step_count += 1;
                 }
             }
         };

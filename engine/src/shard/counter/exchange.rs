@@ -72,7 +72,7 @@ impl Shard {
             let share = stored.and_then(|it| it.promo_shares.get(&line_id).copied()).unwrap_or(it.discount);
             if old.contains(&line_id) {
                 listed = listed + it.price + it.discount;
-                discounted = discounted + share;
+                discounted += share;
             } else if share > 0 {
                 limits.tickets_max = limits.tickets_max.map(|max| max.saturating_sub(1));
                 if let PromoEffect::Amount(unused) = &mut effect {

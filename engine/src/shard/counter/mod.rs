@@ -120,9 +120,8 @@ impl Shard {
             events,
         )?;
         self.put_counter_payment(id, payment, amount, tender);
-        let kind = CounterEntryKind::Sale;
         let method = CounterMethod::Tender(tender);
-        self.append_entry(id, NewEntry { clerk, kind, method, amount, tickets: 0, payment });
+        self.append_entry(id, NewEntry { clerk, kind: CounterEntryKind::Sale, method, amount, tickets: 0, payment });
         Ok(self.ordered(id))
     }
 

@@ -307,12 +307,11 @@ impl Model {
         if let Some(tender) = tender {
             self.pay_out(id, payment, sale.amount, tender, "").unwrap();
         }
-        let kind = CounterEntryKind::Void;
         let amount = Money { amount: -sale.amount.amount, ..sale.amount };
         self.counter.entries.push(CounterEntry {
             at: self.now,
             clerk,
-            kind,
+            kind: CounterEntryKind::Void,
             amount,
             tickets: -sale.tickets,
             payment,

@@ -403,9 +403,8 @@ impl Model {
         self.holds_made += 1;
         let id = HoldId::new(self.group, self.holds_made);
         self.emit_for(showtime, Event::SeatsHeld { hold: id, user, places: places.clone(), expires_at });
-        let channel = None;
-        let order = None;
-        let hold = ModelHold { showtime, user, ticket, places, channel, held_at: self.now, expires_at, order };
+        let hold =
+            ModelHold { showtime, user, ticket, places, channel: None, held_at: self.now, expires_at, order: None };
         self.holds.insert(id, hold);
         self.hold_prices.insert(id, self.shows[&showtime].prices.clone());
         id
@@ -612,9 +611,8 @@ impl Model {
         seats.retain(|seat| !taken.contains(seat));
         let show = self.show_mut(args.showtime);
         show.unblock_seats(&seats);
-        let channel = args.channel.clone();
         let reason = args.reason.clone();
-        show.blocks.push(ModelBlock { seats: seats.clone(), channel, reason: reason.clone() });
+        show.blocks.push(ModelBlock { seats: seats.clone(), channel: args.channel.clone(), reason: reason.clone() });
         self.emit_for(args.showtime, Event::SeatsBlocked { seats, reason });
         Ok(taken)
     }

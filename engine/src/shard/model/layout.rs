@@ -1,6 +1,6 @@
 //! Model of seat adjacency. Best-available seats and orphan seats are found by exhaustive search.
 
-use crate::neighbours::{as_listed, by_position};
+use crate::neighbours::{PlacedSeat, as_listed, by_position};
 use crate::*;
 
 /// The immutable attributes of a seat.
@@ -54,7 +54,7 @@ impl Layout {
             let rows: Vec<RowOfSeats<'_>> = map.rows().filter(|row| std::ptr::eq(row.section, listed)).collect();
             for placed in if seats_by_place { by_position(listed) } else { as_listed(listed) } {
                 let listed = &rows[placed.row];
-                for (number, has_aisle) in placed.seats {
+                for PlacedSeat { index: number, has_aisle } in placed.seats {
                     let seat = &listed.row.seats[number];
                     let x = i64::from(seat.x);
                     let y = i64::from(seat.y);

@@ -227,8 +227,7 @@ impl Model {
         self.passes.named = None;
         if self.level >= 4 {
             let line_ids = line_ids.iter().copied().collect();
-            let places = back.clone();
-            self.emit_for(order.showtime, Event::PassesVoided { order: id, spots: line_ids, places });
+            self.emit_for(order.showtime, Event::PassesVoided { order: id, spots: line_ids, places: back.clone() });
         }
         for line_id in line_ids {
             self.passes.void.insert((id, line_id));
@@ -263,7 +262,7 @@ impl Model {
             for transfer in self.passes.transfers.get_mut(&order.order).into_iter().flatten() {
                 if transfer.email != ERASED_ADDRESS && is_meant(order, transfer) {
                     transfer.email = ERASED_ADDRESS.into();
-                    count = count + 1;
+                    count += 1;
                 }
             }
         }

@@ -38,7 +38,8 @@ impl Model {
                 if let Some(seat) = seats.iter().find(|seat| !left.seats.contains(seat)) {
                     return Err(Refusal::NoSuchSeat(*seat));
                 }
-                back.seats = left.seats.extract_if(.., |seat| seats.contains(seat)).collect();
+                back.seats = left.seats.iter().copied().filter(|seat| seats.contains(seat)).collect();
+                left.seats.retain(|seat| !seats.contains(seat));
             }
             &OrderPart::Area { area, quantity } => {
                 let there = left.areas.iter().find(|of| of.0 == area).ok_or(Refusal::NoSuchArea(area))?.1;
@@ -253,10 +254,9 @@ impl Model {
             return Ok(Outcome::Ordered { order: Box::new(order) });
         }
         let refund = args.refund;
-        let outcome = args.outcome;
         let amount = args.amount;
         let stored = &mut self.orders[index];
-        let reported = PaymentView { payment: refund, outcome, amount, at: self.now, refund: true };
+        let reported = PaymentView { payment: refund, outcome: args.outcome, amount, at: self.now, refund: true };
         let is_bounce = slot != order.payments.len() && args.outcome == PaymentOutcome::Failed;
         if is_bounce {
             store_bounced_refund(stored, &mut self.older_payments, slot, reported);

@@ -151,7 +151,7 @@ impl Model {
                     parked.schedule_now(now);
                 }
                 if let Some(failure) = &progress.setback {
-                    parked.failures = parked.failures + 1;
+                    parked.failures += 1;
                     parked.failure = failure.clone();
                 }
             }

@@ -73,10 +73,9 @@ impl Model {
         if is_refund {
             self.offset_shortfall(index, amount);
         }
-        let state = TransactionState::Ended;
         let returned_at = Some(self.now);
         let memo = self.free_text_to_store(args.order, &args.memo);
-        self.store(args.order, Transaction { state, returned_at, memo, ..entry })?;
+        self.store(args.order, Transaction { state: TransactionState::Ended, returned_at, memo, ..entry })?;
         self.plan_refund(args.order, None);
         self.report_if_refunded(index, before.state);
         Ok(Outcome::Ordered { order: Box::new(self.orders[index].clone()) })
@@ -106,25 +105,24 @@ impl Model {
             self.orders[index].total.amount = money_kept(&before);
             self.orders[index].state = OrderState::PendingPayment;
             self.orders[index].ticket = None;
-            let channel = before.channel.clone();
-            let held_at = self.now;
-            let order = Some(order);
             let again = ModelHold {
                 showtime,
                 user,
                 ticket: None,
                 places: places.clone(),
-                channel,
-                held_at,
+                channel: before.channel.clone(),
+                held_at: self.now,
                 expires_at: pay_by,
-                order,
+                order: Some(order),
             };
             self.holds.insert(hold, again);
             self.past_holders.remove(&hold);
             self.payment_history.entry(before.order).or_default().awaits_transfer = true;
             self.move_transfer_deadline(index, pay_by);
-            let reason = "the payment was reversed".into();
-            self.emit_for(showtime, Event::SeatsReleased { places: places.clone(), reason });
+            self.emit_for(
+                showtime,
+                Event::SeatsReleased { places: places.clone(), reason: "the payment was reversed".into() },
+            );
             self.emit_for(showtime, Event::SeatsHeld { hold, user, places: places.clone(), expires_at: pay_by });
             self.emit_for(showtime, Event::OrderReopened { order: before.order, hold, places, pay_by });
             self.tell_recipients(&before, |transfer| Event::TransferredPassVoided { order: before.order, transfer });

@@ -149,10 +149,10 @@ impl Shard {
         let order = self.order_mut(id);
         order.state = closed_state(order, OrderState::Expired);
         let showtime = order.showtime;
-        let user = order.user;
-        let places = order.places.clone();
-        let total = order.total;
-        events.push(showtime, Event::OrderExpired { order: id, user, places, total });
+        events.push(
+            showtime,
+            Event::OrderExpired { order: id, user: order.user, places: order.places.clone(), total: order.total },
+        );
         events.push(showtime, Event::HoldExpired { hold: hold_id, places: hold.places.clone() });
         self.emit_blocked_again(showtime, &hold.places.seats, events);
         self.block_occupied_seats(id, &hold.places.seats, events);

@@ -88,8 +88,7 @@ impl Shard {
         self.update_address_count(id, |taken| taken + count(&order.places));
 
         let user = order.user;
-        let places = order.places;
-        events.push(order.showtime, Event::OrderPlaced { order: id, user, places, total, pay_by });
+        events.push(order.showtime, Event::OrderPlaced { order: id, user, places: order.places, total, pay_by });
         self.end_offer(offer, |entry, user| Event::WaitlistAccepted { entry, user }, events);
         Ok(id)
     }

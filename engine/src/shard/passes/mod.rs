@@ -333,8 +333,7 @@ impl Shard {
         let report = |line_ids: &BTreeSet<LineId>, events: &mut Events| {
             if is_reported {
                 let line_ids = line_ids.iter().copied().collect();
-                let places = places.clone();
-                events.push(showtime, Event::PassesVoided { order: id, spots: line_ids, places });
+                events.push(showtime, Event::PassesVoided { order: id, spots: line_ids, places: places.clone() });
             }
         };
         if exact.is_none() && self.passes.lines.get(id.counter()).is_none() {

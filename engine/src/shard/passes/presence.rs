@@ -208,11 +208,10 @@ impl Shard {
         let latest = if verdict == ScanVerdict::Replaced { current - 1 } else { u16::MAX };
         let generation = scan.generation.unwrap_or(current).min(latest);
         let is_entry = scan.action == ScanAction::In;
-        let is_offline = scan.offline_at.is_some();
         let new = LoggedScan {
             scan: check_in.clone(),
             is_entry,
-            is_offline,
+            is_offline: scan.offline_at.is_some(),
             generation,
             verdict,
             undone_by: None,

@@ -191,7 +191,7 @@ impl Shard {
         for &line_id in old {
             let line = all.line_mut(line_id);
             line.is_exchanged = true;
-            line.exchanges = line.exchanges + 1;
+            line.exchanges += 1;
         }
         for quoted in new {
             let line_id = quoted.spot.as_standing().map_or(quoted.spot, |(area, _)| {

@@ -136,8 +136,8 @@ impl OlderPayments {
         let mut bounced = 0;
         for of_order in self.of_orders.values() {
             found += of_order.numbers.len() as u64;
-            refunds = refunds + of_order.refunds;
-            bounced = bounced + of_order.bounced;
+            refunds += of_order.refunds;
+            bounced += of_order.bounced;
         }
         let count =
             |is: fn(&PaymentView) -> bool| self.table.iter().filter(|(_, older)| is(&older.payment)).count() as u64;

@@ -89,7 +89,7 @@ impl Shard {
             if budget.is_spent() {
                 return QueryStep::More(Box::new(move |shard: &Self| shard.read_ledger(reading)));
             }
-            reading.scanned = reading.scanned + 1;
+            reading.scanned += 1;
             reading.before = counter;
             budget.spend(self.orders.read_cost(counter));
             if reading.showtimes.contains(&order.showtime) {
@@ -184,7 +184,7 @@ impl Shard {
             for (sum, taken) in page.payouts.iter_mut().zip(taken) {
                 let share = taken.min(left).max(0);
                 *sum = sum.saturating_add(share);
-                left = left - share;
+                left -= share;
             }
             budget.spend(2 * self.orders.read_cost(order.order.counter()));
             if budget.is_spent() {

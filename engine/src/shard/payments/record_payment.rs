@@ -57,7 +57,7 @@ impl Shard {
         let mut known_index = None;
         let mut is_stored = true;
         if let Some((index, earlier)) = self.known_payment(order, args.payment) {
-            if !self.is_new_report(args, &earlier)? {
+            if !self.is_new_report(args, earlier)? {
                 return Ok(Outcome::PaymentKnown { payment: args.payment, order: Box::new(order.clone()) });
             }
             known_index = index;

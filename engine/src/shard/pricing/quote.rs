@@ -58,10 +58,10 @@ pub(crate) fn apply_promo(quote: &mut Quote, effect: PromoEffect, limits: &Promo
     let listed: Vec<i64> = lines.iter().map(|it| it.price).collect();
     let discount = effect.discount_on(listed.iter().sum());
     for (line, share) in lines.into_iter().zip(allocate(discount, &listed)) {
-        line.price = line.price - share;
+        line.price -= share;
         line.discount = share;
     }
-    quote.total.amount = quote.total.amount - discount;
+    quote.total.amount -= discount;
     quote.discount.amount = discount;
 }
 

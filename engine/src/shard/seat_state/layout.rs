@@ -144,7 +144,7 @@ impl Layout {
                 for part in placed.seats.split_inclusive(|seat| seat.has_aisle) {
                     let number = layout.stretches.len() as u32;
                     let first = seat_at.len() as u32;
-                    let seats = || part.iter().map(|&(seat, _)| &listed[seat]);
+                    let seats = || part.iter().map(|seat| &listed[seat.index]);
                     let away: Vec<u64> = seats().map(|seat| distance(seat.x, seat.y)).collect();
                     let (nearest, valley) = valley(&away);
                     for (seat, away) in seats().zip(away) {
@@ -157,20 +157,16 @@ impl Layout {
                     }
                     seat_at.extend(part.iter().map(|seat| SeatId(first_seats[placed.row] + seat.index as u32)));
                     let len = part.len() as u32;
-                    let word = 0;
-                    let rank = 0;
-                    let section = section_number;
-                    let row = row_number;
-                    let category = listed[part[0].0].category.0;
+                    let category = listed[part[0].index].category.0;
                     let category = seats().all(|seat| seat.category.0 == category).then_some(category);
                     layout.stretches.push(Stretch {
                         first,
                         len,
-                        word,
-                        rank,
-                        section,
+                        word: 0,
+                        rank: 0,
+                        section: section_number,
                         original_section,
-                        row,
+                        row: row_number,
                         category,
                         nearest,
                         valley,

@@ -80,9 +80,7 @@ impl Showtime {
     }
 
     fn progress_row(&self) -> Option<Vec<u8>> {
-        let chain = self.chain;
-        let updated_at = self.updated_at;
-        Some(row_value(&Progress { chain, updated_at, line: self.queue.head.clone() }))
+        Some(row_value(&Progress { chain: self.chain, updated_at: self.updated_at, line: self.queue.head.clone() }))
     }
 
     fn areas_row(&self) -> Option<Vec<u8>> {

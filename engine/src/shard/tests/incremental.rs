@@ -106,7 +106,7 @@ fn growing_queue_of_a_million_is_counted_incrementally() {
     while let QueryStep::More(rest) = step {
         join(&mut shard, 1_000_000 + step_count..1_000_001 + step_count);
         step = rest(&shard);
-        step_count = step_count + 1;
+        step_count += 1;
     }
     let QueryStep::Answer(ShardAnswer::Demand(Some(demand))) = step else { panic!("another answer") };
     let line = demand.line.unwrap();

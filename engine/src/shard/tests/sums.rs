@@ -78,8 +78,7 @@ impl Case {
         let standing = SeatChoice::Area { area: AreaId(0), quantity: 1 + self.dice.below(3) as u32 };
         let held = [seats, standing].into_iter().take(1 + self.dice.below(2) as usize).filter_map(|choice| {
             let showtime = showtime_id();
-            let add = Some(choice);
-            let args = HoldAtCounter { showtime, customer: CUSTOMER, add, remove: None, channel: None };
+            let args = HoldAtCounter { showtime, customer: CUSTOMER, add: Some(choice), remove: None, channel: None };
             self.apply(ShardCommand::HoldAtCounter(Box::new(args))).ok()
         });
         let Outcome::Held { hold } = Vec::from_iter(held).pop()? else { panic!() };
@@ -162,8 +161,8 @@ impl Case {
         let settlement = self.dice.pick(&[Settlement::Waive, Settlement::Now(Tender::Cash)]);
         let sum = |case: &Self| case.live_lines().iter().map(|it| it.price.amount).sum::<i64>();
         let before = sum(self);
-        let expected_difference = quote.difference;
-        let args = ExchangeSeats { exchange, clerk: UserId(1), expected_difference, settlement, payment_id };
+        let args =
+            ExchangeSeats { exchange, clerk: UserId(1), expected_difference: quote.difference, settlement, payment_id };
         self.apply(ShardCommand::ExchangeSeats(Box::new(args))).unwrap();
         let change = if settlement == Settlement::Waive { 0 } else { quote.new.total.amount - line.price.amount };
         assert_eq!(sum(self), before + change);

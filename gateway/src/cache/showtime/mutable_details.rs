@@ -64,10 +64,9 @@ impl MutableDetails {
 
 /// The terms of a showtime as first scheduled.
 pub(in crate::cache) fn initial_terms(record: &ShowtimeRecord) -> ShowtimeTerms {
-    let prices = record.prices.clone();
     let updated_at = Timestamp(0);
     ShowtimeTerms {
-        prices,
+        prices: record.prices.clone(),
         earlier: Vec::new(),
         cancellation: None,
         is_sold_out: false,

@@ -61,7 +61,7 @@ impl<T: Clone + Send + Sync + 'static> Cached<T> {
 
     fn invalidate(&self) {
         let mut entry = self.entry.lock();
-        entry.generation = entry.generation + 1;
+        entry.generation += 1;
         entry.fresh_until = None;
     }
 }

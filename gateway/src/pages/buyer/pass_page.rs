@@ -22,7 +22,7 @@ use vestibule_web::Page;
 use vestibule_web::views::{PASS_REFUSALS, PassPage};
 
 /// A request from the holder of passes, who is identified by the path: an order, its ticket link, or a recipient's link.
-pub(super) struct HolderVisit {
+pub(in crate::pages) struct HolderVisit {
     pub(super) visit: Visit,
     pub(super) access: PassAccess,
     /// The path of the page that shows the holder's tickets.

@@ -10,7 +10,6 @@ use crate::pages::shared::form_reader::FieldErrors;
 use crate::pages::shared::local_time::VenueTimeZone;
 use crate::pages::shared::retry::with_retry;
 
-use crate::common::error::ServiceError;
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;

@@ -40,8 +40,8 @@ pub(crate) async fn show_sales(Id(id): Id<ShowtimeId>, caller: Caller, mut visit
     let show = show(&showtime, cached_event.as_deref());
     visit.add_schedule_change(&showtime, cached_event.as_deref());
     let work = move || (revenue_tables(&movements), movements.amounts(movements.total()));
-    let (report, amounts) = app.ctx.file_pool.run(work).await?;
-    visit.details.organiser.report = report;
+    let (tables, amounts) = app.ctx.file_pool.run(work).await?;
+    visit.details.organiser.report = tables;
     match with_retry(|| app.back_office.get_sales_breakdown(caller, id)).await {
         Err(problem) if problem.code() == Code::Upgrading => {}
         found => visit.details.organiser.report.breakdown = breakdown_tables(&found?),

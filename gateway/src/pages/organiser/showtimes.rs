@@ -74,7 +74,7 @@ pub(crate) async fn list(caller: Caller, mut visit: Visit, query: Query) -> Resu
         for (other, more) in found.iter().filter(|it| it.0.id() != lead.id()) {
             let (Some(sum), Some(more)) = (&mut figures, more) else { continue };
             if sum.paid.currency == more.paid.currency {
-                sum.sold = sum.sold + more.sold;
+                sum.sold += more.sold;
                 sum.paid.amount = sum.paid.amount.saturating_add(more.paid.amount);
                 sum.seats += if is_offered(other) && other.terms().cancellation.is_none() { more.seats } else { 0 };
                 summed += usize::from(is_offered(other));

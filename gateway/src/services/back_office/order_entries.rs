@@ -168,13 +168,13 @@ impl PricedOrder<'_> {
         for (category, Share { seats, mut amount }) in parts {
             while amount > *left.get(at)? {
                 shares[at].entry(category).or_default().amount += left[at];
-                amount = amount - left[at];
-                at = at + 1;
+                amount -= left[at];
+                at += 1;
             }
             let share = shares[at].entry(category).or_default();
-            share.amount = share.amount + amount;
-            share.seats = share.seats + seats;
-            left[at] = left[at] - amount;
+            share.amount += amount;
+            share.seats += seats;
+            left[at] -= amount;
         }
         Some(shares)
     }

@@ -5,15 +5,13 @@
 use super::service::Context;
 use super::write_result::{IntoWriteResult, WriteResult};
 use crate::common::error::{ServiceError, unexpected};
-use crate::common::idempotency::step;
 use futures::future::BoxFuture;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use vestibule_cluster::{Applied, CallError, Consistency};
 use vestibule_engine::{
     ApplyChanges, BeginJob, DirectoryCommand, EventId, FinishJob, FirstCommand, Job, JobOption, OrganisationId,
-    Outcome, PromoCode, Refusal, RequestId, ShardCommand, ShowtimeChange, ShowtimeId, TicketType, TypeLimits, UserId,
-    VenueId,
+    Outcome, Refusal, RequestId, ShardCommand, ShowtimeChange, ShowtimeId, TicketType, TypeLimits, UserId, VenueId,
 };
 
 /// What a job does. It is stored as JSON, so names stay, and a new field needs a default.

@@ -66,8 +66,8 @@ fn accumulate_sink(sum: &mut SinkView, view: &SinkView) {
     sum.waits_since = sum.waits_since.into_iter().chain(view.waits_since).min();
     sum.next_at = sum.next_at.into_iter().chain(view.next_at).min();
     sum.leased_until = sum.leased_until.max(view.leased_until);
-    sum.parked = sum.parked + view.parked;
-    sum.given_up = sum.given_up + view.given_up;
+    sum.parked += view.parked;
+    sum.given_up += view.given_up;
 }
 
 impl NotificationService {

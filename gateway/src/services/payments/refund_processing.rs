@@ -110,20 +110,18 @@ impl PaymentService {
                 return Ok(Some(ReconcileOutcome::Unanswered));
             }
             if Box::pin(self.is_superseded(view, &open)).await? {
-                let reference = String::new();
                 let cause = Cause::Refund(id);
-                let amount = open.amount;
-                let failed = Return { reference, cause, amount, state: ReturnState::Failed };
+                let failed =
+                    Return { reference: String::new(), cause, amount: open.amount, state: ReturnState::Failed };
                 return self.record_refund_status(view, &open, failed, Some(SUPERSEDED.to_owned())).await;
             }
         }
         match self.await_provider(&account, PROVIDER_CALL_MAX, account.provider.refund(&repay)).await {
             Ok(made) => self.record_refund_status(view, &open, made, None).await,
             Err(ProviderError::Refused(reason) | ProviderError::BadAmount(reason)) => {
-                let reference = String::new();
                 let cause = Cause::Refund(id);
-                let amount = open.amount;
-                let failed = Return { reference, cause, amount, state: ReturnState::Failed };
+                let failed =
+                    Return { reference: String::new(), cause, amount: open.amount, state: ReturnState::Failed };
                 let recorded =
                     self.record_refund_status(view, &open, failed, Some(reason).filter(|_| is_stored)).await?;
                 // The buyer may have the money already. If this read fails, the next attempt repeats it.
@@ -177,12 +175,11 @@ impl PaymentService {
         if known.is_under_way() && (reported.reference != known.reference || is_pending && known.state == Open) {
             let poll_at =
                 is_pending.then(|| poll_schedule::next_refund_poll(known.begun_at, true, self.ctx.clock.now()));
-            let reference = reported.reference;
             let state = is_pending.then_some(Pending);
             self.update_transaction(NoteTransaction {
                 order,
                 id,
-                reference,
+                reference: reported.reference,
                 state,
                 look_at: poll_at,
                 ..NoteTransaction::default()

@@ -121,8 +121,8 @@ fn refundable_payments(view: &MoneyView, due: &DueRefund) -> Vec<(PaymentId, i64
         for only_alike in [true, false] {
             for (_, left) in left.iter_mut().filter(|(id, _)| !only_alike || needs_staff(view, *id) == are_manual) {
                 let taken = rest.min(*left).max(0);
-                *left = *left - taken;
-                rest = rest - taken;
+                *left -= taken;
+                rest -= taken;
             }
         }
     }

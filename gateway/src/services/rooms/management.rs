@@ -78,7 +78,7 @@ impl RoomService {
                         && attempts < ATTEMPTS_MAX =>
                 {
                     request = step(request, "again");
-                    attempts = attempts + 1;
+                    attempts += 1;
                 }
                 result => return result,
             }

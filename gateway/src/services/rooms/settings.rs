@@ -47,9 +47,7 @@ pub(super) fn new_run(before: &Sale, input: &RoomRunInput, now: Timestamp) -> Re
     let closes_at = input.closes_at.map_or(opens_at.max(now) + RUN_LEN_DEFAULT, |at| at.0);
     check_end(closes_at, now)?;
     let prequeue_at = input.prequeue_at.map(|at| at.0);
-    let opens_at = Some(opens_at);
-    let closes_at = Some(closes_at);
-    let sale = Sale { method, prequeue_at, opens_at, closes_at, ..before.clone() };
+    let sale = Sale { method, prequeue_at, opens_at: Some(opens_at), closes_at: Some(closes_at), ..before.clone() };
     sale.validate_for_room()?;
     Ok(sale)
 }

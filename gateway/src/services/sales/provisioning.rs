@@ -135,8 +135,7 @@ impl SalesService {
             }
         }
         if let Some(hours) = initial_opens_hours(layout, accessible) {
-            let planned = planned.clone();
-            let command = FirstCommand::ScheduleAccessible(ScheduleAccessible { hours, planned });
+            let command = FirstCommand::ScheduleAccessible(ScheduleAccessible { hours, planned: planned.clone() });
             match send(command).await {
                 // The organiser did not request the default, and the sale works without it.
                 Err(ServiceError::Cluster(CallError::Upgrading)) if accessible.is_none() => {}

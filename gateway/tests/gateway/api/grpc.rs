@@ -4,7 +4,6 @@ use crate::support::browser::ORIGIN;
 use crate::support::shop::text;
 use crate::support::{World, config, eur, venue};
 use axum::body::Body;
-use prost::Message;
 use serde_json::{Value, json};
 use std::time::Duration;
 use tokio::net::TcpListener;

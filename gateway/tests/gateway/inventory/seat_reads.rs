@@ -207,8 +207,8 @@ async fn seat_cache_matches_cluster_state() {
     let mut changed = 0;
     for seed in 1..=8 {
         let run = run_cache_scenario(seed).await;
-        forgotten = forgotten + run.0;
-        changed = changed + run.1;
+        forgotten += run.0;
+        changed += run.1;
     }
     assert!(forgotten > 10 && changed > 100, "{changed} changes were seen, {forgotten} requests came too late");
 }

@@ -142,10 +142,7 @@ impl World {
     pub fn another_gateway_with(&self, config: GatewayConfig) -> Self {
         let gateway = Gateway::new(config, self.cluster.clone(), self.clock.clone(), self.ids.clone());
         let router = gateway.router();
-        let cluster = self.cluster.clone();
-        let clock = self.clock.clone();
-        let ids = self.ids.clone();
-        Self { cluster, clock, ids, gateway, router }
+        Self { cluster: self.cluster.clone(), clock: self.clock.clone(), ids: self.ids.clone(), gateway, router }
     }
 
     /// Another gateway to the same cluster, without a payment provider.

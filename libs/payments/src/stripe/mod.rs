@@ -126,9 +126,8 @@ impl Stripe {
     ) -> Result<Self, http::Error> {
         let others = [("stripe-version", version), ("content-type", "application/x-www-form-urlencoded")];
         let headers = api_client::headers(key, &others)?;
-        let base = base.to_owned();
         let limiter = RateLimiter::new(limits);
-        let wire = ApiClient { transport, base, headers, limiter, reason: error_reason };
+        let wire = ApiClient { transport, base: base.to_owned(), headers, limiter, reason: error_reason };
         Ok(Self { api: wire, secrets, is_test: is_test_key(key), has_managed_payments: version >= VERSION })
     }
 

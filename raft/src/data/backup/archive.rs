@@ -61,10 +61,9 @@ impl<F: Read + Write + Seek> Archive<F> {
             let bytes = chunk.encode_to_vec();
             self.scratch.write_all(&bytes)?;
             let first_index = chunk.next_index.saturating_sub(chunk.entries.len() as u64);
-            let next_index = chunk.next_index;
             segments.push(Segment {
                 first_index,
-                next_index,
+                next_index: chunk.next_index,
                 polled_at: Timestamp(object.polled_at),
                 watermark,
                 offset,

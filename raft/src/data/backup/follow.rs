@@ -86,10 +86,9 @@ impl Shipper {
                     GroupProgress { watermark: pin.watermark, ..GroupProgress::default() };
                     pin.next_indexes.len()
                 ];
-                let cluster = first.cluster.clone();
                 return Ok(Self {
                     reader,
-                    cluster,
+                    cluster: first.cluster.clone(),
                     pin,
                     groups,
                     polled_at: 0,
@@ -259,7 +258,7 @@ impl Shipper {
                 );
                 *next_index = replicas.unapplied_index();
                 self.pin.backup_at = 0;
-                self.gaps = self.gaps + 1;
+                self.gaps += 1;
             }
         }
         let (read, shards) = self.reader.read(poll, &self.pin, ranges).await;

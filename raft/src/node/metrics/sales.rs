@@ -117,8 +117,8 @@ pub(super) async fn track(sources: &MetricSources, metrics: &SalesMetrics) {
             by_group.extend((queues.waiting > 0).then(|| (state.group().0, queues.waiting)));
             // A leader that has lost its quorum may have been replaced.
             if is_leader && is_confirmed {
-                waiting = waiting + queues.waiting;
-                admitted = admitted + queues.admitted;
+                waiting += queues.waiting;
+                admitted += queues.admitted;
                 let begun_at = reader.oldest_open_payment(&state).await;
                 oldest_ms = oldest_ms.max(begun_at.map_or(0, |at| now.0.saturating_sub(at.0)));
             }
@@ -209,8 +209,8 @@ impl ShardReader {
             // This is the estimate that organisers see: it includes some buyers who left before their turn.
             let waiting = view.joined.saturating_sub(view.cursor.max(report.queue.left));
             let waiting = if view.state == QueueState::Closed { 0 } else { waiting };
-            totals.waiting = totals.waiting + waiting;
-            totals.admitted = totals.admitted + view.active;
+            totals.waiting += waiting;
+            totals.admitted += view.active;
             waiting + view.active > 0
         });
         totals

@@ -42,8 +42,8 @@ fn detects_invalid_queue_events() {
     check(|_| {}).expect("the unmodified history is valid");
     check(|events| {
         let Event::QueueAdmitted { from, to, .. } = &mut find(events, "queue.admitted", 1).event else { return };
-        *from = *from + 1;
-        *to = *to + 1;
+        *from += 1;
+        *to += 1;
     })
     .expect_err("skipping a buyer must fail");
     check(|events| {

@@ -440,9 +440,8 @@ fn sample_key(kid: &str, algorithm: KeyAlgorithm) -> TokenKey {
 
 fn sample_node(node: u64, address: &str) -> DirectoryCommand {
     let node = NodeNumber(node);
-    let address = address.into();
     let incarnation = 0x0123_4567_89ab_cdef;
-    DirectoryCommand::RegisterNode(RegisterNode { expected_version: None, node, address, incarnation })
+    DirectoryCommand::RegisterNode(RegisterNode { expected_version: None, node, address: address.into(), incarnation })
 }
 
 fn key(kid: &str, algorithm: KeyAlgorithm) -> TokenKey {

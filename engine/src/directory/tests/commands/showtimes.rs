@@ -467,15 +467,13 @@ fn schedule_accessible(command: DirectoryCommand) -> DirectoryCommand {
 }
 
 fn schedule_overlapping(command: DirectoryCommand, replaced: Vec<ShowtimeId>) -> DirectoryCommand {
-    let beside = Vec::new();
-    let hours = Some(24);
     let planned = planned(command);
     DirectoryCommand::ScheduleOverlapping(ScheduleOverlapping {
-        beside,
+        beside: Vec::new(),
         original: replaced.first().copied(),
         replaced,
         names_all: true,
-        hours,
+        hours: Some(24),
         is_hot: false,
         planned,
     })

@@ -448,8 +448,7 @@ fn refund_part() -> Entry {
                 }
             };
             let keeps_places = dice.one_in(3);
-            let reason = "asked".into();
-            ShardCommand::RefundPart(RefundPart { order: of.order.0, part, keeps_places, reason })
+            ShardCommand::RefundPart(RefundPart { order: of.order.0, part, keeps_places, reason: "asked".into() })
         },
     }
 }

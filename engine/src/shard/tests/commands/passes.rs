@@ -98,9 +98,9 @@ fn set_waitlist_terms() -> Entry {
 }
 
 fn enter(request: JoinWaitlist, email: &str) -> ShardCommand {
-    let language = LanguageCode::USUAL;
     let email = Some(email.to_owned());
-    let contact = Some(Contact { language, email, phone: None, push: None, place_code: String::new() });
+    let contact =
+        Some(Contact { language: LanguageCode::USUAL, email, phone: None, push: None, place_code: String::new() });
     ShardCommand::EnterWaitlist(Box::new(EnterWaitlist { request, contact }))
 }
 

@@ -284,8 +284,7 @@ fn join_waitlist() -> Entry {
                         let user = UserId(1 << 100 | number);
                         let category = Some("back".into());
                         let showtime = showtime_id();
-                        let quantity = 4;
-                        let wish = JoinWaitlist { showtime, user, quantity, category, together: true };
+                        let wish = JoinWaitlist { showtime, user, quantity: 4, category, together: true };
                         let _ = apply_request(world, None, ShardCommand::JoinWaitlist(wish));
                     }
                 }),

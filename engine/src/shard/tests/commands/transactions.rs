@@ -238,9 +238,7 @@ fn swap_memo() -> Entry {
 
 fn withdrawal_command((order, of): (OrderId, PaymentId), id: u64, state: TransactionState) -> NoteWithdrawal {
     let id = PaymentId(id);
-    let kind = TransactionKind::Dispute;
-    let reference = "du_1".into();
-    NoteWithdrawal { order, id, of, kind, state, amount: eur(500), reference }
+    NoteWithdrawal { order, id, of, kind: TransactionKind::Dispute, state, amount: eur(500), reference: "du_1".into() }
 }
 
 fn note_withdrawal() -> Entry {

@@ -39,18 +39,16 @@ impl PlannerContext {
             None => None,
         };
         let has_pricing = with_retry(|| app.ctx.level.supports(Feature::Pricing)).await?;
-        let outline = draft.outline.clone();
         let now = app.ctx.clock.now();
         let app = Arc::clone(app);
-        let theirs = None;
         Ok(Self {
             app,
             caller,
+            outline: draft.outline.clone(),
             draft: Some(draft),
-            outline,
             venues,
             layout,
-            conflicts: theirs,
+            conflicts: None,
             existing_title: known,
             has_pricing,
             now,
@@ -65,7 +63,6 @@ impl PlannerContext {
         outline.event.city = venues.last().map(|venue| venue.city.clone()).unwrap_or_default();
         let now = app.ctx.clock.now();
         let app = Arc::clone(app);
-        let theirs = None;
         Ok(Self {
             app,
             caller,
@@ -73,7 +70,7 @@ impl PlannerContext {
             outline,
             venues,
             layout: None,
-            conflicts: theirs,
+            conflicts: None,
             existing_title: None,
             has_pricing: false,
             now,

@@ -227,8 +227,8 @@ impl SeatSearch {
             let found =
                 sized.filter_map(|(run, quantity)| self.best_in_run(run, SeatCriteria { quantity, ..wanted }, to));
             let next = found.min_by_key(|part| self.cost(part, to, section) / part.seats.len() as u64)?;
-            cost = cost + self.cost(&next, to, section);
-            missing = missing - next.seats.len();
+            cost += self.cost(&next, to, section);
+            missing -= next.seats.len();
             parts.push(next);
         }
         Some((cost, parts))
