@@ -152,15 +152,22 @@ impl Model {
             DirectoryQuery::Overlapping { venue, starts } => {
                 DirectoryAnswer::Showtimes(self.overlapping_showtimes(*venue, starts))
             }
-            DirectoryQuery::Succession(id) => DirectoryAnswer::Succession {
-                replaced: self.replaced_by(*id),
-                original: self.originals.get(id).copied().filter(|_| {
-                    self.showtimes
+            DirectoryQuery::Succession(id) => {
+                let is_provisioning = self
+                    .showtimes
+                    .iter()
+                    .any(|record| record.showtime == *id && record.state == ShowtimeState::Provisioning);
+                DirectoryAnswer::Succession {
+                    replaced: self.replaced_by(*id),
+                    original: if is_provisioning { self.originals.get(id).copied() } else { None },
+                    successor: self
+                        .successors
                         .iter()
-                        .any(|record| record.showtime == *id && record.state == ShowtimeState::Provisioning)
-                }),
-                successor: self.successors.iter().chain(&self.renamed).find(|(old, _)| old == id).map(|(_, new)| *new),
-            },
+                        .chain(&self.renamed)
+                        .find(|(old, _)| old == id)
+                        .map(|(_, new)| *new),
+                }
+            }
             DirectoryQuery::Settings(id) => DirectoryAnswer::Settings(self.settings(*id)),
             DirectoryQuery::Starts { from, after } => DirectoryAnswer::Starts(self.starts(*from, *after)),
             DirectoryQuery::JobsFrom(id) => DirectoryAnswer::Jobs(self.jobs_from(*id)),

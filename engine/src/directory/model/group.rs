@@ -90,7 +90,10 @@ impl Model {
     /// The stored reply, if the request is a retry.
     pub(super) fn replay_reply(&self, envelope: &Envelope<DirectoryCommand>) -> Option<Reply> {
         let index = self.idempotency_records.iter().rposition(|known| Some(known.id) == envelope.request)?;
-        let known = self.idempotency_records.get(index).filter(|_| self.is_record_valid(index))?;
+        let known = self.idempotency_records.get(index)?;
+        if !self.is_record_valid(index) {
+            return None;
+        }
         if !is_same_request(&known.command, &envelope.command) {
             return Some(Reply { result: Err(Refusal::RequestIdReused), replayed: false });
         }

@@ -95,9 +95,10 @@ impl Model {
             successors.retain(|new| new.venue == record.venue && new.seat_map_version == record.seat_map_version);
             successors.retain(|new| millis_between(new.starts_at, record.starts_at) < 3_600_000);
             successors.sort_by_key(|new| (millis_between(new.starts_at, record.starts_at), new.showtime));
-            let Some(successor) = successors.first().filter(|_| record.state == ShowtimeState::Active) else {
+            if record.state != ShowtimeState::Active {
                 continue;
-            };
+            }
+            let Some(successor) = successors.first() else { continue };
             self.showtimes[at].state = ShowtimeState::Archived;
             self.showtimes[at].version += 1;
             self.successors.push((*old, successor.showtime));

@@ -101,7 +101,7 @@ impl Model {
         let mut free = self.groups_with_capacity(draft, chosen);
         free.retain(|group| !kept.contains(group) && kept.len() < self.groups as usize / 2);
         // Only the first showtime corresponds to the draft.
-        let own = draft.filter(|_| chosen.is_empty());
+        let own = if chosen.is_empty() { draft } else { None };
         free.reverse();
         free.sort_by_key(|&group| (self.upcoming_count(group, own), own.is_none_or(|own| own.group() != group)));
         free.first().copied()
@@ -127,7 +127,10 @@ impl Model {
             let kept = self.reserved_groups(&chosen);
             let load = |group: GroupId| self.load(group.0) + self.pending_count(group, draft, &chosen) as u64;
             usual.sort_by_key(|&group| (kept.contains(&group), group.0 + free > self.groups, load(group)));
-            let usual = draft.filter(|_| chosen.is_empty()).map(|draft| draft.group()).or(usual.first().copied());
+            let usual = match draft {
+                Some(draft) if chosen.is_empty() => Some(draft.group()),
+                _ => usual.first().copied(),
+            };
             let own = if is_hot { self.dedicated_group(draft, &chosen) } else { None };
             let group = own.or(usual).ok_or(Refusal::AtCapacity { what: "showtimes of all groups".into() })?;
             chosen.push((group, own.is_some()));

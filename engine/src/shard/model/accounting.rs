@@ -128,9 +128,10 @@ impl Model {
                 corrects.insert(0, sale.number.clone());
             }
         }
-        for (kind, sign) in
-            [(ReceiptKind::CreditNote, -1), (ReceiptKind::Sale, 1)].into_iter().filter(|_| !lines.is_empty())
-        {
+        for (kind, sign) in [(ReceiptKind::CreditNote, -1), (ReceiptKind::Sale, 1)] {
+            if lines.is_empty() {
+                break;
+            }
             self.append_receipt(
                 id,
                 kind,

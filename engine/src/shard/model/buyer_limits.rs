@@ -72,7 +72,10 @@ impl Model {
     pub(super) fn continues_for_hold(&mut self, id: ShowtimeId, number: u64) -> bool {
         let holds = self.holds.values().filter(|hold| hold.showtime == id && hold.order.is_none());
         let holds = holds.filter(|hold| hold.ticket == Some(TicketNumber(number)));
-        let Some(until) = holds.map(|hold| hold.expires_at).max().filter(|_| self.level >= 3) else { return false };
+        if self.level < 3 {
+            return false;
+        }
+        let Some(until) = holds.map(|hold| hold.expires_at).max() else { return false };
         let before = self.shows[&id].tickets[number as usize - 1].extended;
         self.extend_session_to(id, number, until);
         self.shows[&id].tickets[number as usize - 1].extended > before

@@ -228,9 +228,10 @@ impl Model {
             self.people.merged_guests.extend(coming.into_iter().map(|user| (user, heir)));
         }
         for &id in showtimes {
-            let Some(show) = self.shows.get(&id).filter(|_| self.owning_account(former) == heir).cloned() else {
+            if self.owning_account(former) != heir {
                 continue;
-            };
+            }
+            let Some(show) = self.shows.get(&id).cloned() else { continue };
             for user in
                 self.users_by_relevance(id, heir).into_iter().filter(|user| show.has_queue_position(*user)).skip(1)
             {

@@ -82,8 +82,8 @@ impl Model {
                 _ => {}
             }
         }
-        for kind in changes.iter().map(ShowtimeChange::kind).filter(|_| job != ApplyChanges::NO_JOB) {
-            if refused.iter().all(|(index, _)| changes[*index as usize].kind() != kind) {
+        for kind in changes.iter().map(ShowtimeChange::kind) {
+            if job != ApplyChanges::NO_JOB && refused.iter().all(|(index, _)| changes[*index as usize].kind() != kind) {
                 self.jobs.done.push((id, kind, job));
             }
         }

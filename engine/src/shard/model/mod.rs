@@ -271,7 +271,7 @@ impl Model {
     fn emit(&mut self, showtime: Option<ShowtimeId>, event: Event) {
         let sequence = self.records.len() as u64 + 1;
         let before = self.records.iter().rev().find(|record| record.showtime == showtime);
-        let before = before.filter(|_| !matches!(event, Event::ShowtimeCreated { .. }));
+        let before = if matches!(event, Event::ShowtimeCreated { .. }) { None } else { before };
         let mut bytes = before.map_or([0; 32], |record| record.chain).to_vec();
         bytes.extend(codec::encode(&(sequence, self.now, showtime, &event)));
         let chain = Sha256::digest(&bytes).into();

@@ -27,7 +27,8 @@ pub(crate) struct ModelNotifications {
 
 impl ModelNotifications {
     fn remind_at(&self) -> Option<Timestamp> {
-        self.start.as_ref().filter(|_| self.is_to_remind).map(|start| Timestamp(start.starts_at.0 - DAY))
+        let start = self.start.as_ref()?;
+        self.is_to_remind.then(|| Timestamp(start.starts_at.0 - DAY))
     }
 
     fn contacts_end(&self) -> Option<Timestamp> {

@@ -277,7 +277,8 @@ impl Model {
         self.seated_show(args.showtime)?;
         let results = args.scans.iter().map(|scan| {
             let is_here = self.orders.iter().any(|it| (it.order, it.showtime) == (scan.order, args.showtime));
-            let ticket_type = self.own_price(scan.order, scan.spot).filter(|_| is_here).unwrap_or_default().ticket_type;
+            let price = if is_here { self.own_price(scan.order, scan.spot) } else { None };
+            let ticket_type = price.unwrap_or_default().ticket_type;
             ScanResult { ticket_type, ..self.scan(args.showtime, &args.door, *scan) }
         });
         Ok(Outcome::Scanned { results: results.collect() })
@@ -290,7 +291,7 @@ impl Model {
         let is_here = found.is_some_and(|it| it.showtime == showtime);
         let line = found.and_then(|found| self.line(found, line_id));
         let check_in = CheckIn { door: door.into(), at: offline_at.unwrap_or(self.now).min(self.now), nonce };
-        let logged = line.clone().filter(|_| is_here && self.level >= 5);
+        let logged = if is_here && self.level >= 5 { line.clone() } else { None };
         if self.level >= 5 && Some(&check_in.at) < self.passes.resets.get(&showtime) {
             return valid;
         }
@@ -313,7 +314,9 @@ impl Model {
         }
         let is_recent = |it: &&(Scan, CheckIn)| (it.0.nonce, it.0.action) == (nonce, action);
         let recorded = self.scans_of(order, line_id);
-        if let Some(age) = recorded.iter().rev().take(8).position(is_recent).filter(|_| is_here) {
+        if let Some(age) = recorded.iter().rev().take(8).position(is_recent)
+            && is_here
+        {
             let is_undone = age > 0 && matches!(recorded[recorded.len() - age].0.action, ScanAction::Undo(_));
             return if is_undone { ScanResult { verdict: ScanVerdict::NotInside, ..valid } } else { valid };
         }
@@ -342,7 +345,7 @@ impl Model {
         }
         let result = ScanResult {
             verdict,
-            earlier: inside.filter(|_| matches!(verdict, ScanVerdict::AlreadyUsed | ScanVerdict::Replaced)),
+            earlier: if matches!(verdict, ScanVerdict::AlreadyUsed | ScanVerdict::Replaced) { inside } else { None },
             ..valid
         };
         if verdict == ScanVerdict::Valid {

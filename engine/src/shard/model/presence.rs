@@ -65,9 +65,9 @@ impl Model {
         let now = self.now;
         let is_noted = self.level >= 3;
         let show = self.show_mut(args.showtime);
-        for number in args.heard.iter().filter(|_| is_noted) {
+        for number in args.heard.iter() {
             let ticket = show.tickets.get_mut((number.0 as usize).wrapping_sub(1));
-            if let Some(ticket) = ticket.filter(|ticket| ticket.is_admitted()) {
+            if is_noted && let Some(ticket) = ticket.filter(|ticket| ticket.is_admitted()) {
                 ticket.is_idle = false;
                 ticket.last_active_at = Some(now);
             }
@@ -93,7 +93,10 @@ impl Model {
 
     /// Extends buyers' deadlines if a timer is 5 s overdue.
     pub(super) fn compensate_for_outage(&mut self) {
-        let Some(first) = self.next_due().filter(|_| self.level >= 3) else { return };
+        if self.level < 3 {
+            return;
+        }
+        let Some(first) = self.next_due() else { return };
         if self.now.0 < first.0 + 5_000 {
             return;
         }

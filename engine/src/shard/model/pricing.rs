@@ -254,13 +254,12 @@ impl Model {
         for line_id in line_ids {
             let ticket_type = chosen.types.iter().find(|it| it.0 == line_id).map_or(TicketTypeId(0), |it| it.1);
             let category = show.category_of(line_id);
-            let mut price =
-                Some(self.hold_prices[&hold][usize::from(category.0)].amount).filter(|_| ticket_type.0 == 0);
+            let mut price = (ticket_type.0 == 0).then(|| self.hold_prices[&hold][usize::from(category.0)].amount);
             if let Some(it) = self.ticket_type(id, ticket_type).filter(|it| !it.is_retired) {
                 let is_unlocked =
                     it.audience == TicketAudience::PromoCode && effect == Some(PromoEffect::Unlock(ticket_type));
                 let is_public = matches!(it.audience, TicketAudience::Anybody | TicketAudience::Companion);
-                price = it.prices[usize::from(category.0)].filter(|_| at_counter || is_public || is_unlocked);
+                price = if at_counter || is_public || is_unlocked { it.prices[usize::from(category.0)] } else { None };
             }
             let price = price.ok_or(PricingRefusal::TypeNotAvailable(ticket_type))?;
             lines.push(QuotedLine { spot: line_id, category, ticket_type, price, discount: 0 });
@@ -333,8 +332,12 @@ impl Model {
         let id = self.insert_order(args, quote.total)?;
         self.names.extend(name.clone().map(|name| (id, name)));
         self.pricing.lines.insert(id, quote.lines.iter().map(|it| (it.spot, ModelPrice::of(it))).collect());
-        self.books.promo_effects.extend(quote.promo.iter().filter(|_| self.level >= 5).map(|it| (id, it.effect)));
-        self.pricing.order_codes.extend(quote.promo.clone().filter(|_| quote.uses_promo).map(|it| (id, it.code)));
+        if self.level >= 5 {
+            self.books.promo_effects.extend(quote.promo.iter().map(|it| (id, it.effect)));
+        }
+        if quote.uses_promo {
+            self.pricing.order_codes.extend(quote.promo.clone().map(|it| (id, it.code)));
+        }
         Ok(id)
     }
 

@@ -36,7 +36,9 @@ impl Model {
         };
         let comes_again = before.is_some_and(is_over);
         let kept = before.filter(|index| show.tickets[*index].at == ModelTicketState::Missed && self.level >= 3);
-        if let Some(index) = before.filter(|_| !comes_again) {
+        if let Some(index) = before
+            && !comes_again
+        {
             return Ok(Outcome::Queued { ticket: Box::new(self.ticket_view(id, index as u64 + 1)), joined: false });
         }
         if matches!(show.state, QueueState::Scheduled | QueueState::Closed) {
@@ -141,7 +143,7 @@ impl Model {
             }
             ModelTicketState::Called(_) => {
                 let expires_at = self.now + show.sale.admission.session_ttl;
-                let heard_at = Some(self.now).filter(|_| self.level >= 3);
+                let heard_at = (self.level >= 3).then_some(self.now);
                 let show = self.show_mut(id);
                 show.repeat_calls.remove(&args.ticket.0);
                 show.tickets[index].set_state(ModelTicketState::Shopping(expires_at));

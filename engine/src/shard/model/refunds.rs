@@ -260,7 +260,8 @@ impl Model {
         let is_bounce = slot != order.payments.len() && args.outcome == PaymentOutcome::Failed;
         if is_bounce {
             store_bounced_refund(stored, &mut self.older_payments, slot, reported);
-            match foreign.filter(|_| amount.currency != stored.total.currency) {
+            let found = if amount.currency != stored.total.currency { foreign } else { None };
+            match found {
                 Some(f) => stored.foreign[f].refunded.amount -= amount.amount,
                 None => {
                     stored.refund_due.amount += amount.amount;

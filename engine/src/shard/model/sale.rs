@@ -239,7 +239,9 @@ impl Model {
         if show.state == QueueState::Scheduled {
             self.start_prequeue(id);
         }
-        if let Some(entrants) = self.shows[&id].final_entrants().filter(|_| self.level >= 2) {
+        if let Some(entrants) = self.shows[&id].final_entrants()
+            && self.level >= 2
+        {
             self.emit_for(id, Event::EntrantsFixed(entrants));
         }
     }
@@ -364,7 +366,7 @@ impl Model {
         }
         let planned = planned.into_iter().filter(|at| *at <= now).min();
         let last = self.records.iter().rfind(|record| record.showtime == Some(id)).unwrap().at;
-        Some(planned.map_or(now, |at| at.max(last))).filter(|_| self.level >= 3)
+        (self.level >= 3).then_some(planned.map_or(now, |at| at.max(last)))
     }
 
     /// Draws the entrants' queue positions.
@@ -393,7 +395,7 @@ impl Model {
         let show = self.show_mut(id);
         show.closed_before_opening = show.is_before_opening() && is_third;
         let has_calls = show.tickets.iter().any(ModelTicket::is_admitted);
-        show.deadlines_paused_at = Some(now).filter(|_| has_calls && is_third);
+        show.deadlines_paused_at = (has_calls && is_third).then_some(now);
         show.state = QueueState::Closed;
         self.emit_for(id, Event::QueueClosed);
         if self.level >= 5 && self.has_waiting_entries(id) {
@@ -409,7 +411,10 @@ impl Model {
         let show = &self.shows[&id];
         let is_kept =
             self.jobs.kept_waitlists.contains(&id) && !self.jobs.replaced.contains(&id) && show.cancellation.is_none();
-        show.notifications.start.as_ref().filter(|_| is_kept).map_or(Timestamp(0), |it| it.starts_at)
+        match &show.notifications.start {
+            Some(start) if is_kept => start.starts_at,
+            _ => Timestamp(0),
+        }
     }
 
     pub(super) fn transition_queue(

@@ -222,7 +222,7 @@ impl ModelShowtime {
     /// When the positions of the earliest joiners are drawn.
     pub(super) fn early_draw_at(&self, level: Level) -> Option<Timestamp> {
         let is_wanted = self.gets_random_position(level) && !self.tickets.is_empty();
-        self.sale.prequeue_at.filter(|_| is_wanted).map(|at| at + Millis(60_000))
+        if is_wanted { self.sale.prequeue_at.map(|at| at + Millis(60_000)) } else { None }
     }
 
     /// When the draw closed, and whether it was moved.
@@ -254,7 +254,7 @@ impl ModelShowtime {
     pub(super) fn wrong_state(&self) -> Refusal {
         Refusal::WrongQueueState {
             state: self.state,
-            opens_at: self.sale.opens_at.filter(|_| self.is_before_opening()),
+            opens_at: if self.is_before_opening() { self.sale.opens_at } else { None },
         }
     }
 

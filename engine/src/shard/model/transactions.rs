@@ -110,7 +110,8 @@ impl Model {
         let payment = args.payment;
         let OrderView { total, user: owner, .. } = self.orders[self.order_index(order)?];
         let known = self.find(order, payment);
-        match known.clone().filter(|_| owner == user && !self.is_recorded(order, payment)) {
+        let found = if owner == user && !self.is_recorded(order, payment) { known.clone() } else { None };
+        match found {
             Some(known) if known.kind != Payment => return Err(Refusal::PaymentIdReused),
             Some(known) if !known.is_under_way() && !known.reference.is_empty() => return self.store(order, known),
             _ => {}
@@ -212,7 +213,7 @@ impl Model {
         }
         if rank(args.state) > rank(known.state) {
             known.state = args.state;
-            known.returned_at = Some(self.now).filter(|_| args.state == Ended);
+            known.returned_at = (args.state == Ended).then_some(self.now);
             self.unpark_refund(args.order);
             if self.level >= 4 {
                 let NoteWithdrawal { order, id, kind, state, .. } = *args;
@@ -312,7 +313,9 @@ impl Model {
             self.move_transfer_deadline(index, pay_by);
             self.emit_for(showtime, Event::TransferAwaited { order: args.order, hold, pay_by });
             let chooses = self.holds.values().any(|it| (it.showtime, it.ticket, it.order) == (showtime, ticket, None));
-            if let Some(number) = ticket.filter(|_| !chooses) {
+            if let Some(number) = ticket
+                && !chooses
+            {
                 let ticket = &mut self.show_mut(showtime).tickets[number.0 as usize - 1];
                 if matches!(ticket.at, ModelTicketState::Shopping(_)) {
                     ticket.set_state(ModelTicketState::Done);
@@ -349,7 +352,9 @@ impl Model {
             return Err(Refusal::PaymentIdReused);
         }
         let confirmed = transfers.into_iter().find(|it| (it.state, &*it.reference, it.amount) == (Done, "", amount));
-        if let Some(it) = confirmed.filter(|_| !by_hand) {
+        if let Some(it) = confirmed
+            && !by_hand
+        {
             self.store(order, Transaction { reference: args.line.clone(), ..it.clone() })?;
             return Ok(Outcome::PaymentKnown { payment: it.id, order: before });
         }
@@ -363,7 +368,9 @@ impl Model {
         let documents = self.receipts.issued.len();
         let outcome =
             self.pay(&RecordPayment { order, payment, outcome: PaymentOutcome::Succeeded, amount }, adds_up)?;
-        if let Some(receipt) = self.receipts.issued.get(documents).filter(|_| self.level >= 5) {
+        if let Some(receipt) = self.receipts.issued.get(documents)
+            && self.level >= 5
+        {
             self.books.paid_at.insert(receipt.number.clone(), args.at.min(self.now));
         }
         self.store(order, booked)?;
@@ -420,7 +427,7 @@ impl Model {
         let is_due = |order: &OrderView, is_refund| self.next_polls.get(&(order.order, is_refund)) <= Some(&self.now);
         let due = self.orders.iter().map(|order| {
             let view = self.money_view(order);
-            let payment = view.payment.filter(|_| is_due(order, false));
+            let payment = if is_due(order, false) { view.payment } else { None };
             MoneyView { payment, refund: view.refund.filter(|it| it.from <= self.now && is_due(order, true)), ..view }
         });
         due.filter(|view| view.payment.is_some() || view.refund.is_some()).collect()

@@ -13,7 +13,7 @@ impl Model {
         let is_closed = self.level >= 2
             && show.state == QueueState::Closed
             && matches!(ticket.at, ModelTicketState::InLine | ModelTicketState::Requeued | ModelTicketState::Called(_));
-        let ahead = place.filter(|_| !is_closed).map(|place| show.ahead(place));
+        let ahead = if is_closed { None } else { place.map(|place| show.ahead(place)) };
         let moves = matches!(ticket.at, ModelTicketState::InLine | ModelTicketState::Requeued)
             && show.state == QueueState::Open
             && show.free > 0;
@@ -35,9 +35,12 @@ impl Model {
             },
             place,
             ahead,
-            eta_secs: ahead
-                .filter(|_| moves)
-                .map(|ahead| show.eta(ahead, self.now) + show.stalled_secs(self.now, self.level).unwrap_or(0)),
+            eta_secs: match ahead {
+                Some(ahead) if moves => {
+                    Some(show.eta(ahead, self.now) + show.stalled_secs(self.now, self.level).unwrap_or(0))
+                }
+                _ => None,
+            },
             claim_by: match ticket.at {
                 ModelTicketState::Called(by) if !is_closed => Some(by),
                 _ => None,
@@ -185,7 +188,7 @@ impl Model {
     pub(crate) fn holder(&self, id: HoldId) -> Option<Holder> {
         let live = self.holds.get(&id).map(|hold| Holder { showtime: hold.showtime, user: hold.user });
         let is_new = id.counter() + self.bounds.past_holders_max > self.holds_made;
-        let past = self.past_holders.get(&id).filter(|_| is_new);
+        let past = if is_new { self.past_holders.get(&id) } else { None };
         live.or(past.copied())
     }
 

@@ -56,10 +56,13 @@ impl Model {
             Passage { scan, at, verdict: ScanVerdict::Valid, undone_by: None, ends_at: None }
         };
         let long_ago = CheckIn { door: String::new(), at: Timestamp(0), nonce: u64::MAX };
-        let finished = [ScanAction::In, ScanAction::Out].map(|action| passage(action, long_ago.clone()));
-        let finished = finished.into_iter().filter(|_| scans.iter().any(|it| it.0.action == ScanAction::Out));
+        let mut passages = Vec::new();
+        if scans.iter().any(|it| it.0.action == ScanAction::Out) {
+            passages.extend([ScanAction::In, ScanAction::Out].map(|action| passage(action, long_ago.clone())));
+        }
         let current = scans.last().filter(|it| it.0.action == ScanAction::In);
-        finished.chain(current.map(|it| passage(ScanAction::In, it.1.clone()))).collect()
+        passages.extend(current.map(|it| passage(ScanAction::In, it.1.clone())));
+        passages
     }
 
     pub(super) fn visits(&self, order: OrderId, line_id: LineId) -> Vec<Visit> {
@@ -69,8 +72,10 @@ impl Model {
         {
             let generation = scan.generation.expect("a stored scan has a generation");
             let is_offline = scan.offline_at.is_some();
-            for it in visits.iter_mut().filter(|_| scan.action == ScanAction::In) {
-                it.is_superseded |= it.ends_at.is_some_and(|end| end <= at.at);
+            if scan.action == ScanAction::In {
+                for it in visits.iter_mut() {
+                    it.is_superseded |= it.ends_at.is_some_and(|end| end <= at.at);
+                }
             }
             let open = visits.iter_mut().find(|it| it.generation == generation && it.is_open());
             if scan.action == ScanAction::Out {
@@ -88,7 +93,8 @@ impl Model {
                 is_conflict,
                 other: None,
             };
-            match open.filter(|_| !is_conflict) {
+            let found = if !is_conflict { open } else { None };
+            match found {
                 Some(open) if is_offline => {
                     new.is_conflict = true;
                     new.other = Some(open.entry.clone());
@@ -124,7 +130,7 @@ impl Model {
         Some(match known.verdict {
             _ if known.undone_by.is_some() => answer(ScanVerdict::NotInside, None),
             ScanVerdict::AlreadyUsed => answer(known.verdict, self.other_visit(scan)),
-            verdict => answer(verdict, line.inside.clone().filter(|_| verdict == ScanVerdict::Replaced)),
+            verdict => answer(verdict, if verdict == ScanVerdict::Replaced { line.inside.clone() } else { None }),
         })
     }
 
@@ -142,7 +148,8 @@ impl Model {
         let invalid = invalid.or((action == ScanAction::In && !is_on_time).then_some(ScanVerdict::WrongTime));
         let mut generation = scan.generation.unwrap_or(line.generation);
         generation -= u16::from(generation == line.generation && invalid == Some(ScanVerdict::Replaced));
-        let invalid = invalid.map(|it| answer(it, line.inside.clone().filter(|_| it == ScanVerdict::Replaced)));
+        let invalid =
+            invalid.map(|it| answer(it, if it == ScanVerdict::Replaced { line.inside.clone() } else { None }));
         let not_inside = invalid.clone().unwrap_or(answer(ScanVerdict::NotInside, None));
         let mut all = self.passages(order, line_id);
         let visits = self.visits(order, line_id);
