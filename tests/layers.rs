@@ -157,6 +157,7 @@ fn packed_statements_are_recognised() {
         "let (a, mut b) = (x(1, 2), y);",
         r#"let (a, b): (A, B) = ("x", "y");"#,
         "let [a, b] = [x, y];",
+        "let (a, b) = Default::default();",
         "(it.a, it.b) = (x, y);",
         "g(); [it.a, it.b] = f()",
         "match it { A => (a, b) = (b, a), }",
@@ -196,7 +197,7 @@ fn packed_statements(code: &[String]) -> Vec<String> {
             continue;
         }
         let is_packed = if is_let {
-            end_of_list(code, equals + 1).is_some_and(|end| is_at(end, ";"))
+            is_at(equals + 1, "Default") || end_of_list(code, equals + 1).is_some_and(|end| is_at(end, ";"))
         } else {
             // A branch of `select!` looks like an assignment, but its value ends with an arrow.
             !is_arrow(end_of_value(code, equals + 1))

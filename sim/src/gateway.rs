@@ -42,9 +42,18 @@ impl Gateway {
     /// A machine on which nothing runs yet.
     pub fn new(number: usize, options: Options, trace: Trace, shop: Shop) -> Self {
         let busy = Rc::new(Cell::new(options.buyers + 1));
-        let (stop, has_stopped) = Default::default();
         let clock = SimClock::new(trace.clone());
-        Self { number, options, trace, shop, clock, lives: Cell::new(0), busy, stop, has_stopped }
+        Self {
+            number,
+            options,
+            trace,
+            shop,
+            clock,
+            lives: Cell::new(0),
+            busy,
+            stop: Default::default(),
+            has_stopped: Default::default(),
+        }
     }
 
     /// Requests a graceful shutdown, as a signal would. In-flight requests complete first.

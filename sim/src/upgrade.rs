@@ -41,18 +41,19 @@ pub struct Upgrades {
 impl Upgrades {
     /// An upgrade that has not begun.
     pub fn new(options: Option<Upgrade>, dice: Dice, trace: Trace) -> Self {
-        let (next, is_last_call, turn, asked, led, joined, counts) = Default::default();
+        let asked = Default::default();
+        let led = Default::default();
         Self {
             options,
             dice,
             trace,
-            next,
-            is_last_call,
-            turn,
+            next: Default::default(),
+            is_last_call: Default::default(),
+            turn: Default::default(),
             stop_requested: asked,
             leader_terms: led,
-            joined,
-            counts,
+            joined: Default::default(),
+            counts: Default::default(),
         }
     }
 

@@ -115,8 +115,15 @@ pub struct ResolutionInput {
 impl BalanceBody {
     /// Creates a balance without debts.
     pub fn new(time_zone: String, currency: Option<String>) -> Self {
-        let (debts, refund_due, unallocated, unmatched_payments) = Default::default();
-        Self { shortfalls: Vec::new(), time_zone, currency, debts, refund_due, unallocated, unmatched_payments }
+        Self {
+            shortfalls: Vec::new(),
+            time_zone,
+            currency,
+            debts: Default::default(),
+            refund_due: Default::default(),
+            unallocated: Default::default(),
+            unmatched_payments: Default::default(),
+        }
     }
 }
 

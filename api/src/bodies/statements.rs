@@ -82,20 +82,19 @@ pub struct StatementDebitBody {
 impl StatementCreditBody {
     /// Creates a line whose other fields are empty.
     pub fn new(day: String, amount: MoneyBody, result: &'static str) -> Self {
-        let (line_id, split_id, payer, payer_iban, text, reason, order_id, order_ids, transfers) = Default::default();
         Self {
-            line_id,
-            split_id,
+            line_id: Default::default(),
+            split_id: Default::default(),
             day,
             amount,
-            payer,
-            payer_iban,
-            text,
+            payer: Default::default(),
+            payer_iban: Default::default(),
+            text: Default::default(),
             result,
-            reason,
-            order_id,
-            order_ids,
-            transfers,
+            reason: Default::default(),
+            order_id: Default::default(),
+            order_ids: Default::default(),
+            transfers: Default::default(),
             earlier_transfers: Vec::new(),
         }
     }

@@ -71,8 +71,16 @@ impl ClusterCalls {
         write_timeout: Duration,
         read_timeout: Duration,
     ) -> Self {
-        let (silences, directory_index, account_groups) = Default::default();
-        Self { cluster, counter, breaker: silences, write_timeout, read_timeout, directory_index, account_groups }
+        let silences = Default::default();
+        Self {
+            cluster,
+            counter,
+            breaker: silences,
+            write_timeout,
+            read_timeout,
+            directory_index: Default::default(),
+            account_groups: Default::default(),
+        }
     }
 
     /// The reachability of each node from this client.

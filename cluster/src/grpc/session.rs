@@ -61,8 +61,15 @@ impl Session {
     /// Like [`Self::start`], and calls `on_responses` before each batch of responses is delivered.
     pub(super) fn start_with(channel: Channel, on_responses: impl Fn() + Send + 'static) -> Self {
         let (outgoing, queue) = mpsc::channel(SESSION_LEN_MAX);
-        let (pending, unsent) = Default::default();
-        tokio::spawn(Task { queue, pending, unsent, on_responses: Box::new(on_responses) }.run(channel));
+        tokio::spawn(
+            Task {
+                queue,
+                pending: Default::default(),
+                unsent: Default::default(),
+                on_responses: Box::new(on_responses),
+            }
+            .run(channel),
+        );
         Self { outgoing }
     }
 

@@ -68,21 +68,20 @@ impl Transaction {
     pub fn new(id: PaymentId, kind: TransactionKind, payment_method: &str, amount: Money, begun_at: Timestamp) -> Self {
         let state = TransactionState::Open;
         let payment_method = payment_method.to_owned();
-        let (of, moved_at, returned_at, reference, charge, url, memo) = Default::default();
         Self {
             id,
             kind,
             state,
             way: payment_method,
             amount,
-            of,
+            of: Default::default(),
             begun_at,
-            moved_at,
-            returned_at,
-            reference,
-            charge,
-            url,
-            memo,
+            moved_at: Default::default(),
+            returned_at: Default::default(),
+            reference: Default::default(),
+            charge: Default::default(),
+            url: Default::default(),
+            memo: Default::default(),
         }
     }
 

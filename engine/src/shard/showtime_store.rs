@@ -69,8 +69,15 @@ impl Index<&ShowtimeId> for Showtimes {
 
 impl Showtimes {
     pub(crate) fn new(bounds: Bounds) -> Self {
-        let (map, of_organisation, openings, dirty) = Default::default();
-        Self { map, bounds, of_organisation, openings, dirty, last: None, compress_from: ShowtimeId(0) }
+        Self {
+            map: Default::default(),
+            bounds,
+            of_organisation: Default::default(),
+            openings: Default::default(),
+            dirty: Default::default(),
+            last: None,
+            compress_from: ShowtimeId(0),
+        }
     }
 
     pub(crate) fn len(&self) -> usize {

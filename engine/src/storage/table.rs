@@ -98,8 +98,14 @@ impl<T: DeserializeOwned> Page<T> {
 
 impl<T> Default for Table<T> {
     fn default() -> Self {
-        let (pages, dirty, reopened, has_copies) = Default::default();
-        Self { pages, len: 0, dirty, compressed_before: 0, reopened, has_copies }
+        Self {
+            pages: Default::default(),
+            len: 0,
+            dirty: Default::default(),
+            compressed_before: 0,
+            reopened: Default::default(),
+            has_copies: Default::default(),
+        }
     }
 }
 

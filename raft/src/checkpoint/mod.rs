@@ -138,7 +138,8 @@ impl Checkpoints {
         let (save, saved) = watch::channel(BTreeMap::new());
         let slots = BTreeMap::new();
         let attached = BTreeMap::new();
-        let (dirt, pulse): (Arc<DirtyBytes>, Arc<CheckpointerProgress>) = Default::default();
+        let dirt = Arc::<DirtyBytes>::default();
+        let pulse = Arc::<CheckpointerProgress>::default();
         let page_bytes = Arc::new(AtomicUsize::new(PAGE_BYTES));
         let all_attached: Arc<AtomicBool> = Arc::default();
         let task = Checkpointer {

@@ -49,15 +49,15 @@ struct Office {
 
 /// Replaces the sale's cluster, and runs the staff. The outer error is a panic, and the inner one a violation.
 pub(crate) fn run(options: &Options, plant: &mut Plant, trace: &Trace) -> Result<Result<(), String>, String> {
-    let (generators, backup, token, to_bounce, verdict) = Default::default();
+    let verdict = Default::default();
     let office = Rc::new(Office {
         seed: options.seed,
         trace: trace.clone(),
         config: options.web.gateway.clone(),
-        generators,
-        backup,
-        token,
-        to_bounce,
+        generators: Default::default(),
+        backup: Default::default(),
+        token: Default::default(),
+        to_bounce: Default::default(),
         verdict,
     });
     plant.kill_all();

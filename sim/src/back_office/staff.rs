@@ -67,10 +67,18 @@ fn seat(number: u64) -> String {
 impl<'a> Staff<'a> {
     /// Waits for the cluster, puts a show on sale, and sells a ticket.
     pub(super) async fn new(office: &'a Office) -> Outcome<Self> {
-        let (event, dates, request_time, tickets) = Default::default();
         let cluster = office.connect();
         let dice = RefCell::new(office.dice());
-        let mut staff = Self { office, cluster, dice, event, venue: Value::Null, dates, request_time, tickets };
+        let mut staff = Self {
+            office,
+            cluster,
+            dice,
+            event: Default::default(),
+            venue: Value::Null,
+            dates: Default::default(),
+            request_time: Default::default(),
+            tickets: Default::default(),
+        };
         staff.reconnect().await?;
         staff.venue = staff.require("/venues", venue()).await?["venueId"].take();
         staff.event = staff.require("/events", json!({"title": "Aida"})).await?["eventId"]

@@ -23,8 +23,14 @@ pub(super) struct Occurrences {
 
 impl Occurrences {
     pub(super) fn new(tick: Duration) -> Self {
-        let (counts, opens_at, tickets, holds, orders) = Default::default();
-        Self { tick, counts, opens_at, tickets, holds, orders }
+        Self {
+            tick,
+            counts: Default::default(),
+            opens_at: Default::default(),
+            tickets: Default::default(),
+            holds: Default::default(),
+            orders: Default::default(),
+        }
     }
 
     /// A number that grows whenever `event` occurs. `user` is the buyer that the event names.

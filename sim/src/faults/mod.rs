@@ -106,21 +106,21 @@ impl Faults {
         while !left.is_empty() {
             tried.push((left.swap_remove(dice.index(left.len())), None));
         }
-        let (begun, next, next_roll, pending, rolling, struck, stays_down) = Default::default();
+        let struck = Default::default();
         Self {
             mix,
             chaos,
             dice,
             seed,
             trace,
-            begun,
-            next,
-            next_roll,
+            begun: Default::default(),
+            next: Default::default(),
+            next_roll: Default::default(),
             tried,
-            pending,
-            rolling,
+            pending: Default::default(),
+            rolling: Default::default(),
             injected: struck,
-            stays_down,
+            stays_down: Default::default(),
         }
     }
 

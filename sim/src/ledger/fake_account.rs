@@ -45,9 +45,16 @@ impl ProviderLedger {
     pub(crate) fn use_fake(&self, service: Service) {
         let trace = self.trace.clone();
         let fake = Fake::new(service, FAKE_URL, move || (EPOCH + trace.now()).as_millis() as u64);
-        let (charged, refunds, refunds_end_at, bank, pays_at_cancel, webhooks) = Default::default();
-        self.lock().fake =
-            Some(FakeAccount { service, fake, charged, refunds, refunds_end_at, bank, pays_at_cancel, webhooks });
+        self.lock().fake = Some(FakeAccount {
+            service,
+            fake,
+            charged: Default::default(),
+            refunds: Default::default(),
+            refunds_end_at: Default::default(),
+            bank: Default::default(),
+            pays_at_cancel: Default::default(),
+            webhooks: Default::default(),
+        });
     }
 
     pub(crate) fn fake(&self) -> Option<(Service, Fake)> {

@@ -66,9 +66,13 @@ fn text(value: &Value) -> String {
 
 impl Buyers {
     pub(super) fn start(cluster: Rc<Cluster>, plant: &mut Plant) -> Rc<Self> {
-        let (has_gateway_restarted, shows, purchases) = Default::default();
-        let buyers =
-            Rc::new(Self { cluster, stage: Cell::new(Stage::Opening), has_gateway_restarted, shows, purchases });
+        let buyers = Rc::new(Self {
+            cluster,
+            stage: Cell::new(Stage::Opening),
+            has_gateway_restarted: Default::default(),
+            shows: Default::default(),
+            purchases: Default::default(),
+        });
         let shared = buyers.clone();
         buyers.cluster.add_host(plant, "live-buyers", move |_| shared.clone().run());
         buyers

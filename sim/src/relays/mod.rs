@@ -87,7 +87,8 @@ impl Relays {
                 run(host, nodes, dice, outside.clone(), history.clone())
             });
         }
-        let (mishap_at, moods_until, heals, leased, arrived, counts) = Default::default();
+        let mishap_at = Default::default();
+        let moods_until = Default::default();
         let count = options.relays;
         let dice = Dice::new(options.seed, "relays");
         let turn = (options.seed / RELAYS_EVERY % RELAY_FAULTS.len() as u64) as usize;
@@ -99,10 +100,10 @@ impl Relays {
             next_fault_index: turn,
             next_fault_at: mishap_at,
             behaviours_until: moods_until,
-            heals,
-            leased,
-            arrived,
-            counts,
+            heals: Default::default(),
+            leased: Default::default(),
+            arrived: Default::default(),
+            counts: Default::default(),
         }
     }
 

@@ -47,8 +47,17 @@ impl Person {
             }
         };
         self.user.set(browser.user);
-        let (ticket, admission, hold, order) = Default::default();
-        let mut buying = Buying { browser, shop, showtime, has_line, access, ticket, admission, hold, order };
+        let mut buying = Buying {
+            browser,
+            shop,
+            showtime,
+            has_line,
+            access,
+            ticket: Default::default(),
+            admission: Default::default(),
+            hold: Default::default(),
+            order: Default::default(),
+        };
         loop {
             let next = self.todo.borrow_mut().pop_front();
             match next {

@@ -251,11 +251,20 @@ mod tests {
     }
 
     fn begin(token: Option<&str>) -> BeginRequest {
-        let (title, email, return_url, notice_url) = Default::default();
         let payment = PaymentId(7);
         let begun_at = Timestamp(1);
         let token = token.map(str::to_owned);
-        BeginRequest { order: ORDER, payment, begun_at, amount: AMOUNT, token, title, email, return_url, notice_url }
+        BeginRequest {
+            order: ORDER,
+            payment,
+            begun_at,
+            amount: AMOUNT,
+            token,
+            title: Default::default(),
+            email: Default::default(),
+            return_url: Default::default(),
+            notice_url: Default::default(),
+        }
     }
 
     fn payment(reference: &str) -> Payment {

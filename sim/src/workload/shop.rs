@@ -57,15 +57,15 @@ impl Shop {
     /// The state of a run that has not opened yet.
     pub fn new(history: History) -> Self {
         let web = Web::new(history.trace());
-        let (catalogue, stage, has_sold, groups_planned, some_hold, sent) = Default::default();
+        let some_hold = Default::default();
         Self {
             history,
             web,
-            catalogue,
-            stage,
-            has_sold,
+            catalogue: Default::default(),
+            stage: Default::default(),
+            has_sold: Default::default(),
             favours_visitors: Arc::default(),
-            groups_planned,
+            groups_planned: Default::default(),
             is_organiser_idle: false,
             needs_receipts: false,
             clerks: 0,
@@ -73,7 +73,7 @@ impl Shop {
             has_ticket_types: Arc::default(),
             cancellation: Arc::default(),
             shared_hold: some_hold,
-            sent,
+            sent: Default::default(),
         }
     }
 

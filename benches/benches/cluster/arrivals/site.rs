@@ -111,7 +111,6 @@ impl Site {
             .collect();
         let page = format!("/showtimes/{showtime}");
         let api = format!("/api/v1/showtimes/{showtime}");
-        let (joined, sold, statuses, shuffle, cached) = Default::default();
         Arc::new(Self {
             crowd: Crowd::new(gateways),
             showtime,
@@ -119,12 +118,12 @@ impl Site {
             page,
             api,
             opens_at,
-            joined,
-            sold,
+            joined: Default::default(),
+            sold: Default::default(),
             connections,
-            statuses,
-            shuffle,
-            cached,
+            statuses: Default::default(),
+            shuffle: Default::default(),
+            cached: Default::default(),
         })
     }
 

@@ -35,8 +35,16 @@ impl<'a> Comparison<'a> {
         let (recorder, url) = Recorder::start().await;
         let client = Client::new([url], Settings { attempts_max: 1, ..Settings::default() }, 1).unwrap();
         let wanted = operations(document).map(|(_, _, operation)| format!("no call for {}", id(operation))).collect();
-        let (made, differences, covered) = Default::default();
-        Self { client, document, recorder, called: made, differences, required: wanted, covered }
+        let made = Default::default();
+        Self {
+            client,
+            document,
+            recorder,
+            called: made,
+            differences: Default::default(),
+            required: wanted,
+            covered: Default::default(),
+        }
     }
 
     /// Compares one call of the client with the document.

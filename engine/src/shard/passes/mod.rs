@@ -107,8 +107,16 @@ struct StoredLine {
 
 impl StoredLine {
     fn new(line_id: LineId, is_void: bool) -> Self {
-        let (check_ins, inside, scans, price, is_exchanged, exchanges) = Default::default();
-        Self { id: line_id, is_void, check_ins, inside, scans, price, is_exchanged, exchanges }
+        Self {
+            id: line_id,
+            is_void,
+            check_ins: Default::default(),
+            inside: Default::default(),
+            scans: Default::default(),
+            price: Default::default(),
+            is_exchanged: Default::default(),
+            exchanges: Default::default(),
+        }
     }
 
     fn ticket_type(&self) -> TicketTypeId {

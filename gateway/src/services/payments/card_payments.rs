@@ -103,10 +103,18 @@ impl PaymentService {
         let id = order.order;
         let amount = order.total;
         let service = Arc::clone(self);
-        let (title, email, return_url, notice_url) = Default::default();
-        let begun_at = order.placed_at;
-        let token = Some(card.to_owned());
-        let begin = BeginRequest { order: id, payment, begun_at, amount, token, title, email, return_url, notice_url };
+        let begin = BeginRequest {
+            order: id,
+            payment,
+            begun_at: order.placed_at,
+            amount,
+            token: Some(card.to_owned()),
+            // Only a hosted page needs these.
+            title: String::new(),
+            email: String::new(),
+            return_url: String::new(),
+            notice_url: String::new(),
+        };
         let mut charging = Box::pin(async move {
             match service.await_provider(&account, PROVIDER_CALL_MAX, account.provider.begin(&begin)).await {
                 Ok(BeginOutcome::Over(Status::Paid { .. })) => Ok(PaymentOutcome::Succeeded),

@@ -47,14 +47,13 @@ pub(super) struct PaymentProviderState {
 
 impl Default for PaymentProviderState {
     fn default() -> Self {
-        let (accounts, sandbox, warned_at, limits) = Default::default();
         let references = Mutex::new(LruCache::sparse(REFERENCES_MAX));
         Self {
-            accounts,
-            sandbox,
+            accounts: Default::default(),
+            sandbox: Default::default(),
             polls: Mutex::new(LruCache::sparse(TRACKED_POLLS_MAX)),
-            warned_at,
-            limits,
+            warned_at: Default::default(),
+            limits: Default::default(),
             references,
         }
     }

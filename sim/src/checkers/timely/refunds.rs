@@ -101,8 +101,16 @@ mod tests {
         stage.place(UserId(7), 1);
         stage.pay(1, 1, PRICE.amount);
         stage.pay(1, 2, PRICE.amount);
-        let (committed, applied, voters, quorums, promised, matched) = Default::default();
-        let view = GroupView { term: 1, is_leader: true, committed, applied, voters, quorums, promised, matched };
+        let view = GroupView {
+            term: 1,
+            is_leader: true,
+            committed: Default::default(),
+            applied: Default::default(),
+            voters: Default::default(),
+            quorums: Default::default(),
+            promised: Default::default(),
+            matched: Default::default(),
+        };
         let nodes = [(1, NodeObservation { groups: [(stage.group(), view)].into(), ..NodeObservation::default() })];
         let order = OrderId::new(stage.group(), 1);
         let outcome = PaymentOutcome::Succeeded;

@@ -135,8 +135,22 @@ pub(super) fn read_plain(text: &str) -> ShardCommand {
     let showtime = SHOWTIME;
     let known = TICKET;
     let area = AreaId(0);
-    let (ticket, channel, price, capacity, blocked) = Default::default();
-    read(verb, Line { words, who, user, showtime, ticket, known, channel, area, price, capacity, blocked })
+    read(
+        verb,
+        Line {
+            words,
+            who,
+            user,
+            showtime,
+            ticket: Default::default(),
+            known,
+            channel: Default::default(),
+            area,
+            price: Default::default(),
+            capacity: Default::default(),
+            blocked: Default::default(),
+        },
+    )
 }
 
 /// The samples of all commands, in application order.

@@ -43,8 +43,18 @@ pub(super) struct Entries {
 
 impl Line {
     pub(super) fn new(day: Date, amount: Money, payer: String, text: String) -> Self {
-        let (swapped_day, is_currency_assumed, iban, is_reversal, is_batch_total, identity) = Default::default();
-        Self { day, swapped_day, amount, is_currency_assumed, payer, iban, text, is_reversal, is_batch_total, identity }
+        Self {
+            day,
+            swapped_day: Default::default(),
+            amount,
+            is_currency_assumed: Default::default(),
+            payer,
+            iban: Default::default(),
+            text,
+            is_reversal: Default::default(),
+            is_batch_total: Default::default(),
+            identity: Default::default(),
+        }
     }
 
     fn kind(&self) -> EntryKind {
