@@ -41,8 +41,6 @@ pub struct Upgrades {
 impl Upgrades {
     /// An upgrade that has not begun.
     pub fn new(options: Option<Upgrade>, dice: Dice, trace: Trace) -> Self {
-        let asked = Default::default();
-        let led = Default::default();
         Self {
             options,
             dice,
@@ -50,8 +48,8 @@ impl Upgrades {
             next: Default::default(),
             is_last_call: Default::default(),
             turn: Default::default(),
-            stop_requested: asked,
-            leader_terms: led,
+            stop_requested: Default::default(),
+            leader_terms: Default::default(),
             joined: Default::default(),
             counts: Default::default(),
         }

@@ -71,11 +71,10 @@ impl ClusterCalls {
         write_timeout: Duration,
         read_timeout: Duration,
     ) -> Self {
-        let silences = Default::default();
         Self {
             cluster,
             counter,
-            breaker: silences,
+            breaker: Default::default(),
             write_timeout,
             read_timeout,
             directory_index: Default::default(),

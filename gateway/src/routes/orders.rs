@@ -44,8 +44,9 @@ pub(super) async fn create(
     let tickets = input.tickets.unwrap_or_default();
     let priced = match input.expected_total {
         Some(total) => {
-            let resolving = app.checkout.resolve_selection(caller, hold, &tickets, input.promo_code);
-            Some((Box::pin(resolving).await?.0, total.into()))
+            let (selection, _showtime) =
+                Box::pin(app.checkout.resolve_selection(caller, hold, &tickets, input.promo_code)).await?;
+            Some((selection, total.into()))
         }
         None if tickets.is_empty() && input.promo_code.is_none() => None,
         None => {

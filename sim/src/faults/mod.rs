@@ -106,7 +106,6 @@ impl Faults {
         while !left.is_empty() {
             tried.push((left.swap_remove(dice.index(left.len())), None));
         }
-        let struck = Default::default();
         Self {
             mix,
             chaos,
@@ -119,7 +118,7 @@ impl Faults {
             tried,
             pending: Default::default(),
             rolling: Default::default(),
-            injected: struck,
+            injected: Default::default(),
             stays_down: Default::default(),
         }
     }

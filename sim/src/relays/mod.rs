@@ -87,8 +87,6 @@ impl Relays {
                 run(host, nodes, dice, outside.clone(), history.clone())
             });
         }
-        let mishap_at = Default::default();
-        let moods_until = Default::default();
         let count = options.relays;
         let dice = Dice::new(options.seed, "relays");
         let turn = (options.seed / RELAYS_EVERY % RELAY_FAULTS.len() as u64) as usize;
@@ -98,8 +96,8 @@ impl Relays {
             dice,
             trace,
             next_fault_index: turn,
-            next_fault_at: mishap_at,
-            behaviours_until: moods_until,
+            next_fault_at: Default::default(),
+            behaviours_until: Default::default(),
             heals: Default::default(),
             leased: Default::default(),
             arrived: Default::default(),

@@ -57,7 +57,6 @@ impl Shop {
     /// The state of a run that has not opened yet.
     pub fn new(history: History) -> Self {
         let web = Web::new(history.trace());
-        let some_hold = Default::default();
         Self {
             history,
             web,
@@ -72,7 +71,7 @@ impl Shop {
             has_staff: true,
             has_ticket_types: Arc::default(),
             cancellation: Arc::default(),
-            shared_hold: some_hold,
+            shared_hold: Default::default(),
             sent: Default::default(),
         }
     }

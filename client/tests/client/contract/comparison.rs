@@ -35,12 +35,11 @@ impl<'a> Comparison<'a> {
         let (recorder, url) = Recorder::start().await;
         let client = Client::new([url], Settings { attempts_max: 1, ..Settings::default() }, 1).unwrap();
         let wanted = operations(document).map(|(_, _, operation)| format!("no call for {}", id(operation))).collect();
-        let made = Default::default();
         Self {
             client,
             document,
             recorder,
-            called: made,
+            called: Default::default(),
             differences: Default::default(),
             required: wanted,
             covered: Default::default(),

@@ -93,7 +93,7 @@ impl Model {
                 is_conflict,
                 other: None,
             };
-            let found = if !is_conflict { open } else { None };
+            let found = if is_conflict { None } else { open };
             match found {
                 Some(open) if is_offline => {
                     new.is_conflict = true;

@@ -4,7 +4,7 @@
 //! submits its action in the `do` field.
 
 use super::seats::preferences::{self, OfferRequest};
-use super::showtime::{RejectedForm, render_form_error};
+use super::showtime::{FormRefusal, render_form_error};
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::pages::shared::form::Form;
@@ -41,7 +41,7 @@ pub(crate) async fn change(Id(id): Id<HoldId>, visit: Visit, form: Form) -> Resu
             visit.redirect(&preferences::path_after(showtime, &form, None), Some((id.group(), index)), confirmation)
         }
         Err(problem) => {
-            render_form_error(showtime, visit, &Query::default(), RejectedForm { problem, form: &form }).await
+            render_form_error(showtime, visit, &Query::default(), FormRefusal { problem, form: &form }).await
         }
     }
 }
@@ -65,7 +65,7 @@ async fn choose_seats(
             let asked = if form.text("do") == "beside" { OfferRequest::OneMore } else { OfferRequest::Preferences };
             visit.redirect(&preferences::path_after(id, form, Some(asked)), None, None)
         }
-        Err(problem) => render_form_error(id, visit, query, RejectedForm { problem, form }).await,
+        Err(problem) => render_form_error(id, visit, query, FormRefusal { problem, form }).await,
     }
 }
 
@@ -152,7 +152,7 @@ pub(crate) async fn extend(Id(id): Id<HoldId>, visit: Visit, form: Form) -> Resu
             visit.redirect(&path, Some((id.group(), written.index)), Some(Confirmation::Extended))
         }
         Err(problem) => {
-            render_form_error(showtime, visit, &Query::default(), RejectedForm { problem, form: &form }).await
+            render_form_error(showtime, visit, &Query::default(), FormRefusal { problem, form: &form }).await
         }
     }
 }
@@ -168,7 +168,7 @@ pub(crate) async fn release(Id(id): Id<HoldId>, visit: Visit, form: Form) -> Res
             visit.redirect(&path, Some((id.group(), written.index)), Some(Confirmation::Released))
         }
         Err(problem) => {
-            render_form_error(showtime, visit, &Query::default(), RejectedForm { problem, form: &form }).await
+            render_form_error(showtime, visit, &Query::default(), FormRefusal { problem, form: &form }).await
         }
     }
 }

@@ -3,7 +3,7 @@
 use super::checkout::hold_fingerprint;
 use super::expired_hold;
 use super::orders::{order_path, render_order_error, render_payment_unknown};
-use super::showtime::{RejectedForm, render_form_error};
+use super::showtime::{FormRefusal, render_form_error};
 use crate::common::error::{ServiceError, no_such_hold, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::{Id, Query};
@@ -13,6 +13,7 @@ use crate::pages::shared::retry::{is_transient, with_retry};
 use crate::pages::shared::showtime_context::{path_of, pay_path_of};
 use crate::pages::shared::visit::{Confirmation, Visit};
 use crate::services::{HostedPayment, NewOrder, PaymentStage};
+use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
 use vestibule_api::Code;
@@ -23,8 +24,8 @@ use vestibule_engine::{Currency, HoldId, Money, OrderId, OrderState as State, Sh
 /// Both steps derive their idempotency keys from the form's key. A double click therefore creates one order and one
 /// charge, and a form resubmitted after a crash resumes where it stopped.
 pub(crate) async fn order(Id(id): Id<HoldId>, mut visit: Visit, form: Form) -> Result<Response, Problem> {
-    let named = form.parsed::<ShowtimeId>("showtime").filter(|showtime| showtime.group() == id.group());
-    if let Some(showtime) = named {
+    let named_showtime = form.parsed::<ShowtimeId>("showtime").filter(|showtime| showtime.group() == id.group());
+    if let Some(showtime) = named_showtime {
         visit.resolve_caller_for(showtime).await?;
         visit.accept_offer_link(&form).await?;
         if visit.caller.is_none() {
@@ -33,20 +34,8 @@ pub(crate) async fn order(Id(id): Id<HoldId>, mut visit: Visit, form: Form) -> R
     }
     let app = visit.app.clone();
     let caller = visit.require_caller()?;
-    let place = form.key.step("order");
-    let pay = form.key.step("pay");
-    // Another tab may have changed the seats since the buyer saw them.
-    let here = if form.has("seen") { with_retry(|| app.checkout.get_hold(caller, id)).await.ok() } else { None };
-    let has_changed = here.as_ref().is_some_and(|here| hold_fingerprint(&here.hold) != form.text("seen"));
-    // The organiser may also have rescheduled the showtime.
-    let starts = here.map(|here| here.showtime.starts_at().0);
-    let has_moved = starts.zip(form.parsed::<u64>("starts")).is_some_and(|(now, seen)| now != seen);
-    visit.details.about.is_just_moved = has_moved;
-    let placed = match parse_payment_method(&form) {
-        _ if has_changed => Err(Problem::new(Code::HoldChanged, "the seats in the hold have changed")),
-        _ if has_moved => Err(Problem::new(Code::HoldChanged, "the showtime has been rescheduled")),
-        Ok(_) if form.suggested_email().is_some() => Err(out_of_bounds("email", "the address looks mistyped").into()),
-        Ok(_) => {
+    let placed = match check_order_form(&mut visit, caller, id, &form).await {
+        Ok(()) => {
             let priced = parse_priced_order(&form)?;
             let order = NewOrder {
                 email: form.text("email"),
@@ -56,7 +45,8 @@ pub(crate) async fn order(Id(id): Id<HoldId>, mut visit: Visit, form: Form) -> R
                 priced: priced.as_ref(),
                 consent: Some(form.text("consent")).filter(|it| !it.is_empty()),
             };
-            with_retry(|| app.checkout.place_order(caller, id, order, &place)).await
+            let key = form.key.step("order");
+            with_retry(|| app.checkout.place_order(caller, id, order, &key)).await
         }
         Err(problem) => Err(problem),
     };
@@ -68,7 +58,7 @@ pub(crate) async fn order(Id(id): Id<HoldId>, mut visit: Visit, form: Form) -> R
         Ok(written) if written.value.order.state == State::Completed => {
             return visit.redirect(&order_path(written.value.order.order), Some((id.group(), written.index)), None);
         }
-        Ok(written) => return charge(visit, written.value.order.order, &form, &pay).await,
+        Ok(written) => return charge(visit, written.value.order.order, &form, &form.key.step("pay")).await,
         // The payment script would repeat a request with the status 429.
         Err(problem) if problem.code() == Code::TooManyTries => problem.with_status(StatusCode::UNPROCESSABLE_ENTITY),
         Err(problem) => problem,
@@ -80,11 +70,35 @@ pub(crate) async fn order(Id(id): Id<HoldId>, mut visit: Visit, form: Form) -> R
     {
         return visit.redirect(&order_path(order), None, None);
     }
-    let showtime = match named {
+    let showtime = match named_showtime {
         Some(showtime) => showtime,
         None => visit.showtime_of(id).await?,
     };
     render_checkout_error(showtime, visit, problem, &form).await
+}
+
+/// Refuses a form that has a mistake, or that shows other seats or another date than the hold has now.
+async fn check_order_form(visit: &mut Visit, caller: Caller, id: HoldId, form: &Form) -> Result<(), Problem> {
+    let app = visit.app.clone();
+    if form.has("seen")
+        && let Ok(current) = with_retry(|| app.checkout.get_hold(caller, id)).await
+    {
+        let starts_at = current.showtime.starts_at().0;
+        let is_rescheduled = form.parsed::<u64>("starts").is_some_and(|shown| shown != starts_at);
+        visit.details.about.is_just_moved = is_rescheduled;
+        // Another tab may have changed the seats.
+        if hold_fingerprint(&current.hold) != form.text("seen") {
+            return Err(Problem::new(Code::HoldChanged, "the seats in the hold have changed"));
+        }
+        if is_rescheduled {
+            return Err(Problem::new(Code::HoldChanged, "the showtime has been rescheduled"));
+        }
+    }
+    parse_payment_method(form)?;
+    if form.suggested_email().is_some() {
+        return Err(out_of_bounds("email", "the address looks mistyped").into());
+    }
+    Ok(())
 }
 
 /// The ticket types and promo code, with the total that the page showed. `None` if the buyer has chosen neither, and the
@@ -142,7 +156,7 @@ async fn render_checkout_error(
     form: &Form,
 ) -> Result<Response, Problem> {
     visit.save_buyer_details(form)?;
-    render_form_error(id, visit, &Query::of("pay", "1"), RejectedForm { problem, form }).await
+    render_form_error(id, visit, &Query::of("pay", "1"), FormRefusal { problem, form }).await
 }
 
 /// `POST /orders/{order}/pay`

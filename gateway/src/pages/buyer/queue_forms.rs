@@ -1,6 +1,6 @@
 //! Form handlers of the queue page.
 
-use super::showtime::{RejectedForm, render_form_error};
+use super::showtime::{FormRefusal, render_form_error};
 use crate::common::error::no_such_ticket;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
@@ -47,7 +47,7 @@ pub(crate) async fn join(Id(id): Id<ShowtimeId>, mut visit: Visit, form: Form) -
         Err(problem) if problem.code() == Code::NoLine => visit.redirect(&path_of(id), None, None),
         // Boxed, so that this future does not enlarge the future of every join.
         Err(problem) => {
-            Box::pin(render_form_error(id, visit, &Query::default(), RejectedForm { problem, form: &form })).await
+            Box::pin(render_form_error(id, visit, &Query::default(), FormRefusal { problem, form: &form })).await
         }
     }
 }
@@ -62,7 +62,7 @@ pub(crate) async fn claim(Id(id): Id<ShowtimeId>, mut visit: Visit, form: Form) 
             set_admission_cookie(&mut visit, caller, ticket, done.value).await;
             visit.redirect(&path_of(id), Some((id.group(), done.index)), None)
         }
-        Err(problem) => render_form_error(id, visit, &Query::default(), RejectedForm { problem, form: &form }).await,
+        Err(problem) => render_form_error(id, visit, &Query::default(), FormRefusal { problem, form: &form }).await,
     }
 }
 
@@ -73,7 +73,7 @@ pub(crate) async fn leave(Id(id): Id<ShowtimeId>, visit: Visit, form: Form) -> R
     let ticket = parse_ticket_id(id, &form)?;
     match with_retry(|| app.queue.leave_queue(caller, ticket, &form.key)).await {
         Ok(done) => visit.redirect(&path_of(id), Some((id.group(), done.index)), Some(Confirmation::Left)),
-        Err(problem) => render_form_error(id, visit, &Query::default(), RejectedForm { problem, form: &form }).await,
+        Err(problem) => render_form_error(id, visit, &Query::default(), FormRefusal { problem, form: &form }).await,
     }
 }
 
@@ -87,7 +87,7 @@ pub(crate) async fn extend_session(Id(id): Id<ShowtimeId>, mut visit: Visit, for
             set_admission_cookie(&mut visit, caller, ticket, done.value).await;
             visit.redirect(&path_of(id), Some((id.group(), done.index)), Some(Confirmation::SessionExtended))
         }
-        Err(problem) => render_form_error(id, visit, &Query::default(), RejectedForm { problem, form: &form }).await,
+        Err(problem) => render_form_error(id, visit, &Query::default(), FormRefusal { problem, form: &form }).await,
     }
 }
 

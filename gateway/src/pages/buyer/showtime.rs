@@ -34,7 +34,7 @@ use vestibule_web::views::{Bought, Loss, Notice};
 const STALE_REFRESH_SECS: u32 = 10;
 
 /// A form that was refused, and why.
-pub(super) struct RejectedForm<'a> {
+pub(super) struct FormRefusal<'a> {
     pub(super) problem: Problem,
     pub(super) form: &'a Form,
 }
@@ -67,7 +67,7 @@ pub(super) async fn render_form_error(
     id: ShowtimeId,
     mut visit: Visit,
     query: &Query,
-    refused: RejectedForm<'_>,
+    refused: FormRefusal<'_>,
 ) -> Result<Response, Problem> {
     match refused.problem.code() {
         Code::NotEligible => return visit.redirect(&entry_path_of(id), None, None),
@@ -82,7 +82,7 @@ fn render_page<'a>(
     id: ShowtimeId,
     mut visit: Visit,
     query: &'a Query,
-    refused: Option<RejectedForm<'a>>,
+    refused: Option<FormRefusal<'a>>,
     notice: Option<Notice>,
 ) -> BoxFuture<'a, Result<Response, Problem>> {
     Box::pin(async move {
@@ -235,7 +235,7 @@ fn render_page<'a>(
         visit.details.seats = seats::details(&app, &context, &view, query).await?;
         let status = refused.as_ref().map_or(StatusCode::OK, |refused| refused.problem.status());
         let notice = notice.or_else(|| {
-            refused.as_ref().and_then(|RejectedForm { problem, .. }| match &view {
+            refused.as_ref().and_then(|FormRefusal { problem, .. }| match &view {
                 Page::Checkout(checkout) => checkout::form_level_notice(&checkout.pay, problem),
                 _ => error_notice(problem),
             })

@@ -6,6 +6,7 @@
 //! - View models: `view_models`, `showtime_context`, `about` (event and seller), `sale_schedule`, `entry_requirements`,
 //!   `position`, `pass_rows` and `receipt_views`.
 //! - Parts of every page: `queue_banner` for buyers, and `performance_nav` for staff.
+//! - Others: `local_time` (the venue's time zone), `saved_buyer`, `join_receipt` and `email_frame`.
 
 pub(super) mod about;
 pub(super) mod address_form;

@@ -1,6 +1,7 @@
 //! Checkout: turns a hold into an order.
 
 use super::service::CheckoutService;
+use super::upgrade::OrderReply;
 use crate::cache::SeatWrite;
 use crate::common::cluster_level::Feature;
 use crate::common::error::{ServiceError, no_such_hold};
@@ -68,7 +69,7 @@ impl CheckoutService {
     ) -> Result<WriteResult<OrderWithShowtime>, ServiceError> {
         key.required()?;
         let email = validation::parse_email(new.email)?;
-        let mut name = new.name.map(validation::parse_buyer_name).transpose()?;
+        let name = new.name.map(validation::parse_buyer_name).transpose()?;
         let caller = self.sessions.resolve_acting_user(caller, ResourceId::Hold(hold)).await?;
         let user = self.require_hold_owner(caller, hold).await?;
         // The engine refuses a priced order whose total is not the expected one.
@@ -80,19 +81,11 @@ impl CheckoutService {
         validation::check_line("marketingConsent", new.consent.unwrap_or_default())?;
 
         let create = CreateOrder::new(PlaceOrder { hold, user, email }, new.options(name.clone(), request));
-        let created = self.send_create_order(&create, request).await?;
-        let used_older_command = created.is_none();
-        let applied = match created {
-            Some(applied) => applied,
-            None => {
-                let reply = self.place_order_below_level_5(create, request).await?;
-                if !reply.keeps_name {
-                    name = None;
-                }
-                reply.applied
-            }
+        let reply = match self.send_create_order(&create, request).await? {
+            Some(applied) => OrderReply { applied, keeps_name: true, keeps_language: true },
+            None => self.place_order_below_level_5(create, request).await?,
         };
-        let written = applied.into_write_result(None, extract_order)?;
+        let written = reply.applied.into_write_result(None, extract_order)?;
         // A replayed response may refer to a hold that has since ended, so its showtime was not checked above.
         if !caller.covers_showtime(written.value.showtime) {
             return Err(no_such_hold());
@@ -101,11 +94,12 @@ impl CheckoutService {
         let id = written.value.order;
         let replayed = written.replayed;
         let _root_span = (!replayed).then(|| Span::order_root(id));
-        if used_older_command {
+        if !reply.keeps_language {
             self.notifications.record_order_language(id, new.language).await?;
         }
         let written = self.complete_if_free(written, key).await?;
-        let value = self.ctx.with_showtime(written.value, name).await?;
+        let stored_name = if reply.keeps_name { name } else { None };
+        let value = self.ctx.with_showtime(written.value, stored_name).await?;
         if !written.replayed && value.order.state == OrderState::Completed {
             value.showtime.record_write(SeatWrite::Purchased(id));
         }

@@ -8,11 +8,13 @@ use vestibule_engine::{
     TicketNumber, UserId,
 };
 
-/// The reply to one of the commands that came before `CreateOrder`.
-pub(super) struct OlderOrderReply {
+/// The reply to `CreateOrder` or to one of the commands that came before it.
+pub(super) struct OrderReply {
     pub(super) applied: Applied,
     /// False only for a cluster that cannot store a buyer's name yet.
     pub(super) keeps_name: bool,
+    /// False for the older commands, after which the language needs a command of its own.
+    pub(super) keeps_language: bool,
 }
 
 impl CheckoutService {
@@ -56,7 +58,7 @@ impl CheckoutService {
         &self,
         create: CreateOrder,
         request: RequestId,
-    ) -> Result<OlderOrderReply, ServiceError> {
+    ) -> Result<OrderReply, ServiceError> {
         let group = create.order.hold.group();
         let command = create.placement();
         let has_only_name = matches!(command, ShardCommand::PlaceNamedOrder(_));
@@ -65,9 +67,9 @@ impl CheckoutService {
             // An earlier attempt may have used this key before the cluster could store names. `PlaceOrder` then
             // replays its result.
             Ok(applied) if has_only_name && applied.result == Err(Refusal::RequestIdReused) => {}
-            applied => return Ok(OlderOrderReply { applied: applied?, keeps_name: true }),
+            applied => return Ok(OrderReply { applied: applied?, keeps_name: true, keeps_language: false }),
         }
         let applied = self.ctx.cluster.shard(group, request, ShardCommand::PlaceOrder(create.order)).await?;
-        Ok(OlderOrderReply { applied, keeps_name: false })
+        Ok(OrderReply { applied, keeps_name: false, keeps_language: false })
     }
 }

@@ -8,7 +8,8 @@ use vestibule_cluster::CallError;
 use vestibule_engine::{PromoCode, Refusal, RequestId, ShowtimeChange, ShowtimeId};
 
 impl Context {
-    /// Sends one command for each change. Fails with `Upgrading` at a change that no older command can express.
+    /// Sends one command for each change. Fails with `Upgrading` at a change that no older command can express,
+    /// except for a shard's copies of the document details and of the start. The directory stores both.
     pub(super) async fn apply_one_by_one(
         &self,
         request: RequestId,

@@ -13,9 +13,8 @@ use std::sync::Arc;
 use std::time::Duration;
 use vestibule_cluster::{CallError, ClusterCalls, Consistency};
 use vestibule_engine::{
-    BeginPayment, BoughtView, GiveUpPayment, HoldAnswer, HoldId, Money, OpenPayment, OrderId, OrderState, OrderView,
-    Outcome, PaymentId, PaymentOutcome, RecordPayment, Refusal, RequestId, ShardAnswer, ShardCommand, ShardQuery,
-    Transaction,
+    BoughtView, GiveUpPayment, HoldAnswer, HoldId, Money, OpenPayment, OrderId, OrderState, OrderView, Outcome,
+    PaymentId, PaymentOutcome, RecordPayment, Refusal, RequestId, ShardAnswer, ShardCommand, ShardQuery, Transaction,
 };
 use vestibule_payments::{Account, BeginOutcome, BeginRequest, ProviderError, Status};
 
@@ -169,13 +168,7 @@ impl PaymentService {
     ) -> Result<(), ServiceError> {
         let begin = async || match self.open_payment(order, payment, account).await {
             Err(ServiceError::Cluster(CallError::Upgrading)) => {
-                let begin = BeginPayment { order: order.order, user: order.user, payment };
-                let request = RequestId(self.ctx.ids.draw());
-                match self.ctx.cluster.shard(order.order.group(), request, ShardCommand::BeginPayment(begin)).await {
-                    // An upgrading cluster cannot prevent concurrent payments yet. Accept the payment anyway.
-                    Err(CallError::Upgrading) => Ok(()),
-                    applied => applied?.into_write_result(None, |_| Ok(())).map(drop),
-                }
+                self.begin_payment_without_transaction(order, payment).await
             }
             opened => opened.map(drop),
         };

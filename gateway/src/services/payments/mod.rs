@@ -24,5 +24,6 @@ mod sandbox_exposure;
 mod service;
 pub(super) mod transfer_terms;
 mod unmatched_payments;
+mod upgrade;
 
 pub(crate) use service::PaymentService;

@@ -184,14 +184,13 @@ impl QueueService {
         self.submit_gate_credentials(caller, showtime, GateProofs::default(), Some(key)).await
     }
 
-    /// Submits the caller's credentials to the gate. If `joins` has an idempotency key, the caller also joins the
-    /// queue.
+    /// Submits the caller's credentials to the gate. With a `join_key`, the caller also joins the queue.
     async fn submit_gate_credentials(
         &self,
         caller: Caller,
         showtime: ShowtimeId,
         proofs: GateProofs<'_>,
-        joins: Option<&IdempotencyKey>,
+        join_key: Option<&IdempotencyKey>,
     ) -> Result<Applied, ServiceError> {
         let user = caller.buyer()?;
         if !caller.covers_showtime(showtime) {
@@ -207,38 +206,62 @@ impl QueueService {
             None => false,
         };
         let codes = proofs.code.map(|code| invitation_code_ids(showtime, code)).unwrap_or_default();
-        let send_with = async |code: Option<Fingerprint>, known: Credentials| {
-            let credentials = Credentials { code, has_worked, ..known };
-            // Refusals are replayed by request id, so different credentials must yield a different id.
-            let step = format!("{:x}", fingerprint(&[&codec::encode(&credentials)]));
-            let request = joins.unwrap_or(&IdempotencyKey::new(None)).step(&step).request_id(&*self.ctx.ids, user);
-            let command = IdentityCommand::Qualify { showtime, user, credentials, joins: joins.is_some() };
-            self.ctx.cluster.shard(showtime.group(), request, ShardCommand::People(Box::new(command))).await
-        };
-        let send = async |known: Credentials| {
-            let applied = send_with(codes.first().copied(), known.clone()).await?;
-            match codes.get(1) {
-                Some(&code) if applied.result == Err(Refusal::Denied(Denial::NoSuchCode)) => {
-                    send_with(Some(code), known).await
-                }
-                _ => Ok(applied),
-            }
-        };
-        let (account, id) = match caller.via {
-            AuthSource::Session(account, id) => (account, id),
+        let attempt = GateAttempt { showtime, user, has_worked, codes: &codes, join_key };
+        let (account, session) = match caller.via {
+            AuthSource::Session(account, session) => (account, session),
             AuthSource::Shop(organisation) => {
-                return Ok(send(Credentials { shop: Some(organisation), ..Credentials::default() }).await?);
+                let credentials = Credentials { shop: Some(organisation), ..Credentials::default() };
+                return self.try_codes(&attempt, &credentials).await;
             }
-            _ => return Ok(send(Credentials::default()).await?),
+            _ => return self.try_codes(&attempt, &Credentials::default()).await,
         };
-        let known =
-            self.sessions.active.get_stale(&(account, id)).flatten().map(|live| live.credentials).unwrap_or_default();
-        let applied = send(known.clone()).await?;
+        let cached_session = self.sessions.active.get_stale(&(account, session)).flatten();
+        let cached = cached_session.map(|it| it.credentials).unwrap_or_default();
+        let applied = self.try_codes(&attempt, &cached).await?;
         if applied.result != Err(Refusal::Denied(Denial::NotEligible)) {
             return Ok(applied);
         }
         // The cached credentials may be stale, for example if the buyer has just confirmed their email address.
-        let now = self.sessions.get_active_session(account, id, true).await?.credentials;
-        if now == known { Ok(applied) } else { Ok(send(now).await?) }
+        let fresh = self.sessions.get_active_session(account, session, true).await?.credentials;
+        if fresh == cached {
+            return Ok(applied);
+        }
+        self.try_codes(&attempt, &fresh).await
     }
+
+    /// Sends the credentials with the first id of the invitation code, and with the second if the sale lacks the first.
+    async fn try_codes(&self, attempt: &GateAttempt<'_>, credentials: &Credentials) -> Result<Applied, ServiceError> {
+        let applied = self.send_qualify(attempt, credentials, attempt.codes.first().copied()).await?;
+        if applied.result == Err(Refusal::Denied(Denial::NoSuchCode))
+            && let Some(&code) = attempt.codes.get(1)
+        {
+            return self.send_qualify(attempt, credentials, Some(code)).await;
+        }
+        Ok(applied)
+    }
+
+    async fn send_qualify(
+        &self,
+        attempt: &GateAttempt<'_>,
+        credentials: &Credentials,
+        code: Option<Fingerprint>,
+    ) -> Result<Applied, ServiceError> {
+        let &GateAttempt { showtime, user, has_worked, join_key, .. } = attempt;
+        let credentials = Credentials { code, has_worked, ..credentials.clone() };
+        // Refusals are replayed by request id, so different credentials must yield a different id.
+        let step = format!("{:x}", fingerprint(&[&codec::encode(&credentials)]));
+        let request = join_key.unwrap_or(&IdempotencyKey::new(None)).step(&step).request_id(&*self.ctx.ids, user);
+        let command = IdentityCommand::Qualify { showtime, user, credentials, joins: join_key.is_some() };
+        Ok(self.ctx.cluster.shard(showtime.group(), request, ShardCommand::People(Box::new(command))).await?)
+    }
+}
+
+/// One attempt to pass a sale's gate.
+struct GateAttempt<'a> {
+    showtime: ShowtimeId,
+    user: UserId,
+    has_worked: bool,
+    /// The ids under which the invitation code may be stored.
+    codes: &'a [Fingerprint],
+    join_key: Option<&'a IdempotencyKey>,
 }

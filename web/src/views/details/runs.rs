@@ -9,7 +9,6 @@ use std::collections::BTreeMap;
 #[non_exhaustive]
 pub struct RunPage {
     /// `phases`, `days` or `dates`. Only the deprecated `Page::Run` reads it.
-    #[serde(skip)]
     #[deprecated(note = "use `Page::Phases`, `Page::EntryDays` or `Page::OtherDates`")]
     pub kind: &'static str,
     /// The price bands with their current prices.
@@ -104,25 +103,20 @@ pub struct RunDetails {
     /// For each ticket type: the tickets that use its quota, the quota, and its end.
     pub type_limits: Vec<(u32, Option<u32>, Option<Moment>)>,
     /// When an order's buyer gave marketing consent, and its text.
-    #[serde(skip)]
     #[deprecated(note = "use `OrderDetails::consent`")]
     pub consent: Option<(Moment, String)>,
     /// The dates on which seats of a plan correction are taken, each with its title and those seats.
-    #[serde(skip)]
     #[deprecated(note = "use `PlanCorrectionDetails::conflicts`")]
     pub conflicts: Vec<(String, Moment, String)>,
     /// The end of each date of a draft, if it has a running time.
     pub planned_ends: Vec<Moment>,
     /// The titles of the events that a plan correction changes.
-    #[serde(skip)]
     #[deprecated(note = "use `PlanCorrectionDetails::events`")]
     pub corrected_events: std::collections::BTreeSet<String>,
     /// The price bands of a venue.
-    #[serde(skip)]
     #[deprecated(note = "use `PlanCorrectionDetails::bands`")]
     pub bands: Vec<String>,
     /// The values of fields that a page's released view model lacks.
-    #[serde(skip)]
     #[deprecated(note = "use the fields of each page's own details")]
     pub fields: BTreeMap<String, String>,
     /// The ends of the showtimes that last several days, whose start may not be a ticket's day.
