@@ -82,7 +82,14 @@ pub(super) struct Folder {
     commit: String,
     /// Unfinished seeds of an earlier sweep, to be rerun.
     left: Vec<u64>,
-    _lock: File,
+    lock: File,
+}
+
+impl Drop for Folder {
+    /// Closing the file is not enough while a child process that is being started still shares it.
+    fn drop(&mut self) {
+        let _ = self.lock.unlock();
+    }
 }
 
 impl Folder {
@@ -107,7 +114,7 @@ impl Folder {
             commit.clone_into(&mut records.streak.commit);
         }
         let left = records.open.iter().rev().copied().collect();
-        Ok(Self { path: path.to_owned(), records, commit: commit.to_owned(), left, _lock: lock })
+        Ok(Self { path: path.to_owned(), records, commit: commit.to_owned(), left, lock })
     }
 
     /// Returns the next seed to run, and marks it as started.
