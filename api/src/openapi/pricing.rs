@@ -20,7 +20,8 @@ fn pricing() -> Vec<Call> {
             "GET /showtimes/{showtime}/ticket-types",
             "Lists a showtime's or draft's ticket types.",
         )
-        .returns::<TicketTypeList>(200, "All types for the organiser, and the public ones for a buyer"),
+        .returns::<TicketTypeList>(200, "All types for the organiser, and the public ones for a buyer")
+        .errors(&[Code::WrongOrganisation]),
         call("setTicketTypes", "POST /showtimes/{showtime}/ticket-types", "Replaces the ticket types.")
             .about("A draft needs its venue and prices first. Each of its dates gets the types when it is published.")
             .takes_idempotency_key()
