@@ -97,7 +97,8 @@ pub enum JobOption {
     Exclusive,
     /// Sets when one of the organisation's API keys expires, unless it has expired or was revoked.
     KeyExpiry(u64, Timestamp),
-    /// Like `Showtime`, and corrects its start from the first time to the second without recording a move.
+    /// Like `Showtime`, and corrects its start from the first time to the second without recording a move. The first command must
+    /// change its venue, because only that event makes gateways read the catalogue again.
     CorrectedStart(ShowtimeId, Timestamp, Timestamp),
 }
 

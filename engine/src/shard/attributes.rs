@@ -22,7 +22,7 @@ attributes! {
         own_tax: Option<OwnTax>,
         documents: Option<DocumentDetails>,
         /// Oldest first.
-        former_types: Vec<super::pricing::FormerType>,
+        former_types: Vec<FormerType>,
         /// The time up to which a restore is complete, until an event has announced it.
         unannounced_restore: Option<Timestamp>,
         /// Unlike an ordinary pause, this also stops admitted buyers and the waitlist, and outlasts the sale's opening.
@@ -65,7 +65,7 @@ attributes! {
         consent: Option<Consent>,
         cancelled_places: Option<crate::Places>,
         /// The latest refunds without an idempotency key, oldest first.
-        recent_refunds: Vec<super::payments::refund_once::RecentRefund>,
+        recent_refunds: Vec<RecentRefund>,
     }
 }
 
@@ -113,6 +113,23 @@ pub(super) struct FormerInvoice {
     pub(super) document_count: u32,
     pub(super) invoice: Option<Invoice>,
     pub(super) address: Option<PostalAddress>,
+}
+
+/// The name and condition that a ticket type had before a change.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct FormerType {
+    pub(super) id: crate::TicketTypeId,
+    /// The counter of the last order before the change.
+    pub(super) last_order: u64,
+    pub(super) name: String,
+    pub(super) condition: String,
+}
+
+/// A successful [`RefundOnce`](crate::RefundOnce). The command's reason may name a person, so only a fingerprint is stored.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct RecentRefund {
+    pub(super) fingerprint: crate::Fingerprint,
+    pub(super) expires_at: Timestamp,
 }
 
 /// A buyer's marketing consent.

@@ -97,7 +97,7 @@ impl Model {
             return;
         }
         let Some(first) = self.next_due() else { return };
-        if self.now.0 < first.0 + 5_000 {
+        if self.now.0 < first.0.saturating_add(5_000) {
             return;
         }
         self.extend_deadlines(None, first);

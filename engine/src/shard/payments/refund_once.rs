@@ -2,18 +2,11 @@
 
 use crate::group_state::Events;
 use crate::shard::Shard;
-use crate::{Fingerprint, Outcome, RefundOnce, Refusal, Timestamp, codec, fingerprint};
-use serde::{Deserialize, Serialize};
+use crate::shard::attributes::RecentRefund;
+use crate::{Outcome, RefundOnce, Refusal, codec, fingerprint};
 
 /// The number of refunds that an order remembers. That is one for each line of the largest order.
 const RECENT_REFUNDS_MAX: usize = 1_000;
-
-/// A successful [`RefundOnce`]. The command's reason may name a person, so only a fingerprint is stored.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct RecentRefund {
-    fingerprint: Fingerprint,
-    expires_at: Timestamp,
-}
 
 impl Shard {
     pub(crate) fn refund_once(&mut self, args: &RefundOnce, events: &mut Events) -> Result<Outcome, Refusal> {

@@ -1,19 +1,10 @@
 //! The names and conditions that ticket types had when their tickets were sold. A type keeps its id when it is edited.
 
 use crate::shard::Shard;
+use crate::shard::attributes::FormerType;
 use crate::{
     FORMER_TICKET_TYPES_MAX, LineId, OrderView, Refusal, ShowtimeId, TICKET_TYPES_MAX, TicketType, TicketTypeId,
 };
-use serde::{Deserialize, Serialize};
-
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct FormerType {
-    id: TicketTypeId,
-    /// The counter of the last order before the change.
-    last_order: u64,
-    pub(super) name: String,
-    pub(super) condition: String,
-}
 
 /// A line's type as it was sold. The texts are empty for the full price.
 #[derive(Default)]
@@ -25,7 +16,7 @@ pub(crate) struct SoldType<'a> {
 }
 
 impl Shard {
-    pub(crate) fn former_types(&self, id: ShowtimeId) -> &[FormerType] {
+    pub(in crate::shard) fn former_types(&self, id: ShowtimeId) -> &[FormerType] {
         self.attributes.get(&id).map_or(&[], |it| &it.former_types)
     }
 

@@ -15,7 +15,6 @@ use crate::{
     PricingRefusal, PromoCodeView, Refusal, Rules, SetTicketTypes, ShowtimeId, TICKET_TYPE_CONDITION_LEN_MAX,
     TICKET_TYPE_NAME_LEN_MAX, TICKET_TYPES_MAX, TaxRate, TicketType,
 };
-pub(super) use former_types::FormerType;
 pub(super) use quote::{PricedFor, apply_promo, check_selection, set_discount};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;

@@ -132,15 +132,15 @@ fn end_of_a_closed_sale_follows_a_new_date() {
 #[test]
 fn marketing_consent_is_stored_with_its_order_until_erasure() {
     check(expect![[r#"
-        0s org raise 5                      => done
-        0s org sale passthrough             => created 1
-        1s ann hold A1                      => h1 of ann: A1, 5000 until 301s
-        2s ann create h1 consent=           => refused: marketingConsent: 0 characters are not between 1 and 1000
-        2s ann create h1 consent=News       => o1 pendingPayment until 602s: A1, 5000
-        3s org restart                      => restarted
-        3s org show consent                 => News
-        3s ann cancel o1                    => o1 canceled: A1, 5000
-        4s org people erase a@b.example     => 1 changed
-        4s org show consent                 => none
+        0s org raise 5                  => done
+        0s org sale passthrough         => created 1
+        1s ann hold A1                  => h1 of ann: A1, 5000 until 301s
+        2s ann create h1 consent=       => refused: marketingConsent is out of bounds: 0 characters are not between 1 and 1000
+        2s ann create h1 consent=News   => o1 pendingPayment until 602s: A1, 5000
+        3s org restart                  => restarted
+        3s org show consent             => News
+        3s ann cancel o1                => o1 canceled: A1, 5000
+        4s org people erase a@b.example => 1 changed
+        4s org show consent             => none
     "#]]);
 }

@@ -36,6 +36,21 @@ fn accepted_first(dice: &mut SeededRng, model: &Model) -> Option<FirstCommand> {
     }
 }
 
+fn accepted_zone_change(venue: VenueId, dice: &mut SeededRng, model: &Model) -> Option<FirstCommand> {
+    let time_zone = Some(format!("Zone/{}", dice.below(1 << 40)));
+    let amend = AmendVenue {
+        by: ADMIN,
+        venue,
+        expected_digest: None,
+        name: None,
+        city: None,
+        time_zone,
+        texts: Profile::new(),
+    };
+    model.clone().execute(&DirectoryCommand::AmendVenue(amend.clone())).ok()?;
+    Some(FirstCommand::AmendVenue(amend))
+}
+
 fn begin_job() -> Entry {
     fn exclusive() -> DirectoryCommand {
         begin(1, None, text_of_len(1), vec![JobOption::Exclusive])
@@ -72,16 +87,16 @@ fn begin_job() -> Entry {
             let mut options: Vec<_> =
                 model.showtimes.iter().map(|record| JobOption::Showtime(record.showtime)).collect();
             options.push(JobOption::Exclusive);
-            if let Some(last) = model.showtimes.last() {
+            options.retain(|_| dice.one_in(3));
+            let mut first = accepted_first(dice, model);
+            if let Some(last) = model.showtimes.last()
+                && dice.one_in(4)
+                && let Some(amend) = accepted_zone_change(last.venue, dice, model)
+            {
+                first = Some(amend);
                 options.push(JobOption::CorrectedStart(last.showtime, last.starts_at, last.starts_at + Millis(1)));
             }
-            options.retain(|_| dice.one_in(3));
-            begin(
-                dice.number(model.organisations.len() as u64),
-                accepted_first(dice, model),
-                dice.text(1, 32_768),
-                options,
-            )
+            begin(dice.number(model.organisations.len() as u64), first, dice.text(1, 32_768), options)
         },
     }
 }
