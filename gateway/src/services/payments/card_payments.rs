@@ -2,6 +2,7 @@
 //! outcome.
 
 use super::service::PaymentService;
+use super::upgrade::begin_payment_without_transaction;
 use crate::cache::SeatWrite;
 use crate::common::config::PROVIDER_CALL_MAX;
 use crate::common::error::{ServiceError, no_such_order, unexpected};
@@ -168,7 +169,7 @@ impl PaymentService {
     ) -> Result<(), ServiceError> {
         let begin = async || match self.open_payment(order, payment, account).await {
             Err(ServiceError::Cluster(CallError::Upgrading)) => {
-                self.begin_payment_without_transaction(order, payment).await
+                begin_payment_without_transaction(&self.ctx, order, payment).await
             }
             opened => opened.map(drop),
         };

@@ -101,9 +101,9 @@ async fn checkout_asks_for_consent_only_if_it_can_be_stored() {
         it.ok("PATCH /seller", json!({"consentText": CONSENT})).await;
         let showtime = format!("/showtimes/{}", it.sales[0]);
         let mut buyer = Browser::new(&it.world);
-        buyer.open(&format!("{showtime}/seats")).await;
+        buyer.open(&showtime).await;
         buyer.submit(&format!("{showtime}/hold"), &[("seats", "Stalls-A-1")]).await;
-        let checkout = buyer.open(&format!("{showtime}/checkout")).await.expect(200, "checkout");
+        let checkout = buyer.open(&format!("{showtime}?pay=1")).await.expect(200, "checkout");
         assert_eq!(checkout.contains(CONSENT), is_asked, "at level {level}");
     }
 }
