@@ -25,8 +25,8 @@ pub(crate) fn showtime(body: &Value) -> Option<proto::Showtime> {
     })
 }
 
-pub(crate) fn ticket_types(body: &Value) -> Option<proto::TicketTypeList> {
-    Some(proto::TicketTypeList { items: list(&body["items"], ticket_type)? })
+pub(crate) fn ticket_types(body: &Value) -> Option<proto::ListTicketTypesResponse> {
+    Some(proto::ListTicketTypesResponse { items: list(&body["items"], ticket_type)? })
 }
 
 fn ticket_type(body: &Value) -> Option<proto::TicketType> {
@@ -44,8 +44,11 @@ fn ticket_type(body: &Value) -> Option<proto::TicketType> {
     })
 }
 
-pub(crate) fn phases(body: &Value) -> Option<proto::Phases> {
-    Some(proto::Phases { current_name: text(&body["currentName"])?, upcoming: list(&body["upcoming"], phase)? })
+pub(crate) fn phases(body: &Value) -> Option<proto::GetPhasesResponse> {
+    Some(proto::GetPhasesResponse {
+        current_name: text(&body["currentName"])?,
+        upcoming: list(&body["upcoming"], phase)?,
+    })
 }
 
 fn phase(body: &Value) -> Option<proto::Phase> {
@@ -149,8 +152,8 @@ fn area_places(body: &Value) -> Option<proto::AreaPlaces> {
     })
 }
 
-pub(crate) fn quote(body: &Value) -> Option<proto::Quote> {
-    Some(proto::Quote {
+pub(crate) fn quote(body: &Value) -> Option<proto::QuoteHoldResponse> {
+    Some(proto::QuoteHoldResponse {
         tickets: list(&body["tickets"], quoted_ticket)?,
         total: Some(money(&body["total"])?),
         discount: Some(money(&body["discount"])?),

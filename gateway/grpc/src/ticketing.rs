@@ -37,12 +37,15 @@ impl Ticketing for Api {
         reply(&caller, body.and_then(|body| read(&body, messages::showtime)))
     }
 
-    async fn list_ticket_types(&self, request: Request<proto::ShowtimeRequest>) -> Reply<proto::TicketTypeList> {
+    async fn list_ticket_types(
+        &self,
+        request: Request<proto::ListTicketTypesRequest>,
+    ) -> Reply<proto::ListTicketTypesResponse> {
         let (caller, request) = self.split(request);
         unary(&caller, Call::get("/showtimes/{}/ticket-types", &[&request.showtime_id]), messages::ticket_types).await
     }
 
-    async fn get_phases(&self, request: Request<proto::ShowtimeRequest>) -> Reply<proto::Phases> {
+    async fn get_phases(&self, request: Request<proto::GetPhasesRequest>) -> Reply<proto::GetPhasesResponse> {
         let (caller, request) = self.split(request);
         unary(&caller, Call::get("/showtimes/{}/phases", &[&request.showtime_id]), messages::phases).await
     }
@@ -132,7 +135,7 @@ impl Ticketing for Api {
         unary(&caller, Call::delete("/holds/{}", &[&request.hold_id]), |_| Some(())).await
     }
 
-    async fn quote_hold(&self, request: Request<proto::QuoteHoldRequest>) -> Reply<proto::Quote> {
+    async fn quote_hold(&self, request: Request<proto::QuoteHoldRequest>) -> Reply<proto::QuoteHoldResponse> {
         let (caller, request) = self.split(request);
         let proto::QuoteHoldRequest { hold_id, tickets, promo_code } = request;
         let body = json!({"tickets": ticket_choices(&tickets), "promoCode": promo_code});

@@ -50,9 +50,14 @@ pub struct Showtime {
     #[prost(bool, tag = "8")]
     pub canceled: bool,
 }
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ListTicketTypesRequest {
+    #[prost(string, tag = "1")]
+    pub showtime_id: ::prost::alloc::string::String,
+}
 /// A showtime's ticket types.
 #[derive(Clone, PartialEq, ::prost::Message)]
-pub struct TicketTypeList {
+pub struct ListTicketTypesResponse {
     #[prost(message, repeated, tag = "1")]
     pub items: ::prost::alloc::vec::Vec<TicketType>,
 }
@@ -91,9 +96,14 @@ pub struct TicketType {
     #[prost(uint32, optional, tag = "10")]
     pub remaining: ::core::option::Option<u32>,
 }
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct GetPhasesRequest {
+    #[prost(string, tag = "1")]
+    pub showtime_id: ::prost::alloc::string::String,
+}
 /// The phases of a sale.
 #[derive(Clone, PartialEq, ::prost::Message)]
-pub struct Phases {
+pub struct GetPhasesResponse {
     /// The name of the current phase. It may be empty.
     #[prost(string, tag = "1")]
     pub current_name: ::prost::alloc::string::String,
@@ -407,7 +417,7 @@ pub struct QuoteHoldRequest {
 }
 /// What an order of a hold would cost.
 #[derive(Clone, PartialEq, ::prost::Message)]
-pub struct Quote {
+pub struct QuoteHoldResponse {
     /// One line for each seat and standing place.
     #[prost(message, repeated, tag = "1")]
     pub tickets: ::prost::alloc::vec::Vec<QuotedTicket>,
@@ -1057,13 +1067,19 @@ pub mod ticketing_server {
         /// Returns the ticket types that a buyer can choose without a promo code. Staff get all of them.
         async fn list_ticket_types(
             &self,
-            request: tonic::Request<super::ShowtimeRequest>,
-        ) -> std::result::Result<tonic::Response<super::TicketTypeList>, tonic::Status>;
+            request: tonic::Request<super::ListTicketTypesRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::ListTicketTypesResponse>,
+            tonic::Status,
+        >;
         /// Returns the current and upcoming phases of a sale, such as a presale and the general sale.
         async fn get_phases(
             &self,
-            request: tonic::Request<super::ShowtimeRequest>,
-        ) -> std::result::Result<tonic::Response<super::Phases>, tonic::Status>;
+            request: tonic::Request<super::GetPhasesRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::GetPhasesResponse>,
+            tonic::Status,
+        >;
         /// Returns the public status of a queue.
         async fn get_queue(
             &self,
@@ -1147,7 +1163,10 @@ pub mod ticketing_server {
         async fn quote_hold(
             &self,
             request: tonic::Request<super::QuoteHoldRequest>,
-        ) -> std::result::Result<tonic::Response<super::Quote>, tonic::Status>;
+        ) -> std::result::Result<
+            tonic::Response<super::QuoteHoldResponse>,
+            tonic::Status,
+        >;
         /// Turns a hold into an order.
         async fn place_order(
             &self,
@@ -1352,16 +1371,16 @@ pub mod ticketing_server {
                     struct ListTicketTypesSvc<T: Ticketing>(pub Arc<T>);
                     impl<
                         T: Ticketing,
-                    > tonic::server::UnaryService<super::ShowtimeRequest>
+                    > tonic::server::UnaryService<super::ListTicketTypesRequest>
                     for ListTicketTypesSvc<T> {
-                        type Response = super::TicketTypeList;
+                        type Response = super::ListTicketTypesResponse;
                         type Future = BoxFuture<
                             tonic::Response<Self::Response>,
                             tonic::Status,
                         >;
                         fn call(
                             &mut self,
-                            request: tonic::Request<super::ShowtimeRequest>,
+                            request: tonic::Request<super::ListTicketTypesRequest>,
                         ) -> Self::Future {
                             let inner = Arc::clone(&self.0);
                             let fut = async move {
@@ -1397,16 +1416,16 @@ pub mod ticketing_server {
                     struct GetPhasesSvc<T: Ticketing>(pub Arc<T>);
                     impl<
                         T: Ticketing,
-                    > tonic::server::UnaryService<super::ShowtimeRequest>
+                    > tonic::server::UnaryService<super::GetPhasesRequest>
                     for GetPhasesSvc<T> {
-                        type Response = super::Phases;
+                        type Response = super::GetPhasesResponse;
                         type Future = BoxFuture<
                             tonic::Response<Self::Response>,
                             tonic::Status,
                         >;
                         fn call(
                             &mut self,
-                            request: tonic::Request<super::ShowtimeRequest>,
+                            request: tonic::Request<super::GetPhasesRequest>,
                         ) -> Self::Future {
                             let inner = Arc::clone(&self.0);
                             let fut = async move {
@@ -2023,7 +2042,7 @@ pub mod ticketing_server {
                         T: Ticketing,
                     > tonic::server::UnaryService<super::QuoteHoldRequest>
                     for QuoteHoldSvc<T> {
-                        type Response = super::Quote;
+                        type Response = super::QuoteHoldResponse;
                         type Future = BoxFuture<
                             tonic::Response<Self::Response>,
                             tonic::Status,

@@ -84,11 +84,11 @@ async fn concession_is_quoted_ordered_and_named_at_the_door() {
     let as_buyer = |method: &str| it.world.rpc(method).token(&token).key(method);
     let showtime = current::ShowtimeRequest { showtime_id: it.sales[0].clone() };
 
-    let phases: current::Phases = it.world.rpc("GetPhases").grpc(&showtime).await.message().await;
+    let phases: current::GetPhasesResponse = it.world.rpc("GetPhases").grpc(&showtime).await.message().await;
     assert_eq!(phases.current_name, "Presale");
     assert_eq!(phases.upcoming[0].prices["Stalls"], eur(6_000));
     assert_eq!(phases.upcoming[0].entry.as_ref().unwrap().admits(), current::Admits::Confirmed);
-    let types: current::TicketTypeList = as_buyer("ListTicketTypes").grpc(&showtime).await.message().await;
+    let types: current::ListTicketTypesResponse = as_buyer("ListTicketTypes").grpc(&showtime).await.message().await;
     let student = &types.items[0];
     assert_eq!((student.name.as_str(), student.remaining), ("Student", Some(3)));
 
@@ -98,7 +98,7 @@ async fn concession_is_quoted_ordered_and_named_at_the_door() {
         tickets: vec![current::TicketChoice { seat, ticket_type: student.ticket_type, ..Default::default() }],
         promo_code: Some("HALF".into()),
     };
-    let quote: current::Quote = as_buyer("QuoteHold").grpc(&request).await.message().await;
+    let quote: current::QuoteHoldResponse = as_buyer("QuoteHold").grpc(&request).await.message().await;
     assert_eq!(quote.total, Some(eur(1_000)));
     assert_eq!(quote.tickets[0].discount, Some(eur(1_000)));
     let request = current::PlaceOrderRequest {
