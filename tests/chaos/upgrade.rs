@@ -181,9 +181,7 @@ fn replace_all(released: &Path, order: &[ClusterProcess]) {
     // With no work left, all nodes must stop in the same state, whichever version applied the log. Kill the gateways
     // first, or they would keep reporting presence.
     cluster.kill_gateways();
-    (1..=3).for_each(|id| cluster.wait_until_caught_up(id));
-    (1..=3).for_each(|id| cluster.stop_node(id));
-    let [first, second, third] = [1, 2, 3].map(|id| state_digests(&cluster.node_data(id), id));
+    let [first, second, third] = eventually("all nodes stop at the same log positions", || stop_in_step(&mut cluster));
     assert!(first == second && second == third, "the replicas differ: {first:#?} {second:#?} {third:#?}");
 
     // The old binary reports that it cannot read this data, and changes nothing.
@@ -191,6 +189,20 @@ fn replace_all(released: &Path, order: &[ClusterProcess]) {
     let says = cluster.start_expecting_failure(1);
     assert!(says.contains(&format!("vestibule-data {}", LEVEL_MAX + 1)), "{says}");
     assert!(state_digests(&cluster.node_data(1), 1) == first);
+}
+
+/// Stops the nodes, and returns their states. An abandoned hold may expire between two stops: the nodes then start again.
+fn stop_in_step(cluster: &mut Cluster) -> Option<[BTreeMap<u64, StoredState>; 3]> {
+    (1..=3).for_each(|id| cluster.wait_until_caught_up(id));
+    (1..=3).for_each(|id| cluster.stop_node(id));
+    let states = [1, 2, 3].map(|id| state_digests(&cluster.node_data(id), id));
+    let [first, second, third] = states.each_ref().map(|groups| Vec::from_iter(groups.values().map(|it| it.index)));
+    if first == second && second == third {
+        return Some(states);
+    }
+    eprintln!("the nodes stopped at {first:?}, {second:?} and {third:?}");
+    (1..=3).for_each(|id| cluster.start_node(id));
+    None
 }
 
 /// Sets a sale's timeouts to a day, so that nothing expires after the last request.
@@ -231,8 +243,14 @@ fn all_nodes_report(cluster: &Cluster, program: &Path) -> bool {
     reports.len() == 3 && reports.iter().all(is_led)
 }
 
+#[derive(Debug, PartialEq)]
+struct StoredState {
+    index: Option<u64>,
+    digest: String,
+}
+
 /// The digest of each group's state, as a stopped node has it on disk.
-fn state_digests(data: &Path, id: usize) -> BTreeMap<u64, String> {
+fn state_digests(data: &Path, id: usize) -> BTreeMap<u64, StoredState> {
     let data = DataDir::open(data, "vestibule", id as u64, &SystemIds).expect("the node's data");
     let store = data.checkpoint_store().expect("sled opens");
     let (checkpoints, task) = Checkpoints::new(store, data.owner(), Duration::from_secs(1));
@@ -241,7 +259,8 @@ fn state_digests(data: &Path, id: usize) -> BTreeMap<u64, String> {
     let digest = |group: u64| {
         let group = GroupId(group.try_into().expect("the group number fits in a group id"));
         let state = runtime.block_on(GroupState::open(group, &checkpoints)).expect("a good checkpoint");
-        hex(&state.digest().1)
+        let (last, digest) = state.digest();
+        StoredState { index: last.map(|it| it.index), digest: hex(&digest) }
     };
     (0..=GROUPS).map(|group| (group, digest(group))).collect()
 }
