@@ -8,6 +8,7 @@ use super::service::PaymentService;
 use crate::common::error::{ServiceError, no_such_order, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation::order_number;
+use crate::services::context::Context;
 use crate::services::context::orders::OrderWithShowtime;
 use crate::tokens::Caller;
 use std::sync::Arc;
@@ -53,6 +54,28 @@ pub(crate) struct HostedPayment {
 /// The path that the provider redirects the buyer back to. It reveals only this payment's status.
 pub(crate) fn return_path(order: OrderId, payment: PaymentId) -> String {
     format!("/paid/{order}/{payment}")
+}
+
+fn hosted_page_request(
+    ctx: &Context,
+    order: &OrderView,
+    open: &Transaction,
+    title: &str,
+    account: &Account,
+) -> BeginRequest {
+    let site = ctx.site();
+    let title = title.chars().take(TITLE_LEN_MAX).collect::<String>();
+    BeginRequest {
+        order: order.order,
+        payment: open.id,
+        begun_at: open.begun_at,
+        amount: open.amount,
+        token: None,
+        title: format!("{title} ({})", order_number(order.order)),
+        email: order.email.clone(),
+        return_url: site.url(&return_path(order.order, open.id)),
+        notice_url: site.url(&format!("{PROVIDER_WEBHOOK_PATH}{}?order={}", account.name, order.order)),
+    }
 }
 
 impl PaymentService {
@@ -124,7 +147,7 @@ impl PaymentService {
         let id = open.id;
         let account = self.payment_account_by_name(&open.way).ok_or(ServiceError::ProviderUnavailable)?;
         let cached_event = self.ctx.cached_event(loaded.showtime.info.event).await?;
-        let begin = self.hosted_page_request(&loaded.order, open, &cached_event.event.details.title, &account);
+        let begin = hosted_page_request(&self.ctx, &loaded.order, open, &cached_event.event.details.title, &account);
         let seller = loaded.showtime.info.organisation;
         let error = match self
             .await_provider(&account, self.ctx.config.provider_timeout(), account.provider.begin_for(seller, &begin))
@@ -151,28 +174,6 @@ impl PaymentService {
         // the provider does not replay the error.
         self.give_up_payment(order, id).await?;
         Err(error)
-    }
-
-    fn hosted_page_request(
-        &self,
-        order: &OrderView,
-        open: &Transaction,
-        title: &str,
-        account: &Account,
-    ) -> BeginRequest {
-        let site = self.ctx.site();
-        let title = title.chars().take(TITLE_LEN_MAX).collect::<String>();
-        BeginRequest {
-            order: order.order,
-            payment: open.id,
-            begun_at: open.begun_at,
-            amount: open.amount,
-            token: None,
-            title: format!("{title} ({})", order_number(order.order)),
-            email: order.email.clone(),
-            return_url: site.url(&return_path(order.order, open.id)),
-            notice_url: site.url(&format!("{PROVIDER_WEBHOOK_PATH}{}?order={}", account.name, order.order)),
-        }
     }
 
     /// Polls the payment in progress, since the buyer may return before the webhook arrives. Returns the updated order

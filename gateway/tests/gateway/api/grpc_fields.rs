@@ -45,12 +45,13 @@ fn requests_have_every_field_of_the_json_api() {
 
 #[test]
 fn responses_have_every_field_of_the_json_api() {
-    for name in ["Hold", "QuotedTicket", "Phases", "Phase", "Entry", "ScannedPass"] {
+    for name in ["Hold", "QuotedTicket", "Phase", "Entry", "ScannedPass"] {
         assert_has_api_fields(name, &fields_of(&[name]), &[]);
     }
+    assert_has_api_fields("Phases", &fields_of(&["GetPhasesResponse"]), &[]);
     assert_has_api_fields("ScanResult", &fields_of(&["CheckInResult"]), &[]);
     // Only the box office and the accounts need these.
-    assert_has_api_fields("Quote", &fields_of(&["Quote"]), &["cashTotal"]);
+    assert_has_api_fields("Quote", &fields_of(&["QuoteHoldResponse"]), &["cashTotal"]);
     assert_has_api_fields("TicketType", &fields_of(&["TicketType"]), &["taxRate"]);
 }
 

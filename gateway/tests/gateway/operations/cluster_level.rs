@@ -1,6 +1,6 @@
 //! Requests that depend on the cluster's level, when that level is too low or cannot be read.
 
-use crate::support::browser::Browser;
+use crate::support::browser::{Browser, ORIGIN};
 use crate::support::checkout::hold;
 use crate::support::performance::{Performance, seat};
 use crate::support::shop::text;
@@ -97,12 +97,12 @@ async fn failed_level_query_refuses_only_orders_with_consent() {
 #[tokio::test(start_paused = true)]
 async fn checkout_asks_for_consent_only_if_it_can_be_stored() {
     for (level, is_asked) in [(4, false), (LEVEL_MAX, true)] {
-        let it = Performance::open(World::at_level(level)).await;
+        let it = Performance::open(World::at_level(level).with_public_url(ORIGIN)).await;
         it.ok("PATCH /seller", json!({"consentText": CONSENT})).await;
         let showtime = format!("/showtimes/{}", it.sales[0]);
         let mut buyer = Browser::new(&it.world);
         buyer.open(&showtime).await;
-        buyer.submit(&format!("{showtime}/hold"), &[("seats", "Stalls-A-1")]).await;
+        buyer.submit(&format!("{showtime}/hold"), &[("seats", "Stalls-A-1")]).await.expect(200, "seats");
         let checkout = buyer.open(&format!("{showtime}?pay=1")).await.expect(200, "checkout");
         assert_eq!(checkout.contains(CONSENT), is_asked, "at level {level}");
     }
