@@ -51,6 +51,34 @@ pub struct NodeHealth {
     /// How far continuous backup is behind, if it runs. Only the report in a status says so.
     #[prost(uint64, optional, tag = "10")]
     pub archive_lag_ms: Option<u64>,
+    /// What the shipper of continuous backup last said. Only the report in a status says so.
+    #[prost(message, optional, tag = "11")]
+    pub archive: Option<ArchiveHealth>,
+}
+
+/// The state of continuous backup, as one node knows it.
+#[derive(Clone, Copy, PartialEq, Eq, Message)]
+#[non_exhaustive]
+pub struct ArchiveHealth {
+    /// Everything older than this can be restored. `None` if nothing can, for lack of a full backup.
+    #[prost(uint64, optional, tag = "1")]
+    pub lag_ms: Option<u64>,
+    /// How long ago the node last heard from the shipper.
+    #[prost(uint64, tag = "2")]
+    pub silent_ms: u64,
+    /// Whether the shipper cannot check what its store has.
+    #[prost(bool, tag = "3")]
+    pub is_unverified: bool,
+}
+
+impl ArchiveHealth {
+    /// The greatest lag of a healthy backup.
+    pub const LAG_MAX_MS: u64 = 15_000;
+
+    /// Whether a restore would lose only the last seconds.
+    pub fn is_healthy(&self) -> bool {
+        self.lag_ms.is_some_and(|lag| lag <= Self::LAG_MAX_MS)
+    }
 }
 
 impl NodeHealth {
@@ -82,6 +110,11 @@ impl HealthReports {
     /// Whether a node has reported that its disk hangs.
     pub fn is_disk_hung(&self, node: NodeId) -> bool {
         self.nodes.get(&node).is_some_and(NodeHealth::is_disk_hung)
+    }
+
+    /// The state of continuous backup, from the node that has last heard from the shipper.
+    pub fn archive(&self) -> Option<ArchiveHealth> {
+        self.nodes.values().filter_map(|it| it.archive).min_by_key(|it| it.silent_ms)
     }
 
     /// The round trip of the calls from one node to another, if it is known.

@@ -264,6 +264,7 @@ impl Access for AccessService {
         health.is_clock_unchecked = self.clock_watch.trusted_time(&*self.clock) == Err(ClockError::Unchecked);
         health.is_recovering = self.wal.has_torn_tail();
         health.archive_lag_ms = self.pins.lags(now).iter().map(|it| it.lag.as_millis() as u64).max();
+        health.archive = self.pins.best_archive(now);
         health.attach(response.metadata_mut());
         Ok(response)
     }

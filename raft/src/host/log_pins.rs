@@ -8,6 +8,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Mutex, MutexGuard};
 use std::time::Duration;
 use tokio::time::Instant;
+use vestibule_cluster::node_health::ArchiveHealth;
 use vestibule_engine::Timestamp;
 use vestibule_proto::v1::LogPin;
 
@@ -83,6 +84,18 @@ impl LogPins {
 
     pub(crate) fn lapses(&self) -> u64 {
         self.lapses.load(Ordering::Relaxed)
+    }
+
+    /// The state of the archive from which most can be restored.
+    pub(crate) fn best_archive(&self, now: Timestamp) -> Option<ArchiveHealth> {
+        let pins = self.live();
+        let best = pins.values().max_by_key(|pin| pin.stored.watermark)?;
+        let mut health = ArchiveHealth::default();
+        // A watermark in the future means that the clocks went back, which stops the shipper.
+        health.lag_ms = (best.stored.watermark > 0).then(|| now.0.abs_diff(best.stored.watermark));
+        health.silent_ms = best.renewed_at.elapsed().as_millis() as u64;
+        health.is_unverified = best.stored.is_unverified;
+        Some(health)
     }
 
     /// An archive from which nothing can be restored yet lags since its first poll.

@@ -20,6 +20,8 @@ use vestibule_proto::v1;
 const APPLY_TIMEOUT: Duration = Duration::from_millis(200);
 /// The size at which a response ends, in bytes. Its last entry can add as much again.
 const RESPONSE_LEN: usize = 8 << 20;
+/// The maximum size of a pin, in bytes.
+const PIN_LEN_MAX: usize = 1 << 20;
 
 pub(crate) struct LogService {
     pub(crate) cluster: String,
@@ -31,20 +33,29 @@ pub(crate) struct LogService {
 impl v1::log_service_server::LogService for LogService {
     async fn read_log(&self, request: Request<v1::ReadLogRequest>) -> Result<Response<v1::ReadLogResponse>, Status> {
         self.guard.require_operator(&request)?;
-        let Replicas { groups, pins, shared, .. } = &self.replicas;
+        let Replicas { groups, pins, peers, shared, .. } = &self.replicas;
         let request = request.into_inner();
         if request.ranges.len().max(request.pin.as_ref().map_or(0, |it| it.next_indexes.len()))
             > GROUPS_MAX as usize + 1
         {
             return Err(Status::invalid_argument("the request names too many groups"));
         }
+        if request.pin.as_ref().is_some_and(|it| it.encoded_len() > PIN_LEN_MAX) {
+            return Err(Status::invalid_argument("the pin is too large"));
+        }
+        let detector = peers.rollback_detector();
         let directory = groups.get(GroupId::DIRECTORY)?.state.clone();
         let mut response = v1::ReadLogResponse::default();
         response.node = shared.node;
         response.cluster = self.cluster.clone();
         response.history = directory.progress().history;
         if let Some(pin) = request.pin {
-            if pin.history == response.history && !pins.renew(request.archive, pin) {
+            let known = pin.nodes.iter().find(|it| it.node == shared.node);
+            response.is_rolled_back = known.is_some_and(|it| detector.lacks_frame(it.run, it.frames));
+            if response.is_rolled_back && !request.ranges.is_empty() {
+                return Err(Status::failed_precondition("the node was rolled back"));
+            }
+            if pin.history == response.history && !response.is_rolled_back && !pins.renew(request.archive, pin) {
                 return Err(Status::resource_exhausted(format!(
                     "the log is already shipped to {ARCHIVES_MAX} archives"
                 )));
@@ -64,6 +75,11 @@ impl v1::log_service_server::LogService for LogService {
                 response.chunks.push(chunk);
             }
         }
+        let age = v1::Age::from(detector.own());
+        let frames = response.frames.insert(v1::NodeFrames::default());
+        frames.node = shared.node;
+        frames.run = age.run;
+        frames.frames = age.frames;
         response.groups = read_group_plan(&directory).count;
         response.now = shared.clock_watch.trusted_time(&*shared.clock).ok().map(|now| now.0);
         Ok(Response::new(response))

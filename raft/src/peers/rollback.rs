@@ -157,10 +157,20 @@ impl RollbackDetector {
         let _ = self.check_own(self.roster.incarnation(), known.run, known.frames);
     }
 
+    /// Whether this node's data lacks a frame that one of its runs has reported.
+    pub(crate) fn lacks_frame(&self, run: u64, frames: u64) -> bool {
+        frames > self.last_frame_for(run) || self.wal.runs().lacks(run, frames)
+    }
+
+    /// The last frame that `run` can have written. Frames can be missing within this run too: a virtual machine can be
+    /// rolled back together with its memory.
+    fn last_frame_for(&self, run: u64) -> u64 {
+        if run == self.run { self.wal.frames() } else { self.frames_at_startup }
+    }
+
     /// Fails if another node knows of a frame of this incarnation that this node lacks.
     fn check_own(&self, incarnation: u128, run: u64, frames: u64) -> Result<(), String> {
-        // This can happen within one run too: a virtual machine can be rolled back together with its memory.
-        let last = if run == self.run { self.wal.frames() } else { self.frames_at_startup };
+        let last = self.last_frame_for(run);
         let reason = if incarnation != self.roster.incarnation() {
             return Ok(());
         } else if frames > last {

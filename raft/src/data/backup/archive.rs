@@ -1,7 +1,8 @@
-//! The objects of a log archive, and an index that sorts their entries by group.
+//! The objects of a log archive, and an index that sorts their entries by timeline and group.
 //!
 //! An object is a magic number with the format's version, and one zstd frame with a checksum, which holds an `ArchiveObject`.
 
+use super::timeline::{Segment, Timeline};
 use bytes::Bytes;
 use prost::Message;
 use std::collections::BTreeMap;
@@ -24,37 +25,34 @@ pub(super) fn encode_object(object: &ArchiveObject) -> io::Result<Vec<u8>> {
 pub struct Archive<F> {
     pub(super) history: u64,
     scratch: F,
-    groups: BTreeMap<GroupId, Vec<Segment>>,
-}
-
-/// A [`LogChunk`] in the scratch file.
-#[derive(Debug, Clone, Copy)]
-pub(super) struct Segment {
-    pub(super) first_index: u64,
-    pub(super) next_index: u64,
-    pub(super) polled_at: Timestamp,
-    pub(super) watermark: Timestamp,
-    offset: u64,
-    len: usize,
+    /// By id, which is the time at which each began. All objects of version 0.5.0 have the id 0.
+    pub(super) timelines: BTreeMap<Timestamp, Timeline>,
 }
 
 impl<F: Read + Write + Seek> Archive<F> {
     /// An empty archive of the cluster with this history id.
     pub fn new(history: u64, scratch: F) -> Self {
-        Self { history, scratch, groups: BTreeMap::new() }
+        Self { history, scratch, timelines: BTreeMap::new() }
     }
 
     /// Adds an object, and returns the earliest watermark of its groups. Objects may overlap. A damaged one fails with
     /// [`io::ErrorKind::InvalidData`], and adds nothing.
     pub fn add(&mut self, object: impl Read) -> io::Result<Timestamp> {
         let object = self.decode(object).map_err(|error| io::Error::new(io::ErrorKind::InvalidData, error))?;
+        let polled_at = Timestamp(object.polled_at);
+        let timeline = self.timelines.entry(Timestamp(object.timeline)).or_default();
+        timeline.objects.insert(polled_at, object.previous.map(Timestamp));
         for chunk in &object.chunks {
-            let segments = self.groups.entry(GroupId(chunk.group)).or_default();
+            let segments = timeline.groups.entry(GroupId(chunk.group)).or_default();
             let watermark = Timestamp(chunk.watermark);
-            if let Some(last) =
-                segments.last_mut().filter(|it| chunk.entries.is_empty() && it.next_index == chunk.next_index)
+            if chunk.entries.is_empty()
+                && let Some(last) = segments.last_mut()
+                && last.is_empty()
+                && last.next_index == chunk.next_index
+                && last.polled_at <= polled_at
             {
                 last.watermark = last.watermark.max(watermark);
+                last.polled_at = polled_at;
                 continue;
             }
             let offset = self.scratch.seek(SeekFrom::End(0))?;
@@ -64,7 +62,7 @@ impl<F: Read + Write + Seek> Archive<F> {
             segments.push(Segment {
                 first_index,
                 next_index: chunk.next_index,
-                polled_at: Timestamp(object.polled_at),
+                polled_at,
                 watermark,
                 offset,
                 len: bytes.len(),
@@ -87,25 +85,8 @@ impl<F: Read + Write + Seek> Archive<F> {
 
     /// The newest watermark of any group.
     pub(super) fn watermark(&self) -> Timestamp {
-        self.groups.values().flatten().map(|it| it.watermark).max().unwrap_or_default()
-    }
-
-    pub(super) fn last_group(&self) -> u32 {
-        self.groups.keys().next_back().map_or(0, |group| group.0)
-    }
-
-    /// The segments of a group that continue from `next_index`, and whether others follow after a gap.
-    pub(super) fn segments_from(&self, group: GroupId, mut next_index: u64) -> (Vec<Segment>, bool) {
-        let mut segments = self.groups.get(&group).cloned().unwrap_or_default();
-        segments.retain(|it| it.next_index >= next_index);
-        segments.sort_by_key(|it| (it.first_index, it.polled_at));
-        let gap = segments.iter().position(|it| {
-            let is_gap = it.first_index > next_index;
-            next_index = next_index.max(it.next_index);
-            is_gap
-        });
-        segments.truncate(gap.unwrap_or(usize::MAX));
-        (segments, gap.is_some())
+        let segments = self.timelines.values().flat_map(|it| it.groups.values()).flatten();
+        segments.map(|it| it.watermark).max().unwrap_or_default()
     }
 
     pub(super) fn read(&mut self, segment: &Segment) -> io::Result<LogChunk> {

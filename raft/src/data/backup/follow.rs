@@ -3,7 +3,9 @@
 //! A group's *watermark* is a time before which everything that it acknowledged is stored.
 
 use super::archive::encode_object;
-use super::log_reader::{LogReader, Poll};
+use super::log_reader::{LogReader, Poll, record_frames};
+use super::maintenance::Maintenance;
+use super::shipper_store::ShipperStore;
 use futures::future::{Fuse, FusedFuture, FutureExt, select_ok};
 use std::collections::BTreeMap;
 use std::pin::pin;
@@ -25,17 +27,7 @@ const HEDGE_AFTER: Duration = Duration::from_millis(1_500);
 const PUT_TIMEOUT_FACTOR: u32 = 10;
 /// For how many polls in a row an entry must be missing to count as lost. The node that has it may be restarting.
 const MISSING_POLLS_MAX: u32 = 3;
-const BACKUP_RETRY_DELAY: Duration = Duration::from_secs(10);
 const WARNING_INTERVAL: Duration = Duration::from_secs(30);
-
-/// Where a [`Shipper`] stores a cluster's data. Errors are messages for operators.
-pub trait ArchiveStore {
-    /// Stores an object durably, under a name that no other call uses.
-    fn put(&self, polled_at: Timestamp, object: &[u8]) -> impl Future<Output = Result<(), String>>;
-
-    /// Takes and stores a full backup. It must not block the thread, because shipping continues meanwhile.
-    fn back_up(&self) -> impl Future<Output = Result<(), String>>;
-}
 
 /// Ships a cluster's log to one archive.
 pub struct Shipper {
@@ -44,10 +36,9 @@ pub struct Shipper {
     pin: LogPin,
     groups: Vec<GroupProgress>,
     polled_at: u64,
-    /// The times of the last poll that was stored, and of the last one with entries.
-    stored_at: u64,
+    /// The time of the last poll with entries.
     entries_at: u64,
-    /// How often entries were lost. A full backup that began before such a gap does not close it.
+    /// How often entries were lost, or a timeline began.
     gaps: u32,
     warn_at: Instant,
 }
@@ -73,15 +64,10 @@ impl Shipper {
                 if answers().any(|it| it.history != first.history) {
                     return Err("the nodes belong to different clusters".to_owned());
                 }
-                let known = answers()
-                    .filter_map(|it| it.pin.clone())
-                    .max_by_key(|it| (it.next_indexes.iter().sum::<u64>(), it.watermark));
-                let mut pin = known.unwrap_or_default();
-                if pin.backup_at == 0 {
-                    let next_index = |group| poll.replicas.get(&group).map_or(0, |it| it.unapplied_index());
-                    pin.history = first.history;
-                    pin.next_indexes = (0..=first.groups).map(next_index).collect();
-                }
+                let pins = answers().filter_map(|it| it.pin.clone());
+                let newest = pins.max_by_key(|it| (it.stored_at, it.next_indexes.iter().sum::<u64>()));
+                let mut pin = newest.filter(|it| it.timeline > 0 && it.backup_at > 0).unwrap_or_default();
+                pin.history = first.history;
                 let groups = vec![
                     GroupProgress { watermark: pin.watermark, ..GroupProgress::default() };
                     pin.next_indexes.len()
@@ -89,11 +75,10 @@ impl Shipper {
                 return Ok(Self {
                     reader,
                     cluster: first.cluster.clone(),
+                    entries_at: pin.stored_at,
                     pin,
                     groups,
                     polled_at: 0,
-                    stored_at: 0,
-                    entries_at: 0,
                     gaps: 0,
                     warn_at,
                 });
@@ -123,10 +108,10 @@ impl Shipper {
     }
 
     /// Ships until `stop` completes, and then stores what is left. Retries every failure.
-    pub async fn run(mut self, store: &impl ArchiveStore, backup_interval: Duration, stop: impl Future<Output = ()>) {
+    pub async fn run(mut self, store: &impl ShipperStore, backup_interval: Duration, stop: impl Future<Output = ()>) {
         let mut stop = pin!(stop.fuse());
-        let mut backup = pin!(Fuse::terminated());
-        let mut retry_at = Instant::now();
+        let mut task = pin!(Fuse::terminated());
+        let mut maintenance = Maintenance::new(backup_interval, &self.pin);
         while !stop.is_terminated() {
             let mut finished = None;
             {
@@ -135,36 +120,33 @@ impl Shipper {
                     tokio::select! {
                         biased;
                         () = &mut round => break,
-                        result = &mut backup => finished = Some(result),
+                        result = &mut task => finished = Some(result),
                         () = &mut stop => {}
                     }
                 }
             }
-            match finished {
-                Some((Ok(()), gaps, begun_at)) if gaps == self.gaps => self.pin.backup_at = begun_at,
-                Some((Err(error), ..)) => {
-                    tracing::warn!(event = "archive_backup_failed", error, "a full backup failed, and will be retried");
-                    retry_at = Instant::now() + BACKUP_RETRY_DELAY * if self.pin.backup_at == 0 { 1 } else { 30 };
-                }
-                _ => {}
+            if let Some(finished) = finished {
+                maintenance.record(finished, &mut self.pin, self.gaps);
             }
-            let age = Duration::from_millis(self.polled_at.saturating_sub(self.pin.backup_at));
-            let is_due = self.stored_at > 0 && (self.pin.backup_at == 0 || age >= backup_interval);
-            if is_due && backup.is_terminated() && Instant::now() >= retry_at {
-                let gaps = self.gaps;
-                let begun_at = self.polled_at;
-                backup.set(store.back_up().map(move |result| (result, gaps, begun_at)).fuse());
+            if maintenance.is_restorable(&self.pin) {
+                self.pin.watermark = self.groups.iter().map(|it| it.watermark).min().unwrap_or(0);
+            }
+            if task.is_terminated()
+                && let Some(next) = maintenance.next_task(&self.pin, self.polled_at, self.gaps)
+            {
+                task.set(next.run(store).fuse());
             }
         }
         // A replay takes the metadata group's entries only from polls before the last.
         for _ in 0..2 {
+            sleep(Duration::from_millis(10)).await;
             if let Err(error) = self.ship(store).await {
                 return warn(&mut Instant::now(), &error);
             }
         }
     }
 
-    async fn round(&mut self, store: &impl ArchiveStore) {
+    async fn round(&mut self, store: &impl ShipperStore) {
         let next_at = Instant::now() + POLL_INTERVAL;
         match self.ship(store).await {
             Ok(true) => return,
@@ -172,6 +154,20 @@ impl Shipper {
             Err(error) => warn(&mut self.warn_at, &error),
         }
         sleep_until(next_at).await;
+    }
+
+    /// Gives up what was stored, and continues from the cluster's current positions. A full backup follows.
+    fn begin_timeline(&mut self, poll: &Poll, now: u64) {
+        let shards = poll.nodes.values().map(|(_, it)| it.groups).max().unwrap_or(0);
+        let next_index = |group| poll.replicas.get(&group).map_or(0, |it| it.unapplied_index());
+        let mut pin = LogPin::default();
+        pin.history = self.pin.history;
+        pin.timeline = now;
+        pin.next_indexes = (0..=shards).map(next_index).collect();
+        pin.is_unverified = self.pin.is_unverified;
+        self.groups = vec![GroupProgress::default(); pin.next_indexes.len()];
+        self.pin = pin;
+        self.gaps += 1;
     }
 
     /// A new group has no orders before the metadata group's entry that announces it.
@@ -183,10 +179,25 @@ impl Shipper {
     }
 
     /// Polls, reads and stores once. Returns whether a node has more entries than it could send.
-    async fn ship(&mut self, store: &impl ArchiveStore) -> Result<bool, String> {
+    async fn ship(&mut self, store: &impl ShipperStore) -> Result<bool, String> {
         let poll = self.reader.poll(Some(&self.pin)).await;
         let now =
             poll.begun_at.ok_or_else(|| format!("no node with a checked clock answers. {}", describe_errors(&poll)))?;
+        if poll.shows_rollback(&self.pin) {
+            tracing::warn!(
+                event = "archive_rolled_back",
+                "nodes were rolled back: a new timeline and a full backup follow"
+            );
+            self.begin_timeline(&poll, now);
+        } else if self.pin.timeline == 0 {
+            self.begin_timeline(&poll, now);
+        }
+        if now <= self.pin.stored_at {
+            return Err("the nodes' clocks are behind the last stored object".to_owned());
+        }
+        for (_, answer) in poll.nodes.values() {
+            record_frames(&mut self.pin, answer);
+        }
         self.polled_at = now;
         self.add_groups(poll.nodes.values().map(|(_, it)| it.groups).max().unwrap_or(0));
         let bounds: BTreeMap<u32, u64> =
@@ -217,19 +228,18 @@ impl Shipper {
             .iter()
             .zip(&groups)
             .any(|(old, new)| old.watermark <= self.entries_at && old.watermark != new.watermark);
-        if is_news || self.entries_at == now || now.abs_diff(self.stored_at) >= IDLE_INTERVAL_MS {
+        if is_news || self.entries_at == now || now - self.pin.stored_at >= IDLE_INTERVAL_MS {
             let mut object = ArchiveObject::default();
             object.history = self.pin.history;
             object.polled_at = now;
+            object.timeline = self.pin.timeline;
+            object.previous = Some(self.pin.stored_at);
             object.chunks = chunks;
             put_hedged(store, &object).await?;
-            self.stored_at = now;
+            self.pin.stored_at = now;
             self.pin.next_indexes = object.chunks.iter().map(|it| it.next_index).collect();
         }
         self.groups = groups;
-        if self.pin.backup_at > 0 {
-            self.pin.watermark = self.groups.iter().map(|it| it.watermark).min().unwrap_or(0);
-        }
         if let Some(group) = (0..self.groups.len() as u32).find(|group| !bounds.contains_key(group)) {
             warn(&mut self.warn_at, &format!("no majority of g{group} answers. {}", describe_errors(&poll)));
         }
@@ -261,7 +271,7 @@ impl Shipper {
                 self.gaps += 1;
             }
         }
-        let (read, shards) = self.reader.read(poll, &self.pin, ranges).await;
+        let (read, shards) = self.reader.read(poll, &mut self.pin, ranges).await;
         self.add_groups(shards);
         let mut read: BTreeMap<u32, LogChunk> = read.into_iter().map(|chunk| (chunk.group, chunk)).collect();
         let chunk = |(next_index, group): (&u64, u32)| {
@@ -275,12 +285,12 @@ impl Shipper {
 }
 
 /// Object stores delay a few requests by seconds, so a slow upload is sent again. A replay skips the duplicate.
-async fn put_hedged(store: &impl ArchiveStore, object: &ArchiveObject) -> Result<(), String> {
+async fn put_hedged(store: &impl ShipperStore, object: &ArchiveObject) -> Result<(), String> {
     let bytes = encode_object(object).map_err(|error| error.to_string())?;
     let delay = HEDGE_AFTER * (1 + (bytes.len() >> 20) as u32);
     let put = async |delay| {
         sleep(delay).await;
-        store.put(Timestamp(object.polled_at), &bytes).await
+        store.put_object(Timestamp(object.polled_at), Timestamp(object.previous()), &bytes).await
     };
     let either = select_ok([Duration::ZERO, delay].map(|delay| Box::pin(put(delay))));
     timeout(delay * PUT_TIMEOUT_FACTOR, either).await.map_err(|_| "the store gave no answer in time")?.map(drop)

@@ -37,6 +37,25 @@ pub(super) struct Poll {
     pub(super) errors: Vec<(String, Status)>,
 }
 
+impl Poll {
+    /// Whether the cluster has lost entries that were read under this pin, or data that came with them.
+    pub(super) fn shows_rollback(&self, pin: &LogPin) -> bool {
+        let is_shorter = |(group, next_index): (u32, &u64)| {
+            let bound = self.replicas.get(&group).and_then(Replicas::acknowledged_bound);
+            bound.is_some_and(|bound| bound < *next_index)
+        };
+        self.nodes.values().any(|(_, it)| it.is_rolled_back) || (0..).zip(&pin.next_indexes).any(is_shorter)
+    }
+}
+
+/// Notes how far the data of the node that answered reaches, so that it can later tell whether it was rolled back.
+pub(super) fn record_frames(pin: &mut LogPin, answer: &ReadLogResponse) {
+    if let Some(frames) = answer.frames {
+        pin.nodes.retain(|it| it.node != frames.node);
+        pin.nodes.push(frames);
+    }
+}
+
 /// The replicas of one group that answered.
 #[derive(Default)]
 pub(super) struct Replicas(BTreeMap<NodeId, ReplicaLog>);
@@ -136,17 +155,19 @@ impl LogReader {
     pub(super) async fn read(
         &mut self,
         poll: &Poll,
-        pin: &LogPin,
+        pin: &mut LogPin,
         ranges: BTreeMap<NodeId, Vec<LogRange>>,
     ) -> (Vec<LogChunk>, u32) {
         let calls = ranges.into_iter().map(async |(node, ranges)| {
             let limit = READ_TIMEOUT * (1 << self.failures.get(&node).map_or(0, |count| 4.min(*count)));
-            (node, self.call(&poll.nodes[&node].0, Some(pin), ranges, limit).await)
+            (node, self.call(&poll.nodes[&node].0, Some(&*pin), ranges, limit).await)
         });
         let mut chunks = Vec::new();
         let mut groups = 0;
-        for (node, answer) in join_all(calls).await {
+        let answers = join_all(calls).await;
+        for (node, answer) in answers {
             if let Ok(answer) = answer {
+                record_frames(pin, &answer);
                 self.failures.remove(&node);
                 chunks.extend(answer.chunks);
                 groups = groups.max(answer.groups);

@@ -5,22 +5,29 @@
 //! `docs/decisions/0008-backups-group-by-group.md` explains what this means between groups, and how a cluster is made
 //! from a backup.
 //!
-//! Between backups, `follow` ships the entries that `log_reader` reads to an `archive`, and `replay` applies them.
+//! Between backups, `follow` ships the entries that `log_reader` reads to a `shipper_store`, which `maintenance` checks.
+//! An `archive` sorts them by `timeline`, and `replay` applies them to the full backup that `base_choice` finds.
 
 mod archive;
+mod base_choice;
 mod follow;
 mod format;
 mod log_reader;
+mod maintenance;
 mod recover;
 mod replay;
+mod shipper_store;
 #[cfg(test)]
 mod tests;
+mod timeline;
 
 pub use archive::Archive;
-pub use follow::{ArchiveStore, Shipper};
+pub use base_choice::best_replay;
+pub use follow::Shipper;
 pub use format::{BackupError, BackupHead, BackupReader, BackupWriter, GroupEnd, GroupHead, Part, Written};
 pub use recover::{RecoverError, Recovered, Survivor};
 pub use replay::{IncompleteGroup, ReplayTarget, Replayed};
+pub use shipper_store::{ArchiveStore, CheckDepth, CheckError, ShipperStore};
 
 use crate::checkpoint::Checkpoints;
 use crate::config::{NodeConfig, NodeSeams};
@@ -73,9 +80,13 @@ impl Verified {
 
     /// The status with which a cluster restored from this backup starts.
     pub fn restore_status(&self) -> RestoreStatus {
-        let last_command_at = self.groups.iter().map(|group| group.log_time).max().unwrap_or_default();
+        let last_command_at = self.last_command_at();
         // A backup that was recovered from stopped nodes is written long after their last command.
         RestoreStatus::new(self.head.begun_at.min(last_command_at), last_command_at)
+    }
+
+    fn last_command_at(&self) -> Timestamp {
+        self.groups.iter().map(|group| group.log_time).max().unwrap_or_default()
     }
 
     /// The highest counter in the ids of all showtimes.
