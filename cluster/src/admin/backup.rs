@@ -1,12 +1,12 @@
-//! The time of the last successful backup, and the sales that a restore has paused.
+//! The time of the last successful backup, whether continuous backup is expected, and the sales that a restore has paused.
 
 use super::{Admin, AdminError, TIMEOUT, unexpected};
 use crate::cluster::{Cluster, Consistency, ProposeError, QueryError};
 use futures::{StreamExt, TryStreamExt};
 use std::time::Duration;
 use vestibule_engine::{
-    DirectoryAnswer, DirectoryCommand, DirectoryQuery, Envelope, GroupId, RecordBackup, RequestId, ResumeQueue, Shard,
-    ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, Timestamp,
+    Directory, DirectoryAnswer, DirectoryCommand, DirectoryQuery, Envelope, ExpectContinuousBackup, GroupId,
+    RecordBackup, RequestId, ResumeQueue, Shard, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, Timestamp,
 };
 
 impl Admin {
@@ -53,6 +53,44 @@ impl Admin {
             }
             reported => reported.map(drop),
         }
+    }
+
+    /// Sets whether `ctl status` expects continuous backup to run.
+    pub async fn expect_continuous_backup(&self, is_expected: bool) -> Result<(), AdminError> {
+        let command = DirectoryCommand::ExpectContinuousBackup(ExpectContinuousBackup::new(is_expected));
+        match self.propose_to_directory(command).await {
+            Err(AdminError::NotProposed(ProposeError::Malformed(_))) => {
+                Err(AdminError::Failed("the cluster is not at level 6 yet".to_owned()))
+            }
+            proposed => proposed.map(drop),
+        }
+    }
+
+    /// Whether continuous backup is expected to run. This wakes no quiescent group, and may lag.
+    pub async fn expects_continuous_backup(&self) -> Result<bool, AdminError> {
+        let cluster: &dyn Cluster = &*self.cluster;
+        let query = DirectoryQuery::ExpectsContinuousBackup;
+        match cluster.query::<Directory>(GroupId::DIRECTORY, &query, Consistency::AppliedMin(0), TIMEOUT).await {
+            Ok((DirectoryAnswer::ExpectsContinuousBackup(is_expected), _)) => Ok(is_expected),
+            Ok((other, _)) => Err(unexpected(&other)),
+            // Nodes of an older release expect none.
+            Err(QueryError::Malformed(_)) => Ok(false),
+            Err(error) => Err(error.into()),
+        }
+    }
+
+    /// The median of the nodes' clocks, without those that know that they are wrong. Backups are dated with it, so that they
+    /// can be compared with the log. `None` if no node says its time, as those of version 0.1.0 do not.
+    pub async fn cluster_time(&self) -> Result<Option<Timestamp>, AdminError> {
+        let overview = self.overview().await;
+        let trusted = overview.answers().filter(|it| !it.clock_is_wild);
+        let mut times: Vec<u64> = trusted.map(|it| it.now).collect();
+        if times.is_empty() {
+            return Err(AdminError::Failed("no node with a correct clock answers".to_owned()));
+        }
+        times.retain(|now| *now > 0);
+        times.sort_unstable();
+        Ok(times.get(times.len().saturating_sub(1) / 2).copied().map(Timestamp))
     }
 
     /// When the last successful backup of this cluster began, if one is recorded.

@@ -71,6 +71,7 @@ pub struct Directory {
     node_names: StoredMap<NodeNumber, String>,
     /// When the last successful backup of this cluster began.
     last_backup: OptionalField<Timestamp>,
+    expects_continuous_backup: OptionalField<bool>,
     keys: Vec<TokenKey>,
     /// The version of the token keys. It is 0 until keys are installed, and is incremented on every change.
     keys_version: u64,
@@ -192,6 +193,7 @@ impl Directory {
             renamed: StoredMap::default(),
             node_names: StoredMap::default(),
             last_backup: OptionalField::default(),
+            expects_continuous_backup: OptionalField::default(),
             keys: Vec::new(),
             keys_version: 0,
             pass_keys: StoredMap::default(),
@@ -299,6 +301,7 @@ impl Directory {
             DirectoryCommand::ChangeProfile(args) => self.change_profile(args, events),
             DirectoryCommand::PutSetting(args) => self.put_setting(args),
             DirectoryCommand::RecordBackup(args) => Ok(self.record_backup(args)),
+            DirectoryCommand::ExpectContinuousBackup(args) => Ok(self.expect_continuous_backup(args)),
             DirectoryCommand::PlanGroups(args) => self.plan_groups(args),
             DirectoryCommand::KeepGroup(args) => self.keep_group(args),
             DirectoryCommand::ChangeRoom(args) => self.change_room(args),

@@ -94,6 +94,9 @@ impl Directory {
             DirectoryQuery::Room(id) => self.room_answer([id]),
             DirectoryQuery::RoomOfRun(id) => self.room_answer(self.index.runs.get(id)),
             DirectoryQuery::Rooms(id) => self.room_answer(self.index.rooms_of(*id)),
+            DirectoryQuery::ExpectsContinuousBackup => {
+                DirectoryAnswer::ExpectsContinuousBackup(self.expects_continuous_backup.get() == Some(true))
+            }
             DirectoryQuery::LastBackup => DirectoryAnswer::LastBackup(self.last_backup.get()),
             DirectoryQuery::GroupPlan => DirectoryAnswer::GroupPlan(self.group_plan()),
             DirectoryQuery::Company(id) => DirectoryAnswer::Company(self.group_occupancy(*id)),

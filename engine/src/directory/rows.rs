@@ -42,6 +42,7 @@ const TABLES: Schema<Directory> = Schema(&[
     table!(0x2b, roster.erasures),
     table!(0x2c, last_backup),
     table!(0x2d, node_names),
+    table!(0x2e, expects_continuous_backup),
     table!(0x6c, roster.restore.status),
     table!(0x6d, roster.restore.suspended_keys),
     table!(0x6e, roster.restore.unmatched_payments),

@@ -121,6 +121,21 @@ pub struct RecordBackup {
     pub begun_at: Timestamp,
 }
 
+/// Sets whether monitoring expects continuous backup to run. A restored cluster keeps the setting.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct ExpectContinuousBackup {
+    /// A shipper sets this, and an operator clears it.
+    pub is_expected: bool,
+}
+
+impl ExpectContinuousBackup {
+    /// Creates the command.
+    pub fn new(is_expected: bool) -> Self {
+        Self { is_expected }
+    }
+}
+
 /// The shard groups of a cluster.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct GroupPlan {

@@ -97,6 +97,7 @@ fn contains_record(answer: &DirectoryAnswer) -> bool {
         | DirectoryAnswer::Level(_)
         | DirectoryAnswer::Settings(_)
         | DirectoryAnswer::LastBackup(_)
+        | DirectoryAnswer::ExpectsContinuousBackup(_)
         | DirectoryAnswer::NodeNames(_)
         | DirectoryAnswer::Rooms(_)
         | DirectoryAnswer::Jobs(_)

@@ -44,6 +44,7 @@ const BY_OTHERS: &[&str] = &[
     "Tick",
     // Sent by `ctl backup`.
     "RecordBackup",
+    "ExpectContinuousBackup",
     // Sent by gateways at start-up.
     "PutTokenKeys",
     // Sent by gateways when a pass is requested.

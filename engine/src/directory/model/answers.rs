@@ -20,6 +20,7 @@ impl Model {
             DirectoryQuery::Groups,
             DirectoryQuery::Level,
             DirectoryQuery::LastBackup,
+            DirectoryQuery::ExpectsContinuousBackup,
             DirectoryQuery::GroupPlan,
             DirectoryQuery::TokenKeys,
             DirectoryQuery::PassKeys,
@@ -171,6 +172,9 @@ impl Model {
             DirectoryQuery::Settings(id) => DirectoryAnswer::Settings(self.settings(*id)),
             DirectoryQuery::Starts { from, after } => DirectoryAnswer::Starts(self.starts(*from, *after)),
             DirectoryQuery::JobsFrom(id) => DirectoryAnswer::Jobs(self.jobs_from(*id)),
+            DirectoryQuery::ExpectsContinuousBackup => {
+                DirectoryAnswer::ExpectsContinuousBackup(self.expects_continuous_backup)
+            }
             DirectoryQuery::LastBackup => DirectoryAnswer::LastBackup(self.backups.iter().max().copied()),
             DirectoryQuery::GroupPlan => DirectoryAnswer::GroupPlan(self.group_plan()),
             DirectoryQuery::Company(id) => DirectoryAnswer::Company(self.group_occupancy(*id)),

@@ -71,6 +71,7 @@ pub struct Model {
     pub(super) node_names: BTreeMap<NodeNumber, String>,
     /// When each recorded backup began.
     backups: Vec<Timestamp>,
+    expects_continuous_backup: bool,
     /// The most recently requested group count.
     planned: u32,
     /// Every reservation or release of a group, newest last.
@@ -177,6 +178,7 @@ impl Model {
             groups: 0,
             node_names: BTreeMap::new(),
             backups: Vec::new(),
+            expects_continuous_backup: false,
             planned: 0,
             reservations: Vec::new(),
             renamed: Vec::new(),
@@ -253,8 +255,11 @@ impl Model {
     }
 
     fn execute_backup(&mut self, command: &DirectoryCommand) -> Result<Option<Outcome>, Refusal> {
-        let DirectoryCommand::RecordBackup(args) = command else { return Ok(None) };
-        self.backups.push(args.begun_at.min(self.now));
+        match command {
+            DirectoryCommand::RecordBackup(args) => self.backups.push(args.begun_at.min(self.now)),
+            DirectoryCommand::ExpectContinuousBackup(args) => self.expects_continuous_backup = args.is_expected,
+            _ => return Ok(None),
+        }
         Ok(Some(Outcome::Done))
     }
 

@@ -132,6 +132,19 @@ fn restore_clears_nodes_and_never_reuses_ids() {
 }
 
 #[test]
+fn expectation_of_continuous_backup_outlasts_a_restore() {
+    check(expect![[r#"
+        0s show continuous => false
+        1s continuous on   => done
+        2s restart         => restarted
+        3s refound 0       => another cluster
+        3s show continuous => true
+        4s continuous off  => done
+        4s show continuous => false
+    "#]]);
+}
+
+#[test]
 fn latest_backup_time_is_kept_until_a_restore() {
     check(expect![[r#"
         0s show backup => none

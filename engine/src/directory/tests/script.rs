@@ -218,6 +218,7 @@ let organisation = organisation.0;
             let start = |it: &SetStart| format!("{} at {}s v{}", name(it.showtime), it.starts_at.0 / 1_000, it.version);
             show_list(starts, start) + &next.map_or(String::new(), |next| format!(", more after {}", name(next)))
         }
+DirectoryAnswer::ExpectsContinuousBackup(is_expected) => is_expected.to_string(),
         DirectoryAnswer::LastBackup(at) => at.map_or("none".into(), |at| format!("{}s", at.0 / 1_000)),
         DirectoryAnswer::GroupPlan(GroupPlan { count, planned, kept }) => {
             format!("{count} of {planned}, kept: {}", show_list(&Vec::from_iter(kept.values()), |kept| show_reservation(kept)))
@@ -389,6 +390,7 @@ impl World {
                 return format!("facts {oldest} to {}", self.directory.last_sequence());
             }
             "groups" => DirectoryQuery::Groups,
+            "continuous" => DirectoryQuery::ExpectsContinuousBackup,
             "backup" => DirectoryQuery::LastBackup,
             "plan" => DirectoryQuery::GroupPlan,
             "company" => DirectoryQuery::Company(showtime_id(&words.plain[1])),

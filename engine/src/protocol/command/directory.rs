@@ -114,6 +114,8 @@ pub enum DirectoryCommand {
     BeginJob(Box<crate::BeginJob>),
     /// See [`FinishJob`](crate::FinishJob).
     FinishJob(crate::FinishJob),
+    /// See [`ExpectContinuousBackup`](crate::ExpectContinuousBackup).
+    ExpectContinuousBackup(crate::ExpectContinuousBackup),
 }
 
 impl DirectoryCommand {
@@ -207,6 +209,7 @@ impl DirectoryCommand {
             | Self::KeepGroup(_) => (Sender::Any, Needs::level(3)),
             Self::MoveShowtimeFrom(_) | Self::AmendVenue(_) | Self::ChangeRoom(_) => (Sender::Any, Needs::level(4)),
             Self::BeginJob(_) | Self::FinishJob(_) => (Sender::Any, Needs::level(5)),
+            Self::ExpectContinuousBackup(_) => (Sender::Operator, Needs::level(6)),
         }
     }
 }

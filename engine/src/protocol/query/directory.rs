@@ -122,6 +122,8 @@ pub enum DirectoryQuery {
     Rooms(OrganisationId),
     /// The jobs of the first organisation from this one on that has any, oldest first.
     JobsFrom(OrganisationId),
+    /// Whether continuous backup is expected to run: [`DirectoryAnswer::ExpectsContinuousBackup`].
+    ExpectsContinuousBackup,
 }
 
 impl DirectoryQuery {
@@ -224,4 +226,6 @@ pub enum DirectoryAnswer {
     Rooms(Vec<crate::RoomRecord>),
     /// The answer to [`DirectoryQuery::JobsFrom`].
     Jobs(Vec<crate::Job>),
+    /// The answer to [`DirectoryQuery::ExpectsContinuousBackup`].
+    ExpectsContinuousBackup(bool),
 }
