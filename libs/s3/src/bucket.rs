@@ -5,7 +5,7 @@ use bytes::Bytes;
 use object_store::aws::AmazonS3;
 use object_store::list::{PaginatedListOptions, PaginatedListStore};
 use object_store::path::Path;
-use object_store::{GetOptions, ObjectStore, ObjectStoreExt};
+use object_store::{GetOptions, MultipartUpload, ObjectStore, ObjectStoreExt};
 use std::io::{Read, Write};
 
 /// The size of the parts in which objects are transferred, in bytes.
@@ -18,45 +18,45 @@ const PAGES_MAX: u32 = 1_000;
 /// A bucket. Its methods block while they use the caller's reader or writer, so they suit commands, not servers.
 #[derive(Clone)]
 pub struct Bucket {
+    name: String,
+    settings: Settings,
+    only_creates: bool,
     store: AmazonS3,
-    /// The same with conditional writes.
-    creating: AmazonS3,
 }
 
 impl Bucket {
     /// Checks the settings, and connects to nothing yet.
     pub fn new(name: &str, settings: Settings) -> Result<Self, Error> {
-        Ok(Self { store: settings.build(name, false)?, creating: settings.build(name, true)? })
+        let store = settings.build(name, false)?;
+        Ok(Self { name: name.to_owned(), settings, only_creates: false, store })
     }
 
     /// The same bucket, in which [`Self::put`] fails with status 412 if the key exists. This needs no permission to read.
     #[must_use]
     pub fn without_overwriting(&self) -> Self {
-        Self { store: self.creating.clone(), creating: self.creating.clone() }
+        Self { only_creates: true, ..self.clone() }
     }
 
     /// Stores an object, replacing any with this key. The object appears only once it is complete.
     pub async fn put(&self, key: &str, mut content: impl Read) -> Result<(), Error> {
         let path = path(key)?;
-        let mut part = read_part(&mut content)?;
+        // A client that only creates remembers its lost responses, so each upload has its own.
+        let store = if self.only_creates { self.settings.build(&self.name, true)? } else { self.store.clone() };
+        let part = read_part(&mut content)?;
         if part.len() < PART_LEN {
-            return self.store.put(&path, part.into()).await.map(drop).map_err(Error::of);
+            return store.put(&path, part.into()).await.map(drop).map_err(Error::of);
         }
-        let mut upload = self.store.put_multipart(&path).await.map_err(Error::of)?;
-        let parts = async {
-            for _ in 0..PARTS_MAX {
-                upload.put_part(part.into()).await.map_err(Error::of)?;
-                part = read_part(&mut content)?;
-                if part.is_empty() {
-                    return upload.complete().await.map(drop).map_err(Error::of);
-                }
+        let mut upload = match begin_upload(&store, &path, &part).await {
+            // Some servers take the checksum of an object, but not that of a part.
+            Err(Error::Server { status: 501, .. }) if !self.settings.omits_checksums => {
+                let settings = Settings { omits_checksums: true, ..self.settings.clone() };
+                begin_upload(&settings.build(&self.name, self.only_creates)?, &path, &part).await?
             }
-            Err(Error::TooLarge("the object is larger than 156 GiB"))
+            begun => begun?,
         };
-        let result = parts.await;
+        let result = finish_upload(&mut *upload, content).await;
         if result.is_err() {
-            // The parts of an unfinished upload are invisible, but take space. The first error is the one to report.
-            let _ = upload.abort().await;
+            abort(&mut *upload).await;
         }
         result
     }
@@ -104,15 +104,28 @@ impl Bucket {
         self.names(prefix, true).await
     }
 
+    /// Like [`Self::list`], with the size of each object in bytes.
+    pub async fn list_sizes(&self, prefix: &str) -> Result<Vec<(String, u64)>, Error> {
+        self.entries(prefix, false).await
+    }
+
     async fn names(&self, prefix: &str, with_directories: bool) -> Result<Vec<String>, Error> {
+        Ok(self.entries(prefix, with_directories).await?.into_iter().map(|(name, _)| name).collect())
+    }
+
+    async fn entries(&self, prefix: &str, with_directories: bool) -> Result<Vec<(String, u64)>, Error> {
         let mut names = Vec::new();
         let mut page_token = None;
         for _ in 0..PAGES_MAX {
             let options = PaginatedListOptions { delimiter: Some("/".into()), page_token, ..Default::default() };
             let page = self.store.list_paginated(Some(prefix), options).await.map_err(Error::of)?;
-            let directories = page.result.common_prefixes.iter().filter(|_| with_directories);
-            let paths = page.result.objects.iter().map(|it| &it.location).chain(directories);
-            names.extend(paths.filter_map(|path| path.as_ref().strip_prefix(prefix)).map(str::to_owned));
+            let mut paths: Vec<_> = page.result.objects.iter().map(|it| (&it.location, it.size)).collect();
+            if with_directories {
+                paths.extend(page.result.common_prefixes.iter().map(|path| (path, 0)));
+            }
+            for (path, size) in paths {
+                names.extend(path.as_ref().strip_prefix(prefix).map(|name| (name.to_owned(), size)));
+            }
             page_token = page.page_token.filter(|token| !token.is_empty());
             if page_token.is_none() {
                 return Ok(names);
@@ -128,6 +141,36 @@ impl Bucket {
             other => other,
         }
     }
+}
+
+/// Begins a multipart upload with its first part.
+async fn begin_upload(store: &AmazonS3, path: &Path, part: &Bytes) -> Result<Box<dyn MultipartUpload>, Error> {
+    let mut upload = store.put_multipart(path).await.map_err(Error::of)?;
+    if let Err(error) = upload.put_part(part.clone().into()).await {
+        abort(&mut *upload).await;
+        return Err(Error::of(error));
+    }
+    Ok(upload)
+}
+
+async fn finish_upload(upload: &mut dyn MultipartUpload, mut rest: impl Read) -> Result<(), Error> {
+    let mut count = 1;
+    loop {
+        let part = read_part(&mut rest)?;
+        if part.is_empty() {
+            return upload.complete().await.map(drop).map_err(Error::of);
+        }
+        if count == PARTS_MAX {
+            return Err(Error::TooLarge("the object is larger than 156 GiB"));
+        }
+        upload.put_part(part.into()).await.map_err(Error::of)?;
+        count += 1;
+    }
+}
+
+/// The parts of an unfinished upload are invisible, but take space. The caller reports its own error.
+async fn abort(upload: &mut dyn MultipartUpload) {
+    let _ = upload.abort().await;
 }
 
 fn path(key: &str) -> Result<Path, Error> {

@@ -97,7 +97,12 @@ impl Settings {
             .with_endpoint(&bucket_url)
             .with_disable_bulk_delete(true)
             .with_retry(RETRY)
-            .with_http_connector(Transport { outbound, bucket_url, only_creates });
+            .with_http_connector(Transport {
+                outbound,
+                bucket_url,
+                only_creates,
+                is_response_lost: Default::default(),
+            });
         if !self.omits_checksums {
             builder = builder.with_checksum_algorithm(Checksum::SHA256);
         }

@@ -1,13 +1,15 @@
 //! Sends the requests of `object_store` through the outbound client, which knows the operator's proxy and CAs.
 
 use crate::Error;
-use http::header::{CONTENT_LENGTH, CONTENT_TYPE, IF_NONE_MATCH};
+use http::header::{CONTENT_LENGTH, CONTENT_TYPE, ETAG, IF_NONE_MATCH};
 use http::{HeaderValue, Method, StatusCode};
 use http_body_util::BodyExt;
 use object_store::ClientOptions;
 use object_store::client::{
     HttpClient, HttpConnector, HttpError, HttpErrorKind, HttpRequest, HttpResponse, HttpService,
 };
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 use vestibule_outbound::{Address, Outbound};
 
@@ -23,6 +25,8 @@ pub(crate) struct Transport {
     pub(crate) outbound: Outbound,
     pub(crate) bucket_url: String,
     pub(crate) only_creates: bool,
+    /// Whether a request to create the object has got no response, and so may have succeeded.
+    pub(crate) is_response_lost: Arc<AtomicBool>,
 }
 
 impl std::fmt::Debug for Transport {
@@ -64,20 +68,27 @@ impl Transport {
         }
         // The settings have checked the bucket's scheme, and metadata services have no TLS.
         let address = Address::of_operator_allowing_http(&url).map_err(|error| Error::Settings(error.to_string()))?;
+        let mut is_conditional = false;
         if matches!(method, Method::PUT | Method::POST) {
             // S3 requires the length even of an empty body.
             headers.insert(CONTENT_LENGTH, body.len().into());
             // The library has no condition for the request that completes a multipart upload.
             let creates_object = (method == Method::POST) == uri.query().is_some_and(|it| it.contains("uploadId="));
-            if self.only_creates && is_for_bucket && creates_object {
+            is_conditional = self.only_creates && is_for_bucket && creates_object;
+            if is_conditional {
                 headers.insert(IF_NONE_MATCH, HeaderValue::from_static("*"));
             }
         }
         let outbound = self.outbound.clone().with_timeout(if is_for_bucket { TIMEOUT } else { CREDENTIALS_TIMEOUT });
-        let answer = outbound
-            .send_with_limit(method.clone(), &address, headers, body, RESPONSE_LEN_MAX)
-            .await
-            .map_err(Error::Transport)?;
+        let answer = outbound.send_with_limit(method.clone(), &address, headers, body, RESPONSE_LEN_MAX).await;
+        // A proxy's 502 or 504 also stands for a response that did not arrive.
+        if is_conditional && answer.as_ref().ok().is_none_or(|it| matches!(it.status, 502 | 504)) {
+            self.is_response_lost.store(true, Ordering::Relaxed);
+        }
+        let answer = answer.map_err(Error::Transport)?;
+        if is_conditional && answer.status == 412 && self.is_response_lost.load(Ordering::Relaxed) {
+            return Ok(created_earlier());
+        }
         let status = StatusCode::from_u16(answer.status).map_err(|_| Error::Protocol("its status is invalid"))?;
         let detail = if status.is_success() && method != Method::POST { None } else { error_detail(&answer.body) };
         if !status.is_success() || detail.is_some() {
@@ -91,6 +102,14 @@ impl Transport {
         *response.headers_mut() = answer.headers;
         Ok(response)
     }
+}
+
+/// Stands in for the lost response of the attempt that has created the object. A write-only key cannot look at it.
+fn created_earlier() -> HttpResponse {
+    let body = "<CompleteMultipartUploadResult><ETag>unknown</ETag></CompleteMultipartUploadResult>";
+    let mut response = HttpResponse::new(body.to_owned().into());
+    response.headers_mut().insert(ETAG, HeaderValue::from_static("unknown"));
+    response
 }
 
 /// The code and message of an error document. Its other elements may quote the session token.

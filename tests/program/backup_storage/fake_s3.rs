@@ -20,6 +20,9 @@ pub(super) struct Storage {
     pub(super) parts: BTreeMap<u32, Bytes>,
     /// The next requests with this method fail with these statuses.
     pub(super) faults: Vec<(Method, u16)>,
+    /// Whether the next small object is stored, but a proxy answers 504.
+    pub(super) loses_response: bool,
+    pub(super) refuses_part_checksums: bool,
 }
 
 pub(super) struct FakeS3 {
@@ -73,8 +76,17 @@ async fn handle(
                     .into_response()
             }
         },
+        (Method::PUT, false) if headers.contains_key("if-none-match") && storage.objects.contains_key(&key) => {
+            StatusCode::PRECONDITION_FAILED.into_response()
+        }
+        (Method::PUT, true) if storage.refuses_part_checksums && headers.contains_key("x-amz-checksum-sha256") => {
+            StatusCode::NOT_IMPLEMENTED.into_response()
+        }
         (Method::PUT, false) => {
             storage.objects.insert(key, body.into());
+            if std::mem::take(&mut storage.loses_response) {
+                return StatusCode::GATEWAY_TIMEOUT.into_response();
+            }
             [("etag", "\"tag\"")].into_response()
         }
         (Method::DELETE, false) => {

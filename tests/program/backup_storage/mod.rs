@@ -115,13 +115,36 @@ fn backup_goes_to_a_pipe_or_a_directory() {
     assert!(says.contains("expected a public key") && !says.contains(PRIVATE), "{says}");
 }
 
-#[tokio::test(flavor = "multi_thread")]
-async fn large_object_survives_temporary_faults_and_a_failed_upload_leaves_nothing() {
-    let s3 = FakeS3::start().await;
+fn bucket_of(s3: &FakeS3) -> Bucket {
     let mut settings = Settings::default();
     settings.endpoint = Some(s3.url.clone());
     settings.region = "here".to_owned();
-    let bucket = Bucket::new("books", settings).expect("the settings are valid");
+    Bucket::new("books", settings).expect("the settings are valid")
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn parts_are_sent_without_checksums_if_the_server_refuses_them() {
+    let s3 = FakeS3::start().await;
+    s3.storage().refuses_part_checksums = true;
+    let content = vec![7; PART_LEN + 1];
+    bucket_of(&s3).put("large", &content[..]).await.expect("the upload falls back");
+    assert!(s3.storage().objects["large"] == content);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn lost_response_to_a_new_object_is_a_success_but_an_existing_object_is_not() {
+    let s3 = FakeS3::start().await;
+    let bucket = bucket_of(&s3).without_overwriting();
+    s3.storage().loses_response = true;
+    bucket.put("monday", &b"first"[..]).await.expect("the first attempt has stored it");
+    bucket.put("monday", &b"second"[..]).await.expect_err("the object exists");
+    assert_eq!(s3.storage().objects["monday"], b"first");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn large_object_survives_temporary_faults_and_a_failed_upload_leaves_nothing() {
+    let s3 = FakeS3::start().await;
+    let bucket = bucket_of(&s3);
     let content = b"0123456789a".repeat(PART_LEN / 10);
 
     s3.storage().faults = vec![(Method::POST, 200), (Method::PUT, 503), (Method::PUT, 400), (Method::GET, 500)];
