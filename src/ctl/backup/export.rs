@@ -3,11 +3,13 @@
 use anyhow::{Context, anyhow, bail};
 use std::fs::File;
 use std::io::{self, Seek, SeekFrom};
+use std::sync::Arc;
 use std::time::{Duration, Instant};
+use vestibule_cluster::admin::Admin;
 use vestibule_cluster::{Cluster, Consistency, GrpcCluster};
-use vestibule_engine::{Directory, DirectoryAnswer, DirectoryQuery, GroupId};
+use vestibule_engine::{Directory, DirectoryAnswer, DirectoryQuery, GroupId, Timestamp};
 use vestibule_raft::data::backup::{BackupHead, BackupWriter, GroupHead};
-use vestibule_raft::seams::{Clock, SystemClock};
+use vestibule_raft::seams::{Clock, SystemClock, SystemIds};
 
 /// How long the cluster may be unresponsive before the backup fails.
 const TIMEOUT: Duration = Duration::from_secs(60);
@@ -23,7 +25,7 @@ async fn group_count(cluster: &dyn Cluster) -> anyhow::Result<u32> {
 }
 
 /// The header of a backup that begins now.
-pub(super) async fn head(cluster: &GrpcCluster) -> anyhow::Result<BackupHead> {
+pub(super) async fn head(cluster: &Arc<GrpcCluster>) -> anyhow::Result<BackupHead> {
     let deadline = Instant::now() + TIMEOUT;
     let name = loop {
         match cluster.cluster_name(&[]).await {
@@ -34,7 +36,14 @@ pub(super) async fn head(cluster: &GrpcCluster) -> anyhow::Result<BackupHead> {
             named => break named.map_err(|status| anyhow!("{}", status.message()))?,
         }
     };
-    Ok(BackupHead { cluster: name, begun_at: SystemClock.now(), groups: group_count(cluster).await? })
+    let groups = group_count(&**cluster).await?;
+    let admin = Admin::new(cluster.clone(), Arc::new(SystemIds));
+    Ok(BackupHead { cluster: name, begun_at: cluster_time(&admin).await?, groups })
+}
+
+/// The time by the nodes' clocks. This machine's clock may be wrong, and counts only if the nodes are too old to say theirs.
+pub(crate) async fn cluster_time(admin: &Admin) -> anyhow::Result<Timestamp> {
+    Ok(admin.cluster_time().await?.unwrap_or_else(|| SystemClock.now()))
 }
 
 /// The metadata group's history id. It is 0 only if a cluster stays at level 1: a new or restored one gets an id within seconds.

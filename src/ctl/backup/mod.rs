@@ -2,9 +2,11 @@
 //!
 //! `export` copies a cluster's state to a local file, which is verified before it is encrypted and stored. `store` is
 //! a local directory or an S3 prefix, and `catalogue` names the backups in it and decides which have expired. `input`
-//! opens a stored backup. For continuous backup, `follow` writes a `log_directory`, and `replay` reads it.
+//! opens a stored backup. For continuous backup, `follow` writes a `log_directory`, which it checks by `checksum`,
+//! and `replay` reads it.
 
 mod catalogue;
+mod checksum;
 mod export;
 mod files;
 mod follow;
@@ -14,6 +16,7 @@ mod log_directory;
 mod replay;
 mod store;
 
+pub(crate) use export::cluster_time;
 pub(crate) use files::{create_private_file, sync_parent, write_atomically};
 pub(crate) use input::Input;
 pub(crate) use replay::{replay, verify_log};
@@ -24,6 +27,7 @@ use crate::process::exit_code::invalid_config;
 use crate::security;
 use anyhow::{Context, anyhow, bail, ensure};
 use catalogue::{Entry, Kind, Retention};
+use checksum::Checksum;
 use log_directory::LogDirectory;
 use std::io::{self, BufRead, IsTerminal, Read, Write};
 use std::path::{Path, PathBuf};
@@ -97,40 +101,49 @@ impl Job {
                 self.record(&head).await;
             }
             Location::Directory(store) => {
-                store.create()?;
-                let head = export::head(&self.cluster).await?;
-                let history = export::history(&self.cluster).await?;
-                let entry = |kind| Entry::new(&head, history, kind, !self.recipients.is_empty());
-                let verified = self.store(&head, store, entry(Kind::Backup).name().as_ref()).await?;
-                ensure!(
-                    [0, verified.history()].contains(&history),
-                    "another cluster took over the nodes' addresses during the backup"
-                );
-                let erasures =
-                    self.erasures().await.context("the backup is stored, but the erasures cannot be read")?;
-                store.put(entry(Kind::Erasures).name().as_ref(), self.encrypt(erasures.as_bytes())?).await?;
-                self.record(&head).await;
-                match self.prune(&head, history, store).await {
-                    Err(error) if self.args.follow => tracing::warn!(
-                        event = "backup_retention_failed",
-                        error = format!("{error:#}"),
-                        "expired backups or log files cannot be deleted"
-                    ),
-                    pruned => pruned.context("the backup is stored, but old ones cannot be deleted")?,
-                }
+                self.add_to_directory(store).await?;
             }
         }
         Ok(())
     }
 
-    async fn store(&self, head: &BackupHead, store: &Store, name: &Path) -> anyhow::Result<Verified> {
+    /// Takes a full backup with its list of erasures, and applies the retention. Returns the backup's name and checksum.
+    async fn add_to_directory(&self, store: &Store) -> anyhow::Result<(String, Checksum)> {
+        store.create()?;
+        let head = export::head(&self.cluster).await?;
+        let history = export::history(&self.cluster).await?;
+        let entry = |kind| Entry::new(&head, history, kind, !self.recipients.is_empty());
+        let name = entry(Kind::Backup).name();
+        let (verified, checksum) = self.store(&head, store, name.as_ref()).await?;
+        ensure!(
+            [0, verified.history()].contains(&history),
+            "another cluster took over the nodes' addresses during the backup"
+        );
+        let erasures = self.erasures().await.context("the backup is stored, but the erasures cannot be read")?;
+        store.put(entry(Kind::Erasures).name().as_ref(), self.encrypt(erasures.as_bytes())?).await?;
+        self.record(&head).await;
+        match self.prune(&head, history, store).await {
+            Err(error) if self.args.follow => tracing::warn!(
+                event = "backup_retention_failed",
+                error = format!("{error:#}"),
+                "expired backups or log files cannot be deleted"
+            ),
+            pruned => pruned.context("the backup is stored, but old ones cannot be deleted")?,
+        }
+        Ok((name, checksum))
+    }
+
+    async fn store(&self, head: &BackupHead, store: &Store, name: &Path) -> anyhow::Result<(Verified, Checksum)> {
+        let mut checksum = Checksum::default();
         let verified = if matches!(store, Store::Local(_)) && self.recipients.is_empty() {
             // This needs no scratch space, and verifies the stored file itself.
             let write = async |draft: &Path| export::write(&self.cluster, head, &create_private_file(draft)?).await;
-            write_atomically(&store.path(name), write).await?
+            let verified = write_atomically(&store.path(name), write).await?;
+            ensure!(store.copy_if_present(name, &mut checksum).await?, "the new backup has disappeared");
+            verified
         } else {
             let (verified, content) = self.export_to_scratch(head).await?;
-            store.put(name, content).await?;
+            store.put(name, checksum.tee(content)).await?;
             verified
         };
         if self.args.follow && !self.args.json {
@@ -138,7 +151,7 @@ impl Job {
         } else {
             print!("{}", report(&store.path(name), &verified, self.args.json));
         }
-        Ok(verified)
+        Ok((verified, checksum))
     }
 
     /// Exports and verifies the cluster's state, and returns the bytes to store.

@@ -2,7 +2,7 @@
 
 use super::catalogue::{self, Entry, to_time};
 use super::files::{self, read_from_start, with_suffix};
-use super::log_directory::LogDirectory;
+use super::log_directory::{LogDirectory, is_damage};
 use super::store::{Location, Store};
 use super::{Input, encrypt, parse_recipients, report};
 use crate::cli::{ReplayArgs, SourceArgs};
@@ -11,9 +11,14 @@ use std::fs::File;
 use std::io::BufWriter;
 use std::path::Path;
 use std::process::ExitCode;
-use vestibule_engine::Timestamp;
+use vestibule_engine::{Job, Timestamp};
 use vestibule_gateway::Gateway;
-use vestibule_raft::data::backup::{Archive, BackupError, IncompleteGroup, ReplayTarget, Replayed, Verified};
+use vestibule_raft::data::backup::{
+    Archive, BackupError, IncompleteGroup, ReplayTarget, Replayed, Verified, best_replay,
+};
+
+/// After this many backups that cannot be decrypted or replayed, the key or the program is wrong, not the files.
+const FAILURES_MAX: usize = 3;
 
 /// One cluster's log and full backups in a directory.
 struct Source<'a> {
@@ -30,6 +35,16 @@ struct Base {
     verified: Verified,
     archive: Archive<File>,
     ends_damaged: bool,
+}
+
+/// A replay from the best full backup.
+struct Recovery {
+    /// The index of that backup in [`Source::backups`].
+    index: usize,
+    base: Base,
+    /// The resulting backup, in a scratch file.
+    file: File,
+    verified: Verified,
 }
 
 impl<'a> Source<'a> {
@@ -65,26 +80,90 @@ impl<'a> Source<'a> {
     }
 
     async fn load(&self, (input, verified): (Input, Verified), until: Option<Timestamp>) -> anyhow::Result<Base> {
-        let (archive, ends_damaged) =
-            self.log.load(verified.head.begun_at, until, &input.keys, &self.args.storage).await?;
+        let load_from = async |time| self.log.load(time, until, &input.keys, &self.args.storage).await;
+        let mut loaded = load_from(verified.head.begun_at).await?;
+        // Version 0.5.0 dated a backup with its own machine's clock, which may have been ahead.
+        if !loaded.0.continues(&verified) && verified.complete_until() < verified.head.begun_at {
+            loaded = load_from(verified.complete_until()).await?;
+        }
+        let (archive, ends_damaged) = loaded;
         Ok(Base { input, verified, archive, ends_damaged })
     }
 
-    /// The newest intact backup whose every group precedes the time.
-    async fn base(&self, until: Option<Timestamp>) -> anyhow::Result<Base> {
-        for entry in self.backups.iter().rev().filter(|it| until.is_none_or(|until| it.time <= to_time(until))) {
-            match self.open_backup(entry).await {
-                Ok(opened) if until.is_none_or(|until| opened.1.precedes(until)) => {
-                    return self.load(opened, until).await;
-                }
-                Ok(_) => {}
-                Err(error) if error.is::<BackupError>() => {
-                    eprintln!("warning: looking for an earlier backup: {error:#}")
-                }
-                Err(error) => return Err(error),
-            }
+    /// `None` if the backup has later data than `until`.
+    async fn replay_from(
+        &self,
+        index: usize,
+        until: Option<Timestamp>,
+    ) -> anyhow::Result<Option<(Replayed, Recovery)>> {
+        let opened = self.open_backup(&self.backups[index]).await?;
+        if until.is_some_and(|until| !opened.1.precedes(until)) {
+            return Ok(None);
         }
-        bail!("no intact full backup precedes that time; the oldest began at {}", self.backups[0].time)
+        let mut base = self.load(opened, until).await?;
+        let (file, verified, replayed) =
+            base.replay(until.map_or(ReplayTarget::Latest, ReplayTarget::Time), self.args)?;
+        Ok(Some((replayed, Recovery { index, base, file, verified })))
+    }
+
+    /// Replays from the backup that gets furthest. Backups that cannot be used are skipped, and added to `skipped`.
+    async fn recover(
+        &self,
+        until: Option<Timestamp>,
+        skipped: &mut Vec<anyhow::Error>,
+    ) -> anyhow::Result<(Replayed, Recovery)> {
+        let dates: Vec<Timestamp> = self.backups.iter().map(|it| catalogue::from_time(it.time)).collect();
+        let mut failures = 0;
+        let attempt = async |index| {
+            if failures == FAILURES_MAX {
+                return Ok(None);
+            }
+            match self.replay_from(index, until).await {
+                Err(error) if error.is::<BackupError>() || is_damage(&error) => {
+                    eprintln!("warning: looking for another backup than {}: {error:#}", self.backups[index].name());
+                    let is_corrupt = matches!(
+                        error.downcast_ref(),
+                        Some(BackupError::Damaged { .. } | BackupError::CutShort { .. } | BackupError::Io(_))
+                    );
+                    failures += usize::from(!is_corrupt);
+                    skipped.push(error);
+                    Ok(None)
+                }
+                replayed => replayed,
+            }
+        };
+        match best_replay(&dates, self.log.end().await?, until, attempt).await? {
+            Some(best) => Ok(best),
+            None if skipped.is_empty() => {
+                bail!("no intact full backup precedes that time; the oldest began at {}", self.backups[0].time)
+            }
+            None => Err(skipped.swap_remove(0).context("no intact full backup precedes that time")),
+        }
+    }
+
+    /// Checks that the log leads from the backup before the recovery's to exactly that one. Returns `false` if its timeline has none.
+    async fn compare_with_previous(&self, newest: &Recovery) -> anyhow::Result<bool> {
+        let Some(previous) = self.backups[..newest.index].last() else { return Ok(false) };
+        let name = self.backups[newest.index].name();
+        let later = &newest.base.verified;
+        let mut base = self.load(self.open_backup(previous).await?, None).await?;
+        let timeline = base.archive.timeline_of(&base.verified);
+        // Wrong dates can put two backups out of order.
+        let is_earlier = base
+            .verified
+            .groups
+            .iter()
+            .zip(&later.groups)
+            .all(|(one, other)| one.head.last.map(|it| it.index) <= other.head.last.map(|it| it.index));
+        if timeline.is_none() || timeline != base.archive.timeline_of(later) || !is_earlier {
+            return Ok(false);
+        }
+        let (_, result, replayed) = base.replay(ReplayTarget::Backup(later), self.args)?;
+        ensure!(replayed.incomplete.is_empty(), "the log does not reach {name}:{}", describe(&replayed.incomplete));
+        for (replayed, stored) in result.groups.iter().zip(&later.groups) {
+            ensure!(replayed.end == stored.end, "replaying {} gives another state than {name} has", stored.head.group);
+        }
+        Ok(true)
     }
 }
 
@@ -109,6 +188,12 @@ fn describe(incomplete: &[IncompleteGroup]) -> String {
     incomplete.iter().map(line).collect()
 }
 
+fn describe_job(job: &Job) -> String {
+    let showtimes: Vec<String> = job.showtimes.iter().map(ToString::to_string).collect();
+    let subject = if showtimes.is_empty() { "the settings or showtimes".to_owned() } else { showtimes.join(", ") };
+    format!("\n  {}: a change to {subject} of {}", to_time(job.begun_at), job.organisation)
+}
+
 pub(crate) async fn replay(args: &ReplayArgs) -> anyhow::Result<ExitCode> {
     let Location::File(store, name) = Location::parse(&args.out, &args.source.storage.s3)? else {
         bail!("--out must name a new file")
@@ -118,13 +203,11 @@ pub(crate) async fn replay(args: &ReplayArgs) -> anyhow::Result<ExitCode> {
     let store = store.require_absent(&name).await?.require_absent(&list_name).await?;
     let source = Source::open(&args.from, args.archive.as_deref(), &args.source).await?;
     let until = args.until.map(catalogue::from_time);
-    let mut base = source.base(until).await?;
+    let (replayed, Recovery { base, file, verified, .. }) = source.recover(until, &mut Vec::new()).await?;
     ensure!(
         !base.ends_damaged || until.is_some() || args.allow_incomplete,
         "the end of the log is damaged; accept its loss with --allow-incomplete"
     );
-    let (file, verified, replayed) =
-        base.replay(until.map_or(ReplayTarget::Latest, ReplayTarget::Time), &args.source)?;
     if !replayed.incomplete.is_empty() {
         let groups = describe(&replayed.incomplete);
         ensure!(
@@ -135,11 +218,17 @@ pub(crate) async fn replay(args: &ReplayArgs) -> anyhow::Result<ExitCode> {
     }
 
     let mut erasures = base.input.erasures(&base.verified.head).await?.unwrap_or_default();
-    let mut newest = if until.is_some() { source.base(None).await? } else { base };
+    let mut newest = if until.is_some() { source.recover(None, &mut Vec::new()).await?.1.base } else { base };
     let latest = newest.archive.erasures(newest.input.reader()?, &newest.verified)?;
     erasures.extend(latest.into_iter().map(|(at, erasure)| Gateway::tombstone(at, erasure) + "\n"));
     store.put(&list_name, encrypt(erasures.as_bytes(), &recipients)?).await?;
     store.put(&name, encrypt(read_from_start(&file)?, &recipients)?).await?;
+    if !replayed.cut_jobs.is_empty() {
+        let jobs: String = replayed.cut_jobs.iter().map(describe_job).collect();
+        eprintln!(
+            "warning: --until cuts these changes halfway; choose a time two seconds earlier, or make them again:{jobs}"
+        );
+    }
     print!("{}", report(&args.out, &verified, args.json));
     if !args.json {
         let time = to_time(replayed.complete_until);
@@ -157,31 +246,15 @@ pub(crate) async fn verify_log(
     json: bool,
 ) -> anyhow::Result<ExitCode> {
     let source = Source::open(from, archive, args).await?;
-    let (last, earlier) = source.backups.split_last().context("there is no full backup")?;
-    let mut newest = source.load(source.open_backup(last).await?, None).await?;
-    ensure!(!newest.ends_damaged, "the end of the log is damaged");
-    if let Some(previous) = earlier.last() {
-        let mut base = source.load(source.open_backup(previous).await?, None).await?;
-        let (_, result, replayed) = base.replay(ReplayTarget::Backup(&newest.verified), args)?;
-        ensure!(
-            replayed.incomplete.is_empty(),
-            "the log does not reach {}:{}",
-            last.name(),
-            describe(&replayed.incomplete)
-        );
-        for (replayed, stored) in result.groups.iter().zip(&newest.verified.groups) {
-            ensure!(
-                replayed.end == stored.end,
-                "replaying {} gives another state than {} has",
-                stored.head.group,
-                last.name()
-            );
-        }
+    let mut skipped = Vec::new();
+    let (replayed, newest) = source.recover(None, &mut skipped).await?;
+    if let Some(error) = skipped.into_iter().next() {
+        return Err(error);
     }
-    let (.., replayed) = newest.replay(ReplayTarget::Latest, args)?;
+    ensure!(!newest.base.ends_damaged, "the end of the log is damaged");
+    let is_compared = source.compare_with_previous(&newest).await?;
     ensure!(replayed.incomplete.is_empty(), "the archive ends early:{}", describe(&replayed.incomplete));
     let time = replayed.complete_until;
-    let is_compared = !earlier.is_empty();
     if json {
         println!(
             "{}",
@@ -191,7 +264,7 @@ pub(crate) async fn verify_log(
         let compared = if is_compared {
             "It reproduces the last full backup from the one before."
         } else {
-            "There is no second full backup to compare it with yet."
+            "It leads from no earlier full backup to the last, so nothing was compared."
         };
         println!("The log of {} is complete up to {}. {compared}", source.log.name(), to_time(time));
     }

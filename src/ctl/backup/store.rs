@@ -3,8 +3,9 @@
 use super::files::{create_private_file, publish, scratch_file, sync_parent};
 use crate::cli::{S3Args, StorageArgs};
 use anyhow::{Context, bail, ensure};
+use std::collections::BTreeMap;
 use std::fs::File;
-use std::io::{self, Read};
+use std::io::{self, Read, Write};
 use std::os::unix::ffi::OsStrExt;
 use std::path::{Path, PathBuf};
 use vestibule_s3::{Bucket, Settings};
@@ -114,6 +115,11 @@ impl Store {
         }
     }
 
+    /// Whether this is a local directory that does not exist.
+    pub(super) fn is_missing(&self) -> bool {
+        matches!(self, Self::Local(directory) if directory.try_exists().is_ok_and(|exists| !exists))
+    }
+
     pub(super) fn remove_if_empty(&self) {
         if let Self::Local(directory) = self {
             let _ = std::fs::remove_dir(directory);
@@ -205,6 +211,33 @@ impl Store {
         Ok(names)
     }
 
+    /// The size of each file, by name. A directory that does not exist has none.
+    pub(super) async fn sizes(&self) -> anyhow::Result<BTreeMap<String, u64>> {
+        let listed = match self {
+            Self::Local(directory) => local_sizes(directory).map_err(anyhow::Error::from),
+            Self::S3 { bucket, prefix, .. } => {
+                bucket.list_sizes(prefix).await.map(BTreeMap::from_iter).map_err(Into::into)
+            }
+        };
+        listed.with_context(|| format!("cannot list {}", self.path(Path::new("")).display()))
+    }
+
+    /// Writes a file's content to `out`. Returns whether the file exists.
+    pub(super) async fn copy_if_present(&self, name: &Path, mut out: impl Write) -> anyhow::Result<bool> {
+        let path = self.path(name);
+        let copied = match self {
+            Self::Local(_) => match File::open(&path).and_then(|mut file| io::copy(&mut file, &mut out)) {
+                Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(false),
+                copied => copied.map(drop).map_err(anyhow::Error::from),
+            },
+            Self::S3 { bucket, prefix, .. } => match bucket.get(&key(prefix, name), out).await {
+                Err(vestibule_s3::Error::Server { status: 404, .. }) => return Ok(false),
+                copied => copied.map_err(Into::into),
+            },
+        };
+        copied.map(|()| true).with_context(|| format!("cannot read {}", path.display()))
+    }
+
     pub(super) async fn delete(&self, name: &Path) -> anyhow::Result<()> {
         let deleted = match self {
             Self::Local(_) => match std::fs::remove_file(self.path(name)) {
@@ -216,6 +249,24 @@ impl Store {
         };
         deleted.with_context(|| format!("cannot delete {}", self.path(name).display()))
     }
+}
+
+fn local_sizes(directory: &Path) -> io::Result<BTreeMap<String, u64>> {
+    let mut sizes = BTreeMap::new();
+    let entries = match std::fs::read_dir(directory) {
+        Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(sizes),
+        entries => entries?,
+    };
+    for entry in entries {
+        let entry = entry?;
+        match std::fs::metadata(entry.path()) {
+            Ok(metadata) => drop(sizes.insert(entry.file_name().to_string_lossy().into_owned(), metadata.len())),
+            // A draft was renamed meanwhile.
+            Err(error) if error.kind() == io::ErrorKind::NotFound => {}
+            Err(error) => return Err(error),
+        }
+    }
+    Ok(sizes)
 }
 
 fn key(prefix: &str, name: &Path) -> String {
