@@ -16,7 +16,8 @@ pub(crate) enum CtlCommand {
     Status {
         #[command(flatten)]
         nodes: Nodes,
-        /// Wait up to this many seconds for the cluster to become healthy [default with no number: 300].
+        /// Wait up to this many seconds for the cluster to become healthy [default with no number: 300]. A backup that
+        /// lags is then reported, but is no failure.
         #[arg(long, value_name = "SECONDS", num_args = 0..=1, default_missing_value = "300")]
         wait: Option<u32>,
         /// List every group. By default, a terminal shows only the groups that need attention.
@@ -213,6 +214,11 @@ pub(crate) enum CtlCommand {
     },
     /// Records for monitoring that a backup from `backup --out -` has been stored.
     RecordBackup {
+        #[command(flatten)]
+        nodes: Nodes,
+    },
+    /// Stops `status` from expecting continuous backup, after you have stopped the shipper for good.
+    DisableBackupCheck {
         #[command(flatten)]
         nodes: Nodes,
     },

@@ -35,7 +35,8 @@ impl BackupStatus {
             (_, Some(archive)) if archive.is_healthy() => None,
             (Err(error), _) => Some(format!("cannot read whether continuous backup is expected: {error}")),
             (Ok(true), None) => Some(
-                "continuous backup is not running: start `ctl backup --follow`, or run `ctl disable-backup-check`".to_owned(),
+                "continuous backup is not running: start `ctl backup --follow`, or run `ctl disable-backup-check`"
+                    .to_owned(),
             ),
             (Ok(true), Some(archive)) => Some(match archive.lag_ms {
                 Some(lag_ms) => behind(lag_ms / 1_000),

@@ -1,5 +1,6 @@
 //! `vestibule ctl status` and `ctl ok-to-stop`.
 
+use super::backup_status::BackupStatus;
 use crate::admin::cluster_admin::{POLL_INTERVAL, admin, utc};
 use crate::cli::Nodes;
 use anyhow::Context;
@@ -24,7 +25,6 @@ const ELECTION_GRACE: Duration = Duration::from_secs(1);
 
 /// Email that has waited for longer than this is a problem.
 const EMAIL_DELAY_MAX_SECONDS: u64 = 60;
-const ARCHIVE_LAG_MAX_SECONDS: u64 = 15;
 
 /// Everything that `status` shows.
 struct Status {
@@ -35,12 +35,21 @@ struct Status {
     email: WaitingEmail,
     names: BTreeMap<u64, String>,
     last_backup: Option<Timestamp>,
+    backup: BackupStatus,
+    /// Upgrades and restores wait for the cluster while the shipper is stopped, so its lag is then only a notice.
+    is_awaited: bool,
     /// What has been paused since a restore.
     paused: Vec<&'static str>,
 }
 
 impl Status {
-    async fn complete(admin: &Admin, overview: Overview, mut faults: Vec<HealthIssue>, health: HealthReports) -> Self {
+    async fn complete(
+        admin: &Admin,
+        overview: Overview,
+        mut faults: Vec<HealthIssue>,
+        health: HealthReports,
+        is_awaited: bool,
+    ) -> Self {
         faults.retain(
             |fault| !matches!(fault, HealthIssue::NoLeader(group) if overview.unseen_leader(*group, &health).is_some()),
         );
@@ -58,10 +67,18 @@ impl Status {
             }
             (names.unwrap_or_default(), last_backup.unwrap_or_default(), paused)
         };
-        let (processes, email, (mut names, last_backup, paused)) =
-            futures::join!(admin.processes(&overview), admin.waiting_email(&overview), stored);
+        let expects_backup = async {
+            // That the metadata group does not answer is a problem already.
+            if overview.silence.is_some() {
+                return Ok(false);
+            }
+            admin.expects_continuous_backup().await.map_err(|error| error.to_string())
+        };
+        let (processes, email, (mut names, last_backup, paused), expects_backup) =
+            futures::join!(admin.processes(&overview), admin.waiting_email(&overview), stored, expects_backup);
+        let backup = BackupStatus::new(expects_backup, &health);
         names.extend(processes.0.values().filter(|it| !it.name.is_empty()).map(|it| (it.node, it.name.clone())));
-        Self { overview, faults, health, processes, email, names, last_backup, paused }
+        Self { overview, faults, health, processes, email, names, last_backup, backup, is_awaited, paused }
     }
 
     /// Says how many groups have no leader.
@@ -79,11 +96,6 @@ impl Status {
             0 => "every group still has a leader".to_owned(),
             count => format!("{count} of {} groups have no leader: requests that need one fail", led.len()),
         }
-    }
-
-    /// A node that the shipper cannot reach reports an old watermark, so the least lag counts.
-    fn archive_lag_seconds(&self) -> Option<u64> {
-        self.health.nodes.values().filter_map(|it| Some(it.archive_lag_ms? / 1_000)).min()
     }
 
     /// The last line of the table.
@@ -165,6 +177,9 @@ impl Status {
         if email.delay_seconds > EMAIL_DELAY_MAX_SECONDS && !self.paused.contains(&"email") {
             problems.push(format!("email has been waiting for {} s: check the relays", email.delay_seconds));
         }
+        if !self.is_awaited {
+            problems.extend(self.backup.problem());
+        }
         problems
     }
 
@@ -200,10 +215,10 @@ impl Status {
         let mut notices: Vec<String> =
             overview.filling().iter().chain(&overview.ending()).map(ToString::to_string).collect();
         notices.extend(self.health.notices());
-        let lag = self.archive_lag_seconds().filter(|lag| *lag > ARCHIVE_LAG_MAX_SECONDS);
-        notices.extend(
-            lag.map(|lag| format!("continuous backup is {lag} s behind: check `ctl backup --follow` and its store")),
-        );
+        if self.is_awaited {
+            notices.extend(self.backup.problem());
+        }
+        notices.extend(self.backup.notices());
         notices.extend(self.is_relay_stopped().then(|| "no relay is running, so no email is sent".to_owned()));
         notices.extend(
             self.paused
@@ -241,7 +256,7 @@ pub(crate) async fn status(nodes: Nodes, wait_seconds: Option<u32>, all: bool, j
         let is_sound = faults.is_empty() && health.problems().is_empty();
         let is_last = Instant::now() >= deadline || (is_sound && wait_seconds.is_none());
         if is_last || (is_sound && overview.silent().is_empty()) {
-            let status = Status::complete(&admin, overview, faults, health).await;
+            let status = Status::complete(&admin, overview, faults, health, wait_seconds.is_some()).await;
             let is_healthy = status.problems().is_empty();
             if is_healthy || is_last {
                 if json {
@@ -345,7 +360,7 @@ fn group_json(status: &GroupStatus, leader: u64) -> Value {
 }
 
 fn status_json(whole: &Status) -> Value {
-    let Status { overview, faults, health, processes, email, names, last_backup, paused } = whole;
+    let Status { overview, faults, health, processes, email, names, last_backup, backup, paused, .. } = whole;
     let led = overview.led();
     let group = |status: &GroupStatus| {
         let is_led = led.get(&GroupId(status.group)).is_some_and(Option::is_some)
@@ -388,7 +403,9 @@ fn status_json(whole: &Status) -> Value {
         "filling": overview.filling().iter().map(ToString::to_string).collect::<Vec<_>>(),
         "outdated": whole.outdated(),
         "lastBackupAt": last_backup.map(|at| at.0),
-        "archiveLagSeconds": whole.archive_lag_seconds(),
+        "archiveLagSeconds": backup.lag_seconds,
+        "archiveExpected": backup.is_expected(),
+        "archiveUnverified": backup.is_unverified(),
         "paused": paused,
         "problems": whole.problems(),
         "underReplicated": overview.under_replicated().iter().map(|group| group.0).collect::<Vec<_>>(),
@@ -546,7 +563,7 @@ fn print_table(whole: &Status, all: bool) {
     if let Some(at) = whole.last_backup {
         println!("\nlast backup: {}", utc(at));
     }
-    if let Some(lag) = whole.archive_lag_seconds() {
+    if let Some(lag) = whole.backup.lag_seconds {
         println!("continuous backup: {lag} s behind");
     }
     print_moves(overview);

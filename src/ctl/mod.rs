@@ -1,7 +1,8 @@
 //! `vestibule ctl`: commands for operators.
 
 pub(crate) mod backup;
-pub(crate) mod certs;
+pub(crate) mod backup_status;
+mod certs;
 mod cluster_status;
 mod reconcile;
 mod recover;
@@ -137,7 +138,13 @@ pub(crate) async fn run(command: CtlCommand) -> anyhow::Result<ExitCode> {
         }
         CtlCommand::Replay(args) => backup::replay(&args).await,
         CtlCommand::RecordBackup { nodes } => {
-            cluster_admin::admin(&nodes)?.record_backup(SystemClock.now()).await?;
+            let admin = cluster_admin::admin(&nodes)?;
+            admin.record_backup(backup::cluster_time(&admin).await?).await?;
+            Ok(ExitCode::SUCCESS)
+        }
+        CtlCommand::DisableBackupCheck { nodes } => {
+            cluster_admin::admin(&nodes)?.expect_continuous_backup(false).await?;
+            println!("`ctl status` no longer expects continuous backup, until a shipper runs again");
             Ok(ExitCode::SUCCESS)
         }
         CtlCommand::VerifyBackup { file, source, replay: true, archive, json } => {
