@@ -1,11 +1,15 @@
 //! Payments that a provider took although no order has a record of them, because a restore has lost it.
 
+use super::card_payments::payment_id;
+use super::payment_polling::PollAction;
 use super::providers::find_payment;
 use super::service::PaymentService;
 use crate::common::error::ServiceError;
+use std::time::Duration;
 use vestibule_cluster::CallError;
 use vestibule_engine::{
-    MoneyView, OrderId, OrganisationId, Outcome, Refusal, RequestId, StaffCommand, UnmatchedPayment,
+    MoneyView, NoteTransaction, OrderId, OrderState, OrganisationId, Outcome, Refusal, RequestId, StaffCommand,
+    UnmatchedPayment,
 };
 use vestibule_payments::{Account, TakenPayment};
 
@@ -35,10 +39,48 @@ impl UnmatchedPayments<'_> {
         let Some(taken) = found.map_err(|_| ServiceError::ProviderUnavailable)? else { return Ok(()) };
         // Only the provider's answer is trusted to name the order.
         let view = self.find_order(taken.order).await?;
-        if view.as_ref().is_none_or(|view| find_payment(view, account, &taken.reference).is_none()) {
-            self.record(account, &taken, view.as_ref()).await?;
+        if let Some(view) = &view
+            && (find_payment(view, account, &taken.reference).is_some()
+                || self.pay_waiting_order(account, &taken, view, timeout).await?)
+        {
+            return Ok(());
         }
-        Ok(())
+        self.record(account, &taken, view.as_ref()).await.map(drop)
+    }
+
+    /// Adds the payment to the order that it names, if that still holds its seats and waits for exactly this amount.
+    /// Returns whether the order has the payment now.
+    pub(super) async fn pay_waiting_order(
+        &self,
+        account: &Account,
+        taken: &TakenPayment,
+        view: &MoneyView,
+        timeout: Duration,
+    ) -> Result<bool, ServiceError> {
+        let payments = self.0;
+        let order = &view.order;
+        if order.state != OrderState::PendingPayment || order.total != taken.amount {
+            return Ok(false);
+        }
+        // The owner of an account can write any metadata, and must not pay another organisation's order with it.
+        let seller = payments.ctx.order_organisation(view).await?;
+        if payments.payment_account_name(seller).as_ref() != Some(&account.name) {
+            return Ok(false);
+        }
+        let id = payment_id(order.order, &format!("restored {}", taken.reference));
+        match payments.open_payment(order, id, account).await {
+            Ok(_) => {}
+            // The order has ended meanwhile, or its buyer has begun to pay again.
+            Err(ServiceError::Refused { .. }) => return Ok(false),
+            Err(error) => return Err(error),
+        }
+        let reference = taken.reference.clone();
+        payments
+            .update_transaction(NoteTransaction { order: order.order, id, reference, ..NoteTransaction::default() })
+            .await?;
+        let view = payments.get_order_transactions(order.order).await?;
+        Box::pin(payments.poll_payment(&view, id, PollAction::Check, timeout)).await?;
+        Ok(true)
     }
 
     pub(super) async fn find_order(&self, id: OrderId) -> Result<Option<MoneyView>, ServiceError> {

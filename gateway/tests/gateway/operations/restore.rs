@@ -173,6 +173,45 @@ async fn reconciliation_lists_what_moved_and_what_is_left_to_do() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn lost_payment_completes_an_order_that_still_holds_its_seats() {
+    for service in SERVICES {
+        let (shop, fake) = Shop::at(service).await;
+        let reconciled = shop.order("A-1").await;
+        let announced = shop.order("A-2").await;
+        let backup = shop.world.cluster.back_up_all();
+        shop.buy(&fake, &reconciled).await;
+        let reference = shop.start_hosted_payment(&announced).await;
+        let shop = restore(shop, &fake, &backup);
+
+        assert!(fake.pay(&reference));
+        shop.deliver_webhooks(&fake).await;
+        assert_eq!(shop.get_order(&announced).await["state"], "completed");
+        for _ in 0..2 {
+            assert_eq!(reconcile(&shop, &backup).await, ["payment 5000 None", "payment 5000 None"]);
+        }
+        assert_eq!(shop.transaction_summary(&reconciled).await, "payment done 5000");
+
+        shop.world.gateway.resume(PausedActivity::Refunds).await.unwrap();
+        shop.refund(&reconciled, json!({})).await;
+        shop.until(&reconciled, "refunded", eur(5_000)).await;
+        assert_eq!((fake.kept(), fake.refund_count()), (5_000, 1));
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn lost_payment_that_was_refunded_completes_no_order() {
+    let (shop, fake) = Shop::at(Service::Stripe).await;
+    let order = shop.order("A-1").await;
+    let backup = shop.world.cluster.back_up_all();
+    shop.buy(&fake, &order).await;
+    shop.refund(&order, json!({})).await;
+    shop.until(&order, "state", "refunded").await;
+    let shop = restore(shop, &fake, &backup);
+    assert_eq!(reconcile(&shop, &backup).await, ["payment 5000 None", "refund 5000 None"]);
+    assert_eq!(shop.get_order(&order).await["state"], "pendingPayment");
+}
+
+#[tokio::test(start_paused = true)]
 async fn payment_for_a_lost_order_is_shown_to_its_seller_once() {
     for service in SERVICES {
         let (shop, fake) = Shop::at(service).await;
