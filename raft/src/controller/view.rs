@@ -1,7 +1,7 @@
 //! The controller's view of the cluster: the directory's placements and the nodes' reports.
 
 use crate::host::desired_placement::DesiredPlacement;
-use crate::host::step_down::can_lead;
+use crate::host::step_down::{can_lead, is_memory_spent};
 use crate::host::steps::LAG_MAX;
 use crate::types::NodeId;
 use std::collections::{BTreeMap, BTreeSet};
@@ -32,6 +32,7 @@ pub(crate) struct ObservedNode {
     pub(crate) is_healthy: bool,
     /// Whether its disk is full, so that it must not get more replicas.
     pub(crate) is_disk_full: bool,
+    pub(crate) is_memory_spent: bool,
     /// The newest level that its program and all its clients support.
     pub(crate) level_max: Level,
 }
@@ -127,6 +128,7 @@ impl View {
                 is_dead: false,
                 is_low_on_memory: report.is_some_and(|report| report.memory() > v1::MemoryState::Enough),
                 is_current: report.is_some_and(|report| directory_applied_index(report) >= Some(directory_applied)),
+                is_memory_spent: report.is_some_and(is_memory_spent),
                 is_disk_full: report.is_some_and(|report| report.disk_full),
                 level_max: report.map_or(1, level_max),
                 is_healthy: report.is_some_and(can_lead),
@@ -241,9 +243,9 @@ impl View {
 
     /// Whether a node may get leaderships.
     pub(crate) fn may_lead(&self, node: NodeId) -> bool {
-        self.nodes
-            .get(&node)
-            .is_some_and(|node| node.is_reachable && node.is_healthy && node.state == NodeState::Active)
+        self.nodes.get(&node).is_some_and(|node| {
+            node.is_reachable && node.is_healthy && !node.is_memory_spent && node.state == NodeState::Active
+        })
     }
 }
 

@@ -10,13 +10,14 @@
 //! ```
 //!
 //! Heartbeats carry each node's state. The catalogue is on every node, so the directory checks all nodes; a shard
-//! checks only its members.
+//! refuses joins only if its reachable voters with enough memory are no majority.
 
 use crate::group::Group;
+use crate::peers::health::PeerHealth;
 use crate::seams::{MemoryMeter, MemoryUse};
 use crate::types::NodeId;
 use openraft::async_runtime::WatchReceiver;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
 use tokio::time::Instant;
@@ -28,7 +29,7 @@ const THRESHOLDS: [(MemoryState, u64); 3] =
     [(MemoryState::Spent, 90), (MemoryState::Short, 80), (MemoryState::Scarce, 70)];
 /// How many percentage points usage must fall below a threshold to leave its state. This prevents flapping.
 const HYSTERESIS: u64 = 5;
-/// How long an unreachable node's last report stays valid. A node that was killed for lack of memory has usually
+/// How long an unreachable node's last report blocks the catalogue. A node that was killed for lack of memory has usually
 /// restarted by then.
 const REPORT_TTL: Duration = Duration::from_secs(600);
 
@@ -83,7 +84,13 @@ impl MemoryWatch {
 
     /// Finds a node with too little memory for the state that `command` would add to the group. `growth` is the kind of
     /// state that such commands usually add.
-    pub(crate) fn blocking_node(&self, group: &Group, command: &[u8], growth: Growth) -> Option<NodeId> {
+    pub(crate) fn blocking_node(
+        &self,
+        group: &Group,
+        command: &[u8],
+        growth: Growth,
+        links: &PeerHealth,
+    ) -> Option<NodeId> {
         if growth == Growth::Catalogue {
             // Venues are large, and many may arrive in the second between two measurements.
             self.measure();
@@ -96,9 +103,31 @@ impl MemoryWatch {
             let metrics = group.raft.metrics();
             metrics.borrow_watched().membership_config.membership().get_node(node).is_some()
         };
-        let node = lacking.iter().find(keeps)?;
-        group.state.growth(command).map(|_| *node)
+        let node = match growth {
+            Growth::Catalogue => *lacking.iter().find(keeps)?,
+            Growth::Line => node_that_blocks_joins(&group.voters(), &lacking, |node| links.is_reachable(node))?,
+        };
+        group.state.growth(command).map(|_| node)
     }
+
+    /// Whether this node is about to run out of memory. It then gives up its leaderships.
+    pub(crate) fn is_spent(&self) -> bool {
+        self.own().1 == MemoryState::Spent
+    }
+}
+
+/// A reachable voter that lacks memory, if the group would have no majority without such voters.
+fn node_that_blocks_joins(
+    voters: &BTreeSet<NodeId>,
+    lacking: &[NodeId],
+    is_reachable: impl Fn(NodeId) -> bool,
+) -> Option<NodeId> {
+    let reachable = voters.iter().copied().filter(|node| is_reachable(*node));
+    let (short, healthy): (Vec<NodeId>, Vec<NodeId>) = reachable.partition(|node| lacking.contains(node));
+    if healthy.len() > voters.len() / 2 {
+        return None;
+    }
+    short.first().copied()
 }
 
 /// The state for the measured usage.
@@ -153,6 +182,16 @@ mod tests {
             Enough,
             "no limit is known"
         );
+    }
+
+    #[test]
+    fn joins_are_refused_only_without_a_healthy_majority() {
+        let blocking =
+            |lacking: &[NodeId], dead: NodeId| node_that_blocks_joins(&[1, 2, 3].into(), lacking, |node| node != dead);
+        assert_eq!(blocking(&[3], 0), None, "one node is short");
+        assert_eq!(blocking(&[3], 3), None, "it has died");
+        assert_eq!(blocking(&[3], 2), Some(3), "the quorum needs it");
+        assert_eq!(blocking(&[2, 3], 0), Some(2));
     }
 
     #[tokio::test(start_paused = true)]

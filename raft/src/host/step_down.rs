@@ -1,10 +1,11 @@
 //! A node that cannot serve transfers its leaderships to nodes that can. The reasons are a full disk, a clock that is
-//! too far off, or a certificate that has expired or soon will.
+//! too far off, a certificate that has expired or soon will, or memory that is about to run out.
 //!
 //! With a bad certificate it keeps leading the groups that no other node can take over: open connections continue to
 //! work, and all certificates of a cluster may expire on the same day.
 
 use crate::group::Groups;
+use crate::host::memory_watch::MemoryWatch;
 use crate::host::steps;
 use crate::peers::Peers;
 use crate::peers::clock_watch::ClockWatch;
@@ -22,12 +23,17 @@ use vestibule_proto::v1;
 /// How long to wait before another attempt to transfer the remaining leaderships.
 const TRANSFER_RETRY_INTERVAL: Duration = Duration::from_millis(500);
 
-/// How often the expiry of the certificate is checked.
-const EXPIRY_CHECK_INTERVAL: Duration = Duration::from_secs(1);
+/// How often the expiry of the certificate, and the memory, are checked.
+const CHECK_INTERVAL: Duration = Duration::from_secs(1);
 
 /// Whether a node with this status can serve the groups that it leads.
 pub(crate) fn can_lead(report: &v1::StatusResponse) -> bool {
     !report.disk_full && !report.clock_is_wild && !report.certificate_seconds_left.is_some_and(runs_out)
+}
+
+/// Whether a node with this status is about to run out of memory. It can serve until then, so it leads if no other node can.
+pub(crate) fn is_memory_spent(report: &v1::StatusResponse) -> bool {
+    report.memory() == v1::MemoryState::Spent
 }
 
 /// The dependencies of the step-down task and the health monitor.
@@ -37,6 +43,7 @@ pub(crate) struct StepDown {
     pub(crate) clock_watch: Arc<ClockWatch>,
     pub(crate) groups: Arc<Groups>,
     pub(crate) peers: Arc<Peers>,
+    pub(crate) memory: Arc<MemoryWatch>,
 }
 
 impl StepDown {
@@ -50,9 +57,9 @@ impl StepDown {
         *self.wal.watch_full().borrow() || self.clock_watch.skew_status().is_skewed || self.is_certificate_expiring()
     }
 
-    async fn wait_until_certificate_expiring(&self) {
-        while !self.is_certificate_expiring() {
-            tokio::time::sleep(EXPIRY_CHECK_INTERVAL).await;
+    async fn wait_for_expiry_or_low_memory(&self) {
+        while !self.is_certificate_expiring() && !self.memory.is_spent() {
+            tokio::time::sleep(CHECK_INTERVAL).await;
         }
     }
 
@@ -65,7 +72,7 @@ impl StepDown {
             let gone = tokio::select! {
                 full = full.wait_for(|full| *full) => full.is_err(),
                 wild = verdict.wait_for(|verdict| verdict.is_skewed) => wild.is_err(),
-                () = self.wait_until_certificate_expiring() => false,
+                () = self.wait_for_expiry_or_low_memory() => false,
             };
             if gone {
                 return;
@@ -83,7 +90,7 @@ impl StepDown {
                 );
             }
             let mut stuck = BTreeSet::new();
-            while self.cannot_lead() {
+            while self.cannot_lead() || self.memory.is_spent() {
                 let left = transfer_all_leaderships(&self.groups, &self.peers).await;
                 // Log each group once.
                 for (group, reason) in left.iter().filter(|(group, _)| !stuck.contains(group)) {
@@ -113,7 +120,7 @@ pub(crate) async fn transfer_all_leaderships(groups: &Groups, peers: &Arc<Peers>
     let asked = candidates.into_iter().map(|node| async move {
         let status = peers.status(node).await?;
         let applied = status.groups.iter().map(|status| (GroupId(status.group), status.applied_index)).collect();
-        can_lead(&status).then_some((node, applied))
+        (can_lead(&status) && !is_memory_spent(&status)).then_some((node, applied))
     });
     let fit: BTreeMap<NodeId, BTreeMap<GroupId, u64>> = join_all(asked).await.into_iter().flatten().collect();
     let reports = peers.health.reports();

@@ -369,7 +369,7 @@ impl MetricSources {
         scrape.gauge("memory_limit_bytes", help, signed(measured.limit_bytes))?;
         let help = "Whether there is too little memory for new venues, drafts and shows";
         scrape.gauge("memory_short", help, i64::from(state >= MemoryState::Short))?;
-        let help = "Whether memory is too low for buyers to join a queue";
+        let help = "Whether memory is about to run out. Queues close if their quorum needs this node";
         scrape.gauge("memory_spent", help, i64::from(state >= MemoryState::Spent))
     }
 

@@ -410,8 +410,14 @@ fn spawn_tasks(
             .run_until_stopped(run_memory_compaction(groups.clone(), clock.clone(), options.pack_after))
             .boxed(),
     );
-    let step_down =
-        Arc::new(StepDown { wal: wal.clone(), clock, clock_watch, groups: groups.clone(), peers: peers.clone() });
+    let step_down = Arc::new(StepDown {
+        wal: wal.clone(),
+        clock,
+        clock_watch,
+        groups: groups.clone(),
+        peers: peers.clone(),
+        memory: replicas.memory.clone(),
+    });
     run("health monitor", stop.clone().run_until_stopped(HealthMonitor::new(step_down.clone()).run()).boxed());
     run("step-down", stop.clone().run_until_stopped(step_down.run()).boxed());
     run("controller", stop.clone().run_until_stopped(controller.run()).boxed());
@@ -471,6 +477,7 @@ fn serve(
         program_level: replicas.program_level,
         command_len_max: replicas.wal.entry_len_max() - 64,
         groups: replicas.groups.clone(),
+        peers: replicas.peers.clone(),
         forwarding: Forwarding::new(
             replicas.program_level,
             replicas.peers.clone(),

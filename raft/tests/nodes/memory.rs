@@ -142,17 +142,30 @@ async fn low_memory_node_blocks_growth_but_not_sales() {
     assert!(opened.is_ok_and(|(reply, _)| reply.result.is_ok()));
     assert!(matches!(join(&cluster, showtime, 1).await, Ok(Outcome::Queued { joined: true, .. })));
     world.memories[&short].0.store(95, Ordering::SeqCst);
-    let mut buyers = 2..;
+    eventually("the node has given up the queue's group", || async {
+        let node = &world.nodes[&short].node;
+        let is_spent = metric_value(node, "vestibule_node_memory_spent") == 1;
+        (is_spent && node.leader(shard).is_some_and(|leader| leader != short)).then_some(())
+    })
+    .await;
+    assert!(
+        matches!(join(&cluster, showtime, 2).await, Ok(Outcome::Queued { joined: true, .. })),
+        "a majority has memory"
+    );
+    let second = short % 3 + 1;
+    world.memories[&second].0.store(95, Ordering::SeqCst);
+    let mut buyers = 3..;
     let refused = eventually("new buyers are refused a place in the line", || {
         let cluster = cluster.clone();
         let buyer = buyers.next().expect("the range is unbounded");
-        async move { join(&cluster, showtime, buyer).await.err() }
+        async move { join(&cluster, showtime, buyer).await.err().filter(|it| matches!(it, ProposeError::ShortOfMemory(_))) }
     });
-    assert!(matches!(refused.await, ProposeError::ShortOfMemory(_)));
+    refused.await;
     let again = join(&cluster, showtime, 1).await;
     assert!(matches!(again, Ok(Outcome::Queued { joined: false, .. })), "a queued buyer keeps their ticket: {again:?}");
 
-    // The node has got more memory.
+    // The nodes have got more memory.
+    world.memories[&second].0.store(20, Ordering::SeqCst);
     world.memories[&short].0.store(20, Ordering::SeqCst);
     let late = eventually("a venue is accepted", || {
         let cluster = cluster.clone();

@@ -22,6 +22,7 @@ fn node(state: NodeState) -> ObservedNode {
         is_current: true,
         is_healthy: true,
         is_disk_full: false,
+        is_memory_spent: false,
         level_max: 1,
     }
 }

@@ -156,7 +156,7 @@ fn log_memory(node: NodeId, state: MemoryState, used_mib: u64, limit_mib: u64) {
                 node,
                 used_mib,
                 limit_mib,
-                "memory is critical: nobody can join this node's queues, and the cluster accepts no new shows"
+                "memory is critical: this node gives up its leaderships, and the cluster accepts no new shows"
             );
         }
     }

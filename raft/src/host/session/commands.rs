@@ -72,7 +72,9 @@ impl GroupCommands {
             return Err(failure(Kind::Malformed, detail));
         }
         let Some(growth) = checked.growth else { return Ok(None) };
-        let Some(lacking) = node.memory.blocking_node(group, command, growth) else { return Ok(None) };
+        let Some(lacking) = node.memory.blocking_node(group, command, growth, &node.peers.health) else {
+            return Ok(None);
+        };
         let what = match growth {
             Growth::Catalogue => "venues, drafts and shows",
             Growth::Line => "places in line",

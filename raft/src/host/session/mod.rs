@@ -64,6 +64,7 @@ pub(crate) struct Sessions {
     pub(crate) clock: Arc<dyn Clock>,
     pub(crate) clock_watch: Arc<ClockWatch>,
     pub(crate) memory: Arc<MemoryWatch>,
+    pub(crate) peers: Arc<crate::peers::Peers>,
     /// The number of sessions so far.
     pub(crate) count: AtomicU64,
 }
