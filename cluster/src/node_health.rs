@@ -54,6 +54,12 @@ pub struct NodeHealth {
     /// What the shipper of continuous backup last said. Only the report in a status says so.
     #[prost(message, optional, tag = "11")]
     pub archive: Option<ArchiveHealth>,
+    /// How late a third of the node's recent timers were, as when it gets too little processor time.
+    #[prost(uint32, tag = "12")]
+    pub stall_ms: u32,
+    /// How far the wrong clocks of its clients are ahead, by role and host. Only the report in a status says so.
+    #[prost(btree_map = "string, sint64", tag = "13")]
+    pub client_clocks_ahead_ms: BTreeMap<String, i64>,
 }
 
 /// The state of continuous backup, as one node knows it.
@@ -141,10 +147,12 @@ impl HealthReports {
             times.sort_unstable();
             times.get(voters.len() / 2).map_or(UNREACHABLE_MS, |time| sync_ms(node).max(*time))
         };
-        let leader_ms = commit_ms(leader, &|it| it.sync_ms);
+        // A stalled node delays every request that it serves.
+        let stall_ms = |node| self.nodes.get(&node).map_or(0, |it| it.stall_ms);
+        let leader_ms = commit_ms(leader, &|it| it.sync_ms).saturating_add(stall_ms(leader));
         let leader_link_ms = commit_ms(leader, &|_| 0);
         let is_better = |&voter: &NodeId| {
-            let voter_ms = commit_ms(voter, &|it| it.sync_ms.max(it.sync_max_ms));
+            let voter_ms = commit_ms(voter, &|it| it.sync_ms.max(it.sync_max_ms)).saturating_add(stall_ms(voter));
             // A read needs two round trips within an election timeout. So slow links stop a leader, and slow disks do not.
             let has_better_links = leader_link_ms >= election_timeout_ms / 2
                 && commit_ms(voter, &|_| 0) < leader_link_ms.min(election_timeout_ms) / 2
@@ -214,6 +222,15 @@ pub(crate) mod tests {
         ] {
             assert!(better(&reports).is_empty(), "{why}");
         }
+    }
+
+    #[test]
+    fn stalled_leader_has_better_voters_unless_all_stall() {
+        let mut reports = reports([2; 3], &[]);
+        reports.nodes.entry(1).or_default().stall_ms = 130;
+        assert_eq!(better(&reports), [2, 3]);
+        reports.nodes.values_mut().for_each(|it| it.stall_ms = 130);
+        assert!(better(&reports).is_empty());
     }
 
     #[test]

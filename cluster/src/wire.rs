@@ -28,6 +28,9 @@ pub const SYNC_KEY: &str = "vestibule-sync";
 /// Metadata of a status call by a gateway or relay: its role, instance id and version, separated by spaces.
 pub const PROCESS_KEY: &str = "vestibule-process";
 
+/// Metadata beside [`PROCESS_KEY`]: the time on the caller's machine, in milliseconds since the Unix epoch.
+pub const PROCESS_TIME_KEY: &str = "vestibule-process-time";
+
 /// The newest level that the caller's program supports.
 pub fn level_of<T>(request: &Request<T>) -> Level {
     let said = request.metadata().get(LEVEL_KEY).and_then(|value| value.to_str().ok()?.parse().ok());

@@ -3,11 +3,13 @@
 use super::{Admin, Overview};
 use crate::ids::NodeId;
 use crate::node_health::{HUNG_MS, HealthReports, NodeHealth, UNREACHABLE_MS};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::GroupId;
 
 /// The longest heartbeat interval that nodes accept.
 const HEARTBEAT_MAX_MS: u32 = 1_000;
+/// Shorter stalls are not reported, whatever the timing.
+const STALL_MIN_MS: u32 = 50;
 
 impl Admin {
     /// The measurements of the nodes that answered in `overview`.
@@ -63,7 +65,7 @@ impl HealthReports {
         problems
     }
 
-    /// Slow disks and links, and the timing that they need.
+    /// Slow disks, links and nodes, the timing that they need, and the wrong clocks of clients.
     pub fn notices(&self) -> Vec<String> {
         let mut notices = Vec::new();
         for (&node, health @ &NodeHealth { sync_ms, heartbeat_ms, .. }) in &self.nodes {
@@ -71,12 +73,25 @@ impl HealthReports {
             if (slow_ms..HUNG_MS).contains(&sync_ms) {
                 notices.push(format!("the disk of node {node} is slow: a sync takes {sync_ms} ms"));
             }
-            if let Some(time) = self.fastest_link_ms(node).filter(|time| *time >= slow_ms) {
+            if health.stall_ms >= slow_ms.max(STALL_MIN_MS) {
+                notices.push(format!(
+                    "node {node} gets too little processor time: its timers are {} ms late",
+                    health.stall_ms
+                ));
+            } else if let Some(time) = self.fastest_link_ms(node).filter(|time| *time >= slow_ms) {
                 notices.push(format!("the network of node {node} is slow: its fastest round trip takes {time} ms"));
             }
             if health.is_degraded {
                 notices.push(format!("node {node} gets no leaderships, because other nodes serve clearly faster"));
             }
+        }
+        let clocks: BTreeMap<_, _> = self.nodes.values().flat_map(|it| &it.client_clocks_ahead_ms).collect();
+        for (process, ahead_ms) in clocks {
+            let direction = if *ahead_ms > 0 { "ahead" } else { "behind" };
+            let seconds = (ahead_ms.unsigned_abs() + 500) / 1_000;
+            notices.push(format!(
+                "the clock of the {process} is {seconds} s {direction}: check its time synchronisation (NTP)"
+            ));
         }
         let timings: BTreeSet<_> = self.nodes.values().map(|it| (it.heartbeat_ms, it.election_timeout_ms)).collect();
         if timings.len() > 1 {

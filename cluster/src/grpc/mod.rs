@@ -18,6 +18,7 @@ pub use session::{Session, SessionError};
 use crate::cluster::{Cluster, Consistency, Position, ProposeError, QueryError, WatchError, request_id};
 use crate::node_health::{HealthReports, NodeHealth};
 use crate::seams::Connector;
+use crate::seams::{Clock, SystemClock};
 use crate::unreached::Unreached;
 use crate::wire::{MESSAGE_LEN_MAX, with_level};
 use bytes::Bytes;
@@ -167,6 +168,8 @@ impl GrpcCluster {
             }
             if let Some(process) = self.process.get() {
                 request.metadata_mut().insert(crate::wire::PROCESS_KEY, process.clone());
+                // Only real processes identify themselves, and this is about their machine's clock.
+                request.metadata_mut().insert(crate::wire::PROCESS_TIME_KEY, SystemClock.now().0.into());
             }
             request
         };

@@ -265,6 +265,7 @@ impl Access for AccessService {
         health.is_recovering = self.wal.has_torn_tail();
         health.archive_lag_ms = self.pins.lags(now).iter().map(|it| it.lag.as_millis() as u64).max();
         health.archive = self.pins.best_archive(now);
+        health.client_clocks_ahead_ms = self.clients.wrong_clocks();
         health.attach(response.metadata_mut());
         Ok(response)
     }
@@ -320,7 +321,8 @@ impl AccessService {
     /// Records the calling process, and refuses it if it is too old. Releases that state their level log this refusal.
     /// For other callers, only individual requests fail.
     fn admit<T>(&self, request: &Request<T>) -> Result<(), Status> {
-        let new_host = self.clients.record_process(request, self.program_level);
+        let now = self.clock_watch.trusted_time(&*self.clock).ok();
+        let new_host = self.clients.record_process(request, self.program_level, now);
         let level = level_of(request);
         let Some(reason) = outdated_client_error(level, self.directory_level()) else { return Ok(()) };
         if let Some(host) = new_host {

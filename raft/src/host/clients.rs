@@ -6,7 +6,7 @@ use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
 use tokio::time::Instant;
 use tonic::Request;
-use vestibule_cluster::wire::{PROCESS_KEY, level_of};
+use vestibule_cluster::wire::{PROCESS_KEY, PROCESS_TIME_KEY, level_of};
 use vestibule_engine::{Level, Timestamp};
 use vestibule_proto::v1;
 
@@ -17,6 +17,10 @@ const CERTIFICATES_MAX: usize = 100;
 /// The maximum number of tracked processes, and the maximum length of their self-description.
 const PROCESSES_MAX: usize = 1_000;
 const PROCESS_LEN_MAX: usize = 100;
+/// A client's clock counts as wrong beyond this difference, which also has to cover the call's delay.
+const CLOCK_DIFFERENCE_MAX_MS: u64 = 3_000;
+/// The maximum number of reported wrong clocks, which travel in a response's metadata.
+const WRONG_CLOCKS_MAX: usize = 8;
 
 /// The clients of a node.
 pub(crate) struct Clients {
@@ -26,8 +30,14 @@ pub(crate) struct Clients {
     by_level: Mutex<BTreeMap<Level, LevelClients>>,
     /// When each certificate was last used, by expiry and holder.
     certificates: Mutex<BTreeMap<(Timestamp, String), Instant>>,
-    /// When each process last called, by host, self-description and level.
-    processes: Mutex<BTreeMap<(String, String, Level), Instant>>,
+    /// The last call of each process, by host, self-description and level.
+    processes: Mutex<BTreeMap<(String, String, Level), LastCall>>,
+}
+
+struct LastCall {
+    at: Instant,
+    /// How far the caller's clock was ahead of this node's, if both are known.
+    clock_ahead_ms: Option<i64>,
 }
 
 /// The clients that support the same level.
@@ -51,23 +61,47 @@ impl Clients {
     }
 
     /// Records the caller of a request if it describes itself, or is older than this program. Returns its host if it had
-    /// not called recently.
-    pub(crate) fn record_process<T>(&self, request: &Request<T>, program_level: Level) -> Option<String> {
+    /// not called recently. `now` is this node's time, if it trusts its clock.
+    pub(crate) fn record_process<T>(
+        &self,
+        request: &Request<T>,
+        program_level: Level,
+        now: Option<Timestamp>,
+    ) -> Option<String> {
         let said = request.metadata().get(PROCESS_KEY).and_then(|it| it.to_str().ok());
         let level = level_of(request);
         let said = said.filter(|it| it.len() <= PROCESS_LEN_MAX).or((level < program_level).then_some(""))?;
         let host = request.remote_addr().map_or_else(|| "an unknown address".to_owned(), |from| from.ip().to_string());
         let mut processes = self.processes.lock().expect("no holder of this lock panics");
-        processes.retain(|_, called| called.elapsed() < CERTIFICATE_TTL);
+        processes.retain(|_, call| call.at.elapsed() < CERTIFICATE_TTL);
         let key = (host.clone(), said.to_owned(), level);
         let has_room = processes.len() < PROCESSES_MAX || processes.contains_key(&key);
-        (has_room && processes.insert(key, Instant::now()).is_none()).then_some(host)
+        let their_time = request.metadata().get(PROCESS_TIME_KEY).and_then(|it| it.to_str().ok()?.parse::<i64>().ok());
+        let clock_ahead_ms = their_time.zip(now).map(|(theirs, own)| theirs.saturating_sub_unsigned(own.0));
+        let call = LastCall { at: Instant::now(), clock_ahead_ms };
+        (has_room && processes.insert(key, call).is_none()).then_some(host)
+    }
+
+    /// How far each wrong clock is ahead, by the role and host of its process.
+    pub(crate) fn wrong_clocks(&self) -> BTreeMap<String, i64> {
+        let processes = self.processes.lock().expect("no holder of this lock panics");
+        let mut wrong = BTreeMap::new();
+        for ((host, said, _), call) in processes.iter().filter(|(_, call)| call.at.elapsed() < CERTIFICATE_TTL) {
+            if let Some(ahead_ms) = call.clock_ahead_ms
+                && ahead_ms.unsigned_abs() > CLOCK_DIFFERENCE_MAX_MS
+                && wrong.len() < WRONG_CLOCKS_MAX
+            {
+                let role = said.split(' ').next().unwrap_or_default();
+                wrong.insert(format!("{role} process at {host}"), ahead_ms);
+            }
+        }
+        wrong
     }
 
     /// The processes that have called recently.
     pub(crate) fn processes(&self) -> Vec<v1::ClientProcess> {
         let processes = self.processes.lock().expect("no holder of this lock panics");
-        let recent = processes.iter().filter(|(_, called)| called.elapsed() < CERTIFICATE_TTL);
+        let recent = processes.iter().filter(|(_, call)| call.at.elapsed() < CERTIFICATE_TTL);
         let process = |((host, said, level_max), _): (&(String, String, Level), _)| {
             let mut words = said.splitn(3, ' ').map(str::to_owned);
             let [role, instance, version] = std::array::from_fn(|_| words.next().unwrap_or_default());
@@ -148,6 +182,18 @@ mod tests {
         drop(new);
         tokio::time::advance(GRACE_PERIOD).await;
         assert_eq!(clients.level(), None);
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn only_wrong_clocks_are_reported() {
+        let clients = Clients::new(GRACE_PERIOD, false);
+        for (process, time) in [("gateway 1 0.6.0", "3610000"), ("relay 2 0.6.0", "9000")] {
+            let mut request = Request::new(());
+            request.metadata_mut().insert(PROCESS_KEY, process.parse().unwrap());
+            request.metadata_mut().insert(PROCESS_TIME_KEY, time.parse().unwrap());
+            clients.record_process(&request, 6, Some(Timestamp(10_000)));
+        }
+        assert_eq!(clients.wrong_clocks(), [("gateway process at an unknown address".to_owned(), 3_600_000)].into());
     }
 
     #[tokio::test(start_paused = true)]

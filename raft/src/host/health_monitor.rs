@@ -1,15 +1,16 @@
 //! Probes this node's links, and resigns its leaderships when another voter would clearly serve better.
 //!
-//! Raft replaces only a leader that falls silent. A leader with a slow link, a hung disk or an unreachable port keeps
-//! sending heartbeats, so it has to notice by itself. It compares the voters' health reports
+//! Raft replaces only a leader that falls silent. A leader with a slow link, a hung disk, too little processor time or
+//! an unreachable port keeps sending heartbeats, so it has to notice by itself. It compares the voters' health reports
 //! ([`HealthReports::better_leaders`]). Gateways have no say, so that one gateway's bad link moves no leader.
 
 use crate::group::Group;
 use crate::host::step_down::StepDown;
 use crate::host::steps;
 use crate::peers::clock_watch::OffsetProbe;
+use crate::peers::health::millis;
 use crate::types::NodeId;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::task::JoinSet;
@@ -22,23 +23,42 @@ const INTERVAL: Duration = Duration::from_millis(200);
 const HOLD_DOWN: Duration = Duration::from_secs(10);
 /// A node stands for election after all if the better voters have found no leader for this many election timeouts.
 const DEFER_TIMEOUTS_MAX: u32 = 10;
+/// Over how many checks stalls are judged.
+const STALL_WINDOW: usize = 15;
 
 pub(crate) struct HealthMonitor {
     node: Arc<StepDown>,
     groups: BTreeMap<GroupId, Findings>,
     /// When this node was last found to be degraded.
     degraded_at: Option<Instant>,
+    /// How late the last checks began.
+    delays: VecDeque<Duration>,
 }
 
 /// How this node compares with the other voters of one group.
 #[derive(Default)]
 struct Findings {
-    /// Since when another voter is clearly better.
-    worse_since: Option<Instant>,
+    /// For how long another voter has been clearly better.
+    worse: LeakyBucket,
     /// The same with half the tolerance. This keeps leaderships away from a node that is close to resigning.
-    nearly_worse_since: Option<Instant>,
+    nearly_worse: LeakyBucket,
     leaderless_since: Option<Instant>,
     resigned_at: Option<Instant>,
+}
+
+/// Judges a fault that may come and go. It fills while the fault is seen, and drains half as fast, so a fault that is seen in
+/// over a third of the checks fills it, and one good sample does not empty it.
+#[derive(Default)]
+struct LeakyBucket {
+    level: Duration,
+}
+
+impl LeakyBucket {
+    /// Records one check, and returns whether the fault is seen and has lasted longer than `lasting`.
+    fn record(&mut self, is_seen: bool, lasting: Duration) -> bool {
+        self.level = if is_seen { self.level.min(lasting) + INTERVAL } else { self.level.saturating_sub(INTERVAL / 2) };
+        is_seen && self.level > lasting
+    }
 }
 
 /// Tracks since when a condition holds, and returns for how long it has.
@@ -49,7 +69,12 @@ fn track(since: &mut Option<Instant>, holds: bool) -> Duration {
 
 impl HealthMonitor {
     pub(crate) fn new(node: Arc<StepDown>) -> Self {
-        Self { node, groups: BTreeMap::new(), degraded_at: None }
+        Self {
+            node,
+            groups: BTreeMap::new(),
+            degraded_at: None,
+            delays: VecDeque::from([Duration::ZERO; STALL_WINDOW]),
+        }
     }
 
     pub(crate) async fn run(mut self) {
@@ -57,7 +82,8 @@ impl HealthMonitor {
         let mut probes = JoinSet::new();
         ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
         loop {
-            ticks.tick().await;
+            let due = ticks.tick().await;
+            self.record_delay(due.elapsed());
             self.check();
             while probes.try_join_next().is_some() {}
             let members: Vec<NodeId> = self.node.peers.roster().members().into_keys().collect();
@@ -65,6 +91,15 @@ impl HealthMonitor {
                 probes.spawn(probe(self.node.clone(), peer));
             }
         }
+    }
+
+    fn record_delay(&mut self, delay: Duration) {
+        self.delays.pop_front();
+        self.delays.push_back(delay);
+        let mut sorted = Vec::from(self.delays.clone());
+        sorted.sort_unstable();
+        let stall_ms = millis(sorted[STALL_WINDOW * 2 / 3]);
+        self.node.peers.health.update_own(|own| own.stall_ms = stall_ms);
     }
 
     fn check(&mut self) {
@@ -84,6 +119,7 @@ impl HealthMonitor {
             tracing::warn!(
                 event = "node_degraded",
                 sync_ms = health.own().sync_ms,
+                stall_ms = health.own().stall_ms,
                 "this node's disk or network is much slower than its peers': it gives up its leaderships"
             );
         } else if was_degraded && !is_degraded {
@@ -105,15 +141,12 @@ impl HealthMonitor {
         };
         // A finding must outlast a hiccup, and the reports from before the whole cluster became slow.
         let lasting = (group.timing.election_max * 2).max(Duration::from_secs(1));
-        if track(&mut found.nearly_worse_since, !better_than(tolerated_ms / 2).is_empty()) >= lasting {
+        if found.nearly_worse.record(!better_than(tolerated_ms / 2).is_empty(), lasting) {
             self.degraded_at = Some(Instant::now());
         }
         let better = better_than(tolerated_ms);
         found.resigned_at.take_if(|at| at.elapsed() >= HOLD_DOWN);
-        if track(&mut found.worse_since, !better.is_empty()) >= lasting
-            && found.resigned_at.is_none()
-            && group.is_leader()
-        {
+        if found.worse.record(!better.is_empty(), lasting) && found.resigned_at.is_none() && group.is_leader() {
             let successor = steps::successors(group).into_iter().find(|voter| better.contains(voter));
             let successor = successor.unwrap_or(better[group.id.0 as usize % better.len()]);
             tracing::info!(event = "leader_resigned", group = %group.id, to = successor, "another voter serves clearly faster");
@@ -123,7 +156,7 @@ impl HealthMonitor {
         let is_worse = !better.is_empty() || found.resigned_at.is_some_and(|at| at.elapsed() < lasting);
         let leaderless = track(&mut found.leaderless_since, is_worse && !group.has_leader(group.timing.election_max));
         group.set_defers(is_worse && leaderless < group.timing.election_max * DEFER_TIMEOUTS_MAX);
-        if found.nearly_worse_since.or(found.resigned_at).is_some() {
+        if !found.nearly_worse.level.is_zero() || found.resigned_at.is_some() {
             self.groups.insert(group.id, found);
         }
     }
@@ -136,4 +169,20 @@ async fn probe(node: Arc<StepDown>, peer: NodeId) {
     let answer = peers.ping(peer, peers.health.probe_timeout()).await;
     peers.health.end_probe(peer, answer.err());
     clock_watch.record_sample(peer, answer.ok().and_then(|time| offset.end(&**clock, time)));
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// The number of the first check at which a fault counts that is seen in every `period`th.
+    fn first_verdict(period: u32) -> Option<u32> {
+        let mut bucket = LeakyBucket::default();
+        (0..100).find(|check| bucket.record(check % period == 0, Duration::from_secs(1)))
+    }
+
+    #[test]
+    fn intermittent_fault_counts_unless_it_is_rare() {
+        assert_eq!([1, 2, 3].map(first_verdict), [Some(5), Some(18), None]);
+    }
 }

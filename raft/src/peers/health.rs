@@ -126,9 +126,15 @@ impl PeerHealth {
         link.round_trip_ms().max(theirs).unwrap_or(0).max(sync_ms) >= self.tolerated_ms() / 2
     }
 
-    /// Whether any link or disk is slow or broken.
+    /// Whether this node stalls, or any link or disk is slow or broken.
     pub(crate) fn has_suspects(&self) -> bool {
-        self.state().links.values().any(|link| self.is_suspect(link))
+        let state = self.state();
+        state.own.stall_ms >= self.tolerated_ms() / 2 || state.links.values().any(|link| self.is_suspect(link))
+    }
+
+    /// Whether calls to a node succeed, as far as this node knows. It reaches itself.
+    pub(crate) fn is_reachable(&self, node: NodeId) -> bool {
+        self.state().links.get(&node).and_then(Link::round_trip_ms) != Some(UNREACHABLE_MS)
     }
 
     /// Returns the members that are due for a probe, and records that their probes begin. Forgets former members.
