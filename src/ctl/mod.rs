@@ -1,8 +1,8 @@
 //! `vestibule ctl`: commands for operators.
 
 pub(crate) mod backup;
-pub(crate) mod backup_status;
-mod certs;
+mod backup_status;
+pub(crate) mod certs;
 mod cluster_status;
 mod reconcile;
 mod recover;

@@ -2,7 +2,7 @@
 
 use super::operations::operations;
 use crate::faults::{EDGE_EVERY, KINDS};
-use crate::options::lasting::{DISASTERS, LASTING_FAULTS};
+use crate::options::lasting::{LASTING_FAULTS, SEEDED_DISASTERS};
 use crate::power::EDGES;
 use std::collections::BTreeMap;
 
@@ -132,7 +132,7 @@ impl Coverage {
         let lasting: Vec<String> = LASTING_FAULTS
             .iter()
             .map(|(name, _)| format!("liveness/{name}"))
-            .chain(DISASTERS.iter().map(|(name, _)| format!("disaster/{name}")))
+            .chain(SEEDED_DISASTERS.iter().map(|(name, _)| format!("disaster/{name}")))
             .collect();
         let required = [
             (category::SUCCEEDED, lasting.iter().map(String::as_str).collect::<Vec<_>>()),

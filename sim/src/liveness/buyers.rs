@@ -42,6 +42,8 @@ pub(super) struct Purchase {
 pub(super) struct Order {
     path: String,
     token: String,
+    /// Unique within its show, even if a rollback makes two orders have one id.
+    pub(super) email: String,
 }
 
 impl Order {
@@ -136,14 +138,16 @@ impl Buyers {
         let token = self.sign_in(0).await?;
         let seats = json!({"seats": [format!("Stalls-1-{seat}")]});
         let hold = self.send(0, &format!("/showtimes/{show}/holds"), &token, seats).await?;
-        let order = json!({"holdId": hold["holdId"], "email": format!("{seat}@buyer.example")});
+        let email = format!("{seat}@buyer.example");
+        let order = json!({"holdId": hold["holdId"], "email": email});
         Ok(Order {
             path: format!("/orders/{}", text(&self.send(0, "/orders", &token, order).await?["orderId"])),
             token,
+            email,
         })
     }
 
-    async fn pay(&self, gateway: usize, Order { path, token }: &Order) -> Result<Value, String> {
+    async fn pay(&self, gateway: usize, Order { path, token, .. }: &Order) -> Result<Value, String> {
         self.send(gateway, &format!("{path}/payments"), token, json!({"method": {"type": "card", "token": "tok_ok"}}))
             .await
     }
@@ -164,7 +168,7 @@ impl Buyers {
     }
 
     /// An acknowledged purchase must not be lost.
-    async fn verify(&self, Order { path, token }: &Order) -> Result<(), String> {
+    async fn verify(&self, Order { path, token, .. }: &Order) -> Result<(), String> {
         let state = text(&self.send(0, path, token, Value::Null).await?["state"]);
         if state == "completed" { Ok(()) } else { Err(format!("{path} was paid, but is {state}")) }
     }

@@ -58,6 +58,8 @@ pub(super) struct Machine {
     pub(super) store: SimStore,
     pub(super) clock: SimClock,
     has_log: Cell<bool>,
+    /// Whether `ctl accept-data` runs before the next start.
+    pub(super) accepts_data: Cell<bool>,
     pub(super) node: RefCell<Option<Rc<Node>>>,
 }
 
@@ -75,7 +77,17 @@ impl Cluster {
             let disk = SimDisk::of_machine(dice.number(), power.clone(), tally.clone());
             let store = SimStore::of_machine(dice.number(), power, tally);
             let clock = SimClock::new(trace.clone());
-            (id, Machine { disk, store, clock, has_log: Cell::new(false), node: RefCell::default() })
+            (
+                id,
+                Machine {
+                    disk,
+                    store,
+                    clock,
+                    has_log: Cell::new(false),
+                    accepts_data: Cell::new(false),
+                    node: RefCell::default(),
+                },
+            )
         };
         // These are the settings that `ctl status` recommends.
         let factor = match mode {
@@ -148,13 +160,16 @@ impl Cluster {
     }
 
     async fn run_node(self: Rc<Self>, id: NodeId) -> Outcome<()> {
-        let Machine { disk, store, clock, has_log, node } = &self.machines[&id];
+        let Machine { disk, store, clock, has_log, accepts_data, node } = &self.machines[&id];
         let mut config = NodeConfig { timing: self.timing, ..NodeConfig::new(id, "live", self.addresses(), GROUPS) };
         config.wal.segment_len = 1 << 20;
         config.wal.ballast_len = 0;
         let owner = Owner { cluster: 0x53, node: id, incarnation: id.into() };
         if !has_log.replace(true) {
             Wal::create(disk, owner).await?;
+        }
+        if accepts_data.take() {
+            vestibule_raft::wal::accept(disk).await?;
         }
         let seams = NodeSeams {
             clock: Arc::new(clock.clone()),

@@ -14,12 +14,12 @@ use vestibule_engine::{GroupId, LEVEL_MAX, Timestamp};
 use vestibule_raft::data::backup::ReplayTarget;
 use vestibule_raft::types::NodeId;
 
-const SHIPPER: &str = "live-shipper";
+pub(super) const SHIPPER: &str = "live-shipper";
 /// With a healthy shipper and store, only orders from this long before the disaster may be lost.
-const LOSS_MAX: Duration = Duration::from_secs(5);
-const SKEW_MAX_MS: u64 = 200;
+pub(super) const LOSS_MAX: Duration = Duration::from_secs(5);
+pub(super) const SKEW_MAX_MS: u64 = 200;
 
-fn timestamp(elapsed: Duration) -> u64 {
+pub(super) fn timestamp(elapsed: Duration) -> u64 {
     (EPOCH + elapsed).as_millis() as u64
 }
 
@@ -41,6 +41,7 @@ impl Run<'_> {
             Disaster::Healthy => self.change_cluster(&nodes, dice)?,
             Disaster::FaultyStore => self.disturb_store(&bucket, dice)?,
             Disaster::LostEntries => self.lose_entries(&bucket, &nodes, dice)?,
+            Disaster::Mixed => return self.check_mixed_faults(bucket),
         }
         self.wait(dice.millis(2_000..=4_000))?;
         self.partition(kind, &nodes, dice)?;
@@ -158,18 +159,20 @@ impl Run<'_> {
             }
         }
         for pair in backups.windows(2) {
-            let Recovery { replayed, verified, .. } = bucket.replay(&pair[0], ReplayTarget::Backup(&pair[1].1))?;
+            let Recovery { replayed, verified, .. } =
+                bucket.replay(&pair[0], ReplayTarget::Backup(&pair[1].verified))?;
             if verified
                 .groups
                 .iter()
-                .zip(&pair[1].1.groups)
+                .zip(&pair[1].verified.groups)
                 .any(|(one, other)| one.end != other.end && (one.head == other.head || replayed.incomplete.is_empty()))
             {
                 return Err("a replay from one backup to the next gives other digests".into());
             }
         }
-        let until = dice.within(backups[0].1.head.begun_at.0 + 2_500..=timestamp(lost_at));
-        let base = backups.iter().rfind(|it| it.1.precedes(Timestamp(until))).ok_or("no backup precedes the time")?;
+        let until = dice.within(backups[0].verified.head.begun_at.0 + 2_500..=timestamp(lost_at));
+        let base =
+            backups.iter().rfind(|it| it.verified.precedes(Timestamp(until))).ok_or("no backup precedes the time")?;
         let earlier = bucket.replay(base, ReplayTarget::Time(Timestamp(until)))?;
         let complete_until =
             if earlier.replayed.incomplete.is_empty() { until } else { earlier.replayed.complete_until.0 };
@@ -192,7 +195,7 @@ impl Run<'_> {
         let paid: Vec<_> = purchases.iter().filter_map(|it| Some((it.result.as_ref().ok()?, expected(it)))).collect();
         for (order, expected) in &paid {
             let id = order.id()?;
-            let is_paid = recovery.is_paid(order.id()?);
+            let is_paid = recovery.is_paid(order)?;
             if *expected == Some(!is_paid) {
                 return Err(format!(
                     "{id} was paid {when}, but the replay {} it",

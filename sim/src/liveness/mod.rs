@@ -10,6 +10,7 @@ mod buyers;
 mod cluster;
 mod disaster;
 mod faults;
+mod mixed_disaster;
 mod stopping;
 
 use crate::clock::{EPOCH, LOG_TIME_AHEAD_MAX};

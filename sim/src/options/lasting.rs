@@ -71,16 +71,25 @@ pub(crate) enum Disaster {
     FaultyStore,
     /// Entries are purged while the shipper is away.
     LostEntries,
+    /// Random faults of the shipper, its store and the cluster, while replays are compared with the reported health.
+    Mixed,
 }
 
 /// Every disaster, with its name in scenarios.
-pub(crate) const DISASTERS: &[(&str, Disaster)] =
-    &[("healthy", Disaster::Healthy), ("faulty-store", Disaster::FaultyStore), ("lost-entries", Disaster::LostEntries)];
+pub(crate) const DISASTERS: &[(&str, Disaster)] = &[
+    ("healthy", Disaster::Healthy),
+    ("faulty-store", Disaster::FaultyStore),
+    ("lost-entries", Disaster::LostEntries),
+    ("mixed", Disaster::Mixed),
+];
+
+/// The disasters that seeds take in turn. Only a scenario chooses the others.
+pub(crate) const SEEDED_DISASTERS: &[(&str, Disaster)] = DISASTERS.split_at(3).0;
 
 impl Disaster {
     /// Every fourth seed ends in a disaster.
     pub(crate) fn of_seed(seed: u64) -> Option<Self> {
-        (seed % 4 == 2).then(|| DISASTERS[(seed / 4 % DISASTERS.len() as u64) as usize].1)
+        (seed % 4 == 2).then(|| SEEDED_DISASTERS[(seed / 4 % SEEDED_DISASTERS.len() as u64) as usize].1)
     }
 
     pub(crate) fn name(self) -> &'static str {
