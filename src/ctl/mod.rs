@@ -20,7 +20,6 @@ use std::process::ExitCode;
 use std::time::Duration;
 use vestibule_client::{Client, Settings, ShowtimeId, Token, entropy_seed};
 use vestibule_gateway::{Gateway, GatewayError};
-use vestibule_raft::seams::{Clock, SystemClock};
 
 const SIGN_IN_LINK_TTL: Duration = Duration::from_secs(15 * 60);
 /// The default gateway URL.

@@ -3042,7 +3042,8 @@ pub struct ReadLogRequest {
 }
 /// What an archive has stored. A node keeps all later entries, like a PostgreSQL replication slot.
 #[non_exhaustive]
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+#[derive(Eq, Hash)]
+#[derive(Clone, PartialEq, ::prost::Message)]
 pub struct LogPin {
     /// The metadata group's history id. A node of another cluster ignores the pin.
     #[prost(uint64, tag = "1")]
@@ -3056,6 +3057,32 @@ pub struct LogPin {
     /// When the last full backup began. 0 if the stored entries continue no backup.
     #[prost(uint64, tag = "4")]
     pub backup_at: u64,
+    /// The id of the timeline, which is the time of its first poll. 0 before that, and from version 0.5.0.
+    #[prost(uint64, tag = "5")]
+    pub timeline: u64,
+    /// When the poll of the timeline's last stored object began.
+    #[prost(uint64, tag = "6")]
+    pub stored_at: u64,
+    /// The store's description of the last full backup.
+    #[prost(string, tag = "7")]
+    pub backup_file: ::prost::alloc::string::String,
+    /// How far the data of each node reached when it last answered.
+    #[prost(message, repeated, tag = "8")]
+    pub nodes: ::prost::alloc::vec::Vec<NodeFrames>,
+    /// Whether the last attempt to check the store did not complete.
+    #[prost(bool, tag = "9")]
+    pub is_unverified: bool,
+}
+/// The last frame of a node's log, and the run of the node that wrote it.
+#[non_exhaustive]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct NodeFrames {
+    #[prost(uint64, tag = "1")]
+    pub node: u64,
+    #[prost(uint64, tag = "2")]
+    pub run: u64,
+    #[prost(uint64, tag = "3")]
+    pub frames: u64,
 }
 #[non_exhaustive]
 #[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
@@ -3091,6 +3118,12 @@ pub struct ReadLogResponse {
     pub replicas: ::prost::alloc::vec::Vec<ReplicaLog>,
     #[prost(message, repeated, tag = "8")]
     pub chunks: ::prost::alloc::vec::Vec<LogChunk>,
+    /// Absent from version 0.5.0.
+    #[prost(message, optional, tag = "9")]
+    pub frames: ::core::option::Option<NodeFrames>,
+    /// Whether the node lacks the frame that the request's pin has for it. The pin is then not renewed.
+    #[prost(bool, tag = "10")]
+    pub is_rolled_back: bool,
 }
 #[non_exhaustive]
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
@@ -3139,6 +3172,12 @@ pub struct ArchiveObject {
     pub polled_at: u64,
     #[prost(message, repeated, tag = "3")]
     pub chunks: ::prost::alloc::vec::Vec<LogChunk>,
+    /// See LogPin.
+    #[prost(uint64, tag = "4")]
+    pub timeline: u64,
+    /// The `polled_at` of the object that this one continues, or 0 for a timeline's first. Absent from version 0.5.0.
+    #[prost(uint64, optional, tag = "5")]
+    pub previous: ::core::option::Option<u64>,
 }
 /// Generated client implementations.
 pub mod log_service_client {
