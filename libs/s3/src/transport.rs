@@ -11,7 +11,7 @@ use object_store::client::{
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
-use vestibule_outbound::{Address, Outbound};
+use vestibule_outbound::{Address, Outbound, OutboundError};
 
 /// The timeout of one request. It allows a part to be sent at 56 KiB a second.
 const TIMEOUT: Duration = Duration::from_secs(300);
@@ -81,8 +81,7 @@ impl Transport {
         }
         let outbound = self.outbound.clone().with_timeout(if is_for_bucket { TIMEOUT } else { CREDENTIALS_TIMEOUT });
         let answer = outbound.send_with_limit(method.clone(), &address, headers, body, RESPONSE_LEN_MAX).await;
-        // A proxy's 502 or 504 also stands for a response that did not arrive.
-        if is_conditional && answer.as_ref().ok().is_none_or(|it| matches!(it.status, 502 | 504)) {
+        if is_conditional && is_lost(answer.as_ref().map(|it| it.status)) {
             self.is_response_lost.store(true, Ordering::Relaxed);
         }
         let answer = answer.map_err(Error::Transport)?;
@@ -101,6 +100,16 @@ impl Transport {
         *response.status_mut() = status;
         *response.headers_mut() = answer.headers;
         Ok(response)
+    }
+}
+
+/// Whether a request was probably carried out, although its response did not arrive. A failure to connect does not count.
+fn is_lost(status: Result<u16, &OutboundError>) -> bool {
+    match status {
+        Ok(status) => matches!(status, 502 | 504),
+        // The error has only the text of its cause.
+        Err(OutboundError::Unreachable(cause)) => cause.contains("closed") || cause.contains("reset"),
+        Err(error) => matches!(error, OutboundError::TimedOut),
     }
 }
 

@@ -83,9 +83,18 @@ pub(super) async fn backups_of(store: &Store, history: u64) -> anyhow::Result<Ve
     Ok(list(store).await?.into_iter().filter(|entry| entry.kind == Kind::Backup && entry.history == history).collect())
 }
 
-/// The path of the newest backup of any cluster.
+/// The path of the newest backup of any cluster. One that a wrong clock has dated in the future comes last.
 pub(super) async fn newest_backup(store: &Store) -> anyhow::Result<Option<PathBuf>> {
-    let newest = list(store).await?.into_iter().rfind(|entry| entry.kind == Kind::Backup);
+    let limit = Timestamp::now() + SignedDuration::from_mins(5);
+    let backups = list(store).await?.into_iter().filter(|entry| entry.kind == Kind::Backup);
+    let (past, future): (Vec<Entry>, Vec<Entry>) = backups.partition(|entry| entry.time <= limit);
+    if let Some(latest) = future.last() {
+        eprintln!(
+            "warning: {} is dated in the future: this machine's clock is wrong, or the backup machine's was",
+            latest.name()
+        );
+    }
+    let newest = past.last().or(future.last());
     Ok(newest.map(|entry| store.path(entry.name().as_ref())))
 }
 

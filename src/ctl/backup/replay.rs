@@ -203,7 +203,14 @@ pub(crate) async fn replay(args: &ReplayArgs) -> anyhow::Result<ExitCode> {
     let store = store.require_absent(&name).await?.require_absent(&list_name).await?;
     let source = Source::open(&args.from, args.archive.as_deref(), &args.source).await?;
     let until = args.until.map(catalogue::from_time);
-    let (replayed, Recovery { base, file, verified, .. }) = source.recover(until, &mut Vec::new()).await?;
+    let mut skipped = Vec::new();
+    let (replayed, Recovery { base, file, verified, .. }) = source.recover(until, &mut skipped).await?;
+    // After a rollback, version 0.5.0 kept the abandoned log. The backup that contradicts it then has the real orders.
+    let is_contradicted = skipped.iter().any(|error| matches!(error.downcast_ref(), Some(BackupError::Unsound { .. })));
+    ensure!(
+        !is_contradicted || args.allow_incomplete,
+        "the log does not fit the full backup named above; restore that file, or replay from another with --allow-incomplete"
+    );
     ensure!(
         !base.ends_damaged || until.is_some() || args.allow_incomplete,
         "the end of the log is damaged; accept its loss with --allow-incomplete"
@@ -252,6 +259,8 @@ pub(crate) async fn verify_log(
         return Err(error);
     }
     ensure!(!newest.base.ends_damaged, "the end of the log is damaged");
+    let Base { archive, verified, .. } = &newest.base;
+    ensure!(archive.timeline_of(verified).is_some(), "the log does not reach {}", source.backups[newest.index].name());
     let is_compared = source.compare_with_previous(&newest).await?;
     ensure!(replayed.incomplete.is_empty(), "the archive ends early:{}", describe(&replayed.incomplete));
     let time = replayed.complete_until;

@@ -16,6 +16,8 @@ const BACKUP_RETRY_MAX: Duration = Duration::from_secs(600);
 const FAILED_CHECK_RETRY: Duration = Duration::from_secs(5);
 const REFUSED_CHECK_RETRY: Duration = Duration::from_secs(60);
 const CHECK_RETRY_MAX: Duration = Duration::from_secs(3_600);
+/// After this many failures in a row to read files that the store lists, they count as damaged.
+const READ_FAILURES_MAX: u32 = 3;
 const CHECK_TIMEOUT_MIN: Duration = Duration::from_secs(60);
 
 /// The delay after `failures` earlier failures in a row.
@@ -174,6 +176,11 @@ impl Maintenance {
         let schedule = if depth == CheckDepth::Listing { &mut self.listing } else { &mut self.contents };
         let hole = match hole {
             Ok(hole) => hole,
+            Err(CheckError::Failed(error))
+                if depth == CheckDepth::Contents && schedule.failures + 1 >= READ_FAILURES_MAX =>
+            {
+                Some(format!("a readable file: {error}"))
+            }
             Err(error) => {
                 tracing::warn!(event = "archive_unverified", %error, "the store cannot be checked, so the backup is unverified");
                 let is_refused = matches!(error, CheckError::Refused(_));
@@ -250,6 +257,17 @@ mod tests {
         let (seconds, maintenance, pin) = seconds_of_tasks(inherited_pin(), refuse).await;
         assert_eq!(seconds, [0, 60, 180]);
         assert!(pin.is_unverified && maintenance.is_restorable(&pin));
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn file_that_stays_unreadable_is_a_hole() {
+        let mut pin = inherited_pin();
+        let mut maintenance = Maintenance::new(HOUR, &pin);
+        let still_restorable = [(); 3].map(|()| {
+            maintenance.record_check(CheckDepth::Contents, Err(CheckError::Failed("EIO".to_owned())), &mut pin);
+            pin.backup_at > 0
+        });
+        assert_eq!(still_restorable, [true, true, false]);
     }
 
     #[tokio::test(start_paused = true)]
