@@ -134,19 +134,16 @@ impl AccountComparison<'_> {
         let view = unmatched.find_order(taken.order).await?;
         let mut organisation = taken.organisation;
         let mut action = ReconcileAction::None;
-        let of = if taken.charge.is_empty() { &taken.reference } else { &taken.charge };
         match &view {
             Some(view) if find_payment(view, self.account, &taken.reference).is_some() => {
                 self.record_payment(view, &taken.reference).await?;
                 organisation = Some(self.payments.ctx.order_organisation(view).await?);
             }
-            Some(view)
-                if !returns.contains_key(of)
-                    && unmatched.pay_waiting_order(self.account, &taken, view, PROVIDER_CALL_MAX).await? =>
-            {
+            Some(view) if unmatched.pay_waiting_order(self.account, &taken, view, PROVIDER_CALL_MAX).await? => {
                 organisation = Some(self.payments.ctx.order_organisation(view).await?);
             }
             _ => {
+                let of = if taken.charge.is_empty() { &taken.reference } else { &taken.charge };
                 let returned = returns.remove(of).unwrap_or_default();
                 // The bank may still decide an open dispute for the seller.
                 let is_final =

@@ -11,7 +11,10 @@ use vestibule_engine::{
     MoneyView, NoteTransaction, OrderId, OrderState, OrganisationId, Outcome, Refusal, RequestId, StaffCommand,
     UnmatchedPayment,
 };
-use vestibule_payments::{Account, TakenPayment};
+use vestibule_payments::{Account, Payment, TakenPayment};
+
+/// How many unmatched payments the directory lists. A full list may lack some.
+const LISTED_MAX: usize = 200;
 
 pub(super) struct UnmatchedPayments<'a>(pub(super) &'a PaymentService);
 
@@ -49,6 +52,7 @@ impl UnmatchedPayments<'_> {
     }
 
     /// Adds the payment to the order that it names, if that still holds its seats and waits for exactly this amount.
+    /// A payment that was partly returned, or that the seller has been asked to refund, is left alone.
     /// Returns whether the order has the payment now.
     pub(super) async fn pay_waiting_order(
         &self,
@@ -68,13 +72,24 @@ impl UnmatchedPayments<'_> {
             return Ok(false);
         }
         let id = payment_id(order.order, &format!("restored {}", taken.reference));
+        let listed = payments.ctx.cluster.unmatched_payments(seller).await?;
+        if listed.len() >= LISTED_MAX || listed.iter().any(|it| it.reference == taken.reference) {
+            return Ok(false);
+        }
+        let TakenPayment { reference, charge, amount, .. } = taken.clone();
+        let payment = Payment { order: order.order, id, amount, reference, charge };
+        let returns = payments.await_provider(account, timeout, account.provider.returns(&payment)).await;
+        if !returns.map_err(|_| ServiceError::ProviderUnavailable)?.is_empty() {
+            return Ok(false);
+        }
+
         match payments.open_payment(order, id, account).await {
             Ok(_) => {}
             // The order has ended meanwhile, or its buyer has begun to pay again.
             Err(ServiceError::Refused { .. }) => return Ok(false),
             Err(error) => return Err(error),
         }
-        let reference = taken.reference.clone();
+        let reference = payment.reference;
         payments
             .update_transaction(NoteTransaction { order: order.order, id, reference, ..NoteTransaction::default() })
             .await?;

@@ -200,15 +200,18 @@ async fn lost_payment_completes_an_order_that_still_holds_its_seats() {
 
 #[tokio::test(start_paused = true)]
 async fn lost_payment_that_was_refunded_completes_no_order() {
-    let (shop, fake) = Shop::at(Service::Stripe).await;
-    let order = shop.order("A-1").await;
-    let backup = shop.world.cluster.back_up_all();
-    shop.buy(&fake, &order).await;
-    shop.refund(&order, json!({})).await;
-    shop.until(&order, "state", "refunded").await;
-    let shop = restore(shop, &fake, &backup);
-    assert_eq!(reconcile(&shop, &backup).await, ["payment 5000 None", "refund 5000 None"]);
-    assert_eq!(shop.get_order(&order).await["state"], "pendingPayment");
+    for service in SERVICES {
+        let (shop, fake) = Shop::at(service).await;
+        let order = shop.order("A-1").await;
+        let backup = shop.world.cluster.back_up_all();
+        shop.buy(&fake, &order).await;
+        shop.refund(&order, json!({})).await;
+        shop.until(&order, "state", "refunded").await;
+        let shop = restore(shop, &fake, &backup);
+        shop.deliver_webhooks(&fake).await;
+        assert_eq!(reconcile(&shop, &backup).await, ["payment 5000 None", "refund 5000 None"]);
+        assert_eq!(shop.get_order(&order).await["state"], "pendingPayment");
+    }
 }
 
 #[tokio::test(start_paused = true)]
