@@ -91,7 +91,7 @@ impl StepDown {
             }
             let mut stuck = BTreeSet::new();
             while self.cannot_lead() || self.memory.is_spent() {
-                let left = transfer_all_leaderships(&self.groups, &self.peers).await;
+                let left = transfer_leaderships(&self.groups, &self.peers, !self.cannot_lead()).await;
                 // Log each group once.
                 for (group, reason) in left.iter().filter(|(group, _)| !stuck.contains(group)) {
                     tracing::warn!(
@@ -112,6 +112,11 @@ impl StepDown {
 /// Transfers each leadership to the healthy, caught-up voter with the longest log. Returns the groups whose transfer
 /// failed, with the reason.
 pub(crate) async fn transfer_all_leaderships(groups: &Groups, peers: &Arc<Peers>) -> Vec<(GroupId, String)> {
+    transfer_leaderships(groups, peers, false).await
+}
+
+/// A node that leaves only for lack of memory `needs_memory` in its successors, or such nodes would pass leaderships around.
+async fn transfer_leaderships(groups: &Groups, peers: &Arc<Peers>, needs_memory: bool) -> Vec<(GroupId, String)> {
     let led: Vec<_> = groups.all().into_iter().filter(|group| group.is_leader()).collect();
     // Read the groups' progress before querying peers, because the groups keep advancing while a query times out.
     let successors: Vec<_> =
@@ -120,7 +125,8 @@ pub(crate) async fn transfer_all_leaderships(groups: &Groups, peers: &Arc<Peers>
     let asked = candidates.into_iter().map(|node| async move {
         let status = peers.status(node).await?;
         let applied = status.groups.iter().map(|status| (GroupId(status.group), status.applied_index)).collect();
-        (can_lead(&status) && !is_memory_spent(&status)).then_some((node, applied))
+        let lacks_memory = needs_memory && is_memory_spent(&status);
+        (can_lead(&status) && !lacks_memory).then_some((node, applied))
     });
     let fit: BTreeMap<NodeId, BTreeMap<GroupId, u64>> = join_all(asked).await.into_iter().flatten().collect();
     let reports = peers.health.reports();
