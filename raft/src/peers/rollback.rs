@@ -158,8 +158,8 @@ impl RollbackDetector {
     }
 
     /// Whether this node's data lacks a frame that one of its runs has reported.
-    pub(crate) fn lacks_frame(&self, run: u64, frames: u64) -> bool {
-        frames > self.last_frame_for(run) || self.wal.runs().lacks(run, frames)
+    pub(crate) fn lacks_frame(&self, run: u64, frame: u64) -> bool {
+        frame > self.last_frame_for(run) || self.wal.runs().lacks(run, frame)
     }
 
     /// The last frame that `run` can have written. Frames can be missing within this run too: a virtual machine can be
