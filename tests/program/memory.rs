@@ -56,12 +56,23 @@ fn sales_continue_while_a_node_is_low_on_memory() {
     });
     assert!(refused.contains("node 3 has too little memory for new venues, drafts and shows"), "{refused}");
     clean_report(cluster.start_rush(&sale, "60", &["--seed", "61"]).finish());
-    runtime.block_on(async {
-        let bob = client.guest().await.expect("a guest").access_token;
-        let refused = client.join(&bob, &line).await.expect_err("a new buyer cannot join the queue");
-        assert_eq!(refused.code(), Some("queue_full"), "{refused:?}");
-        assert_eq!(client.join(&ann, &line).await.expect("Ann gets her existing ticket").ticket_id, ticket.ticket_id);
+    let join_as_new_buyer = || {
+        runtime.block_on(async {
+            let buyer = client.guest().await.expect("a guest").access_token;
+            client.join(&buyer, &line).await
+        })
+    };
+    join_as_new_buyer().expect("the other two nodes are a majority");
+
+    // Without a third node, the quorum needs the one that is short.
+    cluster.stop_node(2);
+    eventually("a new buyer cannot join the queue", || {
+        join_as_new_buyer().err().filter(|refused| refused.code() == Some("queue_full"))
     });
+    let again = runtime.block_on(client.join(&ann, &line)).expect("Ann gets her existing ticket");
+    assert_eq!(again.ticket_id, ticket.ticket_id);
+    cluster.start_node(2);
+    cluster.wait_until_caught_up(2);
 
     // With more memory, normal service resumes.
     cluster.stop_node(3);

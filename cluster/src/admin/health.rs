@@ -177,7 +177,7 @@ impl fmt::Display for HealthIssue {
                     MemoryState::Scarce => ": if usage keeps growing, no new venues, drafts and shows will be accepted",
                     MemoryState::Short => ": no new venues, drafts and shows are accepted until it has more",
                     MemoryState::Spent => {
-                        ": it gives up its leaderships and may run out. No new venues, drafts and shows are accepted, and nobody can join a queue whose quorum needs it"
+                        ": it gives up its leaderships and may run out; no new venues, drafts and shows are accepted, and nobody can join a queue whose quorum needs it"
                     }
                 })
             }
