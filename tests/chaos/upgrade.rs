@@ -181,8 +181,7 @@ fn replace_all(released: &Path, order: &[ClusterProcess]) {
     // With no work left, all nodes must stop in the same state, whichever version applied the log. Kill the gateways
     // first, or they would keep reporting presence.
     cluster.kill_gateways();
-    let [first, second, third] = eventually("all nodes stop at the same log positions", || stop_in_step(&mut cluster));
-    assert!(first == second && second == third, "the replicas differ: {first:#?} {second:#?} {third:#?}");
+    let first = eventually("all nodes stop in the same state", || stop_and_compare(&mut cluster));
 
     // The old binary reports that it cannot read this data, and changes nothing.
     cluster.use_program(released);
@@ -191,16 +190,23 @@ fn replace_all(released: &Path, order: &[ClusterProcess]) {
     assert!(state_digests(&cluster.node_data(1), 1) == first);
 }
 
-/// Stops the nodes, and returns their states. An abandoned hold may expire between two stops: the nodes then start again.
-fn stop_in_step(cluster: &mut Cluster) -> Option<[BTreeMap<u64, StoredState>; 3]> {
+/// Stops the nodes, and returns the first one's state if all are equal. An abandoned hold may expire between two stops, so
+/// nodes that differ at different log positions start again.
+fn stop_and_compare(cluster: &mut Cluster) -> Option<BTreeMap<u64, StoredState>> {
     (1..=3).for_each(|id| cluster.wait_until_caught_up(id));
     (1..=3).for_each(|id| cluster.stop_node(id));
-    let states = [1, 2, 3].map(|id| state_digests(&cluster.node_data(id), id));
-    let [first, second, third] = states.each_ref().map(|groups| Vec::from_iter(groups.values().map(|it| it.index)));
-    if first == second && second == third {
-        return Some(states);
+    let [first, second, third] = [1, 2, 3].map(|id| state_digests(&cluster.node_data(id), id));
+    let mut are_equal = true;
+    for (left, right) in [(&first, &second), (&second, &third), (&first, &third)] {
+        for (one, other) in left.values().zip(right.values()).filter(|(one, other)| one.digest != other.digest) {
+            assert!(one.index != other.index, "the replicas differ: {first:#?} {second:#?} {third:#?}");
+            are_equal = false;
+        }
     }
-    eprintln!("the nodes stopped at {first:?}, {second:?} and {third:?}");
+    if are_equal {
+        return Some(first);
+    }
+    eprintln!("the nodes stopped at different positions: {first:?} {second:?} {third:?}");
     (1..=3).for_each(|id| cluster.start_node(id));
     None
 }
