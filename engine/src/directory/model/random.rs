@@ -451,8 +451,9 @@ fn run_half_of_seeds(number: u64) {
     // Every observed refusal is in the precedence table.
     let refused: BTreeSet<_> = tally.refused.keys().cloned().collect();
     let mut unknown = crate::testing::precedence::unknown(&refused, &precedence::reasons());
-    // A job passes on the refusal of its first command. That command finds the venue taken if it is sent twice.
-    unknown.retain(|(command, refusal)| command != "BeginJob" || refusal != "VenueTaken");
+    // A job passes on the refusal of its first command. If it is sent again, the venue may be taken or the showtime gone.
+    unknown
+        .retain(|(command, refusal)| command != "BeginJob" || (refusal != "VenueTaken" && refusal != "NoSuchShowtime"));
     assert!(unknown.is_empty(), "refusals that the table of precedence lacks: {unknown:?}");
     // Every refusal in the precedence table was observed.
     let reused = tally.refused.iter().filter(|((_, refusal), _)| refusal == "RequestIdReused");
