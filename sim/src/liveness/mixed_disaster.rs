@@ -59,7 +59,12 @@ struct HealthyReport {
 /// The durable data of all machines at one instant.
 struct Snapshot {
     at: Duration,
-    machines: Vec<(BTreeMap<String, Vec<u8>>, Rows)>,
+    machines: Vec<MachineData>,
+}
+
+struct MachineData {
+    files: BTreeMap<String, Vec<u8>>,
+    rows: Rows,
 }
 
 struct Mix<'a, 'b> {
@@ -122,7 +127,11 @@ impl Run<'_> {
     }
 
     fn take_snapshot(&self) -> Snapshot {
-        let machines = self.cluster.machines.values().map(|it| (it.disk.durable_files(), it.store.durable_rows()));
+        let machines = self
+            .cluster
+            .machines
+            .values()
+            .map(|it| MachineData { files: it.disk.durable_files(), rows: it.store.durable_rows() });
         Snapshot { at: self.plant.elapsed(), machines: machines.collect() }
     }
 }
@@ -217,7 +226,7 @@ impl Mix<'_, '_> {
     fn roll_back(&mut self) -> Result<(), Failure> {
         let cluster = self.run.cluster.clone();
         GATEWAYS.into_iter().for_each(|gateway| self.run.plant.kill_host(gateway));
-        for ((&node, machine), (files, rows)) in cluster.machines.iter().zip(&self.snapshot.machines) {
+        for ((&node, machine), MachineData { files, rows }) in cluster.machines.iter().zip(&self.snapshot.machines) {
             self.run.kill(node);
             machine.disk.put_back(files.clone());
             machine.store.put_back(rows.clone());
