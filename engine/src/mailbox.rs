@@ -15,9 +15,31 @@ pub(crate) fn mailbox(email: &str) -> Mailbox {
     *hash.first_chunk().expect("16 is less than 32")
 }
 
+/// Like [`mailbox`], but Gmail's spellings of one address are equal: Gmail ignores dots, and has two domains. Accounts are
+/// stored under their mailbox, so this is a separate key.
+pub(crate) fn inbox(email: &str) -> Mailbox {
+    match email.rsplit_once('@') {
+        Some((name, domain)) if ["gmail.com", "googlemail.com"].iter().any(|it| domain.eq_ignore_ascii_case(it)) => {
+            mailbox(&format!("{}@gmail.com", name.replace('.', "")))
+        }
+        _ => mailbox(email),
+    }
+}
+
 #[cfg(test)]
 mod tests {
-    use super::mailbox;
+    use super::{inbox, mailbox};
+
+    #[test]
+    fn inbox_ignores_dots_only_at_gmail() {
+        for spelling in ["annb@gmail.com", "Ann.B+tour@GMail.com", "a.n.n.b@googlemail.com"] {
+            assert_eq!(inbox(spelling), mailbox("annb@gmail.com"));
+        }
+        for other in ["ann.b@b.example", "ann.b@gmail.com.example", "ann.b@mygmail.com"] {
+            assert_eq!(inbox(other), mailbox(other));
+        }
+        assert_ne!(mailbox("ann.b@gmail.com"), mailbox("annb@gmail.com"), "the key of accounts is unchanged");
+    }
 
     #[test]
     fn mailbox_ignores_ascii_case_and_subaddress() {

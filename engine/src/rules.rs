@@ -168,6 +168,12 @@ pub struct Rules {
     pub reports_event_profiles: bool,
     /// [`RefundOnce`](crate::RefundOnce) exists, and every gateway sends it for the organisations that want it.
     pub refuses_duplicate_refunds: bool,
+    /// In new sales, the spellings of one Gmail address are one person: see
+    /// [`AddressKey::of_inbox`](crate::AddressKey::of_inbox).
+    pub folds_gmail_dots: bool,
+    /// In new sales, the positions of those who left before the draw are computed right after it. Without this rule
+    /// they count as people ahead until enough admission steps have run.
+    pub places_leavers_at_once: bool,
 }
 
 impl Rules {
@@ -239,6 +245,8 @@ impl Rules {
             counts_scanners_apart: is_fifth,
             reports_event_profiles: is_fifth,
             refuses_duplicate_refunds: is_sixth,
+            folds_gmail_dots: is_sixth,
+            places_leavers_at_once: is_sixth,
         }
     }
 

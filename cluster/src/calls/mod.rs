@@ -15,6 +15,7 @@ mod notifications;
 mod order_lines;
 mod payments;
 mod pricing;
+mod public_status;
 mod restore;
 mod sender;
 mod shard;

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 
-use crate::{CategoryId, Gate, TicketTypeId, Timestamp};
+use crate::{CategoryCounts, CategoryId, Gate, Money, TicketTypeId, Timestamp};
 
 /// The maximum number of upcoming phases of a sale.
 pub const PHASES_MAX: usize = 10;
@@ -29,6 +29,14 @@ pub struct SalePhase {
     pub seats_per_buyer_max: Option<u32>,
     /// The admission rate.
     pub rate_per_minute: Option<u32>,
+}
+
+impl SalePhase {
+    /// The new full price of each category. `None` where it stays as it is.
+    pub fn prices_by_category(&self, categories: &[CategoryCounts]) -> Vec<Option<Money>> {
+        let price_of = |it: &CategoryCounts| self.prices.get(&it.category).map(|&amount| Money { amount, ..it.price });
+        categories.iter().map(price_of).collect()
+    }
 }
 
 /// When a ticket type stops selling, online and at the counter.

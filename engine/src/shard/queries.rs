@@ -9,6 +9,7 @@ use crate::{
     PlannedBeacon, QueryStep, QueueState, SeatsView, ShardAnswer, ShardQuery, ShowtimeId, ShowtimeView, TicketNumber,
     TicketState, TicketView, UserId,
 };
+use crate::{PublicStatus, ShowtimeOptions, Timestamp};
 
 /// The maximum number of orders per showtime in a buyer's holdings.
 const ORDERS_OF_SHOWTIME_MAX: usize = 20;
@@ -99,6 +100,9 @@ impl Shard {
             }
             ShardQuery::Showtime(id) => {
                 ShardAnswer::Showtime(of(id).map(|showtime| Box::new(self.showtime_view(showtime))))
+            }
+            ShardQuery::PublicStatus(id, now) => {
+                ShardAnswer::PublicStatus(of(id).map(|showtime| Box::new(self.public_status(showtime, *now))))
             }
             ShardQuery::Seats(id) => ShardAnswer::Seats(of(id).map(|showtime| {
                 let states = showtime.seats.states();
@@ -312,6 +316,19 @@ impl Shard {
             None if self.hold_ever_existed(id) => HoldAnswer::Gone,
             None => HoldAnswer::Unknown,
         }
+    }
+
+    /// An idle group's time stands still, so the caller's clock says whether a tier has ended.
+    fn public_status(&self, showtime: &Showtime, now: Timestamp) -> PublicStatus {
+        let id = showtime.id;
+        let none = ShowtimeOptions::default();
+        let options = self.options_of(id).unwrap_or(&none);
+        let view = self.showtime_view(showtime);
+        let now = now.max(self.state.now);
+        let mut status = PublicStatus::new(view, self.gate_of(id), self.pricing.types_of(id), options, now);
+        status.sale.queue = showtime.queue.profile();
+        status.sale.folds_gmail_dots = showtime.rules_at_creation().folds_gmail_dots;
+        status
     }
 
     fn showtime_view(&self, showtime: &Showtime) -> ShowtimeView {

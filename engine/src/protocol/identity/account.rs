@@ -1,7 +1,7 @@
 //! User accounts: credentials, sessions, and the commands that change them.
 
 use crate::email_address::{is_plain, keeps_domain};
-use crate::mailbox::mailbox;
+use crate::mailbox::{inbox, mailbox};
 use crate::{Denial, Fingerprint, GroupId, LanguageCode, Millis, Timestamp, UserId, canonical_email, fingerprint};
 use serde::{Deserialize, Serialize};
 
@@ -36,6 +36,12 @@ impl AddressKey {
     /// The key of a [normalised](crate::CountAddresses) email address.
     pub fn of_mail(email: &str) -> Self {
         Self(u128::from_be_bytes(mailbox(email)))
+    }
+
+    /// Like [`of_mail`](Self::of_mail), but equal for all spellings of one Gmail address. It tells people apart in a
+    /// sale, and never finds an account.
+    pub fn of_inbox(email: &str) -> Self {
+        Self(u128::from_be_bytes(inbox(email)))
     }
 
     /// The key of an identity provider's issuer and subject.

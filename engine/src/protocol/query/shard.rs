@@ -327,6 +327,8 @@ pub enum ShardQuery {
     /// The real showtimes whose open queue has at least this many uncalled buyers, and has changed since this time:
     /// [`ShardAnswer::Showtimes`].
     BusyQueues(u64, Timestamp),
+    /// Everything public about a sale, with its prices at this time: [`ShardAnswer::PublicStatus`].
+    PublicStatus(ShowtimeId, Timestamp),
 }
 
 /// The answer of a shard. Missing entities are `None`.
@@ -527,4 +529,6 @@ pub enum ShardAnswer {
     CancellationTasks(crate::CancellationTasks),
     /// The orders that have scanned tickets, with their number, and the next cursor.
     CheckInCounts(Vec<(OrderId, u32)>, Option<u64>),
+    /// The answer to [`ShardQuery::PublicStatus`].
+    PublicStatus(Option<Box<crate::PublicStatus>>),
 }

@@ -42,6 +42,10 @@ impl Shard {
         Ok(Outcome::Done)
     }
 
+    pub(crate) fn gate_of(&self, id: ShowtimeId) -> Gate {
+        self.identity.gates.get(&[id.0]).map(|view| view.gate.clone()).unwrap_or_default()
+    }
+
     /// Keeps the gate's version, so that buyers who have passed it stay eligible.
     pub(crate) fn set_gate_of_phase(&mut self, id: ShowtimeId, gate: Gate) {
         self.identity.gates.get_or_default([id.0]).gate = gate;

@@ -4,14 +4,17 @@ use super::show::{ModelShowtime, ModelTicketState};
 use super::{Model, count_places};
 use crate::*;
 
-/// An email address in lower case, without its `+tag`.
-fn normalise_email(email: &str) -> String {
-    let at = email.rfind('@').unwrap();
-    let end = email[..at].find('+').filter(|end| *end > 0).unwrap_or(at);
-    format!("{}{}", &email[..end], &email[at..]).to_ascii_lowercase()
-}
-
 impl ModelShowtime {
+    /// An email address in lower case, without its `+tag`, and in new sales without Gmail's dots.
+    fn normalise_email(&self, email: &str) -> String {
+        let email = email.to_ascii_lowercase();
+        let (name, domain) = email.split_at(email.rfind('@').unwrap());
+        let is_gmail = self.created_at_level >= 6 && matches!(domain, "@gmail.com" | "@googlemail.com");
+        let name: String = name.chars().filter(|&it| !is_gmail || it != '.').collect();
+        let end = name.find('+').filter(|end| *end > 0).unwrap_or(name.len());
+        format!("{}{}", &name[..end], if is_gmail { "@gmail.com" } else { domain })
+    }
+
     /// The remaining extension allowance of a session.
     fn time_left(&self, number: u64) -> u64 {
         let hold = self.sale.hold_ttl.0;
@@ -83,9 +86,10 @@ impl Model {
 
     /// Counts the places in all orders with this email address, if the sale has a limit per address.
     fn taken_by_address(&self, id: ShowtimeId, email: &str) -> u32 {
+        let show = &self.shows[&id];
         let orders = self.orders.iter().filter(|order| {
             let counts = matches!(order.state, OrderState::PendingPayment | OrderState::Completed);
-            order.showtime == id && counts && normalise_email(&order.email) == normalise_email(email)
+            order.showtime == id && counts && show.normalise_email(&order.email) == show.normalise_email(email)
         });
         orders.map(|order| count_places(&order.places)).sum()
     }
@@ -98,7 +102,12 @@ impl Model {
         to: &str,
         places: &Places,
     ) -> Result<(), Refusal> {
-        if normalise_email(from) == normalise_email(to) { Ok(()) } else { self.check_email_limit(id, to, places) }
+        let show = &self.shows[&id];
+        if show.normalise_email(from) == show.normalise_email(to) {
+            Ok(())
+        } else {
+            self.check_email_limit(id, to, places)
+        }
     }
 
     /// Refuses more places for an address than the sale allows.

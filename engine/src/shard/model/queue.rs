@@ -165,6 +165,11 @@ impl Model {
         let now = self.now;
         let look_ups = self.bounds.look_ups_per_step;
         let show = self.show_mut(id);
+        if show.admission_at().is_none_or(|at| at > now) {
+            show.unplaced = show.unplaced.iter().copied().skip(look_ups).collect();
+            show.stepped_at = Some(now);
+            return;
+        }
         show.accrue_credit(now);
         let count = (show.credit / CREDIT_PER_CALL).min(u128::from(show.free_capacity())) as usize;
         let mut again = show.requeued_tickets();

@@ -146,6 +146,7 @@ pub(crate) struct ModelShowtime {
     pub(super) announced_at: Timestamp,
     /// Whether the limit per buyer also applies per email address.
     pub(crate) counts_addresses: bool,
+    pub(crate) created_at_level: Level,
     /// Every change of an area, the newest last.
     pub(crate) area_changes: Vec<(AreaId, AreaSize)>,
     /// Whether the queue was closed before its opening.
@@ -206,6 +207,7 @@ impl ModelShowtime {
             announced: Vec::new(),
             announced_at: Timestamp(0),
             counts_addresses: false,
+            created_at_level: level,
             area_changes: Vec::new(),
             closed_before_opening: false,
             deadlines_paused_at: None,
@@ -427,8 +429,15 @@ impl ModelShowtime {
         &mut self.tickets[number as usize - 1]
     }
 
-    /// The time of the next admission step.
+    /// The time of the next step, which admits buyers or computes the positions of those who left before the draw.
     pub(super) fn step_at(&self) -> Option<Timestamp> {
+        let is_drawn = self.bundle.is_some() && matches!(self.state, QueueState::Open | QueueState::Paused);
+        let has_backlog = self.created_at_level >= 6 && self.has_queue() && is_drawn && !self.unplaced.is_empty();
+        let placing = has_backlog.then(|| self.stepped_at.map_or(self.credit_at, |at| at + Millis(20)));
+        self.admission_at().into_iter().chain(placing).min()
+    }
+
+    pub(super) fn admission_at(&self) -> Option<Timestamp> {
         let nobody_waits = self.waiting().is_empty() && self.requeued_tickets().is_empty();
         if !self.has_queue() || self.state != QueueState::Open || self.free_capacity() == 0 || nobody_waits {
             return None;

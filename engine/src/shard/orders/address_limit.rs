@@ -1,6 +1,5 @@
 //! Applies the per-buyer seat limit to each email address too: see [`CountAddresses`](crate::CountAddresses).
 
-use crate::mailbox::mailbox;
 use crate::shard::Shard;
 use crate::shard::holds::count;
 use crate::shard::showtime::{Addresses, Showtime};
@@ -23,7 +22,7 @@ impl Shard {
             // The orders are only summed, so iteration order does not matter.
             let orders = showtime.buyers.values().flat_map(|buyer| &buyer.orders);
             for order in orders.filter_map(|order| self.orders.get(order.counter())) {
-                let taken = addresses.entry(mailbox(&order.email)).or_default();
+                let taken = addresses.entry(showtime.address_key(&order.email)).or_default();
                 *taken = taken.saturating_add(places_of(order));
             }
             addresses.retain(|_, taken| *taken > 0);
@@ -37,7 +36,7 @@ impl Shard {
         if !showtime.counts_addresses() {
             return Ok(());
         }
-        let taken = showtime.addresses.get(&mailbox(email)).copied().unwrap_or(0);
+        let taken = showtime.addresses.get(&showtime.address_key(email)).copied().unwrap_or(0);
         let max = showtime.sale().seats_per_buyer_max;
         if taken.saturating_add(more) > max { Err(Refusal::AddressLimit { max, taken }) } else { Ok(()) }
     }
@@ -45,7 +44,9 @@ impl Shard {
     /// Refuses to move an unpaid order to an address that has no room for its places.
     pub(in crate::shard) fn check_address_change(&self, order: &OrderView, email: &str) -> Result<(), Refusal> {
         let is_limited = self.state.rules().limits_changed_addresses && order.state == OrderState::PendingPayment;
-        if !is_limited || order.user.is_counter_customer() || mailbox(&order.email) == mailbox(email) {
+        let showtime = &self.showtimes[&order.showtime];
+        let is_same = showtime.address_key(&order.email) == showtime.address_key(email);
+        if !is_limited || order.user.is_counter_customer() || is_same {
             return Ok(());
         }
         self.check_address_limit(order.showtime, email, places_of(order))
@@ -57,7 +58,7 @@ impl Shard {
         let id = order.showtime;
         let email = &order.email;
         if self.showtimes[&id].counts_addresses() {
-            let mailbox = mailbox(email);
+            let mailbox = self.showtimes[&id].address_key(email);
             let addresses = &mut self.showtime_mut(id).addresses;
             match change(addresses.get(&mailbox).copied().unwrap_or(0)) {
                 0 => addresses.remove(&mailbox),

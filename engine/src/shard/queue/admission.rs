@@ -154,11 +154,28 @@ impl Queue {
                 }
             }
         }
-        for _ in 0..left {
+        self.place_leavers(left);
+        known
+    }
+
+    /// Computes the positions of up to `count` tickets that were abandoned before the draw.
+    fn place_leavers(&mut self, count: usize) {
+        for _ in 0..count {
             let Some(number) = self.unplaced.pop_first().map(TicketNumber) else { break };
             self.record_gap(number, self.position_of(number));
         }
-        known
+    }
+
+    /// When a step should compute more of those positions, although it may call nobody.
+    pub(crate) fn next_placing_step(&self) -> Option<Timestamp> {
+        let is_drawn = self.head.draw.is_some() && matches!(self.head.state, QueueState::Open | QueueState::Paused);
+        (is_drawn && !self.unplaced.is_empty()).then(|| self.after_last_step().unwrap_or(self.head.credit_at))
+    }
+
+    /// Runs a step that only computes positions.
+    pub(crate) fn placing_step(&mut self, now: Timestamp) {
+        self.place_leavers(self.look_ups_per_step);
+        self.record_step(now);
     }
 
     /// Records the position of a ticket that was abandoned before the draw.

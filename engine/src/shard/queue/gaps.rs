@@ -91,6 +91,33 @@ impl Gaps {
         next
     }
 
+    /// The `count`th position after `place` that is not a gap. `count` must be at least 1.
+    pub(super) fn nth_occupied(&self, place: u64, count: u64) -> u64 {
+        let mut next = place + 1;
+        let mut left = count;
+        for (&number, page) in self.pages.range(next / PAGE_LEN..) {
+            let first = number * PAGE_LEN;
+            let before = first.saturating_sub(next);
+            if left <= before {
+                break;
+            }
+            left -= before;
+            next += before;
+            if next == first && left > PAGE_LEN - page.count {
+                left -= PAGE_LEN - page.count;
+            } else {
+                for offset in next - first..PAGE_LEN {
+                    left -= 1 - (page.bits[offset as usize / 64] >> (offset % 64) & 1);
+                    if left == 0 {
+                        return first + offset;
+                    }
+                }
+            }
+            next = first + PAGE_LEN;
+        }
+        next + left - 1
+    }
+
     /// Advances over `count` occupied positions after `place`, removes the gaps in between, and returns the last
     /// position. There must be no gaps up to `place`, and `count` must be at least 1.
     pub(super) fn advance(&mut self, place: u64, count: u64) -> u64 {
@@ -168,6 +195,7 @@ mod tests {
                 let place = cursor + 1 + roll(5_000);
                 assert_eq!(gaps.before(place), list.range(..place).count() as u64, "before {place}");
                 let to = (cursor + 1..).filter(|place| !list.contains(place)).nth(count as usize - 1).unwrap();
+                assert_eq!(gaps.nth_occupied(cursor, count), to, "{count} from {cursor}");
                 assert_eq!(gaps.advance(cursor, count), to, "{count} from {cursor}");
                 list.retain(|&place| place > to);
                 cursor = to;

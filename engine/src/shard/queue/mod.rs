@@ -7,7 +7,7 @@
 //! One file per topic: [`ticket`] (stored format), [`joining`] (joining and leaving), [`drawing`] (opening and draw
 //! proofs), [`admission`] (rate limit and steps), [`gaps`] (abandoned positions), [`claims`] (sessions and missed
 //! claims), [`returned`] (buyers who return after a missed call), [`presence`] (idle detection), [`progress`] (funnel
-//! stages), [`rows`] and [`audit`].
+//! stages), [`profile`] (the public count), [`rows`] and [`audit`].
 
 pub(super) mod admission;
 mod audit;
@@ -16,6 +16,7 @@ mod drawing;
 mod gaps;
 mod joining;
 mod presence;
+mod profile;
 mod progress;
 mod returned;
 mod rows;

@@ -274,7 +274,8 @@ impl Shard {
         }
         match showtime.sale().method {
             Method::Draw | Method::Fifo => {
-                showtime.queue.next_step(showtime.sale(), showtime.free_seats_for_admission())
+                let admission = showtime.queue.next_step(showtime.sale(), showtime.free_seats_for_admission());
+                admission.into_iter().chain(showtime.next_placing_step()).min()
             }
             Method::Passthrough | Method::Reject => None,
         }
@@ -316,6 +317,12 @@ impl Shard {
         }
         let sale = showtime.sale().clone();
         let free = showtime.free_seats_for_admission();
+        let is_admission_due = showtime.queue.next_step(&sale, free).is_some_and(|at| at <= now);
+        if !is_admission_due && showtime.next_placing_step().is_some() {
+            showtime.queue.placing_step(now);
+            self.schedule_step(id);
+            return;
+        }
         let Step { recalled: again, segment, claim_by } = showtime.queue.step(now, &sale, free);
         let called = segment
             .map(|number| (number, showtime.queue.segment(number).expect("the entry was just inserted").clone()));

@@ -1,5 +1,6 @@
 //! `CreateShowtime`: puts a showtime on sale.
 
+use crate::StateMachine;
 use crate::group_state::Events;
 use crate::protocol::validation::check_prices;
 use crate::shard::Shard;
@@ -34,6 +35,9 @@ impl Shard {
         let rules = self.state.rules();
         let mut showtime = Showtime::new(args, self.layouts.intern(&args.seat_map, rules), &self.state.bounds);
         showtime.queue.set_rules(rules);
+        if rules.folds_gmail_dots {
+            showtime.set_created_at_level(self.level());
+        }
         let commitment = showtime.commitment();
         self.showtimes.insert(args.showtime, showtime);
         for (at, due) in [

@@ -62,6 +62,8 @@ pub(crate) struct Showtime {
     accessible_hours: OptionalField<u32>,
     draw_times: OptionalField<DrawTimes>,
     counts_addresses: OptionalField<bool>,
+    /// The level of the group when the showtime was created. It is recorded from level 6.
+    created_at_level: OptionalField<crate::Level>,
     sized_areas: OptionalField<BTreeMap<u16, AreaSize>>,
     pub(super) earlier_prices: OptionalField<Vec<EarlierPrices>>,
     pub(super) cancellation: OptionalField<CancellationProgress>,
@@ -174,6 +176,7 @@ impl Showtime {
             accessible_hours: OptionalField::default(),
             draw_times: OptionalField::default(),
             counts_addresses: OptionalField::default(),
+            created_at_level: OptionalField::default(),
             sized_areas: OptionalField::default(),
             earlier_prices: OptionalField::default(),
             cancellation: OptionalField::default(),

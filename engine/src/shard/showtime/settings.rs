@@ -1,7 +1,8 @@
 //! Accessors for a showtime's settings. The setters mark their rows as dirty.
 
 use super::Showtime;
-use crate::{EarlierPrices, Money, OrganisationId, Sale};
+use crate::mailbox::{Mailbox, inbox, mailbox};
+use crate::{EarlierPrices, LEVEL_MIN, Level, Money, OrganisationId, Rules, Sale, Timestamp};
 
 impl Showtime {
     pub(crate) fn organisation(&self) -> OrganisationId {
@@ -61,5 +62,25 @@ impl Showtime {
 
     pub(crate) fn set_counts_addresses(&mut self, counts: bool) {
         self.counts_addresses.set(counts.then_some(true));
+    }
+
+    /// The rules from level 6 on that apply only to sales created under them, because a change during a sale would be
+    /// unfair. Older rules must be read from the group's state.
+    pub(crate) fn rules_at_creation(&self) -> Rules {
+        Rules::at(self.created_at_level.get().unwrap_or(LEVEL_MIN))
+    }
+
+    pub(crate) fn set_created_at_level(&mut self, level: Level) {
+        self.created_at_level.set(Some(level));
+    }
+
+    /// The key by which the limit per address counts an email address.
+    pub(crate) fn address_key(&self, email: &str) -> Mailbox {
+        if self.rules_at_creation().folds_gmail_dots { inbox(email) } else { mailbox(email) }
+    }
+
+    pub(crate) fn next_placing_step(&self) -> Option<Timestamp> {
+        let at = self.queue.next_placing_step()?;
+        self.rules_at_creation().places_leavers_at_once.then_some(at)
     }
 }

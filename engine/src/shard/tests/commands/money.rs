@@ -60,7 +60,7 @@ fn place_order() -> Entry {
         weight: 35,
         may_have_effect: |model, _| model.holds.values().any(|hold| hold.order.is_none()),
         generate: |dice, _, of| {
-            let email = if dice.one_in(30) { "nobody" } else { dice.pick(&["a@b.example", "A+x@b.example"]) }.into();
+            let email = if dice.one_in(30) { "nobody" } else { dice.pick(&EMAILS) }.into();
             ShardCommand::PlaceOrder(PlaceOrder { hold: of.hold.0, user: of.hold.1, email })
         },
     }
@@ -580,3 +580,6 @@ fn refund_part_command(order: OrderId, part: OrderPart, keeps_places: bool, reas
 pub(super) fn has_order(model: &Model, state: OrderState) -> bool {
     model.orders.iter().any(|order| order.state == state)
 }
+
+/// Two mailboxes, each in two spellings.
+const EMAILS: [&str; 4] = ["a@b.example", "A+x@b.example", "ab@gmail.com", "a.b@googlemail.com"];

@@ -3,6 +3,25 @@
 use super::*;
 
 impl MachineAndModel {
+    /// Checks the public count of people ahead against the model's count for each ticket.
+    fn compare_profile(&self, showtime: ShowtimeId, tickets: &[TicketView]) -> Result<(), String> {
+        let ShardAnswer::PublicStatus(Some(status)) =
+            self.shard.query(&ShardQuery::PublicStatus(showtime, Timestamp(0)))
+        else {
+            return Err("the public status was asked for".into());
+        };
+        let queue = &status.sale.queue;
+        for ticket in tickets.iter().filter(|it| it.state == TicketState::Waiting && self.model.level >= 2) {
+            if let (Some(place), Some(turns)) = (ticket.place, ticket.ahead)
+                && place > queue.cursor
+                && !(turns - 1..turns + 5).contains(&(queue.ahead_of(place) + queue.returned))
+            {
+                return Err(format!("{queue:?} miscounts the people ahead of {ticket:?}"));
+            }
+        }
+        Ok(())
+    }
+
     /// Compares the answers to all queries.
     pub(super) fn compare_state(&self) -> Result<(), String> {
         let args = |query: ShardQuery, wanted: ShardAnswer| {
@@ -28,6 +47,7 @@ impl MachineAndModel {
             args(ShardQuery::Draw(showtime), ShardAnswer::Draw(Some(model.draw_view(showtime))))?;
             args(ShardQuery::Entrants(showtime), ShardAnswer::Entrants(show.final_entrants()))?;
             let views = model.ticket_views(showtime);
+            self.compare_profile(showtime, &views)?;
             for view in &views {
                 let number = view.number;
                 let user = view.user;
