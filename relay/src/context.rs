@@ -2,7 +2,7 @@
 
 use crate::metrics::Metrics;
 use parking_lot::Mutex;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU32, Ordering};
 use std::time::Duration;
@@ -10,7 +10,7 @@ use tokio::sync::watch;
 use tokio::time::Instant;
 use vestibule_cluster::seams::{Clock, IdSource};
 use vestibule_cluster::{CallError, ClusterCalls, Consistency};
-use vestibule_engine::{Millis, Timestamp};
+use vestibule_engine::{GroupId, Millis, Timestamp};
 
 /// The lease duration, which is also the failover delay after a relay crashes.
 pub(crate) const LEASE_DURATION: Duration = Duration::from_secs(15);
@@ -24,8 +24,12 @@ pub(crate) struct Context {
     pub(crate) metrics: Metrics,
     /// How long a lane may fail before it is dead-lettered.
     pub(crate) park_after: Duration,
-    /// How many leases this relay has.
-    pub(crate) leases: AtomicU32,
+    /// The number of shard groups discovered so far.
+    pub(crate) groups: AtomicU32,
+    /// The group and sink of each lease that this relay has.
+    pub(crate) leases: Mutex<BTreeSet<(GroupId, String)>>,
+    /// For each destination with shared limits, by its first sink.
+    pub(crate) elections: tokio::sync::Mutex<BTreeMap<String, Election>>,
     /// When a failure was last logged for each sink.
     pub(crate) failure_logged_at: Mutex<BTreeMap<String, Instant>>,
     /// Whether the directory last reported that email is not paused.
@@ -35,7 +39,17 @@ pub(crate) struct Context {
     pub(crate) stop: watch::Sender<bool>,
 }
 
+/// Whether this relay was the one to send to a destination when it last checked.
+pub(crate) struct Election {
+    pub(crate) is_won: bool,
+    pub(crate) checked_at: Instant,
+}
+
 impl Context {
+    pub(crate) fn lease_count(&self) -> u32 {
+        self.leases.lock().len() as u32
+    }
+
     /// Returns the time after `pause` with 10% jitter, so that deliveries that failed together are not retried
     /// together.
     pub(crate) fn jittered_deadline(&self, pause: Duration) -> Timestamp {

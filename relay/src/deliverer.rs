@@ -31,6 +31,12 @@ pub trait Deliverer: Send + Sync + 'static {
         Box::pin(async { None })
     }
 
+    /// The sinks, including this one, whose limits apply to all relays together. One relay at a time serves them, in
+    /// all groups. The order must be the same on every relay.
+    fn sinks_sharing_limits(&self) -> Vec<&str> {
+        Vec::new()
+    }
+
     /// Whether later messages pass one that has failed for good. That message then moves to a dead-letter lane whose
     /// `receiver` has the highest bit set, so the deliverer must neither set nor depend on that bit.
     fn skips_abandoned(&self) -> bool {

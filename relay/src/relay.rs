@@ -25,8 +25,6 @@ const GROUP_POLL_INTERVAL: Duration = Duration::from_secs(10);
 pub struct Relay {
     context: Arc<Context>,
     deliverers: Vec<Arc<dyn Deliverer>>,
-    /// The number of shard groups discovered so far.
-    groups: AtomicU32,
 }
 
 /// Creates a cluster client whose timeouts are short enough for several calls to fit into one lease.
@@ -44,7 +42,6 @@ impl Relay {
         park_after: Duration,
     ) -> Self {
         let metrics = Metrics::new(deliverers.iter().map(|deliverer| deliverer.sink()));
-        let leases = AtomicU32::new(0);
         let stop = watch::Sender::new(false);
         let context = Arc::new(Context {
             cluster,
@@ -52,13 +49,15 @@ impl Relay {
             ids,
             metrics,
             park_after,
-            leases,
+            groups: AtomicU32::new(0),
+            leases: Default::default(),
+            elections: Default::default(),
             failure_logged_at: Default::default(),
             may_send_email: Default::default(),
             has_logged_pause: Default::default(),
             stop,
         });
-        Self { context, deliverers, groups: AtomicU32::new(0) }
+        Self { context, deliverers }
     }
 
     /// Serves all sinks of all groups until `stop` completes. Then gives in-flight sends a few seconds to finish and
@@ -89,7 +88,7 @@ impl Relay {
         loop {
             let answer = self.context.cluster.ask_directory(&DirectoryQuery::Groups, Consistency::AppliedMin(0)).await;
             let count = if let Ok(DirectoryAnswer::Groups(groups)) = answer { groups.len() as u32 } else { 0 };
-            for group in (self.groups.fetch_max(count, Ordering::Relaxed) + 1..=count).map(GroupId) {
+            for group in (self.context.groups.fetch_max(count, Ordering::Relaxed) + 1..=count).map(GroupId) {
                 for deliverer in &self.deliverers {
                     consumers.spawn(serve_sink(GroupSink {
                         context: Arc::clone(&self.context),
@@ -121,12 +120,12 @@ impl Relay {
         let context = &self.context;
         let silent = views.iter().filter(|view| view.is_none()).count();
         let sinks: Vec<_> = views.into_iter().flatten().flat_map(|view| view.sinks).collect();
-        context.metrics.render(&sinks, context.clock.now(), context.leases.load(Ordering::Relaxed), silent)
+        context.metrics.render(&sinks, context.clock.now(), context.lease_count(), silent)
     }
 
     async fn query_sinks(&self) -> Vec<Option<SinksView>> {
         let view =
             async |group| self.context.cluster.sinks(GroupId(group), None, Consistency::AppliedMin(0)).await.ok();
-        join_all((1..=self.groups.load(Ordering::Relaxed)).map(view)).await
+        join_all((1..=self.context.groups.load(Ordering::Relaxed)).map(view)).await
     }
 }

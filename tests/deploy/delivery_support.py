@@ -4,6 +4,7 @@ import datetime
 import http.client
 import http.server
 import json
+import re
 import socketserver
 import threading
 import time
@@ -120,6 +121,7 @@ class Sale:
     def __init__(self, start: Callable[..., Process], directory: Path, seats: int) -> None:
         node, self.address = f"127.0.0.1:{free_port()}", f"127.0.0.1:{free_port()}"
         self.start, self.directory = start, directory
+        self.relay_addresses: list[str] = []
         self.env = {
             "VESTIBULE_NODES": node,
             "VESTIBULE_PUBLIC_URL": f"http://{self.address}",
@@ -164,7 +166,13 @@ class Sale:
         file.chmod(0o600)
         relay = self.start("relay", vestibule(), "relay", "--relay", file, "--metrics", health, env=self.env)
         wait_for("the relay", lambda: http_get(f"http://{health}/health/ready")[0] == 200)
+        self.relay_addresses.append(health)
         return relay
+
+    def sent_by_relays(self, sink_prefix: str) -> list[int]:
+        """How many messages each relay has delivered."""
+        pattern = rf'delivered_total{{sink="{sink_prefix}[^"]*"}} (\d+)'
+        return [sum(map(int, re.findall(pattern, http_get(f"http://{it}/metrics")[1]))) for it in self.relay_addresses]
 
     def call(self, path: str, body: Any = None, token: str | None = None, method: str = "POST") -> Any:
         """Calls the API, by default as the organiser. An empty `token` sends none."""

@@ -34,6 +34,21 @@ class FlowControl(ProcessTest):
         self.assertEqual(self.server.throttled, 0)
         self.assertLessEqual(len(self.server.logins), 2)
 
+    def test_two_relays_share_one_limit(self):
+        self.open_sale(per_second=8)
+        settings = self.server.settings("per_second = 8\nshared_limits = true")
+        relays = [self.sale.start_relay(settings) for _ in range(2)]
+        self.sale.buy("first@example.org")
+        accepted = self.server.accepted
+        wait_for("the election", lambda: sorted(map(bool, self.sale.sent_by_relays("mail"))) == [False, True] and accepted)
+        self.sale.buy_many(30)
+        self.sale.announce("Parking")
+        wait_for("all emails", lambda: len(accepted) == 62)
+        self.assertEqual(self.server.throttled, 0)
+        relays[self.sale.sent_by_relays("mail").index(62)].stop()
+        self.sale.buy("late@example.org")
+        wait_for("the other relay", lambda: len(accepted) == 63)
+
     def test_throttling_costs_no_login(self):
         self.open_sale(per_second=2)
         self.sale.buy_many(6)

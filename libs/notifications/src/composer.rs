@@ -131,6 +131,14 @@ impl Composer {
 
     /// Composes the "your turn" notification, if the buyer is currently called and asked to be notified.
     pub async fn turn(&self, id: TicketId) -> Result<Option<TurnNotification>, ComposeError> {
+        Ok(self.turn_with_deadline(id).await?.map(|(notification, _)| notification))
+    }
+
+    /// Like [`turn`](Self::turn), with the time until which the buyer can start.
+    pub async fn turn_with_deadline(
+        &self,
+        id: TicketId,
+    ) -> Result<Option<(TurnNotification, Timestamp)>, ComposeError> {
         let Some((ticket, contact)) = self.cluster().contact(id, Consistency::Linearizable).await?.map(|it| *it) else {
             return Ok(None);
         };
@@ -165,7 +173,8 @@ impl Composer {
             .as_deref()
             .map(|to| Email::compose(booking, &EmailReason::Turn { claim_by }, None, canonical_email(to)))
             .transpose()?;
-        Ok(Some(TurnNotification { contact, letter: email, title: words.word("email-turn-head"), text, link }))
+        let title = words.word("email-turn-head");
+        Ok(Some((TurnNotification { contact, letter: email, title, text, link }, claim_by)))
     }
 
     /// Previews a message to a showtime's ticket holders, using a sample order.
@@ -219,6 +228,11 @@ impl Composer {
     pub async fn order_of_tag(&self, tag: &str) -> Result<Option<OrderId>, ComposeError> {
         Ok(self.reader.keys().await?.1.order_of_tag(tag))
     }
+}
+
+/// How much of a turn must be left when its notification is sent: half, or two minutes of a long turn.
+pub fn turn_time_left_min(turn: vestibule_engine::Millis) -> vestibule_engine::Millis {
+    vestibule_engine::Millis((turn.0 / 2).min(120_000))
 }
 
 #[cfg(test)]

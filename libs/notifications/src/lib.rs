@@ -52,7 +52,7 @@ mod webhook_flow;
 
 pub use attachments::File;
 pub use booking_details::BookingDetails;
-pub use composer::{Composer, TurnNotification};
+pub use composer::{Composer, TurnNotification, turn_time_left_min};
 pub use email::Email;
 pub use email_template::{EmailKind, EmailTemplate, PLACEHOLDERS, fill, unknown_placeholder};
 pub use error::ComposeError;

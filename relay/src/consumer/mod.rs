@@ -11,6 +11,7 @@
 //! `catch_up` compensates for events that left the log before the sink read them. `overflow` leaves a slow
 //! receiver's events in the log when the dead-letter queue has no room for them.
 
+mod active_relay;
 mod backlog;
 mod catch_up;
 mod overflow;

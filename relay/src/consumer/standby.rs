@@ -1,10 +1,10 @@
 //! Waits until a sink has work and no other relay is serving it, then acquires its lease.
 
 use super::GroupSink;
+use super::active_relay::may_serve;
 use super::worker::SinkWorker;
 use crate::context::{LEASE_DURATION, RETRY_DELAY};
 use futures::StreamExt;
-use std::sync::atomic::Ordering;
 use std::time::Duration;
 use tokio::time::{Instant, sleep, timeout_at};
 use vestibule_cluster::{CallError, Consistency};
@@ -85,8 +85,10 @@ async fn acquire_lease(target: &GroupSink) -> Result<SinkWorker, CallError> {
                 sleep(PAUSE_POLL_INTERVAL).await;
                 continue;
             }
-            sleep((DELAY_PER_LEASE * context.leases.load(Ordering::Relaxed)).min(ACQUIRE_DELAY_MAX)).await;
-            if let Some(worker) = lease(target, LEASE_DURATION).await? {
+            sleep((DELAY_PER_LEASE * context.lease_count()).min(ACQUIRE_DELAY_MAX)).await;
+            if may_serve(target).await
+                && let Some(worker) = lease(target, LEASE_DURATION).await?
+            {
                 return Ok(worker);
             }
         }

@@ -3,6 +3,7 @@
 //! *Invariant:* an event is acknowledged only after each of its messages has been delivered or parked in the group.
 
 use super::GroupSink;
+use super::active_relay::may_serve;
 use super::backlog::{Backlog, abandoned_lane};
 use super::overflow::{Overflow, REREAD_LEN, Reread, reread};
 use super::reader::read;
@@ -15,7 +16,6 @@ use crate::flow::Paused;
 use parking_lot::Mutex;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
-use std::sync::atomic::Ordering;
 use std::time::Duration;
 use tokio::sync::mpsc;
 use tokio::task::JoinSet;
@@ -79,7 +79,7 @@ pub(super) struct SinkWorker {
 
 impl SinkWorker {
     pub(super) fn new(target: GroupSink, owner: u128, lease: Lease, requested_at: Instant) -> Self {
-        target.context.leases.fetch_add(1, Ordering::Relaxed);
+        target.context.leases.lock().insert((target.group, target.sink()));
         Self {
             target,
             owner,
@@ -127,7 +127,8 @@ impl SinkWorker {
                 () = sleep_until(flush_at) => {
                     self.flush().await?;
                     self.start_reread();
-                    if self.is_idle(concurrency) && active_at.elapsed() >= IDLE_TIMEOUT {
+                    let is_done = self.is_idle(concurrency) && active_at.elapsed() >= IDLE_TIMEOUT;
+                    if is_done || !may_serve(&target).await {
                         break;
                     }
                 }
@@ -532,7 +533,7 @@ impl SinkWorker {
 
 impl Drop for SinkWorker {
     fn drop(&mut self) {
-        self.target.context.leases.fetch_sub(1, Ordering::Relaxed);
+        self.target.context.leases.lock().remove(&(self.target.group, self.target.sink()));
     }
 }
 

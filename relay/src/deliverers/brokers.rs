@@ -85,6 +85,10 @@ impl Deliverer for BrokerDeliverer {
         &self.sink
     }
 
+    fn sinks_sharing_limits(&self) -> Vec<&str> {
+        if self.destination.has_shared_limits() { vec![self.sink()] } else { Vec::new() }
+    }
+
     fn manner(&self) -> DeliveryOptions {
         DeliveryOptions { batch: self.batch, ..DeliveryOptions::OWN }
     }

@@ -53,6 +53,7 @@ pub(crate) struct MailDeliverer {
     resent: Quota,
     /// The rate limit for emails to people who have not accepted a transferred pass.
     unconfirmed: Quota,
+    turns: turns::TurnComposer,
 }
 
 impl MailDeliverer {
@@ -76,6 +77,7 @@ impl MailDeliverer {
                 quota: Quota::new(per_hour),
                 resent: Quota::new(RESENT_PER_HOUR),
                 unconfirmed: Quota::new(pass_transfers::UNCONFIRMED_PER_HOUR),
+                turns: turns::TurnComposer::default(),
             }) as _
         })
     }
@@ -133,7 +135,7 @@ impl MailDeliverer {
                 email.filter(|email| self.quota.allows(&email.to, id))
             }
             (event, Stream::Turns) => {
-                match turns::compose(&self.composer, lane, delivery).await?.and_then(|turn| turn.letter) {
+                match self.turns.compose(&self.composer, lane, delivery).await?.and_then(|turn| turn.letter) {
                     Some(email) if self.quota.allows(&email.to, id) => Some(email),
                     // Unlike a turn in the queue, an offer usually outlasts the quota's hour.
                     Some(_) if matches!(event, Event::WaitlistOffered { .. } | Event::WaitlistInformed { .. }) => {
@@ -324,6 +326,11 @@ impl Deliverer for MailDeliverer {
 
     fn destination(&self, _: Lane) -> BoxFuture<'_, Option<Destination>> {
         Box::pin(async { Some(self.destination.clone()) })
+    }
+
+    fn sinks_sharing_limits(&self) -> Vec<&str> {
+        let all = [sinks::MAIL_TURNS, sinks::MAIL, sinks::MAIL_ACCOUNTS, sinks::MAIL_NEWS];
+        if self.destination.has_shared_limits() { all.to_vec() } else { Vec::new() }
     }
 
     fn skips_abandoned(&self) -> bool {

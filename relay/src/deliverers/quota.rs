@@ -5,7 +5,7 @@ use parking_lot::Mutex;
 use std::num::NonZeroUsize;
 use std::time::Duration;
 use tokio::time::Instant;
-use vestibule_engine::{canonical_email, without_subaddress};
+use vestibule_engine::{AddressKey, canonical_email};
 
 const HOUR: Duration = Duration::from_secs(60 * 60);
 const ADDRESSES_MAX: NonZeroUsize = NonZeroUsize::new(100_000).expect("the constant is not zero");
@@ -13,7 +13,7 @@ const ADDRESSES_MAX: NonZeroUsize = NonZeroUsize::new(100_000).expect("the const
 /// Counts the deliveries of the last hour to each address, in this relay.
 pub(super) struct Quota {
     per_hour: usize,
-    sent: Mutex<LruCache<String, Vec<(String, Instant)>>>,
+    sent: Mutex<LruCache<AddressKey, Vec<(String, Instant)>>>,
 }
 
 impl Quota {
@@ -23,11 +23,9 @@ impl Quota {
 
     /// Whether this delivery is within the limit. Retries with the same id count once.
     pub(super) fn allows(&self, address: &str, id: &str) -> bool {
-        // Strip plus addressing, which reaches the same inbox.
-        let address = canonical_email(address);
-        let mailbox = without_subaddress(&address).unwrap_or(address).to_lowercase();
+        let inbox = AddressKey::of_inbox(&canonical_email(address).to_lowercase());
         let mut all = self.sent.lock();
-        let sent = all.get_or_insert_mut(mailbox, Vec::new);
+        let sent = all.get_or_insert_mut(inbox, Vec::new);
         sent.retain(|(_, at)| at.elapsed() < HOUR);
         let is_known = sent.iter().any(|(known, _)| known == id);
         if !is_known && sent.len() >= self.per_hour {
@@ -53,6 +51,8 @@ mod tests {
             ("bo@a.example", "4"),
         ];
         assert_eq!(asked.map(|(address, id)| quota.allows(address, id)), [true, true, false, true, true]);
+        let gmail = [("ann.b@gmail.com", "5"), ("annb@googlemail.com", "6"), ("a.nnb@gmail.com", "7")];
+        assert_eq!(gmail.map(|(address, id)| quota.allows(address, id)), [true, true, false]);
         tokio::time::advance(HOUR).await;
         assert!(quota.allows("ann@a.example", "3"));
     }

@@ -65,6 +65,7 @@ pub(crate) struct TextDeliverer {
     composer: Arc<Composer>,
     outbound: Outbound,
     quota: Quota,
+    turns: turns::TurnComposer,
     destination: Destination,
 }
 
@@ -137,13 +138,14 @@ impl TextDeliverer {
                 composer,
                 outbound,
                 quota: Quota::new(3),
+                turns: turns::TurnComposer::default(),
                 destination: Destination::new(limits),
             }),
         }
     }
 
     async fn deliver(&self, lane: Lane, delivery: &Delivery) -> Result<Sent, Failure> {
-        let Some(turn) = turns::compose(&self.composer, lane, delivery).await? else { return Ok(Sent::Moot) };
+        let Some(turn) = self.turns.compose(&self.composer, lane, delivery).await? else { return Ok(Sent::Moot) };
         let to = if self.channel == TextChannel::Sms { &turn.contact.phone } else { &turn.contact.push };
         let Some(to) = to.as_deref() else { return Ok(Sent::Moot) };
         if self.settings.countries.as_ref().is_some_and(|all| !all.iter().any(|prefix| to.starts_with(prefix))) {
@@ -215,6 +217,10 @@ impl Deliverer for TextDeliverer {
 
     fn destination(&self, _: Lane) -> BoxFuture<'_, Option<Destination>> {
         Box::pin(async { Some(self.destination.clone()) })
+    }
+
+    fn sinks_sharing_limits(&self) -> Vec<&str> {
+        if self.destination.has_shared_limits() { vec![self.sink()] } else { Vec::new() }
     }
 
     fn skips_abandoned(&self) -> bool {

@@ -6,7 +6,8 @@
 //!                                  └────────── feedback ────────┴───────────────────┘
 //! ```
 //!
-//! All sinks and groups of a relay share a destination's state. Relays do not share it with each other.
+//! All sinks and groups of a relay share a destination's state. Relays do not share it with each other, so with
+//! `shared_limits` only one of them sends at a time.
 
 mod breaker;
 mod feedback;
@@ -130,6 +131,10 @@ impl Destination {
     /// Returns a handle to the same destination for messages of another priority.
     pub(crate) fn with_priority(&self, priority: Priority) -> Self {
         Self { state: Arc::clone(&self.state), priority }
+    }
+
+    pub(crate) fn has_shared_limits(&self) -> bool {
+        self.state.lock().limits.is_shared
     }
 
     pub(crate) fn set_limits(&self, limits: Limits) {

@@ -16,6 +16,9 @@ pub(crate) struct FlowSettings {
     /// The maximum number of concurrent sends from this relay: 1 to 256. The default is four times `connections` for
     /// `[mail]`, and otherwise 32.
     max_connections: Option<u32>,
+    /// Whether these limits apply to all relays together. One relay then sends, and the others stand by. The default is
+    /// `false`.
+    shared_limits: Option<bool>,
     /// Brokers only: the event types to publish, such as `orders.completed` or `orders.*`. The default is all types.
     pub(crate) events: Option<Vec<String>>,
 }
@@ -29,12 +32,14 @@ pub(crate) struct Limits {
     pub(crate) connections: usize,
     /// The maximum number of concurrent calls of one priority.
     pub(crate) per_priority: usize,
+    /// Whether they apply to all relays together.
+    pub(crate) is_shared: bool,
 }
 
 impl Limits {
     /// Limits only the number of concurrent calls.
     pub(crate) fn of_connections(connections: usize) -> Self {
-        Self { per_second: None, per_minute: None, connections, per_priority: connections }
+        Self { per_second: None, per_minute: None, connections, per_priority: connections, is_shared: false }
     }
 
     /// Each rate limit, as a number of messages and the time in which they may be sent.
@@ -65,7 +70,12 @@ impl FlowSettings {
             }
         }
         let connections = self.max_connections.map_or(default_connections, |count| count as usize);
-        Ok(Limits { per_second: self.per_second, per_minute: self.per_minute, ..Limits::of_connections(connections) })
+        Ok(Limits {
+            per_second: self.per_second,
+            per_minute: self.per_minute,
+            is_shared: self.shared_limits.unwrap_or(false),
+            ..Limits::of_connections(connections)
+        })
     }
 }
 
@@ -108,6 +118,7 @@ enum Key<T> {
     PerSecond,
     PerMinute,
     MaxConnections,
+    SharedLimits,
     Events,
     Other(T),
 }
@@ -124,6 +135,7 @@ impl<'de, K: DeserializeSeed<'de>> DeserializeSeed<'de> for KeySeed<'_, K> {
             "per_second" => Key::PerSecond,
             "per_minute" => Key::PerMinute,
             "max_connections" => Key::MaxConnections,
+            "shared_limits" => Key::SharedLimits,
             "events" => Key::Events,
             other => {
                 let other = IntoDeserializer::<'de, D::Error>::into_deserializer(other);
@@ -143,6 +155,7 @@ impl<'de, A: MapAccess<'de>> MapAccess<'de> for OtherKeys<'_, A> {
                 Key::PerSecond => self.flow.per_second = self.table.next_value()?,
                 Key::PerMinute => self.flow.per_minute = self.table.next_value()?,
                 Key::MaxConnections => self.flow.max_connections = self.table.next_value()?,
+                Key::SharedLimits => self.flow.shared_limits = self.table.next_value()?,
                 Key::Events => self.flow.events = self.table.next_value()?,
                 Key::Other(key) => return Ok(key),
             }
