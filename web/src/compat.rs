@@ -231,6 +231,7 @@ fn page_details(old: Details) -> PageDetails {
                 admission_input: old.pace,
                 successor: old.successor,
                 payments_max: old.office.payments_max,
+                are_turn_messages_late: false,
             },
             counter: None,
             erasure: Default::default(),

@@ -376,6 +376,8 @@ fn add_functions(pages: &mut Environment<'static>, texts: &Arc<Texts>) {
     });
     // `money_column(price)` keeps zero decimals, for tables and totals: `€95.00`.
     let words = with(texts);
+    // The minor units in one unit of a currency, for scripts.
+    pages.add_function("unit", |currency: &str| 10_u64.pow(formats::minor_digits(currency)));
     pages.add_function("round_cash", |amount: i64, currency: &str| formats::round_cash(amount, currency));
     pages.add_function("money_column", move |value: Value| -> Result<String, Error> {
         let amount = value.get_attr("amount")?.as_i64().ok_or_else(|| template_error("money without an amount"))?;

@@ -40,6 +40,7 @@ pub mod reports;
 pub mod rooms;
 pub mod runs;
 pub mod sale;
+mod sale_status;
 pub mod sales_breakdown;
 pub mod seat_map;
 pub mod seating;

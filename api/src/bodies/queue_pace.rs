@@ -10,16 +10,18 @@ use vestibule_engine::{QueueState, ShowtimeView};
 
 /// The minutes that a buyer usually takes to choose and pay.
 const TYPICAL_SHOPPING_MINUTES: f64 = 4.0;
+/// The measured rate is fully trusted only after this many buyers have been served.
+const SAMPLE_MIN: f64 = 10.0;
 /// A queue that calls fewer buyers per minute than this is slow.
 const SLOW_PER_MINUTE: f64 = 10.0;
 
-/// The expected speed of an open queue. Calling `n` more positions takes
+/// The expected speed of an open queue. Calling `n` more people takes
 /// `max(n / ratePerMinute, (n - freeCapacity) / perMinute)` minutes.
 #[derive(Debug, Clone, Copy, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct QueuePace {
-    /// The positions that are expected to be called per minute.
+    /// The people who are expected to be called per minute.
     pub per_minute: f64,
     /// At the start of a sale, the buyers who need not wait for anyone to leave.
     pub free_capacity: u64,
@@ -32,8 +34,13 @@ pub struct QueuePace {
 }
 
 impl QueuePace {
-    /// `None` unless the queue is open.
+    /// `None` unless the queue is open. This takes every position up to the cursor for a person who was called.
     pub fn of(status: &ShowtimeView) -> Option<Self> {
+        Self::after_calls(status, status.cursor)
+    }
+
+    /// The pace after `called` people have had their turn. `None` unless the queue is open.
+    pub fn after_calls(status: &ShowtimeView, called: u64) -> Option<Self> {
         if status.state != QueueState::Open {
             return None;
         }
@@ -42,7 +49,7 @@ impl QueuePace {
         let rate = f64::from(admission.rate_per_minute.max(1));
         let stalled = is_full(status) && status.rate_achieved == 0;
 
-        // All rates are in queue positions per minute.
+        // All rates are in people per minute.
         let usual = rate.min(capacity / TYPICAL_SHOPPING_MINUTES.min(admission.session_ttl.0 as f64 / 60_000.0));
         let measured = match status.rate_achieved {
             0 if stalled => usual,
@@ -51,10 +58,11 @@ impl QueuePace {
             1 => rate.min(1.5),
             achieved => achieved.into(),
         };
-        let trust = if usual < rate { (status.cursor as f64 / capacity - 1.0).clamp(0.0, 1.0) } else { 1.0 };
+        let trust =
+            if usual < rate { ((called as f64 - capacity) / capacity.max(SAMPLE_MIN)).clamp(0.0, 1.0) } else { 1.0 };
         let per_minute = trust * measured + (1.0 - trust) * usual;
         let active_max = u64::from(admission.active_max);
-        let is_filling = status.cursor < active_max && usual < rate;
+        let is_filling = called < active_max && usual < rate;
         Some(Self {
             per_minute,
             free_capacity: if is_filling { active_max.saturating_sub(status.active) } else { 0 },
@@ -64,7 +72,7 @@ impl QueuePace {
         })
     }
 
-    /// The seconds until `turns` more positions are called. `queue-view.js` has the same formula.
+    /// The seconds until `turns` more people are called. `queue-view.js` has the same formula.
     pub fn wait_secs(&self, turns: u64, rate_per_minute: u32) -> u64 {
         let waiting = turns.saturating_sub(self.free_capacity) as f64 / self.per_minute;
         (waiting.max(turns as f64 / f64::from(rate_per_minute.max(1))) * 60.0).ceil() as u64

@@ -3,13 +3,14 @@
 
 use super::queue::StatusBody;
 use super::queue_pace::QueuePace;
+use super::sale_status::SaleFields;
 use crate::hex::hex;
 use crate::words::Hex;
 use serde::Serialize;
 use std::borrow::Cow;
 use utoipa::openapi::{RefOr, Schema};
 use utoipa::{PartialSchema, ToSchema};
-use vestibule_engine::ShowtimeView;
+use vestibule_engine::{SaleStatus, ShowtimeView};
 
 /// The body of `GET /showtimes/{id}/queue`.
 #[derive(Debug, Serialize)]
@@ -18,6 +19,8 @@ pub struct QueueStatusBody<'a> {
     status: StatusBody<'a>,
     #[serde(flatten)]
     waiting: WaitingFields,
+    #[serde(flatten)]
+    sale: Option<SaleFields>,
 }
 
 #[derive(Debug, Serialize, ToSchema)]
@@ -29,6 +32,7 @@ struct WaitingFields {
     /// `null` unless the queue is open.
     pace: Option<QueuePace>,
     /// An opaque value that changes with the showtime's other details, such as its date, and when it sells out.
+    /// Prices, phases and entry rules do not change it.
     details_version: String,
 }
 
@@ -39,7 +43,16 @@ impl<'a> QueueStatusBody<'a> {
         Self {
             status: StatusBody::new(view, history),
             waiting: WaitingFields { draw_seed, pace: QueuePace::of(view), details_version },
+            sale: None,
         }
+    }
+
+    /// Adds the count of people who wait, and the terms of the sale. `terms_version` must change with the terms.
+    #[must_use]
+    pub fn with_sale(mut self, view: &ShowtimeView, sale: &SaleStatus, terms_version: u32) -> Self {
+        self.waiting.pace = QueuePace::after_calls(view, sale.queue.called);
+        self.sale = Some(SaleFields::new(view, sale, terms_version));
+        self
     }
 }
 
@@ -47,10 +60,11 @@ impl<'a> QueueStatusBody<'a> {
 impl PartialSchema for QueueStatusBody<'_> {
     fn schema() -> RefOr<Schema> {
         let mut schema = StatusBody::schema();
-        if let (RefOr::T(Schema::Object(all)), RefOr::T(Schema::Object(more))) = (&mut schema, WaitingFields::schema())
-        {
-            all.properties.extend(more.properties);
-            all.required.extend(more.required);
+        for more in [WaitingFields::schema(), SaleFields::schema()] {
+            if let (RefOr::T(Schema::Object(all)), RefOr::T(Schema::Object(more))) = (&mut schema, more) {
+                all.properties.extend(more.properties);
+                all.required.extend(more.required);
+            }
         }
         schema
     }
@@ -64,5 +78,6 @@ impl ToSchema for QueueStatusBody<'_> {
     fn schemas(schemas: &mut Vec<(String, RefOr<Schema>)>) {
         StatusBody::schemas(schemas);
         WaitingFields::schemas(schemas);
+        SaleFields::schemas(schemas);
     }
 }

@@ -187,7 +187,7 @@ pub struct EntryInput {
 }
 
 /// The entry rules of a sale.
-#[derive(Serialize, ToSchema)]
+#[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct EntryBody {
     pub admits: AdmitsName,

@@ -70,12 +70,13 @@ pub(crate) struct StatusEvent {
     pub(crate) chain: [u8; 32],
     pub(crate) rate_achieved: u32,
     pub(crate) details_version: u32,
+    pub(crate) terms_version: u32,
     pub(crate) event: Bytes,
 }
 
 impl PartialEq for StatusEvent {
     fn eq(&self, other: &Self) -> bool {
-        (self.history, self.chain, self.rate_achieved, self.details_version)
-            == (other.history, other.chain, other.rate_achieved, other.details_version)
+        (self.history, self.chain, self.rate_achieved, self.details_version, self.terms_version)
+            == (other.history, other.chain, other.rate_achieved, other.details_version, other.terms_version)
     }
 }

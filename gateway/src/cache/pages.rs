@@ -161,5 +161,6 @@ fn has_personal_notice(details: &PageDetails) -> bool {
     details.pay.bought.is_some()
         || details.pay.unpaid.is_some()
         || details.waitlist.position.is_some()
+        || details.queue.has_more_queues
         || details.queue.turns.as_ref().is_some_and(|turns| !turns.is_empty())
 }

@@ -25,15 +25,18 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 use tokio::sync::{Notify, watch};
 use tokio::time::Instant;
+use vestibule_api::bodies::queue_pace::QueuePace;
 use vestibule_api::bodies::queue_status::QueueStatusBody;
 use vestibule_api::bodies::seating::Seating;
 use vestibule_api::media::Media;
 use vestibule_api::since::Since;
-use vestibule_cluster::{ClusterCalls, Consistency, Position};
+use vestibule_cluster::seams::Clock;
+use vestibule_cluster::{ClusterCalls, Consistency};
 use vestibule_engine::{
     Currency, Event, EventId, EventRecord, GroupId, Money, OrganisationId, QueueState, RoomId, SeatsView, Sequence,
-    ShardAnswer, ShardQuery, ShowtimeId, ShowtimeRecord, ShowtimeView, Timestamp, VenueId,
+    ShowtimeId, ShowtimeRecord, ShowtimeView, Timestamp, VenueId,
 };
+use vestibule_engine::{PublicStatus, SaleStatus};
 
 /// Stale-while-revalidate: during a refresh, the old status is served for up to this multiple of its TTL.
 const STALE_FACTOR: u32 = 4;
@@ -81,6 +84,7 @@ pub(crate) struct Showtime {
     mutable: MutableDetails,
     pricing: PricingCache,
     pub(super) cluster: ClusterCalls,
+    clock: Arc<dyn Clock>,
     config: Arc<GatewayConfig>,
     events: Arc<GroupEvents>,
     seats: Mutex<FeedState>,
@@ -115,10 +119,12 @@ struct Loading {
 #[derive(Clone)]
 pub(crate) struct Status {
     pub(crate) view: Arc<ShowtimeView>,
+    pub(crate) sale: Arc<SaleStatus>,
     /// The history to which the view's sequence belongs; 0 while it has no number.
     pub(crate) history: u64,
     pub(crate) body: SharedBody,
     pub(crate) details_version: u32,
+    pub(crate) terms_version: u32,
     draw_seed: Option<[u8; 32]>,
     /// The log index that it reflects.
     index: u64,
@@ -128,6 +134,11 @@ pub(crate) struct Status {
 }
 
 impl Status {
+    /// `None` unless the queue is open.
+    pub(crate) fn pace(&self) -> Option<QueuePace> {
+        QueuePace::after_calls(&self.view, self.sale.queue.called)
+    }
+
     /// The age of the status, if it is stale because the group is not responding.
     pub(crate) fn stale_age(&self) -> Option<Duration> {
         Some(self.fetched_at.elapsed()).filter(|age| *age > self.age_max)
@@ -140,6 +151,7 @@ impl Showtime {
         room: Option<RoomId>,
         layout: Arc<Layout>,
         cluster: ClusterCalls,
+        clock: Arc<dyn Clock>,
         config: Arc<GatewayConfig>,
         events: Arc<GroupEvents>,
     ) -> Arc<Self> {
@@ -150,6 +162,7 @@ impl Showtime {
             layout,
             broadcasters: Broadcasters::new(),
             cluster,
+            clock,
             config,
             events,
             seats: Mutex::default(),
@@ -191,7 +204,7 @@ impl Showtime {
         let known = self.status.lock().clone();
         let fetch = || {
             let showtime = Arc::clone(self);
-            async move { showtime.fetch(index_min).await }
+            async move { showtime.fetch(Consistency::AppliedMin(index_min)).await }
         };
         if let Some(status) = &known {
             let age = status.fetched_at.elapsed();
@@ -221,45 +234,32 @@ impl Showtime {
 
     /// Fetches the status with a linearizable read.
     pub(crate) fn status_now(&self) -> BoxFuture<'_, Result<Status, ServiceError>> {
-        Box::pin(async move {
-            let query = ShardQuery::Showtime(self.id());
-            let asked = self.cluster.ask_shard(self.group(), &query, Consistency::Linearizable);
-            match futures::join!(asked, self.events.history()) {
-                (Ok((ShardAnswer::Showtime(Some(view)), position)), history) => {
-                    self.store_status(view, history, position).await
-                }
-                (Ok(_), _) => Err(no_such_showtime()),
-                (Err(error), _) => Err(error.into()),
-            }
-        })
+        Box::pin(self.fetch(Consistency::Linearizable))
     }
 
-    async fn fetch(&self, index: u64) -> Result<Status, ServiceError> {
-        let query = ShardQuery::Showtime(self.id());
-        let pick = |answer| if let ShardAnswer::Showtime(view) = answer { view } else { None };
-        let found = self.cluster.find_in_shard(self.group(), &query, index, pick);
+    async fn fetch(&self, consistency: Consistency) -> Result<Status, ServiceError> {
+        let found = self.cluster.public_status(self.id(), self.clock.now(), consistency);
         let (found, history) = futures::join!(found, self.events.history());
-        let (view, position) = found?.ok_or_else(no_such_showtime)?;
-        self.store_status(view, history, position).await
-    }
-
-    async fn store_status(
-        &self,
-        view: Box<ShowtimeView>,
-        history: u64,
-        position: Position,
-    ) -> Result<Status, ServiceError> {
+        let (PublicStatus { view, sale, .. }, position) = found?.ok_or_else(no_such_showtime)?;
         self.refresh_terms_if_changed(&view, position.index).await?;
         let draw_seed = self.draw_seed(&view, history, position.index).await?;
         let details_version = self.details_version(&view, history);
-        let body = serde_json::to_vec(&QueueStatusBody::new(&view, history, draw_seed, details_version))
-            .map_err(ServiceError::internal)?;
-        let view = Arc::from(view);
-        let body = SharedBody::new(body);
-        let fetched_at = Instant::now();
-        let age_max = self.config.status_age_max * STALE_FACTOR + LATE_MIN;
-        let status =
-            Status { view, history, body, details_version, draw_seed, index: position.index, fetched_at, age_max };
+        let terms_version = waiting::terms_version(&view, &sale);
+        let body =
+            QueueStatusBody::new(&view, history, draw_seed, details_version).with_sale(&view, &sale, terms_version);
+        let body = SharedBody::new(serde_json::to_vec(&body).map_err(ServiceError::internal)?);
+        let status = Status {
+            view: Arc::new(view),
+            sale: Arc::new(sale),
+            history,
+            body,
+            details_version,
+            terms_version,
+            draw_seed,
+            index: position.index,
+            fetched_at: Instant::now(),
+            age_max: self.config.status_age_max * STALE_FACTOR + LATE_MIN,
+        };
         let mut index_min = self.index_min.lock();
         if position.index >= *index_min {
             *index_min = position.index;

@@ -21,6 +21,7 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use std::sync::{Arc, Weak};
 use std::time::Duration;
 use tokio::time::Instant;
+use vestibule_cluster::seams::Clock;
 use vestibule_cluster::{ClusterCalls, Consistency};
 use vestibule_engine::{
     DirectoryAnswer, DirectoryQuery, GroupId, HoldId, Holder, Refusal, ShowtimeId, ShowtimeState, TicketId, UserId,
@@ -38,6 +39,7 @@ const GROUPS_AGE_MIN: Duration = Duration::from_secs(1);
 /// The gateway's cache of showtimes and venue layouts.
 pub(crate) struct ShowtimeCache {
     cluster: ClusterCalls,
+    clock: Arc<dyn Clock>,
     config: Arc<GatewayConfig>,
     metrics: Metrics,
     showtimes: Mutex<LruCache<ShowtimeId, Arc<Showtime>>>,
@@ -65,9 +67,15 @@ fn bounded<K: std::hash::Hash + Eq, V>(max: usize) -> Mutex<LruCache<K, V>> {
 }
 
 impl ShowtimeCache {
-    pub(crate) fn new(cluster: ClusterCalls, config: Arc<GatewayConfig>, metrics: Metrics) -> Self {
+    pub(crate) fn new(
+        cluster: ClusterCalls,
+        clock: Arc<dyn Clock>,
+        config: Arc<GatewayConfig>,
+        metrics: Metrics,
+    ) -> Self {
         Self {
             cluster,
+            clock,
             metrics,
             showtimes: bounded(config.showtimes_max),
             in_use: Mutex::default(),
@@ -192,7 +200,8 @@ impl ShowtimeCache {
         self.groups.fetch_max(id.group().0, Ordering::Relaxed);
         let cluster = self.cluster.clone();
         let config = Arc::clone(&self.config);
-        let showtime = Showtime::new(&record, room, layout, cluster, config, self.events(id.group()));
+        let showtime =
+            Showtime::new(&record, room, layout, cluster, Arc::clone(&self.clock), config, self.events(id.group()));
         let mut held = self.in_use.lock();
         held.retain(|_, showtime| showtime.strong_count() > 0);
         // Another request may have loaded it meanwhile, if this one began before the showtime appeared.

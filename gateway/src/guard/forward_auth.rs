@@ -9,6 +9,9 @@
 //! | anything else                      | 401 |
 //!
 //! Proxies differ in passing on the cookie of a 200, so a 200 sets one only if the proxy sends `setCookie=1`.
+//!
+//! nginx asks a second time for the response that a refused visitor gets, with `?mode=denied`. That request is never
+//! answered with 200: it may reach a gateway that disagrees with the first, and nginx would show its empty body.
 
 use super::admission::{allows, lets_everybody_in, signer, unix_secs};
 use super::cloudflare;
@@ -29,6 +32,11 @@ use vestibule_engine::{QueueState, RoomId, TicketId, Timestamp};
 use vestibule_room_guard::{
     Guard, Origin, ReturnUrl, Session, Signer, TICKET_HEADER, Visitor, is_navigation, is_top_level_navigation,
 };
+
+/// Whether the proxy has already refused the visitor, and only asks what to tell them.
+pub(crate) fn is_denied(uri: &Uri) -> bool {
+    uri.query().is_some_and(|query| query.starts_with("mode=denied&") || query == "mode=denied")
+}
 
 /// The response for an admitted visitor of a cached room. It neither waits nor calls the cluster.
 pub(crate) fn admit_from_cache(
@@ -126,7 +134,9 @@ pub(super) async fn check(
     charge_lookup(&app, &client, id).map_err(|problem| if is_status_only { not_admitted() } else { problem })?;
     let room = app.rooms.room(id).await;
     let id = id.to_string();
-    if let Ok(room) = &room {
+    if let Ok(room) = &room
+        && !is_denied(&uri)
+    {
         if let Some(response) = admit_renewed(&app, room, &id, (&method, &headers), client.address).await {
             return Ok(response);
         }

@@ -7,7 +7,7 @@ mod cloudflare;
 mod forward_auth;
 
 use crate::http::table::table;
-pub(crate) use forward_auth::admit_from_cache;
+pub(crate) use forward_auth::{admit_from_cache, is_denied};
 
 /// The prefix of all paths in [`GUARD`].
 pub(crate) const GUARD_PREFIX: &str = "/guard/";

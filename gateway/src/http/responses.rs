@@ -21,11 +21,21 @@ pub(crate) fn json_bytes(status: StatusCode, body: Bytes, cache_control: HeaderV
     (status, headers, body).into_response()
 }
 
+/// Limits how long a cache that ignores `Age` keeps a stale status, and so how late its users see an outage end.
+const STALE_LIFETIME_MAX_SECS: u64 = 20;
+
 /// Adds an `Age` header if the status is stale because its group is not responding.
+///
+/// A cache subtracts the age from the lifetime, so that grows too. Otherwise every poll would reach a gateway.
 pub(crate) fn with_age(mut response: Response, status: &Status) -> Response {
-    if let Some(age) = status.stale_age() {
-        response.headers_mut().insert(header::AGE, HeaderValue::from(age.as_secs()));
-    }
+    let Some(age) = status.stale_age().map(|age| age.as_secs()) else { return response };
+    let lifetime = (age + 1).min(STALE_LIFETIME_MAX_SECS);
+    let policy = format!("public, max-age={lifetime}, stale-while-revalidate={}", age + 2 - lifetime);
+    let headers = response.headers_mut();
+    headers.insert(header::AGE, HeaderValue::from(age));
+    headers.extend(HeaderValue::try_from(policy).map(|policy| (header::CACHE_CONTROL, policy)));
+    // nginx ignores `Age`.
+    headers.insert("x-accel-expires", HeaderValue::from_static("1"));
     response
 }
 

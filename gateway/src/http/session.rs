@@ -53,8 +53,10 @@ const RENEW_SECS: u64 = 5 * 60;
 /// The maximum number of place cookies, and of code cookies, read from a request.
 const PLACES_MAX: usize = 16;
 
-/// The maximum number of queues tracked per browser. The most recently joined are kept.
-const QUEUES_MAX: usize = 4;
+/// The maximum number of queues tracked per browser.
+pub(crate) const QUEUES_MAX: usize = 16;
+/// Ends the list of queues if the browser is in further ones.
+const MORE_QUEUES: &str = "more";
 
 /// A request's session and place cookies.
 #[derive(Debug, Clone, Default)]
@@ -339,16 +341,35 @@ impl FromRequestParts<Arc<AppState>> for CodeCookies {
     }
 }
 
-/// The showtimes whose queues the browser has joined, newest first.
-pub(crate) fn read_queues_cookie(headers: &HeaderMap, site: &Site) -> Vec<ShowtimeId> {
-    let text = cookie(headers, "queues", site).unwrap_or_default();
-    text.split('.').take(QUEUES_MAX).filter_map(|id| id.parse().ok()).collect()
+/// The queues that a browser has joined.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct JoinedQueues {
+    /// Newest first.
+    pub(crate) showtimes: Vec<ShowtimeId>,
+    /// Whether there are others, for which the cookie had no room.
+    pub(crate) has_more: bool,
 }
 
-/// The cookie with these showtimes. Without any, it is removed.
-pub(crate) fn queues_cookie(queues: &[ShowtimeId], site: &Site) -> Result<HeaderValue, Problem> {
-    let ids: Vec<String> = queues.iter().take(QUEUES_MAX).map(ShowtimeId::to_string).collect();
-    set_cookie("queues", &ids.join("."), if ids.is_empty() { 0 } else { SESSION_SECS }, site)
+impl JoinedQueues {
+    pub(crate) fn read(headers: &HeaderMap, site: &Site) -> Self {
+        let text = cookie(headers, "queues", site).unwrap_or_default();
+        let showtimes = text.split('.').take(QUEUES_MAX).filter_map(|id| id.parse().ok()).collect();
+        Self { showtimes, has_more: text.ends_with(MORE_QUEUES) }
+    }
+
+    /// Keeps the oldest queues, which are likely to be due first.
+    pub(crate) fn truncate(&mut self) {
+        let excess = self.showtimes.len().saturating_sub(QUEUES_MAX);
+        self.showtimes.drain(..excess);
+        self.has_more |= excess > 0;
+    }
+
+    /// Without any queues, the cookie is removed.
+    pub(crate) fn cookie(&self, site: &Site) -> Result<HeaderValue, Problem> {
+        let mut parts: Vec<String> = self.showtimes.iter().map(ShowtimeId::to_string).collect();
+        parts.extend(self.has_more.then(|| MORE_QUEUES.to_owned()));
+        set_cookie("queues", &parts.join("."), if parts.is_empty() { 0 } else { SESSION_SECS }, site)
+    }
 }
 
 /// Stores the log index of the browser's last write, so that its pages are read from a replica that has applied it.

@@ -57,9 +57,8 @@ pub(crate) async fn watch(
     let has_seen = status.history != 0 && last_id == Some(last_event(&status));
     let seen = event_of(&status);
     let mut first = retry(&app).to_vec();
-    if !has_seen {
-        first.extend_from_slice(&seen.event);
-    }
+    // A page takes a stream without a first event for one that a proxy buffers.
+    first.extend_from_slice(if has_seen { ALIVE } else { &seen.event });
     let presence = watcher.track_presence(&app, id);
     let reader =
         Subscriber { app, open, updates, seen, first: Some(first.into()), is_over: false, _presence: presence };
@@ -136,6 +135,7 @@ fn event_of(status: &Status) -> StatusEvent {
         chain: view.chain,
         rate_achieved: view.rate_achieved,
         details_version: status.details_version,
+        terms_version: status.terms_version,
         event: event.into(),
     }
 }

@@ -5,7 +5,7 @@ use super::edge::{Edge, STATUS_ROUTE as ROUTE};
 use super::header_limits::is_head_too_large;
 use super::request_id::REQUEST_ID;
 use super::security_headers::add_nosniff;
-use crate::guard::GUARD_PREFIX;
+use crate::guard::{GUARD_PREFIX, is_denied};
 use crate::routes::cached_status_response;
 use axum::response::Response;
 use http::{Method, Request};
@@ -19,7 +19,8 @@ impl Edge {
     pub(super) fn try_fast_path(&self, request: &Request<impl Body>, peer: Option<SocketAddr>) -> Option<Response> {
         let path = request.uri().path();
         if let Some(room) = path.strip_prefix(GUARD_PREFIX) {
-            return is_plain_get(request).then(|| self.try_guard(room, request.headers(), peer))?;
+            let may_admit = is_plain_get(request) && !is_denied(request.uri());
+            return may_admit.then(|| self.try_guard(room, request.headers(), peer))?;
         }
         let showtime = path.strip_suffix("/queue")?.strip_prefix("/api/v1/showtimes/")?;
         if !is_plain_get(request) {

@@ -27,6 +27,31 @@ export function get(path, accept = "application/json") {
 }
 
 /**
+ * Reads a resource that changes. The browser's cache is bypassed, because a CDN may have raised the lifetime to hours.
+ * @param {string} path
+ * @param {string} accept
+ */
+export function poll(path, accept) {
+  return request("GET", path, { Accept: accept }, { cache: "no-store" });
+}
+
+/** @type {RequestCredentials} */
+let publicCredentials = "omit";
+
+/**
+ * Like `poll`, for a resource that is the same for everybody. Without cookies, a CDN stores one copy of it.
+ * @param {string} path
+ */
+export async function pollPublic(path) {
+  const send = () => request("GET", path, { Accept: "application/json" }, { cache: "no-store", credentials: publicCredentials });
+  const response = await send();
+  if (publicCredentials !== "omit" || ![401, 403].includes(response.status)) return response;
+  // Something in front of the site, such as a password or a bot check, needs the browser's credentials.
+  publicCredentials = "same-origin";
+  return send();
+}
+
+/**
  * Sends a change. All attempts have the same idempotency key, so the change is made only once.
  * @param {"POST" | "PATCH" | "DELETE"} method
  * @param {string} path
@@ -42,7 +67,7 @@ export async function change(method, path, body) {
     const asked = answer.body.retryAfter ?? 0;
     if (asked > WAIT_MAX) break;
     if (tried > 0) await wait(asked + tried * (0.5 + Math.random()));
-    answer = await request(method, path, headers, body && JSON.stringify(body));
+    answer = await request(method, path, headers, { body: body && JSON.stringify(body) });
     if (answer.status !== 0 && answer.status !== 503 && answer.status !== 429) break;
   }
   return answer;
@@ -52,14 +77,14 @@ export async function change(method, path, body) {
  * @param {string} method
  * @param {string} path
  * @param {Record<string, string>} headers
- * @param {string} [body]
+ * @param {RequestInit} [options]
  * @returns {Promise<ApiResponse>}
  */
-async function request(method, path, headers, body) {
+async function request(method, path, headers, options) {
   const controller = new AbortController();
   const deadline = setTimeout(() => controller.abort(), TIMEOUT_SECONDS * 1000);
   try {
-    const response = await fetch(BASE + path, { method, headers, body, signal: controller.signal });
+    const response = await fetch(BASE + path, { ...options, method, headers, signal: controller.signal });
     const words = await response.text();
     const answer = words && /json/.test(response.headers.get("Content-Type") ?? "") ? JSON.parse(words) : {};
     const retryAfter = Number(response.headers.get("Retry-After"));

@@ -2,11 +2,13 @@
 // backoff and jitter to avoid a thundering herd. If streaming does not work they fall back to polling, and server
 // errors never make them poll faster.
 
-import { get } from "./api.js";
+import { poll, pollPublic } from "./api.js";
 import { backoffDelay, jitterWindow } from "./backoff.js";
 
 const BASE = "/api/v1";
-const IDLE_TIMEOUT = 45; // seconds without a message after which a connection counts as dead
+const FIRST_MESSAGE_TIMEOUT = 5; // seconds after which a new connection counts as buffered by a proxy
+const IDLE_TIMEOUT = 30; // seconds without a message; the server sends one every 20
+const REFUSALS_MAX = 2; // in a row, after which the feed polls
 const POLL_SEATS = 5; // seconds between two polls
 const POLL_FOR = 60; // seconds of polling before the connection is tried again, and longer in a long queue
 const STREAMS_MAX = 3; // across all tabs: HTTP/1.1 browsers allow six connections per site, and forms need some
@@ -54,10 +56,18 @@ class Feed {
     this.scheduleReconnect(backoffDelay(this.failed, least));
   }
 
-  /** Restarts the idle timeout, which is needed because a phone that changes networks gets no error. */
-  resetIdleTimer() {
+  /**
+   * Restarts the timeout after which a silent connection is replaced by polling. Neither a proxy that buffers nor a phone
+   * that changes networks causes an error.
+   * @param {number} [seconds]
+   */
+  resetIdleTimer(seconds = IDLE_TIMEOUT) {
     clearTimeout(this.idleTimer);
-    this.idleTimer = setTimeout(() => this.handleFailure(this.spread * Math.random()), IDLE_TIMEOUT * 1000);
+    this.idleTimer = setTimeout(() => {
+      this.close();
+      this.refused = REFUSALS_MAX;
+      this.scheduleReconnect(this.spread * Math.random());
+    }, seconds * 1000);
   }
 
   /** @param {number} seconds */
@@ -68,7 +78,7 @@ class Feed {
 
   begin() {
     this.close();
-    if (this.refused < 2) return this.connect();
+    if (this.refused < REFUSALS_MAX) return this.connect();
     if (!this.pollUntil) this.pollUntil = performance.now() + POLL_FOR * Math.max(1, this.spread / POLL_SEATS) * 1000;
     return this.poll();
   }
@@ -80,8 +90,8 @@ class Feed {
     if (!response.ok) return this.handleFailure(Math.max(this.pollInterval, response.body.retryAfter ?? 0));
     this.applyUpdate(response.body);
     this.pollInterval = this.pollAfter(response.body);
-    if (performance.now() > this.pollUntil) this.refused = 1;
-    if (this.refused < 2) this.pollUntil = 0;
+    if (performance.now() > this.pollUntil) this.refused = REFUSALS_MAX - 1;
+    if (this.refused < REFUSALS_MAX) this.pollUntil = 0;
     this.scheduleReconnect(this.pollInterval * (0.8 + Math.random() * 0.4));
   }
 
@@ -154,13 +164,13 @@ export class SeatFeed extends Feed {
       if (event.code === 1012) this.scheduleReconnect(Math.random() * Number(/\d+/.exec(event.reason)?.[0] ?? 5));
       else if (event.code === 4408) this.scheduleReconnect(Math.random());
     };
-    this.resetIdleTimer();
+    this.resetIdleTimer(FIRST_MESSAGE_TIMEOUT);
   }
 
   /** @override */
   fetchState() {
     const query = this.since ? `?since=${encodeURIComponent(this.since)}` : "";
-    return get(`${this.path}/seats${query}`, SEATS_COMPACT);
+    return poll(`${this.path}/seats${query}`, SEATS_COMPACT);
   }
 
   /** @override @param {any} message */
@@ -232,9 +242,9 @@ export class QueueFeed extends Feed {
     return jitterWindow(this.known);
   }
 
-  /** Whether the live connection is open. */
+  /** Whether the live connection is open, and has delivered something. */
   get flows() {
-    return this.source?.readyState === EventSource.OPEN;
+    return Boolean(this.hasMessage) && this.source?.readyState === EventSource.OPEN;
   }
 
   /** @override */
@@ -246,16 +256,20 @@ export class QueueFeed extends Feed {
     this.releaseSlot = releaseSlot;
     const source = new EventSource(`${BASE}${this.path}/live`);
     this.source = source;
-    this.resetIdleTimer();
-    source.onopen = () => this.markConnected();
-    source.addEventListener("alive", () => this.resetIdleTimer());
-    source.addEventListener("status", (event) => {
+    this.resetIdleTimer(FIRST_MESSAGE_TIMEOUT);
+    const onMessage = () => {
       this.resetIdleTimer();
+      this.hasMessage = true;
       this.refused = 0;
+      this.markConnected();
+    };
+    source.addEventListener("alive", onMessage);
+    source.addEventListener("status", (event) => {
+      onMessage();
       this.applyUpdate(JSON.parse(event.data));
     });
     source.onerror = () => {
-      clearTimeout(this.idleTimer);
+      this.hasMessage = false;
       const refused = source.readyState === EventSource.CLOSED;
       if (refused) this.refused += 1;
       // After the first failure the browser reconnects by itself: it sends the id of the last event, and the server
@@ -267,7 +281,7 @@ export class QueueFeed extends Feed {
 
   /** @override */
   fetchState() {
-    return get(this.path);
+    return pollPublic(this.path);
   }
 
   /** @override @param {any} status */
@@ -288,5 +302,6 @@ export class QueueFeed extends Feed {
     this.source?.close();
     this.releaseSlot?.();
     this.source = undefined;
+    this.hasMessage = false;
   }
 }

@@ -8,6 +8,7 @@ import { notify } from "./notify.js";
 import { announce } from "./notices.js";
 import { startTimers } from "./timers.js";
 import { backoffDelay, jitterWindow } from "./backoff.js";
+import { isRough, PeopleAhead } from "./queue-ahead.js";
 import { fetchPage } from "./refresh.js";
 import { SharedFeed } from "./shared-feed.js";
 import { number } from "./texts.js";
@@ -47,7 +48,7 @@ function refreshInterval({ dataset: { turn, of = "", at } }) {
   if (turn === "unknown") return backoffDelay(failures, RETRY);
   if (turn === "waiting") return Number(at) > (status?.cursor ?? 0) ? REFRESH_SECONDS : REFRESH_WHEN_DUE;
   if (turn === "before") return status?.state === "open" ? status.refreshIntervalSeconds : REFRESH_SECONDS;
-  return turn === "called" ? REFRESH_SECONDS : Infinity; // the sale may end before the turn does
+  return turn === "called" || turn === "closed" ? REFRESH_SECONDS : Infinity; // the sale may end or reopen
 }
 
 async function refresh() {
@@ -83,6 +84,7 @@ function adopt() {
   for (const showtime of wanted.filter((showtime) => !feeds.has(showtime))) {
     feeds.set(showtime, new SharedFeed(showtime, (status) => follow(showtime, status), () => {}));
   }
+  for (const turn of waiting) showCount(turn, known.get(turn.dataset.of ?? ""));
   const call = one("[data-call]", banner)?.dataset.call;
   banner.classList.toggle("called", Boolean(call));
   const title = document.title.startsWith(titled) ? document.title.slice(titled.length) : document.title;
@@ -92,18 +94,32 @@ function adopt() {
   scheduleRefresh(Math.min(...turns.map(refreshInterval)) * (0.8 + Math.random() * 0.4));
 }
 
+/** @type {WeakMap<HTMLElement, PeopleAhead>} */
+const counts = new WeakMap();
+
+/** @param {HTMLElement} turn @param {any} status */
+function showCount(turn, status) {
+  const { of = "", at, aheadAtLoad } = turn.dataset;
+  if (!at || !status) return;
+  const people = counts.get(turn) ?? new PeopleAhead(of, Number(at), Number(aheadAtLoad));
+  counts.set(turn, people);
+  const ahead = people.update(status);
+  const wording = ahead === 0 ? "next" : isRough(ahead) ? "rough" : "close";
+  for (const words of all("[data-wording]", turn)) words.hidden = words.dataset.wording !== wording;
+  for (const shown of all("[data-before]", turn)) shown.textContent = number(ahead);
+  for (const reason of all("[data-returned]", turn)) reason.hidden = !status.returned;
+}
+
 /** @param {string} showtime @param {any} status */
 function follow(showtime, status) {
   const [turn, before] = [turnOf(showtime), known.get(showtime)];
   known.set(showtime, status);
   if (!turn) return;
-  const ahead = Number(turn.dataset.at) - status.cursor - 1;
-  const shown = one("[data-before]", turn);
-  if (shown && ahead > 0) shown.textContent = number(ahead);
+  showCount(turn, status);
   // The first status is compared with the states that the rendered banner implies.
   const usual = turn.dataset.turn === "before" ? ["scheduled", "prequeue"] : [turn.dataset.paused === "true" ? "paused" : "open"];
   const hasChanged = before ? before.state !== status.state : !usual.includes(status.state);
-  const isNews = before?.cursor !== status.cursor && (ahead < 0 || ahead === 0 && shown !== null);
+  const isNews = before?.cursor !== status.cursor && Number(turn.dataset.at) <= status.cursor;
   if (isNews) scheduleRefresh(0);
   else if (hasChanged) scheduleRefresh(Math.random() * jitterWindow(status));
 }

@@ -5,7 +5,9 @@
 
 import { jitterWindow } from "./backoff.js";
 import { drawnPlace } from "./draw.js";
+import { PeopleAhead } from "./queue-ahead.js";
 import { showCard, showCountdown, showMessage, showPosition, showPrequeue, waitSeconds } from "./queue-view.js";
+import { showTerms } from "./sale-terms.js";
 
 const COUNTDOWN_FROM = 3600; // seconds
 const STREAM_POSITIONS = 100_000; // visitors further back poll, which a CDN can answer
@@ -24,14 +26,16 @@ export class QueuePlace {
     this.opensAt = Date.now() + Number(this.data.opensIn) * 1000;
     /** @type {any} */
     this.status = undefined;
+    /** @type {PeopleAhead | undefined} */
+    this.people = undefined;
+    /** @type {number | undefined} */
+    this.counted = undefined;
   }
 
-  /** The page knows how many of those ahead had left, but not where they stood. People who have left since still count. */
+  /** Before the draw, the ticket's number stands in for the place. */
   get ahead() {
     const { place, number, aheadAtLoad, cursor = 0 } = this.data;
-    const positions = (/** @type {string | number} */ called) => Math.max(0, Number(place ?? number) - Number(called) - 1);
-    const left = positions(this.status?.cursor ?? cursor);
-    return aheadAtLoad && left ? Math.ceil(left * Number(aheadAtLoad) / Math.max(left, positions(cursor))) : left;
+    return this.counted ?? Number(aheadAtLoad ?? Math.max(0, Number(place ?? number) - Number(cursor) - 1));
   }
 
   get wantsStream() {
@@ -90,8 +94,14 @@ export class QueuePlace {
       data.stand = phase;
       showCard(phase);
     }
-    if (data.stand === "before") showPrequeue(Number(data.place ?? 0), status);
-    else showPosition({ phase: data.stand ?? "", place: Number(data.place), ahead: this.ahead }, status);
+    if (data.stand === "before") {
+      showPrequeue(Number(data.place ?? 0), status);
+    } else {
+      this.people ??= new PeopleAhead(data.showtime ?? "", Number(data.place), Number(data.aheadAtLoad ?? Infinity));
+      this.counted = this.people.update(status);
+      showPosition({ phase: data.stand ?? "", place: Number(data.place), ahead: this.counted }, status);
+    }
+    showTerms(status);
     showMessage(status.message);
   }
 }

@@ -1,6 +1,7 @@
 // Shows a queue's public status on the page of a waiting visitor, with the texts of `templates/queue/live.html`.
 
 import { all, one } from "./dom.js";
+import { isRough } from "./queue-ahead.js";
 import { number } from "./texts.js";
 import { startTimers } from "./timers.js";
 
@@ -19,6 +20,11 @@ function part(name, values = {}) {
 /** Both languages have forms for 0, 1 and more. @param {string} name @param {number} count */
 function counted(name, count) {
   return part(`${name}-${Math.min(count, 2)}`, { count: number(count) });
+}
+
+/** The forms of the texts about people ahead, which have a fourth with "up to". @param {number} ahead */
+function formOf(ahead) {
+  return isRough(ahead) ? 3 : Math.min(ahead, 2);
 }
 
 /** @param {string} selector @param {string} html */
@@ -58,17 +64,21 @@ export function showCard(phase) {
 
 /** @param {{phase: string, place: number, ahead: number}} position @param {any} status */
 export function showPosition({ phase, place, ahead }, status) {
+  const text = (/** @type {string} */ name) => part(`${name}-${formOf(ahead)}`, { count: number(ahead) });
+  for (const reason of all("main [data-returned]")) reason.hidden = !status.returned;
   for (const bar of all("main progress[data-progress]")) Object.assign(bar, progressOf(place, ahead));
-  fill("h1 [data-free]", counted("head", ahead));
-  fill("[data-slot=title]", counted("title", ahead));
-  fill("[data-slot=lead]", ahead || phase === "paused" ? counted("lead", ahead) : "");
+  fill("h1 [data-free]", text("head"));
+  fill("[data-slot=title]", text("title"));
+  fill("[data-slot=lead]", ahead || phase === "paused" ? text("lead") : "");
   if (status.pace) fill("[data-slot=estimate]", estimate(ahead, status));
-  const title = phase === "waiting" ? find(`title-${Math.min(ahead, 2)}`) : one("main h1");
+  const title = phase === "waiting" ? find(`title-${formOf(ahead)}`) : one("main h1");
   document.title = `${title?.textContent?.replace("{count}", number(ahead))}${find("show")?.textContent}`;
 }
 
 /** Updates the page before the opening. @param {number} place 0 until it is drawn @param {any} status */
-export function showPrequeue(place, { joined }) {
+export function showPrequeue(place, status) {
+  const joined = status.waiting ?? status.joined;
+  if (status.maxSeatsPerHold) fill("[data-slot=turn]", counted("turn", status.maxSeatsPerHold));
   if (place && find("place")) fill("[data-live=number]", part("place", { count: number(place) }));
   if (joined > 1) fill("[data-live=joined] .heading", part("people", { count: number(joined) }));
   if (joined > Number(one("main [data-seats]")?.dataset.seats)) fill("[data-seats]", part("not-all"));

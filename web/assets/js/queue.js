@@ -6,7 +6,7 @@
 // When `data-stand` changes, the new page replaces this one, so that nobody has to press anything when their turn
 // comes.
 
-import { get } from "./api.js";
+import { pollPublic } from "./api.js";
 import { all, one } from "./dom.js";
 import { notify, showSwitches } from "./notify.js";
 import { startTimers } from "./timers.js";
@@ -15,10 +15,12 @@ import { hasNoTickets } from "./live.js";
 import { QueuePlace } from "./queue-place.js";
 import { replaceLiveParts, replacePage, fetchPage } from "./refresh.js";
 import { leaveIfAdmitted } from "./room.js";
+import { showTerms } from "./sale-terms.js";
 import { SharedFeed } from "./shared-feed.js";
-import { number } from "./texts.js";
+import { counted, number } from "./texts.js";
 
 const REFRESH_WITH_FEED = 60; // seconds
+const SILENCE_MAX = 30; // seconds after which the feed itself gives up a silent stream
 const PROMPT_RELOADS = 3; // later ones in a row wait longer: near a sell-out, the details can change back and forth
 const REFRESH_WHEN_DUE = 2; // seconds until the next try if the feed says that it is our turn, but the page does not yet
 
@@ -42,12 +44,13 @@ function adoptPage() {
   queued = main ? new QueuePlace(main) : undefined;
 }
 
-/** The data of the page. `renew` is 0 if it must not reload. */
+/** The data of the page. `renew` is 0 if it must not reload, and infinite if only a new status makes it reload. */
 function queueState() {
   const main = one("main[data-showtime]");
-  const { showtime = "", stand: phase = "", place, renew: refresh } = main?.dataset ?? {};
+  const { showtime = "", stand: phase = "", place, renew: refresh, onSale } = main?.dataset ?? {};
   const isStill = new URLSearchParams(location.search).has("still");
-  return { showtime, phase, place: Number(place ?? 0), renew: isStill ? 0 : Number(refresh ?? 0) };
+  const renew = onSale === undefined ? Number(refresh ?? 0) : Infinity;
+  return { showtime, phase, place: Number(place ?? 0), renew: isStill ? 0 : renew };
 }
 
 /** Schedules a refresh, unless an earlier one is already scheduled. @param {number} seconds */
@@ -125,7 +128,7 @@ async function refresh() {
     feed?.stop();
     feed = undefined;
   } else {
-    scheduleRefresh(response.ok ? refreshInterval(now) * (0.8 + Math.random() * 0.4) : backoffDelay(failures, now.renew));
+    scheduleRefresh(response.ok ? refreshInterval(now) * (0.8 + Math.random() * 0.4) : backoffDelay(failures, Math.min(now.renew, REFRESH_WITH_FEED)));
   }
 }
 
@@ -140,8 +143,12 @@ function follow(status) {
   const now = queueState();
   // Refresh immediately when the turn comes. If the page lags behind the feed, the regular interval applies.
   if (isDue(now) && (!before || now.place > before.cursor)) scheduleRefresh(0);
-  if (queued) shown = shown.then(showPlace).catch(() => scheduleRefresh(REFRESH_WITH_FEED * Math.random()));
-  else refreshIfChanged(status, before);
+  if (queued) {
+    shown = shown.then(showPlace).catch(() => scheduleRefresh(REFRESH_WITH_FEED * Math.random()));
+  } else {
+    refreshIfChanged(status, before);
+    showTerms(status);
+  }
   showAvailability(status);
 }
 
@@ -172,17 +179,21 @@ function reload() {
   scheduleRefresh(reloads.count > PROMPT_RELOADS ? REFRESH_WITH_FEED : 0);
 }
 
-/** Plans a poll if the feed's own, which can be a fifth late, would not come in time. */
+/**
+ * Plans a poll if the feed's own, which can be a fifth late, would not come in time. Near the turn, a silent stream is
+ * not trusted either: a proxy may be holding it back.
+ */
 function schedulePoll() {
   clearTimeout(timers.poll);
   const delay = queued?.pollDelay ?? Infinity;
-  if (!feed?.flows && delay < 1.2 * lastStatus?.refreshIntervalSeconds) timers.poll = setTimeout(poll, delay * 1000);
+  const isNeeded = feed?.flows ? queueState().phase === "waiting" && delay < SILENCE_MAX : delay < 1.2 * lastStatus?.refreshIntervalSeconds;
+  if (isNeeded) timers.poll = setTimeout(poll, delay * 1000);
 }
 
 /** Reads the status now, without waiting for the feed. @param {number} [failed] attempts in a row */
 async function poll(failed = 0) {
   if (!queued) return;
-  const response = await get(`/showtimes/${showtime}/queue`);
+  const response = await pollPublic(`/showtimes/${showtime}/queue`);
   clearTimeout(timers.poll);
   if (!response.ok) {
     timers.poll = setTimeout(() => poll(failed + 1), backoffDelay(failed + 1, response.body.retryAfter ?? REFRESH_WHEN_DUE) * 1000);
@@ -194,6 +205,7 @@ async function poll(failed = 0) {
 
 /** @param {any} status */
 function showAvailability(status) {
+  if (!queued && status.waiting !== undefined) showWaiting(status.waiting);
   for (const { category, available } of status.availability ?? []) {
     for (const element of all("[data-available]")) {
       if (element.dataset.available === category) element.textContent = number(available);
@@ -202,6 +214,14 @@ function showAvailability(status) {
   const isFull = hasNoTickets(status);
   for (const element of all("[data-full]")) element.hidden = !isFull;
   for (const element of all("[data-free]")) element.hidden = isFull;
+}
+
+/** Updates the length of the queue for a visitor who has not joined. @param {number} count */
+function showWaiting(count) {
+  for (const line of all("[data-waiting]")) {
+    line.hidden = count === 0;
+    line.textContent = counted("waiting", Math.min(count, 2), { count: number(count) });
+  }
 }
 
 /** For a page that cannot follow the status by itself. @param {any} status @param {any} before */
@@ -218,7 +238,7 @@ function refreshIfChanged(status, before) {
   } else if (status.state !== before.state || status.message !== before.message) {
     scheduleRefresh(Math.random() * jitterWindow(status)); // affects all clients
   } else if (status.detailsVersion !== before.detailsVersion || now.place && status.cursor !== before.cursor) {
-    scheduleRefresh(now.renew * (0.5 + Math.random()));
+    scheduleRefresh(Math.min(now.renew, REFRESH_WITH_FEED) * (0.5 + Math.random()));
   }
 }
 
@@ -237,6 +257,7 @@ function showJoining() {
   // The time left was rounded up to a second, so the server lets people join by now.
   joins = true;
   place.replaceChildren(template.content.cloneNode(true));
+  showTerms(lastStatus);
   one("h1", place)?.focus();
   chime();
   scheduleRefresh(REFRESH_WITH_FEED * (0.8 + Math.random() * 0.4));
@@ -248,7 +269,7 @@ function watchRoom() {
   const room = one("main[data-room]")?.dataset.room;
   const seconds = Math.max(10, 2 * (lastStatus?.refreshIntervalSeconds ?? 0)) * (0.8 + Math.random() * 0.4);
   if (room) setTimeout(async () => {
-    if ((await get(`/rooms/${room}/status`)).body.enabled === false) scheduleRefresh(queued?.reloadDelay ?? 0);
+    if ((await pollPublic(`/rooms/${room}/status`)).body.enabled === false) scheduleRefresh(queued?.reloadDelay ?? 0);
     watchRoom();
   }, seconds * 1000);
 }
@@ -325,7 +346,7 @@ if (first) {
     clearTimeout(timers.outage);
     if (!connected) timers.outage = setTimeout(() => scheduleRefresh(0), (queued?.reloadDelay ?? 0) * 1000);
   };
-  feed = new SharedFeed(showtime, follow, onState, () => queued?.wantsStream ?? true);
+  feed = new SharedFeed(showtime, follow, onState, () => queued?.wantsStream ?? queueState().renew !== Infinity);
   if (!queued) scheduleRefresh(first);
   watchRoom();
   setInterval(() => queued?.updateCountdown(), REFRESH_WITH_FEED * 1000);
@@ -340,7 +361,7 @@ if (first) {
   const catchUp = (/** @type {number} */ seconds) => {
     queued?.updateCountdown();
     if (queued && !failures) setTimeout(poll, seconds * 1000);
-    else scheduleRefresh(seconds);
+    else if (failures || queueState().renew !== Infinity) scheduleRefresh(seconds);
   };
   document.addEventListener("visibilitychange", () => document.hidden || catchUp(Math.random()));
   addEventListener("online", () => catchUp(Math.random() * (1 + jitterWindow(lastStatus))));

@@ -1,6 +1,7 @@
 // Countdowns, and times in the visitor's own zone. Timers start from the remaining seconds in the page, never from the
 // clock of this device. The document gets a `timerlow` event when a hold or a seat selection is about to expire.
 
+import { now } from "./clock.js";
 import { all } from "./dom.js";
 import { announce } from "./notices.js";
 import { text } from "./texts.js";
@@ -24,8 +25,7 @@ class Timer {
 
   /** @param {number} seconds */
   start(seconds) {
-    clearTimeout(this.next);
-    const end = performance.now() + seconds * 1000;
+    const end = now() + seconds * 1000;
     // Every hold response includes the expiry. Only a later expiry is an extension, which resets the announcements.
     if (end > this.end + EXPIRY_TOLERANCE) this.shown = Infinity;
     this.end = end;
@@ -33,8 +33,9 @@ class Timer {
   }
 
   tick() {
+    clearTimeout(this.next);
     if (!this.element.isConnected) return void timers.delete(this.element);
-    const exact = Math.max(0, (this.end - performance.now()) / 1000);
+    const exact = Math.max(0, (this.end - now()) / 1000);
     const left = Math.round(exact);
     this.element.textContent = "units" in this.element.dataset ? formatWithUnits(left) : formatDuration(left);
     const box = /** @type {HTMLElement | null} */ (this.element.closest("[data-shown-from]"));
@@ -46,7 +47,9 @@ class Timer {
       if (mark && this.shown !== Infinity && !this.element.closest("[data-turns]")) announce(text(`left-${mark}`));
       if (isOfHold(this.element) || isOfSession(this.element)) {
         for (const echo of all("[data-echo]")) echo.textContent = formatDuration(left);
-        if (passed(ASK_AT)) document.dispatchEvent(new CustomEvent("timerlow"));
+        // A device that wakes may have skipped the mark.
+        const hasWokenLate = left > 0 && left <= ASK_AT && this.shown > ASK_AT && this.shown !== Infinity;
+        if (passed(ASK_AT) || hasWokenLate) document.dispatchEvent(new CustomEvent("timerlow"));
       }
       if (left === 0 && this.shown > 0) this.finish();
     }
@@ -67,6 +70,10 @@ class Timer {
 
 /** @type {Map<HTMLElement, Timer>} */
 const timers = new Map();
+
+document.addEventListener("visibilitychange", () => {
+  for (const timer of timers.values()) timer.tick();
+});
 
 /** Starts the timers in a new part of the page, and adds local times. @param {ParentNode} [part] */
 export function startTimers(part = document) {

@@ -3,6 +3,7 @@
 use super::{DAY, OPENING, Sample, euros, moment, show};
 use vestibule_web::Page;
 use vestibule_web::views::Retake::{Free, Outside, Taken};
+use vestibule_web::views::{BandPrice, EntryRequirements, LiveTerms, NextPhase, PriceStep, PriceStepKind, Topic};
 use vestibule_web::views::{Bought, Delay, Loss, Notice, Place, QueueViewState, Turn, UnpaidOrder};
 
 /// Adds a copy of the sample `base`, named `{base}-{suffix}`.
@@ -28,10 +29,12 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         ("inside", Turn::Inside { show: show(), holds: false, left: 491 }),
         ("holds", Turn::Inside { show: show(), holds: true, left: 171 }),
         ("missed", Turn::Missed { show: show() }),
+        ("closed", Turn::Closed { show: show() }),
         ("unknown", Turn::Unknown { showtime: show().showtime }),
     ] {
         copy_sample(samples, "home", &format!("turn-{suffix}")).details.queue.turns = Some(vec![turn]);
     }
+    copy_sample(samples, "home-turn-waiting", "more").details.queue.has_more_queues = true;
     copy_sample(samples, "seats-first", "unpaid").details.pay.unpaid = Some(unpaid(604_800));
     copy_sample(samples, "seats", "turn").details.queue.turns = Some(vec![called]);
 
@@ -50,6 +53,37 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         }
     }
     add_checkout_pages(samples);
+}
+
+/// Needs the samples of the entry form and the dashboard.
+pub(super) fn add_sale_terms(samples: &mut Vec<Sample>) {
+    let step = |kind, name: &str, at: Option<i64>, price| {
+        PriceStep::new(kind, name.to_owned(), at.map(moment), vec![BandPrice::new("Stalls".to_owned(), euros(price))])
+    };
+    let mut terms = LiveTerms::default();
+    terms.phase = "Presale".to_owned();
+    terms.next = Some(NextPhase::new("General sale".to_owned(), moment(OPENING + DAY), Some(600)));
+    terms.steps = vec![
+        step(PriceStepKind::Ended, "Members’ week", None, 45),
+        step(PriceStepKind::SoldOut, "First release", None, 55),
+        step(PriceStepKind::OnSale, "Second release", Some(OPENING + DAY), 75),
+        step(PriceStepKind::Full, "", None, 95),
+        step(PriceStepKind::Upcoming, "General sale", Some(OPENING + DAY), 110),
+    ];
+    copy_sample(samples, "queue-waiting", "prices").details.queue.terms = Some(terms.clone());
+    terms.follows_entry = true;
+    terms.now_secs = Some(1);
+    let presale = &mut copy_sample(samples, "queue-outside", "presale").details;
+    presale.queue.terms = Some(terms.clone());
+    presale.entry_requirements =
+        Some(EntryRequirements { admits: "invited", provider: String::new(), needs_work: false });
+    let is_entry = |it: &&Sample| matches!(&it.page, Page::Identity(page) if matches!(page.topic, Topic::Entry { .. }));
+    let entry = samples.iter().find(is_entry).expect("a sample of the entry form").name.clone();
+    copy_sample(samples, &entry, "presale").details.queue.terms = Some(terms);
+
+    let is_live = |it: &&Sample| matches!(&it.page, Page::Console(page) if page.figures.line.is_some());
+    let console = samples.iter().find(is_live).expect("a sample of the dashboard").name.clone();
+    copy_sample(samples, &console, "late-messages").details.organiser.console.are_turn_messages_late = true;
 }
 
 fn add_checkout_pages(samples: &mut Vec<Sample>) {

@@ -202,6 +202,7 @@ pub(crate) fn all(language: Language) -> Vec<Sample> {
     receipts::add_all(&mut samples);
     accounting::add_all(&mut samples);
     runs::add_all(&mut samples);
+    queue_banner::add_sale_terms(&mut samples);
     // Without a number, pages would show the order's id.
     for Sample { page, details, .. } in &mut samples {
         if details.ticket.number.is_empty() {

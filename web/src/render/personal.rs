@@ -79,6 +79,6 @@ impl QueuePage {
             link.url = format!("link-{secret:x}");
             link.picture = link.picture.as_ref().map(|_| format!("picture-{secret:x}"));
         }
-        Some(variant)
+        Some(variant + 4 * u8::from(details.is_rough_count))
     }
 }

@@ -89,3 +89,15 @@ await test("three queue feeds stream with an idle timeout, and a fourth polls", 
   for (const feed of feeds) feed.stop();
   MockEventSource.all.length = 0;
 });
+
+await test("a stream without a first message is replaced by polling", async () => {
+  respondWith(() => ({ body: { cursor: 7 } }));
+  /** @type {number[]} */
+  const cursors = [];
+  const feed = new QueueFeed("s", (status) => cursors.push(status.cursor), () => {});
+  await new Promise((done) => setTimeout(done, 4_000));
+  equal([feed.flows, calls.length], [false, 0]);
+  await until(() => cursors.length === 1);
+  equal([cursors, MockEventSource.all.at(-1)?.readyState], [[7], MockEventSource.CLOSED]);
+  feed.stop();
+});

@@ -57,3 +57,16 @@ await test("the local time is appended once, and only if it differs", () => {
   startTimers(stage);
   equal(stage.textContent, "then|then (09:00 yours)|then (Mon 09:00 yours)");
 });
+
+await test("a countdown includes the time for which the device slept", () => {
+  stage.innerHTML = '<b data-left="600"></b>';
+  startTimers(stage);
+  const wall = Date.now;
+  Date.now = () => wall() + 120_000;
+  document.dispatchEvent(new Event("visibilitychange"));
+  Date.now = wall;
+  equal(stage.textContent, "8:00");
+  // Setting the clock back gives no time back.
+  document.dispatchEvent(new Event("visibilitychange"));
+  equal(stage.textContent, "8:00");
+});

@@ -59,7 +59,7 @@ await test("refreshes after a global change are spread over the polling interval
   respondWith(() => ({ body: page("waiting", 1, "Bye") }));
   const crowd = { joined: 1_000_000, refreshIntervalSeconds: 60 };
   const pauses = await captureDelays(0.5, () => stream.emit(status(99, { message: "Hello", ...crowd })));
-  equal([pauses, calls.length], [[45, 30], 0]); // the first is the connection's idle timeout
+  equal([pauses, calls.length], [[30, 30], 0]); // the first is the connection's idle timeout
 });
 
 await test("a failed refresh honours Retry-After", async () => {

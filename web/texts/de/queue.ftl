@@ -13,6 +13,7 @@ queue-waiting-now = { $count ->
 queue-no-hurry = Keine Eile: Unter allen, die sich bis dahin anstellen, wird die Reihenfolge ausgelost.
 queue-lots = Keine Eile: Unter allen, die sich bis { $clock } anstellen, wird die Reihenfolge ausgelost. Wer später kommt, reiht sich dahinter ein.
 queue-full = Im Moment sind keine Tickets verfügbar. Es können aber wieder welche frei werden.
+queue-enter-code = Zugangscode eingeben
 queue-join = Warteschlange beitreten
 
 queue-not_yet-head = Die Warteschlange ist noch nicht geöffnet
@@ -59,6 +60,10 @@ queue-waiting-head = { $ahead ->
     [one] <span class="number" data-ahead>{ $ahead }</span> Person vor Ihnen
    *[other] <span class="number" data-ahead>{ $ahead }</span> Personen vor Ihnen
 }
+queue-waiting-title-rough = Höchstens { $ahead } vor Ihnen
+queue-waiting-head-rough = Höchstens <span class="number" data-ahead>{ $ahead }</span> Personen vor Ihnen
+queue-paused-lead-rough = Vor Ihnen sind <strong>höchstens { $ahead } Personen</strong>.
+queue-returned = Personen, die ihren Aufruf verpasst haben, sind zurück. Die Zahl kann deshalb gestiegen sein.
 queue-eta = Voraussichtliche Wartezeit: <strong>{ $wait }</strong>
 queue-eta-soon = Voraussichtliche Wartezeit: <strong>unter einer Minute</strong>
 queue-eta-unknown = Sobald es vorangeht, sehen Sie hier Ihre Wartezeit.
@@ -138,6 +143,11 @@ lost-again = Nächster Versuch in <span class="num" data-left></span>.
 
 queue-message = Nachricht des Veranstalters
 queue-left = Verfügbare Tickets
+step-on_sale = solange der Vorrat reicht
+step-until = bis { $when }, solange der Vorrat reicht
+step-sold_out = ausverkauft
+step-ended = beendet
+step-upcoming = ab { $when }
 queue-link = Auf einem anderen Gerät fortfahren
 queue-link-scan = Scannen Sie diesen Code mit Ihrem anderen Gerät, oder schicken Sie sich den Link.
 queue-link-picture = QR-Code für Ihre Position in der Warteschlange
@@ -159,6 +169,10 @@ turn-waiting = { $ahead ->
     [0] Gleich sind Sie an der Reihe.
    *[other] Sie sind in der Warteschlange, noch <b class="num" data-before>{ $ahead }</b> vor Ihnen.
 }
+turn-waiting-rough = Sie sind in der Warteschlange, höchstens <b class="num" data-before>{ $ahead }</b> vor Ihnen.
+turn-unknown = Eine Ihrer Warteschlangen ist gerade nicht erreichbar. Ihre Position bleibt erhalten.
+turn-more = Sie sind in mehr Warteschlangen, als wir hier zeigen können. Nicht jeder Aufruf erscheint hier.
+turn-more-see = Alle ansehen
 turn-paused = Die Warteschlange ist pausiert.
 turn-full = Im Moment sind keine Tickets verfügbar.
 turn-called = Sie sind dran. Noch { $time } zum Starten

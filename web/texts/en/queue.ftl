@@ -13,6 +13,7 @@ queue-waiting-now = { $count ->
 queue-no-hurry = No need to rush: everyone who joins by then will get a random queue position.
 queue-lots = No need to rush: everyone who joins by { $clock } will get a random queue position, ahead of those who join later.
 queue-full = No tickets are available right now, but more may be released.
+queue-enter-code = Enter your access code
 queue-join = Join the queue
 
 queue-not_yet-head = The queue isn’t open yet
@@ -59,6 +60,10 @@ queue-waiting-head = { $ahead ->
     [one] <span class="number" data-ahead>{ $ahead }</span> person ahead of you
    *[other] <span class="number" data-ahead>{ $ahead }</span> people ahead of you
 }
+queue-waiting-title-rough = Up to { $ahead } ahead of you
+queue-waiting-head-rough = Up to <span class="number" data-ahead>{ $ahead }</span> people ahead of you
+queue-paused-lead-rough = There are <strong>up to { $ahead } people</strong> ahead of you.
+queue-returned = People who missed their turn have rejoined, so this number may have gone up.
 queue-eta = Estimated wait: <strong>{ $wait }</strong>
 queue-eta-soon = Estimated wait: <strong>less than a minute</strong>
 queue-eta-unknown = We’ll show your estimated wait once the queue is moving.
@@ -138,6 +143,11 @@ lost-again = Trying again in <span class="num" data-left></span>.
 
 queue-message = From the organiser
 queue-left = Tickets available
+step-on_sale = while tickets last
+step-until = until { $when }, while tickets last
+step-sold_out = sold out
+step-ended = ended
+step-upcoming = from { $when }
 queue-link = Continue on another device
 queue-link-scan = Scan this code with your other device, or send yourself the link.
 queue-link-picture = QR code that opens your place in the queue
@@ -159,6 +169,10 @@ turn-waiting = { $ahead ->
     [0] You’re next in the queue.
    *[other] You’re in the queue, with <b class="num" data-before>{ $ahead }</b> ahead of you.
 }
+turn-waiting-rough = You’re in the queue, with up to <b class="num" data-before>{ $ahead }</b> ahead of you.
+turn-unknown = We can’t reach one of your queues right now. Your place is safe.
+turn-more = You’re in more queues than we can show here, so we can’t tell you about all your turns.
+turn-more-see = View all
 turn-paused = The queue is paused.
 turn-full = No tickets are available right now.
 turn-called = It’s your turn. { $time } left to start

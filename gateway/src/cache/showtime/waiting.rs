@@ -2,7 +2,7 @@
 
 use super::Showtime;
 use crate::common::error::{ServiceError, no_such_showtime};
-use vestibule_engine::{ShardAnswer, ShardQuery, ShowtimeView, codec, fingerprint};
+use vestibule_engine::{SaleStatus, ShardAnswer, ShardQuery, ShowtimeView, codec, fingerprint};
 
 impl Showtime {
     /// The seed of the draw, as of log index `index`. A draw always changes the state or the entrants, so only then is it read.
@@ -32,11 +32,17 @@ impl Showtime {
         let left: usize = categories.iter().map(|counts| counts.available as usize).sum();
         let is_sold_out = left == 0 && categories.iter().all(|counts| counts.held == 0);
         let is_only_accessible = (1..=self.layout.accessible.len()).contains(&left) && self.has_only_accessible();
-        let prices: Vec<_> = categories.iter().map(|counts| counts.price).collect();
         // A room's start is the end of its run, which no page shows.
         let starts_at = self.info.room.is_none().then(|| self.starts_at());
-        let terms = (sale.method, sale.admission.claim_ttl, sale.hold_ttl, sale.seats_per_hold_max, prices, starts_at);
+        let terms = (sale.method, sale.admission.claim_ttl, sale.hold_ttl, starts_at);
         let stock = (is_sold_out, is_only_accessible, sale.waitlist.then_some(left == 0));
         fingerprint(&[&codec::encode(&(history, terms, stock))]) as u32
     }
+}
+
+/// A hash of the prices, phases and entry rule, which the script updates from the status. Some change without an event.
+pub(super) fn terms_version(view: &ShowtimeView, sale: &SaleStatus) -> u32 {
+    let full_prices: Vec<_> = view.availability.iter().map(|counts| counts.price).collect();
+    let terms = (&sale.gate, &sale.phase_name, &sale.phases, &sale.prices.tiers, full_prices);
+    fingerprint(&[&codec::encode(&(terms, view.sale.seats_per_hold_max))]) as u32
 }

@@ -1,17 +1,18 @@
 //! The queue (waiting room) page of a showtime, in all its states.
 
-use crate::cache::Showtime;
+use crate::cache::{Showtime, Status};
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
-use crate::pages::shared::position::{is_in_queue, queue_position, turns_until};
+use crate::pages::shared::position::{is_in_queue, is_recently_closed, is_rough_count, people_ahead, queue_position};
+use crate::pages::shared::sale_terms::{current_prices, sale_terms};
 use crate::pages::shared::showtime_context::{ShowtimeContext, available_count, path_of};
-use crate::pages::shared::view_models::{moment, price_groups, secs_until};
+use crate::pages::shared::view_models::{moment, secs_until};
 use crate::pages::shared::visit::{FrameSettings, Visit};
 use crate::services::AppState;
 use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
-use vestibule_api::bodies::queue_pace::{QueuePace, is_full};
+use vestibule_api::bodies::queue_pace::is_full;
 use vestibule_api::pace::poll_after_secs;
 use vestibule_api::since::history_name;
 use vestibule_engine::{
@@ -24,8 +25,6 @@ use vestibule_web::views::{
 
 /// How often a page reloads while only the organiser can change something.
 const IDLE_REFRESH_SECS: u32 = 30;
-/// How long pages keep refreshing after a sale was closed manually.
-const REOPENS_WITHIN: Millis = Millis(60 * 60_000);
 /// The first `NEAR_POSITIONS` buyers in a queue refresh as if their turn were at most `NEAR_SECS` away.
 const NEAR_POSITIONS: u64 = 10;
 const NEAR_SECS: u64 = 20;
@@ -54,13 +53,14 @@ pub(super) async fn view(
         }
         // A called buyer may enter even if the sale is sold out, to get any seats that are released.
         (Some(ticket), _) if ticket.state == TicketState::Called => queued_state(context, ticket),
-        (ticket, QueueState::Open | QueueState::Paused) if context.is_sold_out() => {
-            (sold_out(status, ticket.as_ref(), alternative_showtimes(app, context).await), Some(IDLE_REFRESH_SECS))
-        }
+        (ticket, QueueState::Open | QueueState::Paused) if context.is_sold_out() => (
+            sold_out(&context.status, ticket.as_ref(), alternative_showtimes(app, context).await),
+            Some(IDLE_REFRESH_SECS),
+        ),
         (Some(ticket), _) if is_in_queue(ticket) => queued_state(context, ticket),
         (Some(ticket), _) if ticket.state == TicketState::Expired => {
             let id = TicketId { showtime: ticket.showtime, number: ticket.number };
-            let waiting = status.joined.saturating_sub(status.cursor);
+            let waiting = context.status.sale.queue.waiting;
             let waiting = (!app.queue.keeps_queue_position(id).await?).then_some(waiting);
             (QueueViewState::Missed { rejoin: true, waiting, left: Some(available_count(status)) }, None)
         }
@@ -76,7 +76,7 @@ pub(super) async fn view(
     let view = QueuePage {
         show: context.show.clone(),
         stand: state,
-        prices: price_groups(&status.availability),
+        prices: current_prices(&context.status),
         message: status.message.clone().map(|text| Message { text, at: None }),
         link,
         ticket: ticket.map(|ticket| TicketId { showtime: ticket.showtime, number: ticket.number }.to_string()),
@@ -84,12 +84,8 @@ pub(super) async fn view(
     Ok((view, renew_after))
 }
 
-/// Whether the sale was recently closed manually. That may have been a mistake, so waiting buyers must notice if it
-/// reopens.
 fn may_reopen(context: &ShowtimeContext) -> bool {
-    let status = &context.status.view;
-    let is_by_hand = status.sale.closes_at.is_none_or(|at| at > context.now);
-    is_by_hand && context.now - status.updated_at < REOPENS_WITHIN && replacement_sale_path(context).is_none()
+    is_recently_closed(&context.status, context.now) && replacement_sale_path(context).is_none()
 }
 
 /// The path of the sale that replaced this one, if any.
@@ -123,11 +119,17 @@ pub(super) fn details(context: &ShowtimeContext) -> QueuePageDetails {
     details.is_only_date = context.cached_event.as_ref().is_some_and(|event| {
         !event.on_offer().any(|other| other.showtime != context.showtime.id() && other.starts_at > context.now)
     });
-    details.delay = QueuePace::of(status).filter(|_| details.place.is_some()).and_then(|pace| match pace.stalled {
+    details.delay = context.status.pace().filter(|_| details.place.is_some()).and_then(|pace| match pace.stalled {
         true => Some(Delay::Still),
         false => pace.slow.then_some(Delay::Slow { room: pace.max_active }),
     });
     details.live = live_queue(context);
+    details.returned = context.status.sale.queue.returned;
+    details.is_rough_count = ticket.and_then(|it| people_ahead(it, &context.status)).is_some_and(is_rough_count);
+    if context.showtime.info.room.is_none() {
+        let joining_at = (!ticket.is_some_and(is_in_queue)).then_some(context.now);
+        details.terms = Some(sale_terms(&context.status, joining_at, |at| context.moment(at)));
+    }
     details
 }
 
@@ -150,8 +152,8 @@ fn live_queue(context: &ShowtimeContext) -> Option<LiveQueue> {
 }
 
 /// The sold-out state. Buyers can still join a queue, because released seats go to those at its front.
-fn sold_out(status: &ShowtimeView, ticket: Option<&TicketView>, others: Vec<OtherShowtime>) -> QueueViewState {
-    let has_queue = matches!(status.method(), Method::Draw | Method::Fifo);
+fn sold_out(status: &Status, ticket: Option<&TicketView>, others: Vec<OtherShowtime>) -> QueueViewState {
+    let has_queue = matches!(status.view.method(), Method::Draw | Method::Fifo);
     let is_inside = ticket.is_some_and(|ticket| ticket.state == TicketState::Shopping);
     if !has_queue || is_inside {
         return QueueViewState::SoldOut { ahead: None, others };
@@ -209,11 +211,13 @@ fn not_queued_state(context: &ShowtimeContext) -> (QueueViewState, Option<u32>) 
         opens_at: opens_at.map(|at| context.moment(at)),
         opens_in: opens_at.map(|at| secs_until(at, context.now)),
         draw: status.method() == Method::Draw && !are_entrants_fixed(status),
-        waiting: Some(status.joined.saturating_sub(status.cursor)),
+        waiting: Some(context.status.sale.queue.waiting),
         paused: status.state == QueueState::Paused,
     };
-    // Keep refreshing, so that visitors notice if the opening time changes.
-    (state, opens_at.map(|_| IDLE_REFRESH_SECS))
+    // Browsers without scripts keep refreshing while the opening, or a change of who may join, is ahead.
+    let next_rule = context.status.sale.phases.iter().find(|phase| phase.gate.is_some());
+    let for_phase = next_rule.map(|phase| clamped(secs_until(phase.starts_at, context.now) + 1, IDLE_REFRESH_SECS));
+    (state, opens_at.map(|_| IDLE_REFRESH_SECS).or(for_phase))
 }
 
 /// The page state for a visitor in the queue.
@@ -222,14 +226,14 @@ fn queued_state(context: &ShowtimeContext, ticket: &TicketView) -> (QueueViewSta
     let sale = &context.status.view.sale;
     let secs = |span: Millis| span.0 / 1_000;
     let opens_at = opening(context);
-    let eta_secs = estimate_wait(ticket, status);
+    let eta_secs = estimate_wait(ticket, &context.status);
     let wait = opens_at.map(|at| at - context.now);
     // The first in the queue are called as soon as anybody leaves, which can be long before the estimate.
-    let is_near = turns_until(ticket, status).is_some_and(|turns| turns <= NEAR_POSITIONS);
+    let is_near = people_ahead(ticket, &context.status).is_some_and(|ahead| ahead < NEAR_POSITIONS);
     let soonest = eta_secs.map(|secs| if is_near { secs.min(NEAR_SECS) } else { secs });
     let now = TicketView { eta_secs: soonest, ..ticket.clone() };
     let renew_after = u32::try_from(poll_after_secs(&now, wait)).unwrap_or(IDLE_REFRESH_SECS);
-    match (ticket.state, queue_position(ticket, status)) {
+    match (ticket.state, queue_position(ticket, &context.status)) {
         (TicketState::Called, _) => {
             let claim_left = ticket.claim_by.map_or(0, |at| secs_until(at, context.now));
             let state = QueueViewState::Called {
@@ -256,7 +260,7 @@ fn queued_state(context: &ShowtimeContext, ticket: &TicketView) -> (QueueViewSta
                 draw: is_drawn,
                 late: is_drawn && are_entrants_fixed(status) && ticket.number.0 > status.entrants,
                 // The cached status may not count this visitor yet.
-                joined: Some(status.joined.max(1)),
+                joined: Some(context.status.sale.queue.waiting.max(1)),
                 seats: Some(available_count(status)),
                 claim_seconds: secs(sale.admission.claim_ttl),
                 session_seconds: secs(sale.admission.session_ttl),
@@ -268,8 +272,8 @@ fn queued_state(context: &ShowtimeContext, ticket: &TicketView) -> (QueueViewSta
 }
 
 /// How many seconds the owner of a ticket will wait.
-fn estimate_wait(ticket: &TicketView, status: &ShowtimeView) -> Option<u64> {
-    Some(QueuePace::of(status)?.wait_secs(turns_until(ticket, status)?.max(1), status.sale.admission.rate_per_minute))
+fn estimate_wait(ticket: &TicketView, status: &Status) -> Option<u64> {
+    Some(status.pace()?.wait_secs(people_ahead(ticket, status)? + 1, status.view.sale.admission.rate_per_minute))
 }
 
 fn clamped(secs: u64, max: u32) -> u32 {

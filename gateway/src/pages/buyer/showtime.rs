@@ -161,7 +161,8 @@ fn render_page<'a>(
         if context.offer().is_none() && of_checkout.is_some_and(|(form, _)| is_for_offer(form)) {
             return visit.redirect(&offer_ended_path_of(id), None, None);
         }
-        visit.track_queue(id, queue_banner::is_in_progress(&context.standing));
+        let keeps_place = queue_banner::keeps_place(&context.standing, &context.status, context.now);
+        visit.track_queue(id, keeps_place || queue_banner::is_in_progress(&context.standing));
         let held = context.current_hold();
         if let Some(hold) = held {
             context.showtime.ensure_prices(hold.hold, &hold.places, hold.total).await;

@@ -36,6 +36,9 @@ pub(super) async fn list(mut visit: Visit, headers: &HeaderMap, status: StatusCo
         Some(caller) => with_retry(|| app.ctx.get_buyer_holdings(caller)).await?,
         None => (BuyerHoldings::default(), true),
     };
+    if is_complete {
+        visit.track_all_queues(&holdings.places);
+    }
     let mut received = Vec::new();
     if let Some(caller) = visit.caller.filter(|caller| caller.session().is_ok()) {
         // The rest of the list is shown even if the account's group is unavailable.

@@ -12,8 +12,9 @@ use crate::pages::shared::entry_requirements::parse_admits;
 use crate::pages::shared::entry_requirements::{entry_path_of, requirements_view};
 use crate::pages::shared::form::Form;
 use crate::pages::shared::retry::with_retry;
+use crate::pages::shared::sale_terms::sale_terms;
 use crate::pages::shared::showtime_context::{load_event, path_of};
-use crate::pages::shared::view_models::show;
+use crate::pages::shared::view_models::{moment, show};
 use crate::pages::shared::visit::Visit;
 use crate::services::GateProofs;
 use crate::tokens::{AuthSource, Caller};
@@ -183,11 +184,13 @@ async fn render_entry(id: ShowtimeId, mut visit: Visit, mut forms: Forms) -> Pag
         false => None,
     };
     let status = if forms.wrong.is_empty() { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY };
-    let topic = Topic::Entry {
-        show: show(&showtime, cached_event.as_deref()),
-        asks: requirements_view(&app, &gate),
-        lacks,
-        challenge,
-    };
+    let show = show(&showtime, cached_event.as_deref());
+    // Without the status, the form still works, but does not follow the sale.
+    if let Ok(status) = showtime.status().await {
+        let mut terms = sale_terms(&status, Some(app.ctx.clock.now()), |at| moment(at, show.starts_at.zone.as_deref()));
+        terms.follows_entry = true;
+        visit.details.queue.terms = Some(terms);
+    }
+    let topic = Topic::Entry { show, asks: requirements_view(&app, &gate), lacks, challenge };
     visit.render_identity_page_with(status, topic, forms, Some(&here)).await
 }

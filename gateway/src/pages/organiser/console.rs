@@ -133,6 +133,9 @@ async fn render_page(
     visit.details.organiser.console.payments_max =
         app.payments.provider_capabilities(showtime.info.organisation).per_minute;
     visit.details.channels = app.notifications.cached_relay_capabilities(id.group()).await;
+    // If this fails, only the warning is missing.
+    let late = app.notifications.are_turn_messages_late(id.group(), status.view.sale.admission.claim_ttl).await;
+    visit.details.organiser.console.are_turn_messages_late = late.unwrap_or(false);
     visit.details.organiser.console.successor = successor.map(|successor| successor.to_string());
     visit.details.form.version = seen;
     visit.details.form.conflicts = conflicts;

@@ -44,7 +44,13 @@ impl Visit {
     /// Adds the sale's entry requirements to the page, unless this browser has already met them.
     pub(crate) async fn add_entry_requirements(&mut self, id: ShowtimeId) {
         let Ok(Ok(view)) = tokio::time::timeout(TIMEOUT, self.app.queue.get_gate(id, false)).await else { return };
-        if view.gate != Gate::default() && self.passed_gate != Some(format!("{id}.{}", view.version)) {
+        if self.passed_gate.as_ref().is_some_and(|passed| *passed == format!("{id}.{}", view.version)) {
+            return;
+        }
+        if let Some(terms) = &mut self.details.queue.terms {
+            terms.follows_entry = true;
+        }
+        if view.gate != Gate::default() {
             self.details.entry_requirements = Some(requirements_view(&self.app, &view.gate));
         }
     }

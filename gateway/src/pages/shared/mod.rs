@@ -26,6 +26,7 @@ pub(super) mod queue_banner;
 pub(super) mod receipt_views;
 pub(super) mod retry;
 pub(super) mod sale_schedule;
+pub(super) mod sale_terms;
 pub(super) mod saved_buyer;
 pub(super) mod showtime_context;
 mod upload;

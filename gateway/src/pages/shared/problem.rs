@@ -4,7 +4,7 @@ use super::html::html;
 use super::queue_banner::load_queue_statuses;
 use crate::http::language;
 use crate::http::problem::Problem;
-use crate::http::session::{Session, read_queues_cookie};
+use crate::http::session::{JoinedQueues, Session};
 use crate::services::AppState;
 use axum::response::Response;
 use http::{HeaderMap, HeaderValue, StatusCode, Uri, header};
@@ -59,8 +59,13 @@ pub(crate) async fn render_error_page(
     // Load the queue banner only for client errors, to avoid extra work on an overloaded or failing gateway.
     if !is_for_organisers && matches!(page, Page::Problem(Shown::NotFound | Shown::Gone { .. } | Shown::Refused { .. }))
     {
-        let turns =
-            load_queue_statuses(app, &Session::read(headers, &site), &read_queues_cookie(headers, &site), None).await;
+        let turns = load_queue_statuses(
+            app,
+            &Session::read(headers, &site),
+            &JoinedQueues::read(headers, &site).showtimes,
+            None,
+        )
+        .await;
         details.queue.turns = Some(turns.into_iter().flatten().collect());
     }
     if !is_for_organisers {

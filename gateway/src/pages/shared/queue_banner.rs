@@ -3,9 +3,10 @@
 //! A cookie lists the visitor's queues, so visitors who are in none cause no work. The banner uses the same cache as
 //! the queue page.
 
-use super::position::{is_in_queue, queue_position};
+use super::position::{is_in_queue, is_recently_closed, queue_position};
 use super::showtime_context::{self, load_event};
 use super::view_models::{moment, money, secs_until, show};
+use crate::cache::Status;
 use crate::http::problem::Problem;
 use crate::http::session::Session;
 use crate::services::{AppState, BuyerState};
@@ -22,6 +23,12 @@ const TIMEOUT: Duration = Duration::from_millis(500);
 /// Whether the visitor is still waiting, choosing seats, checking out or paying.
 pub(crate) fn is_in_progress(standing: &BuyerState) -> bool {
     standing.ticket.as_ref().is_some_and(has_turn) || !standing.holds.is_empty()
+}
+
+/// Whether the visitor has a place in a closed queue that may reopen.
+pub(crate) fn keeps_place(standing: &BuyerState, status: &Status, now: Timestamp) -> bool {
+    standing.ticket.as_ref().is_some_and(|ticket| ticket.state == TicketState::Closed || has_turn(ticket))
+        && is_recently_closed(status, now)
 }
 
 fn has_turn(ticket: &TicketView) -> bool {
@@ -82,8 +89,11 @@ async fn load_queue_status(
         let order = unpaid_order_view(order, &show, app.ctx.clock.now());
         return Ok(Some(Turn::Unpaid { show, order }));
     }
+    if keeps_place(&standing, &status, app.ctx.clock.now()) {
+        return Ok(Some(Turn::Closed { show }));
+    }
     let Some(ticket) = ticket else { return Ok(None) };
-    Ok(match (ticket.state, queue_position(ticket, &status.view)) {
+    Ok(match (ticket.state, queue_position(ticket, &status)) {
         (TicketState::Waiting, Some(place)) => {
             let paused = status.view.state == QueueState::Paused;
             let full = showtime_context::available_count(&status.view) == 0;

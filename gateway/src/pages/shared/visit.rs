@@ -13,7 +13,7 @@ use crate::http::cache_control;
 use crate::http::extract::PathParams;
 use crate::http::negotiation::accepts_gzip;
 use crate::http::problem::Problem;
-use crate::http::session::{Session, require_same_origin};
+use crate::http::session::{JoinedQueues, QUEUES_MAX, Session, require_same_origin};
 use crate::http::{language, session};
 use crate::services::AppState;
 use crate::tokens::Caller;
@@ -67,8 +67,8 @@ pub(crate) struct Visit {
     /// The short link by which an order was opened. It replaces the order's own path.
     pub(crate) order_link: Option<String>,
     session: Session,
-    /// The showtimes for which this browser is queueing, newest first, and whether their cookie needs updating.
-    queues: Vec<ShowtimeId>,
+    /// The browser's queues, and whether their cookie needs updating.
+    queues: JoinedQueues,
     have_queues_changed: bool,
     /// The showtime in the `Referer` header. Used only to link back.
     referring_showtime: Option<ShowtimeId>,
@@ -150,6 +150,9 @@ impl FromRequestParts<Arc<AppState>> for Visit {
             let params = params.map_err(|error| Problem::malformed(error.body_text()))?;
             session.caller(app, &params).await?
         };
+        let queues = JoinedQueues::read(&parts.headers, &site);
+        // The list must last as long as the session that was just renewed.
+        let have_queues_changed = !cookies.is_empty() && !queues.showtimes.is_empty();
         let query = parts.uri.query().unwrap_or_default();
         if let Some(language) = language::from_query(query) {
             cookies.push(session::set_cookie("lang", language.code(), language::COOKIE_TTL_SECS, &site)?);
@@ -186,8 +189,8 @@ impl FromRequestParts<Arc<AppState>> for Visit {
             started_at: began,
             order_link: None,
             session,
-            queues: session::read_queues_cookie(&parts.headers, &site),
-            have_queues_changed: false,
+            queues,
+            have_queues_changed,
             referring_showtime: referring_showtime(&parts.headers),
             is_refresh_disabled: language::pairs(query).any(|(name, _)| name == "still"),
             takes_gzip: accepts_gzip(&parts.headers),
@@ -221,10 +224,21 @@ impl Visit {
 
     /// Adds this showtime to the queue banner on other pages, or removes it.
     pub(crate) fn track_queue(&mut self, showtime: ShowtimeId, is_in: bool) {
-        if self.queues.contains(&showtime) != is_in {
-            self.queues.retain(|other| *other != showtime);
-            self.queues.splice(..0, is_in.then_some(showtime));
+        let tracked = &mut self.queues.showtimes;
+        if tracked.contains(&showtime) != is_in {
+            tracked.retain(|other| *other != showtime);
+            tracked.splice(..0, is_in.then_some(showtime));
             self.have_queues_changed = true;
+        }
+    }
+
+    /// Gives the banner back the queues for which it had no room. `all` are all of the visitor's queues.
+    pub(crate) fn track_all_queues(&mut self, all: &[ShowtimeId]) {
+        if self.queues.has_more {
+            let untracked: Vec<_> = all.iter().filter(|id| !self.queues.showtimes.contains(id)).copied().collect();
+            self.queues.has_more = untracked.len() > QUEUES_MAX;
+            self.have_queues_changed = true;
+            untracked.into_iter().take(QUEUES_MAX).for_each(|id| self.track_queue(id, true));
         }
     }
 
@@ -357,7 +371,8 @@ impl Visit {
 
     /// Loads the queue banner, and removes finished queues from the cookie.
     async fn load_queue_banner(&mut self) -> Result<(), Problem> {
-        let others: Vec<_> = self.queues.iter().copied().filter(|id| Some(*id) != self.current_showtime).collect();
+        let others: Vec<_> =
+            self.queues.showtimes.iter().copied().filter(|id| Some(*id) != self.current_showtime).collect();
         let turns = load_queue_statuses(&self.app, &self.session, &others, self.last_write).await;
         for (id, turn) in others.into_iter().zip(&turns) {
             self.track_queue(id, !matches!(turn, None | Some(Turn::Missed { .. })));
@@ -365,9 +380,13 @@ impl Visit {
         // An order's own page needs no reminder of it.
         let is_this_page =
             |turn: &Turn| matches!(turn, Turn::Unpaid { order, .. } if self.path.starts_with(&order.href));
-        self.details.queue.turns = Some(turns.into_iter().flatten().filter(|turn| !is_this_page(turn)).collect());
+        let mut turns: Vec<_> = turns.into_iter().flatten().filter(|turn| !is_this_page(turn)).collect();
+        turns.sort_by_key(|turn| !matches!(turn, Turn::Called { .. }));
+        self.details.queue.turns = Some(turns);
+        self.queues.truncate();
+        self.details.queue.has_more_queues = self.queues.has_more;
         if self.have_queues_changed {
-            self.cookies.push(session::queues_cookie(&self.queues, &self.app.ctx.site())?);
+            self.cookies.push(self.queues.cookie(&self.app.ctx.site())?);
         }
         Ok(())
     }

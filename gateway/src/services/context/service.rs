@@ -68,7 +68,12 @@ impl Context {
         );
         let fields = ContextFields {
             tokens: Arc::new(tokens),
-            cache: Arc::new(ShowtimeCache::new(cluster.clone(), Arc::clone(&config), metrics.clone())),
+            cache: Arc::new(ShowtimeCache::new(
+                cluster.clone(),
+                Arc::clone(&clock),
+                Arc::clone(&config),
+                metrics.clone(),
+            )),
             forwards: ForwardCache::new(cluster.clone()),
             file_pool: BlockingPool::serial(config.heavy_work),
             catalogue: CatalogueCache::new(cluster.clone()),

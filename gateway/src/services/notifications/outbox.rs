@@ -10,6 +10,7 @@ use std::time::Duration;
 use tokio::time::Instant;
 use vestibule_cluster::{CallError, Consistency};
 use vestibule_engine::{AskErrand, GroupId, Millis, Outcome, RelayJob, Sequence, ShardCommand, SinkView};
+use vestibule_notifications::turn_time_left_min;
 use vestibule_notifications::{Composer, OrganisationSettings, sinks};
 use vestibule_web::views::EnabledChannels;
 
@@ -60,6 +61,20 @@ impl NotificationService {
         relayed.is_mail_stalled = view.sinks.iter().any(|sink| sink.sink == sinks::MAIL && is_stalled(sink));
         self.relay_capabilities.lock().insert(group, (relayed, Instant::now()));
         Ok(relayed)
+    }
+
+    /// Whether "your turn" messages wait so long that relays are about to skip some, or already do.
+    pub(crate) async fn are_turn_messages_late(&self, group: GroupId, claim_ttl: Millis) -> Result<bool, ServiceError> {
+        let view = self.ctx.cluster.sinks(group, None, Consistency::AppliedMin(0)).await?;
+        let now = self.ctx.clock.now();
+        let delay_max = Millis((claim_ttl.0 - turn_time_left_min(claim_ttl).0) / 2);
+        // A channel that no relay serves any more also has old events.
+        let is_late =
+            |sink: &SinkView| sink.leased_until >= now && sink.waits_since.is_some_and(|at| at + delay_max < now);
+        Ok(view
+            .sinks
+            .iter()
+            .any(|sink| [sinks::MAIL_TURNS, sinks::SMS, sinks::PUSH].contains(&&*sink.sink) && is_late(sink)))
     }
 
     /// Fails if no relay delivers email for this group.

@@ -5,6 +5,7 @@ use crate::common::error::{ServiceError, no_such_showtime, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::services::accounts::second_factors::format_code;
 use crate::services::sessions::login::hash_code;
+use crate::services::sessions::service::CachedSession;
 use crate::tokens::{AuthSource, Caller};
 use unicode_normalization::UnicodeNormalization;
 use vestibule_api::hex::hex;
@@ -216,17 +217,32 @@ impl QueueService {
             _ => return self.try_codes(&attempt, &Credentials::default()).await,
         };
         let cached_session = self.sessions.active.get_stale(&(account, session)).flatten();
-        let cached = cached_session.map(|it| it.credentials).unwrap_or_default();
+        let cached = match cached_session {
+            Some(session) => self.credentials_for(showtime, session).await?,
+            None => Credentials::default(),
+        };
         let applied = self.try_codes(&attempt, &cached).await?;
         if applied.result != Err(Refusal::Denied(Denial::NotEligible)) {
             return Ok(applied);
         }
         // The cached credentials may be stale, for example if the buyer has just confirmed their email address.
-        let fresh = self.sessions.get_active_session(account, session, true).await?.credentials;
+        let fresh = self.sessions.get_active_session(account, session, true).await?;
+        let fresh = self.credentials_for(showtime, fresh).await?;
         if fresh == cached {
             return Ok(applied);
         }
         self.try_codes(&attempt, &fresh).await
+    }
+
+    /// An account's credentials, with the key of its address that this sale counts.
+    async fn credentials_for(&self, showtime: ShowtimeId, session: CachedSession) -> Result<Credentials, ServiceError> {
+        let mut credentials = session.credentials;
+        if session.inbox != credentials.address
+            && self.ctx.cache.showtime_or_run(showtime).await?.status().await?.sale.folds_gmail_dots
+        {
+            credentials.address = session.inbox;
+        }
+        Ok(credentials)
     }
 
     /// Sends the credentials with the first id of the invitation code, and with the second if the sale lacks the first.

@@ -100,6 +100,7 @@ impl SessionService {
                     authenticated_at: session.proved_at,
                     is_provisional: account.ends_at().is_some(),
                     credentials: Credentials { address, logins: account.logins.clone(), ..Credentials::default() },
+                    inbox: account.confirmed().map(AddressKey::of_inbox),
                 })
             }))
         };

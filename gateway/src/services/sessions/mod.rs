@@ -4,7 +4,7 @@ pub(super) mod account_store;
 pub(super) mod api_key_auth;
 pub(super) mod authentication;
 pub(super) mod login;
-mod service;
+pub(super) mod service;
 mod sign_in_links;
 
 pub(crate) use service::SessionService;

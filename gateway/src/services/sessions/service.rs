@@ -9,6 +9,7 @@ use std::sync::{Arc, OnceLock};
 use tokio::sync::Semaphore;
 use vestibule_auth::password::Pool;
 use vestibule_auth::provider::Provider;
+use vestibule_engine::AddressKey;
 use vestibule_engine::{AuthLevel, Credentials, OrganisationId, Team, Timestamp, UserId};
 
 /// The maximum number of concurrent requests for an emailed link.
@@ -23,6 +24,8 @@ pub(in crate::services) struct CachedSession {
     /// Whether the account expires unless it is confirmed.
     pub(super) is_provisional: bool,
     pub(in crate::services) credentials: Credentials,
+    /// The confirmed address, as sales from level 6 tell people apart.
+    pub(in crate::services) inbox: Option<AddressKey>,
 }
 
 /// An organisation, and optionally one of its members or API keys.

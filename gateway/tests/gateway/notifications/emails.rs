@@ -380,6 +380,27 @@ async fn the_box_office_sees_a_bounce_until_it_sends_the_tickets_again() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn turn_alert_is_skipped_when_too_little_time_is_left() {
+    for (delay_secs, is_sent) in [(50, true), (70, false)] {
+        let mut fixture = RelayFixture::without_relay().await;
+        let showtime = queued_sale(&fixture.world).await;
+        fixture.start_relay("").await;
+        let (token, contact) = joined(&fixture.world, &showtime).await;
+        let email = json!({"email": "ann@example.org"});
+        fixture.world.post(&contact).token(&token).json(email).send().await.expect(StatusCode::OK);
+        fixture.kill_relay().await;
+        fixture.world.advance(MINUTE).await;
+        fixture.world.advance(SECOND * delay_secs).await;
+        fixture.start_relay("").await;
+        if is_sent {
+            let [_] = fixture.expect_emails().await;
+        } else {
+            let [] = fixture.expect_emails().await;
+        }
+    }
+}
+
+#[tokio::test(start_paused = true)]
 async fn turn_alert_is_sent_by_email_sms_and_push() {
     const TITLE: &str = r#"A&to=1 "B" \ {link} <i>+%41"#;
     let mut fixture = RelayFixture::without_relay().await;

@@ -33,6 +33,17 @@ async fn one_queue_position_per_mailbox() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn gmail_spellings_are_separate_accounts_but_one_person() {
+    let fixture = RelayFixture::open().await;
+    let (_, join) = sale(&fixture, "fifo", json!({"admits": "confirmed"})).await;
+    let mut results = Vec::new();
+    for email in ["ann.b@gmail.com", "annb@gmail.com", "annb@googlemail.com", "ann.b@example.org", "annb@example.org"] {
+        results.push(fixture.world.result(&fixture.person(email).await.token, &join).await);
+    }
+    assert_eq!(results, ["201", "already_used", "already_used", "201", "201"]);
+}
+
+#[tokio::test(start_paused = true)]
 async fn sale_without_queue_checks_gate_on_hold() {
     let fixture = RelayFixture::open().await;
     let world = &fixture.world;

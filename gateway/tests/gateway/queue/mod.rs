@@ -5,4 +5,5 @@ mod draws;
 mod entry;
 mod presence;
 pub(crate) mod queue_pages;
+mod status;
 mod waitlist;

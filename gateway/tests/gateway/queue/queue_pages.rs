@@ -7,13 +7,13 @@ use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 /// Creates an open sale that admits `room` buyers at a time. Returns its path.
-async fn sale(world: &World, room: u32) -> String {
+pub(super) async fn sale(world: &World, room: u32) -> String {
     let admission = json!({"maxActive": room, "ratePerMinute": 600});
     format!("/showtimes/{}", world.showtime(json!({"opensAt": "2026-11-20T09:00:00Z", "admission": admission})).await)
 }
 
 /// A browser that has joined the sale.
-async fn joined<'a>(world: &'a World, path: &str) -> Browser<'a> {
+pub(super) async fn joined<'a>(world: &'a World, path: &str) -> Browser<'a> {
     let mut browser = Browser::new(world);
     browser.open(path).await;
     browser.submit(&format!("{path}/join"), &[("enter", "1")]).await;

@@ -393,3 +393,13 @@ async fn tower_layer_admits_visitors_from_the_queue() {
     let due = format!("vestibule-{}={}", site.id, due.sign(Signer::new(&site.id, "newer", None), None));
     assert_eq!((send("/sale", "text/html", &due).await.0, send("/sale", "*/*", &due).await.0), (303, 200));
 }
+
+#[tokio::test(start_paused = true)]
+async fn second_request_for_a_refused_visitor_is_never_an_empty_200() {
+    let site = GuardedSite::new(json!({})).await;
+    let mut ann = site.admitted().await;
+    for (accept, status) in [("text/html", 303), ("*/*", 401), ("application/json", 429)] {
+        assert_eq!(ann.request("/sale", "", &[("accept", accept)]).await.status, 200);
+        assert_eq!(ann.request("/sale", "mode=denied", &[("accept", accept)]).await.status, status);
+    }
+}

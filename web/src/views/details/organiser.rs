@@ -90,6 +90,8 @@ pub struct ConsoleDetails {
     pub successor: Option<String>,
     /// The provider's limit on payments per minute.
     pub payments_max: Option<u32>,
+    /// Whether the queue calls people faster than their "your turn" messages can be sent.
+    pub are_turn_messages_late: bool,
 }
 
 /// Optional data for the sale settings page.

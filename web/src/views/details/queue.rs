@@ -34,6 +34,14 @@ pub struct QueuePageDetails {
     pub turns: Option<Vec<Turn>>,
     /// Set if scripts can keep the page up to date from the public status alone.
     pub live: Option<LiveQueue>,
+    /// The people who missed their turn and have rejoined. They are the only reason why a count can rise.
+    pub returned: u64,
+    /// Whether the number of people ahead may be far too high.
+    pub is_rough_count: bool,
+    /// Whether the visitor is in more queues than the banner lists.
+    pub has_more_queues: bool,
+    /// The phase and the prices. A room has none.
+    pub terms: Option<super::LiveTerms>,
 }
 
 /// What scripts need to compare the public status with a waiting page, and to show its later states.
@@ -123,6 +131,11 @@ pub enum Turn {
         show: Show,
         /// The order.
         order: super::UnpaidOrder,
+    },
+    /// The sale was closed recently, and the visitor keeps their place if it reopens.
+    Closed {
+        /// The showtime.
+        show: Show,
     },
 }
 
