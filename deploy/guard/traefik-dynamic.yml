@@ -2,7 +2,7 @@
 # Replace:
 #   ROOM_ID                the room's id
 #   https://shop.example   the site's public URL, and its host name in all rules
-#   127.0.0.1:8080         a Vestibule gateway
+#   127.0.0.1:8080         a Vestibule gateway, or the load balancer in front of several
 #   127.0.0.1:3000         the site's own server
 # The routers use every entry point, with its TLS settings. While no gateway answers, Traefik refuses everybody:
 # `forwardAuth` cannot fail open.

@@ -10,6 +10,7 @@ mod mail;
 mod money;
 mod office;
 mod organiser;
+mod proxies;
 mod scanner;
 mod scripts;
 mod seats;

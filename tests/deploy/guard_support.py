@@ -78,16 +78,20 @@ class GuardTest(ProcessTest):
         env = {"VESTIBULE_NODES": node, "VESTIBULE_PUBLIC_URL": f"http://tickets.example:{self.gateway_port}"}
         flags = ["--id", "1", "--peers", f"1={node}", "--listen", node, "--data", "data", "--groups", "1"]
         self.start("node", vestibule(), "node", *flags, env=env)
+        self.env, self.guard_ports = env, [self.gateway_port]
         flags = ["--http", f"127.0.0.1:{self.gateway_port}"]
         self.gateway_process = self.start("gateway", vestibule(), "gateway", *flags, env=env)
         wait_for("the gateway", lambda: http_get(f"{self.gateway}/health/ready")[0] == 200)
+        self.room = self.create_room(env, self.settings)
+
+    def create_room(self, env, settings):
         self.token = run(vestibule(), "ctl", "token", env=env).stdout.strip()
-        settings = {"name": "Summer sale", "returnUrls": [f"{self.site}/sale"]} | self.settings
+        settings = {"name": "Summer sale", "returnUrls": [f"{self.site}/sale"]} | settings
         # A new cluster needs a moment to reach the version that has rooms.
         create = lambda: (response := self.call("POST", "/rooms", settings)).status < 500 and response
         created = wait_for("the room", create)
         self.assertEqual(created.status, 201, created.text)
-        self.room = json.loads(created.text)
+        return json.loads(created.text)
 
     def call(self, method, path, body=None):
         headers = {"authorization": f"Bearer {self.token}", "content_type": "application/json"}
@@ -103,7 +107,8 @@ class GuardTest(ProcessTest):
         addresses = {
             "ROOM_ID": self.room["roomId"],
             "https://shop.example": self.site,
-            "127.0.0.1:8080": f"127.0.0.1:{self.gateway_port}",
+            "127.0.0.1:8080": f"127.0.0.1:{self.guard_ports[0]}",
+            "127.0.0.1:8081": f"127.0.0.1:{self.guard_ports[-1]}",
             "127.0.0.1:3000": f"127.0.0.1:{shop.server_port}",
             "listen 80;": f"listen 127.0.0.1:{self.port};",
         }
