@@ -11,7 +11,7 @@ use vestibule_engine::{QueueState, ShowtimeView};
 /// The minutes that a buyer usually takes to choose and pay.
 const TYPICAL_SHOPPING_MINUTES: f64 = 4.0;
 /// The measured rate is fully trusted only after this many buyers have been served.
-const SAMPLE_MIN: f64 = 10.0;
+const SAMPLE_MIN: f64 = 8.0;
 /// A queue that calls fewer buyers per minute than this is slow.
 const SLOW_PER_MINUTE: f64 = 10.0;
 

@@ -33,7 +33,9 @@ pub(crate) fn with_age(mut response: Response, status: &Status) -> Response {
     let policy = format!("public, max-age={lifetime}, stale-while-revalidate={}", age + 2 - lifetime);
     let headers = response.headers_mut();
     headers.insert(header::AGE, HeaderValue::from(age));
-    headers.extend(HeaderValue::try_from(policy).map(|policy| (header::CACHE_CONTROL, policy)));
+    if let Ok(policy) = HeaderValue::try_from(policy) {
+        headers.insert(header::CACHE_CONTROL, policy);
+    }
     // nginx ignores `Age`.
     headers.insert("x-accel-expires", HeaderValue::from_static("1"));
     response

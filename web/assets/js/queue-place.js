@@ -98,8 +98,9 @@ export class QueuePlace {
       showPrequeue(Number(data.place ?? 0), status);
     } else {
       this.people ??= new PeopleAhead(data.showtime ?? "", Number(data.place), Number(data.aheadAtLoad ?? Infinity));
-      this.counted = this.people.update(status);
-      showPosition({ phase: data.stand ?? "", place: Number(data.place), ahead: this.counted }, status);
+      const counted = this.people.update(status);
+      this.counted = counted;
+      showPosition({ phase: data.stand ?? "", place: Number(data.place), ahead: counted }, status);
     }
     showTerms(status);
     showMessage(status.message);

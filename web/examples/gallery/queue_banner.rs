@@ -1,10 +1,11 @@
 //! Samples of the visitor's status banner, slow queues and checkout messages.
 
 use super::{DAY, OPENING, Sample, euros, moment, show};
+use serde_json::json;
 use vestibule_web::Page;
 use vestibule_web::views::Retake::{Free, Outside, Taken};
-use vestibule_web::views::{BandPrice, EntryRequirements, LiveTerms, NextPhase, PriceStep, PriceStepKind, Topic};
 use vestibule_web::views::{Bought, Delay, Loss, Notice, Place, QueueViewState, Turn, UnpaidOrder};
+use vestibule_web::views::{EntryRequirements, SerialisedView, Topic};
 
 /// Adds a copy of the sample `base`, named `{base}-{suffix}`.
 pub(super) fn copy_sample<'a>(samples: &'a mut Vec<Sample>, base: &str, suffix: &str) -> &'a mut Sample {
@@ -57,29 +58,32 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
 
 /// Needs the samples of the entry form and the dashboard.
 pub(super) fn add_sale_terms(samples: &mut Vec<Sample>) {
-    let step = |kind, name: &str, at: Option<i64>, price| {
-        PriceStep::new(kind, name.to_owned(), at.map(moment), vec![BandPrice::new("Stalls".to_owned(), euros(price))])
-    };
-    let mut terms = LiveTerms::default();
-    terms.phase = "Presale".to_owned();
-    terms.next = Some(NextPhase::new("General sale".to_owned(), moment(OPENING + DAY), Some(600)));
-    terms.steps = vec![
-        step(PriceStepKind::Ended, "Members’ week", None, 45),
-        step(PriceStepKind::SoldOut, "First release", None, 55),
-        step(PriceStepKind::OnSale, "Second release", Some(OPENING + DAY), 75),
-        step(PriceStepKind::Full, "", None, 95),
-        step(PriceStepKind::Upcoming, "General sale", Some(OPENING + DAY), 110),
+    let step = |kind: &str, name: &str, at: Option<i64>, price| json!({"kind": kind, "name": name, "at": at.map(moment), "prices": [{"band": "Stalls", "price": euros(price)}]});
+    let steps = [
+        step("ended", "Members’ week", None, 45),
+        step("sold_out", "First release", None, 55),
+        step("on_sale", "Second release", Some(OPENING + DAY), 75),
+        step("full", "", None, 95),
+        step("upcoming", "General sale", Some(OPENING + DAY), 110),
     ];
-    copy_sample(samples, "queue-waiting", "prices").details.queue.terms = Some(terms.clone());
-    terms.follows_entry = true;
-    terms.now_secs = Some(1);
+    let next = json!({"name": "General sale", "starts_at": moment(OPENING + DAY), "starts_in": 600});
+    let terms = |now_secs: Option<u64>| {
+        let values = json!({
+            "version": 0, "phase": "Presale", "next": next, "steps": steps, "now_secs": now_secs, "history": "", "sequence": 0,
+        });
+        Some(SerialisedView::part(&values))
+    };
+    copy_sample(samples, "queue-waiting", "prices").details.queue.terms = terms(None);
     let presale = &mut copy_sample(samples, "queue-outside", "presale").details;
-    presale.queue.terms = Some(terms.clone());
+    presale.queue.terms = terms(Some(1));
+    presale.queue.follows_entry = true;
     presale.entry_requirements =
         Some(EntryRequirements { admits: "invited", provider: String::new(), needs_work: false });
     let is_entry = |it: &&Sample| matches!(&it.page, Page::Identity(page) if matches!(page.topic, Topic::Entry { .. }));
     let entry = samples.iter().find(is_entry).expect("a sample of the entry form").name.clone();
-    copy_sample(samples, &entry, "presale").details.queue.terms = Some(terms);
+    let queue = &mut copy_sample(samples, &entry, "presale").details.queue;
+    queue.terms = terms(Some(1));
+    queue.follows_entry = true;
 
     let is_live = |it: &&Sample| matches!(&it.page, Page::Console(page) if page.figures.line.is_some());
     let console = samples.iter().find(is_live).expect("a sample of the dashboard").name.clone();

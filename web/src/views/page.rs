@@ -150,11 +150,24 @@ pub trait PageView: Serialize {
     const TEMPLATE: &'static str;
 }
 
-/// The template and the values of a [`PageView`].
-#[derive(Debug, Clone, PartialEq)]
+/// The template and the values of a [`PageView`], or the values of a part of a page.
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SerialisedView {
     pub(crate) template: &'static str,
     pub(crate) values: Value,
+}
+
+impl SerialisedView {
+    /// A private view model for a part that the templates of several pages include.
+    pub fn part(view: &impl Serialize) -> Self {
+        Self { template: "", values: Serde(view).into() }
+    }
+}
+
+impl Serialize for SerialisedView {
+    fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        self.values.serialize(serializer)
+    }
 }
 
 impl Page {

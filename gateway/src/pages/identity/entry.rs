@@ -187,8 +187,8 @@ async fn render_entry(id: ShowtimeId, mut visit: Visit, mut forms: Forms) -> Pag
     let show = show(&showtime, cached_event.as_deref());
     // Without the status, the form still works, but does not follow the sale.
     if let Ok(status) = showtime.status().await {
-        let mut terms = sale_terms(&status, Some(app.ctx.clock.now()), |at| moment(at, show.starts_at.zone.as_deref()));
-        terms.follows_entry = true;
+        let terms = sale_terms(&status, Some(app.ctx.clock.now()), |at| moment(at, show.starts_at.zone.as_deref()));
+        visit.details.queue.follows_entry = true;
         visit.details.queue.terms = Some(terms);
     }
     let topic = Topic::Entry { show, asks: requirements_view(&app, &gate), lacks, challenge };

@@ -47,9 +47,7 @@ impl Visit {
         if self.passed_gate.as_ref().is_some_and(|passed| *passed == format!("{id}.{}", view.version)) {
             return;
         }
-        if let Some(terms) = &mut self.details.queue.terms {
-            terms.follows_entry = true;
-        }
+        self.details.queue.follows_entry = self.details.queue.terms.is_some();
         if view.gate != Gate::default() {
             self.details.entry_requirements = Some(requirements_view(&self.app, &view.gate));
         }

@@ -41,7 +41,9 @@ pub struct QueuePageDetails {
     /// Whether the visitor is in more queues than the banner lists.
     pub has_more_queues: bool,
     /// The phase and the prices. A room has none.
-    pub terms: Option<super::LiveTerms>,
+    pub terms: Option<crate::views::SerialisedView>,
+    /// Whether the visitor has yet to meet the entry rule, whatever it becomes.
+    pub follows_entry: bool,
 }
 
 /// What scripts need to compare the public status with a waiting page, and to show its later states.
