@@ -407,6 +407,7 @@ mod tests {
             details.organiser.guest_list.ticket_types = Default::default();
             details.organiser.planner.venue_dates.clear();
             details.jobs.clear();
+            details.organiser.console.are_turn_messages_late = false;
             details.organiser.order.consent = None;
             details.organiser.erasure = Default::default();
             details.organiser.plan_correction = Default::default();

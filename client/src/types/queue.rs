@@ -232,6 +232,70 @@ pub struct QueueDetails {
     pub pace: Option<QueuePace>,
     /// An opaque value that changes with the showtime's other details, and when it sells out. Older gateways send none.
     pub details_version: Option<String>,
+    /// The people who wait to be called. Older gateways send neither this nor the fields below.
+    pub waiting: Option<u64>,
+    /// Those of them who missed their call and have rejoined. They are called first.
+    #[serde(default)]
+    pub returned: u64,
+    /// Pairs of a position and the number of people between it and the cursor. Empty unless people have left.
+    #[serde(default)]
+    pub ahead_at: Vec<Vec<u64>>,
+    /// Who may join now.
+    pub entry: Option<super::EntryRules>,
+    /// The name of the current phase.
+    pub phase: Option<String>,
+    /// The upcoming phases, earliest first.
+    #[serde(default)]
+    pub upcoming_phases: Vec<AnnouncedPhase>,
+    /// The prices below the full one that every buyer gets while they last, cheapest first.
+    #[serde(default)]
+    pub tiers: Vec<PriceTier>,
+    /// The most places that one hold can have.
+    pub max_seats_per_hold: Option<u32>,
+    /// An opaque value that changes with prices, phases, tiers and the entry rule.
+    pub terms_version: Option<String>,
+}
+
+/// A scheduled change of a sale, as everybody sees it.
+#[derive(Debug, Clone, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct AnnouncedPhase {
+    /// Its name.
+    pub name: String,
+    /// When it begins.
+    #[serde(with = "time::serde::rfc3339")]
+    pub starts_at: OffsetDateTime,
+    /// Who may join from then on, if that changes.
+    pub entry: Option<super::EntryRules>,
+    /// The full prices that change.
+    pub prices: Vec<AnnouncedPrice>,
+}
+
+/// A price that every buyer gets while it lasts.
+#[derive(Debug, Clone, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct PriceTier {
+    /// Its name.
+    pub name: String,
+    /// `on_sale`, `sold_out` or `ended`.
+    pub state: String,
+    /// When its sale ends.
+    #[serde(default, with = "time::serde::rfc3339::option")]
+    pub ends_at: Option<OffsetDateTime>,
+    /// Its price in each category that has it.
+    pub prices: Vec<AnnouncedPrice>,
+}
+
+/// The price of one category in a phase or a tier.
+#[derive(Debug, Clone, Deserialize)]
+#[non_exhaustive]
+pub struct AnnouncedPrice {
+    /// The category's name.
+    pub category: String,
+    /// The unit price.
+    pub price: Money,
 }
 
 /// The expected speed of an open queue.

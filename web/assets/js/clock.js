@@ -1,6 +1,6 @@
 // The clock of all countdowns. `performance.now()` stands still while a phone sleeps, and the wall clock can be set.
 
-const JUMP_MIN = 500; // milliseconds; smaller differences between the two clocks are drift
+const JUMP_MIN = 500; // milliseconds; a smaller difference between the two clocks is left until it has grown
 
 let slept = 0;
 let offset = Date.now() - performance.now();
@@ -9,7 +9,9 @@ let offset = Date.now() - performance.now();
 export function now() {
   const running = performance.now();
   const jump = Date.now() - running - offset;
-  offset += jump;
-  if (jump > JUMP_MIN) slept += jump;
+  if (Math.abs(jump) > JUMP_MIN) {
+    offset += jump;
+    slept += Math.max(0, jump);
+  }
   return running + slept;
 }

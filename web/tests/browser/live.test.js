@@ -100,4 +100,5 @@ await test("a stream without a first message is replaced by polling", async () =
   await until(() => cursors.length === 1);
   equal([cursors, MockEventSource.all.at(-1)?.readyState], [[7], MockEventSource.CLOSED]);
   feed.stop();
+  MockEventSource.all.length = 0;
 });
