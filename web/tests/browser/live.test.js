@@ -85,7 +85,7 @@ await test("three queue feeds stream with an idle timeout, and a fourth polls", 
   respondWith(() => ({ body: { refreshIntervalSeconds: 30 } }));
   const feeds = [1, 2, 3, 4].map(() => new QueueFeed("s", () => {}, () => {}));
   await until(() => calls.length === 1 && MockEventSource.all.length === 3);
-  equal(await captureDelays(0, () => MockEventSource.all[0].dispatchEvent(new Event("alive"))), [45]);
+  equal(await captureDelays(0, () => MockEventSource.all[0].dispatchEvent(new Event("alive"))), [30]);
   for (const feed of feeds) feed.stop();
   MockEventSource.all.length = 0;
 });
