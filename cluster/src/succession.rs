@@ -8,6 +8,7 @@ use crate::admin::AdminError;
 use crate::{Cluster, Consistency, QueryError};
 use std::sync::Arc;
 use std::time::Duration;
+use vestibule_engine::ENDED_BLOCK_REASON;
 use vestibule_engine::{
     AREA_CAPACITY_MAX, AreaCounts, AreaId, AreaSize, BlockView, CloseQueue, Directory, DirectoryAnswer, DirectoryQuery,
     Envelope, GroupId, OCCUPIED_BLOCK_REASON, Outcome, PLAN_BLOCK_REASON, Refusal, SeatId, SeatMap, Shard, ShardAnswer,
@@ -98,9 +99,9 @@ async fn inherit_from_original(
             _ => {}
         }
     }
-    inheritance
-        .blocks
-        .retain(|block| ![SOLD_BEFORE, PLAN_BLOCK_REASON, OCCUPIED_BLOCK_REASON].contains(&&*block.reason));
+    inheritance.blocks.retain(|block| {
+        ![SOLD_BEFORE, PLAN_BLOCK_REASON, OCCUPIED_BLOCK_REASON, ENDED_BLOCK_REASON].contains(&&*block.reason)
+    });
     let mut earlier = query_origins(cluster, id, timeout).await?.0;
     while let Some(old) = earlier.pop().filter(|_| !inheritance.sizes.is_empty()) {
         if let (ShardAnswer::Seats(Some(seats)), _) = request(old.group(), ShardQuery::Seats(old)).await? {

@@ -174,6 +174,12 @@ pub struct Rules {
     /// In new sales, the positions of those who left before the draw are computed right after it. Without this rule
     /// they count as people ahead until enough admission steps have run.
     pub places_leavers_at_once: bool,
+    /// The places of a category whose last entry day has ended are withheld from sale, and nobody can pay for them.
+    pub withholds_ended_days: bool,
+    /// A replacement stays in the group of the sale that it replaces, and takes over that sale's quotas.
+    pub keeps_replacements_together: bool,
+    /// A marketing consent ends when its order gets another address.
+    pub ties_consent_to_address: bool,
 }
 
 impl Rules {
@@ -247,6 +253,9 @@ impl Rules {
             refuses_duplicate_refunds: is_sixth,
             folds_gmail_dots: is_sixth,
             places_leavers_at_once: is_sixth,
+            withholds_ended_days: is_sixth,
+            keeps_replacements_together: is_sixth,
+            ties_consent_to_address: is_sixth,
         }
     }
 

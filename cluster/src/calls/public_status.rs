@@ -4,7 +4,8 @@ use super::error::CallError;
 use super::sender::ClusterCalls;
 use crate::{Consistency, Position, QueryError};
 use vestibule_engine::{
-    Gate, IdentityAnswer, IdentityQuery, PublicStatus, Shard, ShardAnswer, ShardQuery, ShowtimeId, Timestamp,
+    Gate, IdentityAnswer, IdentityQuery, PublicStatus, Shard, ShardAnswer, ShardQuery, ShowtimeId, TierChoices,
+    Timestamp,
 };
 
 impl ClusterCalls {
@@ -21,6 +22,12 @@ impl ClusterCalls {
             }
             found => Ok(found),
         }
+    }
+
+    /// The types of a showtime whose organiser has said whether they are tiers.
+    pub async fn tier_choices(&self, id: ShowtimeId) -> Result<TierChoices, CallError> {
+        let status = self.read_public_status(id, Timestamp(0), Consistency::Linearizable).await?;
+        Ok(status.map(|(status, _)| status.sale.tier_choices).unwrap_or_default())
     }
 
     async fn read_public_status(
@@ -63,6 +70,6 @@ impl ClusterCalls {
             Some(ShardAnswer::PricingDetails(details)) => details.options,
             _ => Default::default(),
         };
-        Ok(Some((PublicStatus::new(*view, gate, &types, &options, now), position)))
+        Ok(Some((PublicStatus::new(*view, gate, &types, &options, TierChoices::new(), now), position)))
     }
 }

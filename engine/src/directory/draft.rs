@@ -95,7 +95,10 @@ impl Directory {
         if new_event.is_some() {
             check_capacity("events", self.events.len(), self.state.bounds.events_max)?;
         }
-        let groups = self.choose_groups(Some(args.draft), args.dates.len() - 1, named.is_hot)?;
+        let mut groups = self.choose_groups(Some(args.draft), args.dates.len() - 1, named.is_hot)?;
+        for (chosen, &starts_at) in groups.iter_mut().zip(&starts) {
+            *chosen = self.group_of_replacement(*chosen, (venue, starts_at), starts.len(), named);
+        }
 
         let event = draft.event.unwrap_or(EventId(self.counters.event + 1));
         let seat_map_version = venue.seat_map_version;

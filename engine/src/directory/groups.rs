@@ -167,7 +167,7 @@ impl Directory {
         }
     }
 
-    fn group_reservation(&self, group: GroupId) -> Option<GroupReservation> {
+    pub(super) fn group_reservation(&self, group: GroupId) -> Option<GroupReservation> {
         let is_on_sale = |id| self.showtimes.get(id).is_some_and(|record| record.state != ShowtimeState::Archived);
         self.reserved_groups
             .get(&group)

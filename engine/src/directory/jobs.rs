@@ -59,6 +59,15 @@ impl Directory {
                         self.move_showtime(&MoveShowtime { showtime, may_overlap: true, ..to.clone() }, events)?;
                     }
                 }
+                JobOption::CurrentPlan(showtime, version) => {
+                    let own = self.showtimes.get(&showtime).filter(|it| it.organisation == organisation);
+                    if let Some(venue) = own.map(|it| it.venue)
+                        && self.venues[&venue].seat_map_version == version
+                    {
+                        showtimes.push(showtime);
+                        self.adopt_seat_map(showtime, venue);
+                    }
+                }
                 JobOption::KeyExpiry(key, ends_at) => self.roster.set_key_expiry(organisation, key, ends_at, now),
                 JobOption::Exclusive => {}
                 JobOption::CorrectedStart(showtime, from, starts_at) => {

@@ -13,6 +13,7 @@
 
 use super::Directory;
 use super::accessible::scheduled_showtimes;
+use super::groups::ChosenGroup;
 use crate::group_state::Events;
 use crate::protocol::validation::check_accessible_hours;
 use crate::{
@@ -141,6 +142,31 @@ impl Directory {
             Planned::Showtime(args) => self.schedule_showtime(args, named, events),
             Planned::Draft(args) => self.publish_draft(args, named, events),
         }
+    }
+
+    /// The group of a new showtime. A replacement stays with its predecessor, to share its codes and quotas, unless that
+    /// group has no room for `count` showtimes, or the replacement needs a dedicated group and its predecessor has none.
+    pub(super) fn group_of_replacement(
+        &self,
+        chosen: ChosenGroup,
+        (venue, starts_at): (&VenueRecord, Timestamp),
+        count: usize,
+        named: ScheduleOptions<'_>,
+    ) -> ChosenGroup {
+        let is_predecessor = |record: &&ShowtimeRecord| {
+            record.venue == venue.venue
+                && is_replaceable(record, venue.seat_map_version)
+                && overlap_distance(starts_at, record.starts_at).is_some()
+        };
+        let predecessor = named.replaced.iter().filter_map(|id| self.showtimes.get(id)).find(is_predecessor);
+        let Some(id) = predecessor.map(|record| record.showtime) else { return chosen };
+        let load = self.index.load(id.group());
+        let has_room = load.showtimes + load.drafts + count <= self.state.bounds.group_showtimes_max;
+        let is_dedicated = self.group_reservation(id.group()).is_some_and(|it| it.showtime == id);
+        if self.state.rules().keeps_replacements_together && has_room && (is_dedicated || !named.is_hot) {
+            return ChosenGroup { group: id.group(), is_dedicated: named.is_hot };
+        }
+        chosen
     }
 
     /// Archives `old` and records the closest new showtime as its successor. Does nothing if no new showtime overlaps

@@ -31,6 +31,7 @@ impl Directory {
         check_version(args.seat_map_version.map(u64::from), u64::from(venue.seat_map_version))?;
         self.check_venue_is_free(venue, Some(args.event), &[args.starts_at], named)?;
         let chosen = self.choose_groups(None, 1, named.is_hot)?[0];
+        let chosen = self.group_of_replacement(chosen, (venue, args.starts_at), 1, named);
 
         self.counters.showtime += 1;
         let showtime = ShowtimeId::new(chosen.group, self.counters.showtime);

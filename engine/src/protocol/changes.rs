@@ -101,9 +101,33 @@ pub enum ShowtimeChange {
     RevokeCodes(String),
     /// Sends a subject and a text to all ticket holders, including those who have unsubscribed.
     EssentialMessage(String, String),
+    /// Like `LimitedTicketTypes`, and says which types are tiers. Needs level 6.
+    TypeSettings(u64, Vec<crate::TypeSettings>),
+    /// All quotas that are shared with replaced sales. Needs level 6.
+    InheritedQuotas(Vec<crate::InheritedQuota>),
+    /// Uses the access codes of a replaced sale in the same group. Needs level 6.
+    ShareCodes(ShowtimeId),
 }
 
 impl ShowtimeChange {
+    /// The change that sets all ticket types, in the oldest form that can store them.
+    pub fn for_types(version: u64, all: Vec<crate::TypeSettings>) -> Self {
+        if all.iter().any(|it| it.is_tier.is_some()) {
+            return Self::TypeSettings(version, all);
+        }
+        Self::LimitedTicketTypes(version, all.into_iter().map(|it| (it.ticket_type, it.limits)).collect())
+    }
+
+    pub(crate) const fn needs_level_6(&self) -> bool {
+        matches!(
+            self,
+            Self::TypeSettings(..)
+                | Self::InheritedQuotas(_)
+                | Self::ShareCodes(_)
+                | Self::Sale(crate::SaleAmendment::SettingsAndPhases { .. })
+        )
+    }
+
     /// The stored number of the change's kind.
     pub(crate) const fn kind(&self) -> u8 {
         match self {
@@ -115,7 +139,7 @@ impl ShowtimeChange {
             Self::QueueMessage(..) | Self::NoQueueMessage => 5,
             Self::AccessibleHours(..) => 6,
             Self::LimitByAddress => 7,
-            Self::TicketTypes(..) | Self::LimitedTicketTypes(..) => 8,
+            Self::TicketTypes(..) | Self::LimitedTicketTypes(..) | Self::TypeSettings(..) => 8,
             Self::PromoCode(..) => 9,
             Self::TaxTerms(..) => 10,
             Self::Block(..) => 11,
@@ -135,6 +159,8 @@ impl ShowtimeChange {
             Self::SeatMap(..) => 25,
             Self::RevokeCodes(..) => 26,
             Self::EssentialMessage(..) => 27,
+            Self::InheritedQuotas(..) => 28,
+            Self::ShareCodes(..) => 29,
         }
     }
 }

@@ -100,6 +100,8 @@ pub enum JobOption {
     /// Like `Showtime`, and corrects its start from the first time to the second without recording a move. The first command must
     /// change its venue, because only that event makes gateways read the catalogue again.
     CorrectedStart(ShowtimeId, Timestamp, Timestamp),
+    /// Like `Showtime`, and gives it its venue's plan, if that still has this version. Needs level 6.
+    CurrentPlan(ShowtimeId, u32),
 }
 
 /// Deletes a job. Idempotent.

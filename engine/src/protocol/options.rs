@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 
-use crate::{CategoryCounts, CategoryId, Gate, Money, TicketTypeId, Timestamp};
+use crate::{CategoryCounts, CategoryId, Gate, Money, ShowtimeId, TicketType, TicketTypeId, Timestamp};
 
 /// The maximum number of upcoming phases of a sale.
 pub const PHASES_MAX: usize = 10;
@@ -12,6 +12,10 @@ pub const PHASES_MAX: usize = 10;
 pub const PHASE_NAME_LEN_MAX: usize = 60;
 /// The maximum number of entry windows of a showtime.
 pub const ENTRY_WINDOWS_MAX: usize = 31;
+/// The reason of the block on seats whose last entry day has ended.
+pub const ENDED_BLOCK_REASON: &str = "its entry day has ended";
+/// The reason of the `OutOfBounds` refusal to hold, order or pay for such places.
+pub const ENTRY_ENDED_REASON: &str = "the last entry day of one of its places has ended";
 
 /// A scheduled change of a sale. Settings that are `None` stay as they are.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -49,6 +53,68 @@ pub struct TypeLimits {
     pub until: Option<Timestamp>,
 }
 
+/// Whether a type is a [tier](crate::Tier), for the types whose organiser has said so.
+pub type TierChoices = BTreeMap<TicketTypeId, bool>;
+
+/// A ticket type with all its settings.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct TypeSettings {
+    /// The type.
+    pub ticket_type: TicketType,
+    /// When it stops selling.
+    pub limits: TypeLimits,
+    /// Whether every buyer gets it by default. If `None`, that is so for a type with limits and without a condition.
+    pub is_tier: Option<bool>,
+}
+
+impl TypeSettings {
+    /// Creates the settings.
+    pub const fn new(ticket_type: TicketType, limits: TypeLimits, is_tier: Option<bool>) -> Self {
+        Self { ticket_type, limits, is_tier }
+    }
+
+    /// The settings of all stored types, in order.
+    pub fn list(types: &[TicketType], options: &ShowtimeOptions, tiers: &TierChoices) -> Vec<Self> {
+        let settings_of = |(id, ticket_type): (TicketTypeId, &TicketType)| {
+            let limits = options.type_limits.get(&id).copied().unwrap_or_default();
+            Self::new(ticket_type.clone(), limits, tiers.get(&id).copied())
+        };
+        (1..=u8::MAX).map(TicketTypeId).zip(types).map(settings_of).collect()
+    }
+
+    /// Whether the type is a tier if its organiser has not said.
+    pub fn is_tier_by_default(&self) -> bool {
+        self.limits != TypeLimits::default() && self.ticket_type.condition.is_empty()
+    }
+
+    /// Whether buyers get the type without choosing it.
+    pub fn is_tier(&self) -> bool {
+        self.ticket_type.audience == crate::TicketAudience::Anybody && self.is_tier.unwrap_or(self.is_tier_by_default())
+    }
+}
+
+/// The tickets of a replaced sale stay valid, so they count towards a quota of its replacement.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct InheritedQuota {
+    /// The replacement's type.
+    pub ticket_type: TicketTypeId,
+    /// The replaced sale.
+    pub former_sale: ShowtimeId,
+    /// Its type.
+    pub former_type: TicketTypeId,
+    /// Its tickets when it was replaced. If both sales are in one group, the current number counts instead.
+    pub used: u32,
+}
+
+impl InheritedQuota {
+    /// Creates the entry.
+    pub const fn new(ticket_type: TicketTypeId, former_sale: ShowtimeId, former_type: TicketTypeId, used: u32) -> Self {
+        Self { ticket_type, former_sale, former_type, used }
+    }
+}
+
 /// A period in which tickets of some categories admit their holders, such as one day of a festival. Each window admits
 /// a ticket anew. A category that is in no window is valid at any time.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -72,7 +138,7 @@ pub struct ShowtimeOptions {
     pub phases: Vec<SalePhase>,
     /// The limits of the ticket types that have any.
     pub type_limits: BTreeMap<TicketTypeId, TypeLimits>,
-    /// The tickets in paid and pending orders, for each type that has a quota.
+    /// The tickets in paid and pending orders, for each type that has a quota. Queries include those of replaced sales.
     pub quota_used: BTreeMap<TicketTypeId, u32>,
     /// The entry windows, earliest first. They do not overlap.
     pub windows: Vec<EntryWindow>,
@@ -97,5 +163,10 @@ impl ShowtimeOptions {
     /// The windows in which a category is valid. There are none if it is valid at any time.
     pub fn windows_of(&self, category: CategoryId) -> impl Iterator<Item = &EntryWindow> {
         self.windows.iter().filter(move |it| it.categories.contains(&category))
+    }
+
+    /// When the last window of each category ends. A category that is valid at any time has no entry.
+    pub fn entry_ends(&self) -> BTreeMap<CategoryId, Timestamp> {
+        self.windows.iter().flat_map(|it| it.categories.iter().map(|&category| (category, it.until))).collect()
     }
 }

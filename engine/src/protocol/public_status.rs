@@ -1,6 +1,9 @@
 //! What everybody may know about a sale: how many people wait, who may buy, and at which prices.
 
-use crate::{Gate, PriceList, SalePhase, ShowtimeOptions, ShowtimeView, TicketType, Timestamp};
+use crate::{
+    CategoryId, Gate, PriceList, SalePhase, ShowtimeId, ShowtimeOptions, ShowtimeView, TicketType, TierChoices,
+    Timestamp, TypeSettings,
+};
 use serde::{Deserialize, Serialize};
 
 /// For this many people at the front of a queue, [`QueueProfile::ahead_of`] is within 10% or five people.
@@ -32,6 +35,12 @@ pub struct SaleStatus {
     pub prices: PriceList,
     /// Whether the sale tells people apart by [`AddressKey::of_inbox`](crate::AddressKey::of_inbox).
     pub folds_gmail_dots: bool,
+    /// The types whose organiser has said whether they are tiers.
+    pub tier_choices: TierChoices,
+    /// The categories whose last entry day has ended.
+    pub ended: Vec<CategoryId>,
+    /// The replaced sale whose access codes this one uses. Its id is their salt.
+    pub code_owner: Option<ShowtimeId>,
 }
 
 impl PublicStatus {
@@ -41,16 +50,22 @@ impl PublicStatus {
         gate: Gate,
         types: &[TicketType],
         options: &ShowtimeOptions,
+        tier_choices: TierChoices,
         now: Timestamp,
     ) -> Self {
         let waiting = view.joined.saturating_sub(view.cursor);
+        let types = TypeSettings::list(types, options, &tier_choices);
+        let ended = options.entry_ends().into_iter().filter(|(_, end)| *end <= now);
         let sale = SaleStatus {
             queue: QueueProfile { waiting, called: view.cursor, cursor: view.cursor, ..QueueProfile::default() },
             gate,
             phase_name: options.phase_name.clone(),
             phases: options.phases.clone(),
-            prices: PriceList::new(&view.availability, types, options, now),
+            prices: PriceList::new(&view.availability, &types, options, now),
             folds_gmail_dots: false,
+            tier_choices,
+            ended: ended.map(|(category, _)| category).collect(),
+            code_owner: None,
         };
         Self { view, sale }
     }

@@ -36,6 +36,11 @@ attributes! {
         pending_removals: Vec<crate::SeatId>,
         /// Whether the sale had a waitlist when it was last closed.
         keeps_waitlist: bool,
+        tier_choices: crate::TierChoices,
+        inherited_quotas: Vec<crate::InheritedQuota>,
+        /// The replaced sale under whose id the access codes are stored.
+        code_owner: Option<ShowtimeId>,
+        ended_days: EndedDays,
     }
 }
 
@@ -74,6 +79,16 @@ attributes! {
 pub(super) struct ScanResets {
     pub(super) count: u32,
     pub(super) last_at: Timestamp,
+}
+
+/// The places that are withheld because their last entry day has ended.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct EndedDays {
+    pub(super) categories: std::collections::BTreeSet<crate::CategoryId>,
+    /// When the next category ends.
+    pub(super) next_end: Option<Timestamp>,
+    /// The part of each area's blocked places that staff did not block.
+    pub(super) withheld: BTreeMap<crate::AreaId, u32>,
 }
 
 /// The next batch of a waitlist to inform.

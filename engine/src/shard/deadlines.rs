@@ -8,6 +8,8 @@ use std::collections::BTreeSet;
 pub(crate) enum Due {
     /// The next phase of a sale begins. It comes first, so that its rules apply to an opening at the same time.
     Phase(ShowtimeId),
+    /// A category's last entry day ends.
+    EntryEnd(ShowtimeId),
     /// Buyers can start joining the queue.
     Prequeue(ShowtimeId),
     /// A FIFO queue runs its [lottery](super::queue_commands::lottery), which shuffles the buyers who joined in the first minute so

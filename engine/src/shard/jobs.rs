@@ -55,8 +55,12 @@ impl Shard {
                 self.schedule_step(id);
             }
             ShowtimeChange::LimitedTicketTypes(version, types) => {
-                self.set_limited_types(id, *version, types, events)?
+                let all = types.iter().map(|(it, limits)| crate::TypeSettings::new(it.clone(), *limits, None));
+                self.set_type_settings(id, *version, &Vec::from_iter(all), events)?
             }
+            ShowtimeChange::TypeSettings(version, all) => self.set_type_settings(id, *version, all, events)?,
+            ShowtimeChange::InheritedQuotas(all) => self.inherit_quotas(id, all, events)?,
+            ShowtimeChange::ShareCodes(former) => self.share_codes(id, *former)?,
             ShowtimeChange::Phases(name, phases) => self.set_phases(id, name, phases, events)?,
             ShowtimeChange::EntryWindows(windows) => self.set_entry_windows(id, windows, events)?,
             ShowtimeChange::SeatMap(venue, version, map) => {

@@ -244,6 +244,9 @@ impl Shard {
         if rules.skips_after_restores {
             self.announce_restore(events);
         }
+        if rules.withholds_ended_days && !before.withholds_ended_days {
+            self.start_withholding_ended_days();
+        }
         // Levels 2 and 3 migrate every showtime and order, which decompresses them. Later levels must not need that.
         if level_before < 3 && rules != before {
             for id in self.showtimes.keys().copied().collect::<Vec<_>>() {
@@ -308,6 +311,7 @@ impl Shard {
                 Due::TransferReminder(order) => self.remind_of_transfer(order, &mut events),
                 Due::WaitlistNotice(showtime) => self.inform_waitlist_batch(showtime, &mut events),
                 Due::Phase(showtime) => self.begin_next_phase(showtime, &mut events),
+                Due::EntryEnd(showtime) => self.end_entry_day(showtime),
                 Due::Invoice(order) => self.expire_invoice(order),
                 Due::Purge(showtime) => self.purge_next_batch(showtime),
                 Due::Notifications(showtime) => self.process_notifications(showtime, &mut events),

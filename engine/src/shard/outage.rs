@@ -89,6 +89,7 @@ impl Shard {
             | Due::TransferReminder(_)
             | Due::Invoice(_)
             | Due::Phase(_)
+            | Due::EntryEnd(_)
             | Due::WaitlistNotice(_) => None,
             Due::Admission(_) | Due::Offers(_) | Due::Unfreeze(_) | Due::RefundBatch(_) | Due::Notifications(_) => None,
             Due::Purge(_) => None,
@@ -117,6 +118,7 @@ impl Shard {
             | Due::TransferReminder(_)
             | Due::Invoice(_)
             | Due::Phase(_)
+            | Due::EntryEnd(_)
             | Due::WaitlistNotice(_) => return,
             Due::Admission(_) | Due::Offers(_) | Due::Unfreeze(_) | Due::RefundBatch(_) | Due::Notifications(_) => {
                 return;

@@ -9,7 +9,7 @@ use crate::{
     PlannedBeacon, QueryStep, QueueState, SeatsView, ShardAnswer, ShardQuery, ShowtimeId, ShowtimeView, TicketNumber,
     TicketState, TicketView, UserId,
 };
-use crate::{PublicStatus, ShowtimeOptions, Timestamp};
+use crate::{PublicStatus, Timestamp};
 
 /// The maximum number of orders per showtime in a buyer's holdings.
 const ORDERS_OF_SHOWTIME_MAX: usize = 20;
@@ -95,9 +95,7 @@ impl Shard {
             &ShardQuery::CheckInCounts(id, from) => self.check_in_counts(id, from),
             ShardQuery::SoldByChannel(id) => return self.sold_by_channel(*id),
             &ShardQuery::Remembers(request) => ShardAnswer::Remembers(self.state.has_cached_reply(request)),
-            ShardQuery::AreaSizes(id) => {
-                ShardAnswer::AreaSizes(of(id).into_iter().flat_map(Showtime::area_sizes).collect())
-            }
+            ShardQuery::AreaSizes(id) => ShardAnswer::AreaSizes(self.own_area_sizes(*id)),
             ShardQuery::Showtime(id) => {
                 ShardAnswer::Showtime(of(id).map(|showtime| Box::new(self.showtime_view(showtime))))
             }
@@ -321,11 +319,13 @@ impl Shard {
     /// An idle group's time stands still, so the caller's clock says whether a tier has ended.
     fn public_status(&self, showtime: &Showtime, now: Timestamp) -> PublicStatus {
         let id = showtime.id;
-        let none = ShowtimeOptions::default();
-        let options = self.options_of(id).unwrap_or(&none);
+        let options = self.selling_options(id);
         let view = self.showtime_view(showtime);
         let now = now.max(self.state.now);
-        let mut status = PublicStatus::new(view, self.gate_of(id), self.pricing.types_of(id), options, now);
+        let attributes = self.attributes.get(&id);
+        let tiers = attributes.map(|it| it.tier_choices.clone()).unwrap_or_default();
+        let mut status = PublicStatus::new(view, self.gate_of(id), self.pricing.types_of(id), &options, tiers, now);
+        status.sale.code_owner = attributes.and_then(|it| it.code_owner);
         status.sale.queue = showtime.queue.profile();
         status.sale.folds_gmail_dots = showtime.rules_at_creation().folds_gmail_dots;
         status

@@ -265,7 +265,8 @@ impl Shard {
             .deadlines()
             .chain(self.purges.deadlines())
             .chain(self.waitlist_notice_deadlines())
-            .chain(self.phase_deadlines());
+            .chain(self.phase_deadlines())
+            .chain(self.entry_end_deadlines());
         let mut deadlines = Deadlines::from_all(stored.chain(self.receipts.deadlines(self.state.group)).collect());
         for (counter, &at) in self.transactions.reminders.iter() {
             deadlines.insert(at, Due::TransferReminder(OrderId::new(self.state.group, counter)));

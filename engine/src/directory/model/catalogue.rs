@@ -225,7 +225,8 @@ impl Model {
         }
         check_version(args.seat_map_version.map(u64::from), u64::from(venue.seat_map_version))?;
         self.check_venue_is_free(&venue, Some(args.event), &[args.starts_at], said)?;
-        let (group, is_kept) = self.choose_groups(None, 1, said.is_hot)?[0];
+        let chosen = self.choose_groups(None, 1, said.is_hot)?[0];
+        let (group, is_kept) = self.predecessor_group(&venue, args.starts_at, 1, said).unwrap_or(chosen);
         self.last_showtime_number += 1;
         let showtime = ShowtimeId::new(group, self.last_showtime_number);
         let record = ShowtimeRecord {

@@ -89,7 +89,10 @@ impl Model {
         if draft.event.is_none() {
             check_capacity("events", self.events.len(), self.bounds.events_max)?;
         }
-        let groups = self.choose_groups(Some(args.draft), count - 1, overlaps.is_hot)?;
+        let mut groups = self.choose_groups(Some(args.draft), count - 1, overlaps.is_hot)?;
+        for (chosen, &starts_at) in groups.iter_mut().zip(&starts) {
+            *chosen = self.predecessor_group(&venue, starts_at, count, overlaps).unwrap_or(*chosen);
+        }
 
         let event = match draft.event {
             Some(event) => event,

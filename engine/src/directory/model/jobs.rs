@@ -47,6 +47,19 @@ impl Model {
                         self.execute(&DirectoryCommand::MoveShowtime(along)).expect("the move was validated");
                     }
                 }
+                JobOption::CurrentPlan(showtime, version) => {
+                    let own = |it: &&mut ShowtimeRecord| it.showtime == showtime && it.organisation == organisation;
+                    let Some(record) = self.showtimes.iter_mut().find(own) else { continue };
+                    let venue = &self.venues[record.venue.0 as usize - 1].record;
+                    if venue.seat_map_version != version {
+                        continue;
+                    }
+                    showtimes.push(showtime);
+                    if record.state == ShowtimeState::Active && record.prices.len() == venue.map.categories.len() {
+                        record.seat_map_version = version;
+                        record.version += 1;
+                    }
+                }
                 JobOption::KeyExpiry(key, ends_at) => self.roster.set_key_expiry(organisation, key, ends_at, self.now),
                 JobOption::Exclusive => {}
                 JobOption::CorrectedStart(showtime, from, to) => {

@@ -61,6 +61,23 @@ impl Model {
         if others.is_empty() { Ok(()) } else { Err(Refusal::VenueTaken) }
     }
 
+    /// The group of the showtime that a new one replaces, if the new one stays there, and whether it is reserved for it.
+    pub(super) fn predecessor_group(
+        &self,
+        venue: &VenueRecord,
+        starts_at: Timestamp,
+        count: usize,
+        overlaps: &DeclaredOverlaps,
+    ) -> Option<(GroupId, bool)> {
+        let mut others = self.overlapping_showtimes(venue.venue, &[starts_at]);
+        others.retain(|it| it.state == ShowtimeState::Active && it.seat_map_version == venue.seat_map_version);
+        let id = *overlaps.replaced.iter().find(|id| others.iter().any(|it| it.showtime == **id))?;
+        let ids = self.showtimes.iter().map(|it| it.showtime).chain(self.drafts.iter().map(|it| it.showtime));
+        let has_room = ids.filter(|it| it.group() == id.group()).count() + count <= self.bounds.group_showtimes_max;
+        let is_dedicated = self.group_plan().kept.get(&id.group()).is_some_and(|it| it.showtime == id);
+        (self.level >= 6 && has_room && (is_dedicated || !overlaps.is_hot)).then_some((id.group(), overlaps.is_hot))
+    }
+
     pub(super) fn schedule_overlapping(&mut self, args: &ScheduleOverlapping) -> Result<Outcome, Refusal> {
         if let Some(hours) = args.hours.filter(|hours| *hours > 8_760) {
             return Err(bounds("accessibleOpensHours", format!("{hours} is not between 0 and 8760")));

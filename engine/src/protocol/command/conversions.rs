@@ -65,6 +65,9 @@ impl ShowtimeChange {
             Self::NoQueueMessage => ShardCommand::SetQueueMessage(SetQueueMessage { showtime, text: None }),
             Self::Unblock(seats) => ShardCommand::UnblockSeats(crate::UnblockSeats { showtime, seats }),
             Self::LimitedTicketTypes(..)
+            | Self::TypeSettings(..)
+            | Self::InheritedQuotas(_)
+            | Self::ShareCodes(_)
             | Self::Phases(..)
             | Self::EntryWindows(_)
             | Self::SeatMap(..)

@@ -208,6 +208,9 @@ impl DirectoryCommand {
             | Self::PutSetting(_)
             | Self::KeepGroup(_) => (Sender::Any, Needs::level(3)),
             Self::MoveShowtimeFrom(_) | Self::AmendVenue(_) | Self::ChangeRoom(_) => (Sender::Any, Needs::level(4)),
+            Self::BeginJob(args) if args.options.iter().any(|it| matches!(it, crate::JobOption::CurrentPlan(..))) => {
+                (Sender::Any, Needs::level(6))
+            }
             Self::BeginJob(_) | Self::FinishJob(_) => (Sender::Any, Needs::level(5)),
             Self::ExpectContinuousBackup(_) => (Sender::Operator, Needs::level(6)),
         }

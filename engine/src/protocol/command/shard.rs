@@ -272,6 +272,8 @@ impl ShardCommand {
         match self {
             Self::CreateOrder(args) => Some(args.placement()),
             Self::BookStatementLine(args) => Some(Self::RecordTransfer(args.transfer.clone())),
+            // A retry finds the phases moved, and so sends the command without them.
+            Self::AmendSale(args) => args.without_phases(),
             _ => None,
         }
     }
@@ -279,6 +281,9 @@ impl ShardCommand {
     /// Who may send the command, and from which level. There is no wildcard arm, so a new command must state both.
     fn requirements(&self) -> (Sender, Needs) {
         match self {
+            Self::AmendSale(crate::AmendSale { change: crate::SaleAmendment::SettingsAndPhases { .. }, .. }) => {
+                (Sender::Any, Needs::level(6))
+            }
             Self::RaiseLevel(args) => (Sender::Operator, args.needs()),
             Self::SetLimits(_) => (Sender::Operator, Needs::level(1)),
             Self::PutRehearsal(_) => (Sender::Operator, Needs::level(4)),
@@ -382,6 +387,9 @@ impl ShardCommand {
             | Self::SetBillingAddress(_)
             | Self::HoldWithLatestTicket(_)
             | Self::RefundPasses(_) => (Sender::Any, Needs::level(4)),
+            Self::ApplyChanges(args) if args.changes.iter().any(crate::ShowtimeChange::needs_level_6) => {
+                (Sender::Any, Needs::level(6))
+            }
             Self::ApplyChanges(_)
             | Self::CreateOrder(_)
             | Self::CorrectEmail(_)

@@ -107,6 +107,7 @@ impl Shard {
         if hold.order.is_some() {
             return Err(Refusal::HoldHasOrder);
         }
+        self.require_not_withheld(order.showtime, &hold.places)?;
         let selection = TicketSelection { types: args.types.clone(), promo_code: None };
         let mut new = self.quote(args.hold, hold, &selection, PricedFor::Counter)?;
         if order.state != OrderState::Completed {

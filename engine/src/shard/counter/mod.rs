@@ -106,6 +106,9 @@ impl Shard {
             return Err(Refusal::WrongOrderState { state: order.state });
         }
         super::pricing::require_amount(amount, outstanding)?;
+        if order.state == crate::OrderState::PendingPayment {
+            self.require_not_withheld(order.showtime, &order.places)?;
+        }
         let at_provider = self.pending_payments.get(id.counter()).map(|it| (it.payment, it.begun_at));
         if let Some((payment, begun_at)) = at_provider.or(self.open_refund_of(id).map(|it| (it.id, it.begun_at))) {
             return Err(Refusal::PaymentInProgress { payment, begun_at });

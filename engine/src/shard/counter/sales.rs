@@ -61,6 +61,7 @@ impl Shard {
         if let Some(&(area, _)) = added.areas.iter().find(|&&(area, quantity)| showtime.free_places(area) < quantity) {
             return Err(Refusal::AreaFull { available: showtime.free_places(area) });
         }
+        self.require_not_withheld(id, &added)?;
         if open.is_some_and(|(_, hold)| hold.offer.is_some()) {
             return Err(Refusal::HoldIsOffer);
         }

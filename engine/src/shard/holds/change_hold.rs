@@ -74,6 +74,7 @@ impl Shard {
         if hold.offer.is_some() {
             return Err(Refusal::HoldIsOffer);
         }
+        self.require_not_withheld(hold.showtime, &added)?;
 
         if (&added, &removed) != (&Places::default(), &Places::default()) {
             self.apply_hold_change(args.hold, added, removed, events);

@@ -51,6 +51,7 @@ impl Shard {
                 return Err(Refusal::LeavesOrphan { seats: alone });
             }
         }
+        self.require_not_withheld(args.showtime, &places)?;
 
         // Mutate and emit events.
         let is_shopping = matches!(standing, Some(TicketStanding::Shopping { .. }));

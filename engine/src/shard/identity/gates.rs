@@ -5,7 +5,7 @@ use crate::protocol::validation::{check_capacity, check_text};
 use crate::row::{join_u128, split_u128};
 use crate::shard::Shard;
 use crate::{
-    CODES_AT_ONCE_MAX, Credentials, Denial, Fingerprint, Gate, IdentityAnswer, JoinQueue, Outcome, Refusal,
+    CODES_AT_ONCE_MAX, Credentials, Denial, Fingerprint, Gate, GateView, IdentityAnswer, JoinQueue, Outcome, Refusal,
     SaleAudience, ShowtimeId, UserId,
 };
 
@@ -51,9 +51,35 @@ impl Shard {
         self.identity.gates.get_or_default([id.0]).gate = gate;
     }
 
+    /// The sale under whose id a sale's access codes are stored and counted.
+    fn code_owner(&self, id: ShowtimeId) -> ShowtimeId {
+        self.attributes.get(&id).and_then(|it| it.code_owner).unwrap_or(id)
+    }
+
+    /// The codes stay where they are, because there can be too many to move in one step.
+    pub(crate) fn share_codes(&mut self, id: ShowtimeId, former: ShowtimeId) -> Result<(), Refusal> {
+        self.seated_showtime(former)?;
+        let owner = self.code_owner(former);
+        if owner == self.code_owner(id) {
+            return Ok(());
+        }
+        if self.gate_view(id).codes > 0 {
+            return Err(Refusal::InUse);
+        }
+        self.attributes.get_or_default(id).code_owner = Some(owner);
+        Ok(())
+    }
+
+    pub(super) fn gate_view(&self, id: ShowtimeId) -> GateView {
+        let stored = |id: ShowtimeId| self.identity.gates.get(&[id.0]).cloned().unwrap_or_default();
+        let GateView { codes, codes_used, .. } = stored(self.code_owner(id));
+        GateView { codes, codes_used, ..stored(id) }
+    }
+
     pub(super) fn add_codes(&mut self, id: ShowtimeId, codes: &[Fingerprint]) -> Result<Outcome, Refusal> {
         check_code_count(codes)?;
         self.seated_showtime(id)?;
+        let id = self.code_owner(id);
         let mut view = self.identity.gates.get(&[id.0]).cloned().unwrap_or_default();
         check_capacity("invitation codes", (view.codes as usize).saturating_add(codes.len()), CODES_MAX + 1)?;
 
@@ -70,6 +96,7 @@ impl Shard {
     pub(super) fn withdraw_codes(&mut self, id: ShowtimeId, codes: &[Fingerprint]) -> Result<Outcome, Refusal> {
         check_code_count(codes)?;
         self.showtime(id)?;
+        let id = self.code_owner(id);
 
         for &code in codes {
             if self.identity.claims.get(&key(id, code)) == Some(&None) {
@@ -81,6 +108,7 @@ impl Shard {
     }
 
     pub(super) fn unused_codes(&self, id: ShowtimeId, from: Fingerprint, count: u32) -> IdentityAnswer {
+        let id = self.code_owner(id);
         let claims = self.identity.claims.range(key(id, from)..=key(id, Fingerprint::MAX));
         let mut rest = claims.map(|(&[_, high, low], user)| (join_u128([high, low]), user.is_none()));
         let scanned = rest.by_ref().take((count as usize).min(CODES_AT_ONCE_MAX));
@@ -105,7 +133,7 @@ impl Shard {
         if has_ticket || self.check_gate(showtime, user).is_ok() {
             return join(self, events);
         }
-        let mut view = self.identity.gates[&[showtime.0]].clone();
+        let view = self.identity.gates[&[showtime.0]].clone();
         let claim = match &view.gate.admits {
             SaleAudience::Anybody => Some(None),
             SaleAudience::Confirmed => shown.address.map(|address| Some(address.0)),
@@ -119,7 +147,8 @@ impl Shard {
             return Err(Denial::NotEligible.into());
         }
         let claim = claim.ok_or(Denial::NotEligible)?;
-        let claim = claim.map(|claim| key(showtime, claim));
+        let owner = if view.gate.admits == SaleAudience::Invited { self.code_owner(showtime) } else { showtime };
+        let claim = claim.map(|claim| key(owner, claim));
         let before = claim.and_then(|claim| self.identity.claims.get(&claim).copied());
         match before {
             None if view.gate.admits == SaleAudience::Invited => return Err(Denial::NoSuchCode.into()),
@@ -133,8 +162,8 @@ impl Shard {
         claim.into_iter().for_each(|claim| self.identity.claims.insert(claim, Some(user)));
         self.identity.passed.insert(key(showtime, user.0), view.version);
         if before == Some(None) {
-            view.codes_used = view.codes_used.saturating_add(1);
-            self.identity.gates.insert([showtime.0], view);
+            let counts = self.identity.gates.get_or_default([owner.0]);
+            counts.codes_used = counts.codes_used.saturating_add(1);
         }
         Ok(outcome)
     }

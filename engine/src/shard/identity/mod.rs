@@ -95,7 +95,7 @@ impl Shard {
             IdentityQuery::Account(user) => IdentityAnswer::Account(people.register.account(user, now).map(Box::new)),
             IdentityQuery::Address(key) => IdentityAnswer::Address(people.register.address(key, now)),
             IdentityQuery::AccountDetails(user) => IdentityAnswer::AccountDetails(people.register.details(user)),
-            IdentityQuery::Gate(id) => IdentityAnswer::Gate(people.gates.get(&[id.0]).cloned().unwrap_or_default()),
+            IdentityQuery::Gate(id) => IdentityAnswer::Gate(self.gate_view(id)),
             IdentityQuery::UnusedCodes(id, from, count) => self.unused_codes(id, from, count),
             IdentityQuery::Acting(user, thing) => IdentityAnswer::Acting(self.acting_user(user, thing)),
             IdentityQuery::Traces(user) => {

@@ -64,6 +64,7 @@ impl Shard {
         self.attributes.get_or_default(id).pending_removals.extend(removed);
         self.attributes.get_or_default(id).options.corrected_version = version;
         self.block_removed_seats(id, events);
+        self.release_withheld_places(id, events);
         self.freed.insert(id);
         Ok(())
     }

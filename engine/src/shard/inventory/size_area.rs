@@ -2,7 +2,7 @@
 
 use crate::group_state::Events;
 use crate::shard::Shard;
-use crate::{AREA_CAPACITY_MAX, AreaSize, Event, Outcome, Refusal, SizeArea};
+use crate::{AREA_CAPACITY_MAX, AreaId, AreaSize, Event, Outcome, Refusal, ShowtimeId, SizeArea};
 
 impl Shard {
     pub(crate) fn size_area(&mut self, args: &SizeArea, events: &mut Events) -> Result<Outcome, Refusal> {
@@ -10,7 +10,7 @@ impl Shard {
             return Err(Refusal::out_of_bounds("capacity", format!("{capacity} is more than {AREA_CAPACITY_MAX}")));
         }
         let showtime = self.showtime(args.showtime)?;
-        let area = showtime.area_sizes().zip(&showtime.areas).nth(args.area.0.into());
+        let area = self.own_area_sizes(args.showtime).into_iter().zip(&showtime.areas).nth(args.area.0.into());
         let (before, counts) = area.ok_or(Refusal::NoSuchArea(args.area))?;
         let capacity = args.capacity.unwrap_or(before.capacity);
         let blocked = args.kept_back.unwrap_or(before.kept_back);
@@ -22,10 +22,15 @@ impl Shard {
 
         let size = AreaSize { capacity, kept_back: blocked };
         if size != before {
-            self.showtime_mut(args.showtime).size_area(args.area, size);
+            self.forget_withheld_places(args.showtime, args.area);
+            self.resize_area(args.showtime, args.area, size, events);
             self.freed.insert(args.showtime);
-            events.push(args.showtime, Event::AreaSized { area: args.area, size });
         }
         Ok(Outcome::Done)
+    }
+
+    pub(super) fn resize_area(&mut self, id: ShowtimeId, area: AreaId, size: AreaSize, events: &mut Events) {
+        self.showtime_mut(id).size_area(area, size);
+        events.push(id, Event::AreaSized { area, size });
     }
 }

@@ -118,6 +118,23 @@ impl Model {
                 check_digest(self)?;
                 self.set_prices(&SetPrices { showtime, prices })
             }
+            SaleAmendment::SettingsAndPhases { patch, accessible_hours, counts_addresses, phase_starts } => {
+                patch.validate()?;
+                if let Some(Some(hours @ 8_761..)) = accessible_hours {
+                    return Err(bounds("accessibleOpensHours", format!("{hours} is not between 0 and 8760")));
+                }
+                check_digest(self)?;
+                let count = self.shows[&showtime].options.phases.len();
+                if count == 0 || count != phase_starts.len() || phase_starts.windows(2).any(|it| it[0] >= it[1]) {
+                    return Err(bounds("opensAt", "the phases have changed in the meantime"));
+                }
+                let change = SaleAmendment::Settings { patch, accessible_hours, counts_addresses };
+                let outcome = self.amend_sale(&AmendSale { change, ..args.clone() })?;
+                let phases = self.show_mut(showtime).options.phases.iter_mut();
+                phases.zip(phase_starts).for_each(|(phase, starts_at)| phase.starts_at = starts_at);
+                self.emit_for(showtime, Event::PricingChanged);
+                Ok(outcome)
+            }
             SaleAmendment::Settings { patch, accessible_hours, counts_addresses } => {
                 patch.validate()?;
                 if let Some(Some(hours @ 8_761..)) = accessible_hours {

@@ -60,6 +60,7 @@ impl Model {
             self.emit_for(id, Event::SeatsReleased { places, reason: "unblocked".into() });
         }
         self.block_removed_seats();
+        self.release_withheld_places(id);
         Ok(Outcome::Done)
     }
 

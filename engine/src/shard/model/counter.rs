@@ -102,6 +102,7 @@ impl Model {
                 return Err(Refusal::AreaFull { available: self.free_places(id, area) });
             }
         }
+        self.require_not_withheld(id, &added)?;
         let Some(hold) = open else {
             let hold = self.create_hold_until(id, user, None, added, self.now + Millis(15 * MINUTE));
             self.holds.get_mut(&hold).unwrap().channel.clone_from(&args.channel);
@@ -182,6 +183,9 @@ impl Model {
         }
         if self.outstanding(&order) != amount {
             return Err(PricingRefusal::AmountChanged(self.outstanding(&order)).into());
+        }
+        if order.state == OrderState::PendingPayment {
+            self.require_not_withheld(order.showtime, &order.places)?;
         }
         let refund = self.submitted_refund(id).map(|it| (it.id, it.begun_at));
         if let Some((payment, begun_at)) = self.pending_payments.get(&id).copied().or(refund) {
@@ -335,6 +339,7 @@ impl Model {
         if hold.order.is_some() {
             return Err(Refusal::HoldHasOrder);
         }
+        self.require_not_withheld(order.showtime, &hold.places)?;
         let mut new = self.quote(args.hold, &selection, true)?;
         if order.state != OrderState::Completed {
             return Err(Refusal::WrongOrderState { state: order.state });

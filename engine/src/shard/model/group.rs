@@ -178,6 +178,13 @@ impl Model {
                 }
             }
         }
+        if self.level < 6 && args.to >= 6 {
+            for show in self.shows.values_mut() {
+                if show.options.windows.iter().any(|it| it.until > self.now) {
+                    show.options.ended_days.checked_at = Some(self.now);
+                }
+            }
+        }
         self.level = self.level.max(args.to);
         if migrates {
             for order in self.orders.iter().map(|order| order.order).collect::<Vec<_>>() {

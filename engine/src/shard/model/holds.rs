@@ -210,7 +210,7 @@ impl Model {
         if usize::from(area.0) >= self.show(showtime)?.seat_map.areas.len() {
             return Err(Refusal::NoSuchArea(area));
         }
-        let before = self.area_size(showtime, area);
+        let before = self.own_area_size(showtime, area);
         let counts = self.area(showtime, area);
         let capacity = capacity.unwrap_or(before.capacity);
         let blocked = blocked.unwrap_or(before.kept_back);
@@ -221,6 +221,7 @@ impl Model {
             return Err(bounds("capacity", reason));
         }
         if size != before {
+            self.show_mut(showtime).options.ended_days.withheld.remove(&area);
             self.show_mut(showtime).area_changes.push((area, size));
             self.emit_for(showtime, Event::AreaSized { area, size });
         }
@@ -346,6 +347,7 @@ impl Model {
             }
             SeatChoice::Named(_) | SeatChoice::Area { .. } => {}
         }
+        self.require_not_withheld(id, &places)?;
         let hold = self.create_hold(id, args.user, ticket, places);
         self.holds.get_mut(&hold).unwrap().channel = args.channel.clone();
         Ok(Outcome::Held { hold: Box::new(self.hold_view(hold)) })
@@ -527,6 +529,7 @@ impl Model {
         if self.entries.iter().any(|entry| entry.hold == Some(args.hold)) {
             return Err(Refusal::HoldIsOffer);
         }
+        self.require_not_withheld(id, &more)?;
         let after = add_places(&kept, &more);
         if after != before {
             set(self, &after);

@@ -27,6 +27,8 @@ pub(super) struct ModelIdentity {
     claims: BTreeMap<(ShowtimeId, u128), Option<UserId>>,
     /// The version of the eligibility rules that each user has met.
     passed: BTreeMap<(ShowtimeId, u128), u64>,
+    /// The sale whose codes each replacement uses.
+    code_owners: BTreeMap<ShowtimeId, ShowtimeId>,
     /// Merged guests with their accounts, in merge order.
     merged_guests: Vec<(UserId, UserId)>,
     /// The latest notes of each order.
@@ -108,11 +110,26 @@ impl Model {
         Ok(Outcome::Done)
     }
 
+    fn code_owner(&self, id: ShowtimeId) -> ShowtimeId {
+        *self.people.code_owners.get(&id).unwrap_or(&id)
+    }
+
+    pub(super) fn share_codes(&mut self, id: ShowtimeId, former: ShowtimeId) -> Result<Outcome, Refusal> {
+        self.seated_show(former)?;
+        let owner = self.code_owner(former);
+        if owner != self.code_owner(id) && self.gate(self.code_owner(id)).codes > 0 {
+            return Err(Refusal::InUse);
+        }
+        self.people.code_owners.insert(id, owner);
+        Ok(Outcome::Done)
+    }
+
     fn add_codes(&mut self, id: ShowtimeId, codes: &[u128]) -> Result<Outcome, Refusal> {
         if codes.len() > 10_000 {
             return Err(bounds("codes", "there are more than 10000"));
         }
         self.seated_show(id)?;
+        let id = self.code_owner(id);
         if self.gate(id).codes as usize + codes.len() > 200_000 {
             return Err(limit_refusal("invitation codes"));
         }
@@ -127,6 +144,7 @@ impl Model {
             return Err(bounds("codes", "there are more than 10000"));
         }
         self.show(id)?;
+        let id = self.code_owner(id);
         let before = self.people.claims.len();
         self.people.claims.retain(|(of, code), user| *of != id || user.is_some() || !codes.contains(code));
         let withdrawn = (before - self.people.claims.len()) as u64;
@@ -153,7 +171,8 @@ impl Model {
                 (shown.logins.iter().find(|it| it.provider == *name).map(|it| it.key.0), false)
             }
         };
-        let before = claim.and_then(|claim| self.people.claims.get(&(id, claim)).copied());
+        let owner = if gate.admits == SaleAudience::Invited { self.code_owner(id) } else { id };
+        let before = claim.and_then(|claim| self.people.claims.get(&(owner, claim)).copied());
         if is_asked {
             if claim.is_none() && !is_enough || gate.needs_work && !shown.has_worked {
                 return Err(Denial::NotEligible.into());
@@ -167,9 +186,9 @@ impl Model {
         }
         let outcome = if joins { self.join(&JoinQueue { showtime: id, user }, true)? } else { Outcome::Done };
         if is_asked {
-            self.people.claims.extend(claim.map(|claim| ((id, claim), Some(user))));
+            self.people.claims.extend(claim.map(|claim| ((owner, claim), Some(user))));
             self.people.passed.insert((id, user.0), version);
-            self.people.gates.get_mut(&id).unwrap().codes_used += u64::from(before == Some(None));
+            self.people.gates.get_mut(&owner).unwrap().codes_used += u64::from(before == Some(None));
         }
         Ok(outcome)
     }
@@ -410,8 +429,12 @@ impl Model {
             IdentityQuery::Account(user) => IdentityAnswer::Account(register.account(user, self.now).map(Box::new)),
             IdentityQuery::Address(key) => IdentityAnswer::Address(register.address(key, self.now)),
             IdentityQuery::AccountDetails(user) => IdentityAnswer::AccountDetails(register.details(user)),
-            IdentityQuery::Gate(id) => IdentityAnswer::Gate(self.gate(id)),
+            IdentityQuery::Gate(id) => {
+                let GateView { codes, codes_used, .. } = self.gate(self.code_owner(id));
+                IdentityAnswer::Gate(GateView { codes, codes_used, ..self.gate(id) })
+            }
             IdentityQuery::UnusedCodes(id, from, count) => {
+                let id = self.code_owner(id);
                 let rest = Vec::from_iter(self.people.claims.iter().filter(|(key, _)| key.0 == id && key.1 >= from));
                 let unused = rest.iter().take(count as usize).filter(|(_, user)| user.is_none());
                 let next = rest.get(count as usize).map(|(key, _)| key.1);

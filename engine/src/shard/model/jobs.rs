@@ -61,8 +61,19 @@ impl Model {
                     Some(self.move_closed_end(id, at))
                 }
                 ShowtimeChange::LimitedTicketTypes(version, ref types) => {
-                    Some(self.set_limited_types(id, version, types))
+                    Some(self.set_limited_types(id, version, types, Vec::new()))
                 }
+                ShowtimeChange::TypeSettings(version, ref all) => {
+                    let types = Vec::from_iter(all.iter().map(|it| (it.ticket_type.clone(), it.limits)));
+                    let tiers = all.iter().enumerate().filter_map(|(index, it)| Some((index, it.is_tier?)));
+                    Some(self.set_limited_types(id, version, &types, tiers.collect()))
+                }
+                ShowtimeChange::InheritedQuotas(ref all) => {
+                    self.show_mut(id).options.inherited_quotas.clone_from(all);
+                    self.emit_for(id, Event::PricingChanged);
+                    None
+                }
+                ShowtimeChange::ShareCodes(former) => Some(self.share_codes(id, former)),
                 ShowtimeChange::Phases(ref name, ref phases) => Some(self.set_phases(id, name, phases)),
                 ShowtimeChange::EntryWindows(ref windows) => Some(self.set_entry_windows(id, windows)),
                 ShowtimeChange::SeatMap(venue, version, ref map) => {

@@ -15,6 +15,7 @@ mod amend;
 mod buyer_limits;
 mod corrections;
 mod counter;
+mod ended_days;
 mod group;
 mod holds;
 mod identity;
@@ -168,6 +169,7 @@ pub struct Model {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum ModelTimer {
     Phase(ShowtimeId),
+    EntryEnd(ShowtimeId),
     Prequeue(ShowtimeId),
     Lots(ShowtimeId),
     Opening(ShowtimeId),
@@ -315,6 +317,7 @@ impl Model {
         let mut dues = Vec::new();
         for (&id, show) in &self.shows {
             dues.extend(show.options.phases.first().map(|it| (it.starts_at, ModelTimer::Phase(id))));
+            dues.extend(self.next_entry_end(id).map(|at| (at, ModelTimer::EntryEnd(id))));
             if show.state == QueueState::Scheduled {
                 dues.extend(show.sale.prequeue_at.map(|at| (at, ModelTimer::Prequeue(id))));
             }
@@ -368,6 +371,7 @@ impl Model {
         while let Some((_, due)) = self.timers().into_iter().filter(|due| due.0 <= self.now).min() {
             match due {
                 ModelTimer::Phase(id) => self.begin_phase(id),
+                ModelTimer::EntryEnd(id) => self.check_entry_days(id),
                 ModelTimer::Prequeue(id) => self.start_prequeue(id),
                 ModelTimer::Lots(id) => self.draw_positions(id),
                 ModelTimer::Opening(id) => self.open_on_time(id),

@@ -236,6 +236,9 @@ impl Model {
             self.check_email_change(*showtime, email, &args.email, places)?;
         }
         let from = std::mem::replace(&mut self.orders[index].email, args.email.clone());
+        if !from.eq_ignore_ascii_case(&args.email) {
+            self.people.consents.remove(&args.order);
+        }
         if from != args.email {
             self.note_change(args.order, OrderChanged::Readdressed { from });
             if self.level >= 4 {
@@ -297,7 +300,10 @@ impl Model {
             Some(&(payment, begun_at)) if payment != args.payment => {
                 Err(Refusal::PaymentInProgress { payment, begun_at })
             }
-            _ => {
+            begun => {
+                if begun.is_none() {
+                    self.require_not_withheld(order.showtime, &order.places)?;
+                }
                 self.pending_payments.insert(args.order, (args.payment, self.now));
                 Ok(Outcome::Done)
             }

@@ -10,7 +10,10 @@ use std::collections::BTreeSet;
 pub(super) struct ModelOptions {
     pub(super) phases: Vec<SalePhase>,
     limits: Vec<(TicketTypeId, TypeLimits)>,
-    windows: Vec<EntryWindow>,
+    tiers: Vec<(usize, bool)>,
+    pub(super) inherited_quotas: Vec<InheritedQuota>,
+    pub(super) windows: Vec<EntryWindow>,
+    pub(super) ended_days: super::ended_days::ModelEndedDays,
 }
 
 pub(super) fn count_price_changes(phases: &[SalePhase]) -> usize {
@@ -76,12 +79,14 @@ impl Model {
         showtime: ShowtimeId,
         version: u64,
         all: &[(TicketType, TypeLimits)],
+        tiers: Vec<(usize, bool)>,
     ) -> Result<Outcome, Refusal> {
         let (types, limits): (Vec<_>, Vec<_>) = all.iter().cloned().unzip();
         let limits =
             Vec::from_iter((1..=u8::MAX).map(TicketTypeId).zip(limits).filter(|it| it.1 != TypeLimits::default()));
         let before = self.pricing_options(showtime);
-        let has_new_limits = limits != self.shows[&showtime].options.limits;
+        let options = &self.shows[&showtime].options;
+        let has_new_limits = limits != options.limits || tiers != options.tiers;
         if has_new_limits && version != before.version {
             return Err(Refusal::VersionMismatch { expected: version, actual: before.version });
         }
@@ -91,6 +96,7 @@ impl Model {
                 self.pricing.types.entry(showtime).or_default().push(types);
             }
             self.show_mut(showtime).options.limits = limits;
+            self.show_mut(showtime).options.tiers = tiers;
             self.emit_for(showtime, Event::PricingChanged);
         }
         Ok(Outcome::Done)
@@ -105,11 +111,30 @@ impl Model {
         if limits.until.is_some_and(|until| until <= at) {
             return 0;
         }
-        let live = self
-            .orders
-            .iter()
-            .filter(|it| it.showtime == id && matches!(it.state, OrderState::PendingPayment | OrderState::Completed));
-        limits.quota.unwrap_or(u32::MAX).saturating_sub(live.map(|it| self.count_tickets(it, ticket_type)).sum())
+        match limits.quota {
+            None => u32::MAX,
+            Some(_) if self.level >= 6 && self.jobs.replaced.contains(&id) => 0,
+            Some(quota) => quota.saturating_sub(self.quota_used(id, ticket_type, &mut BTreeSet::new())),
+        }
+    }
+
+    /// The tickets of a type in a sale and in those that it has replaced, except for those that were `counted`.
+    fn quota_used(&self, id: ShowtimeId, ticket_type: TicketTypeId, counted: &mut BTreeSet<(u64, u8)>) -> u32 {
+        let Some(show) = self.shows.get(&id) else { return 0 };
+        if !counted.insert((id.0, ticket_type.0)) {
+            return 0;
+        }
+        let mut used = 0;
+        if show.options.limits.iter().any(|(of, limits)| *of == ticket_type && limits.quota.is_some()) {
+            let own = self.orders.iter().filter(|it| it.showtime == id);
+            let live = own.filter(|it| matches!(it.state, OrderState::PendingPayment | OrderState::Completed));
+            used = live.map(|it| self.count_tickets(it, ticket_type)).sum();
+        }
+        for it in show.options.inherited_quotas.iter().filter(|it| it.ticket_type == ticket_type) {
+            let is_here = it.former_sale.group() == id.group();
+            used += if is_here { self.quota_used(it.former_sale, it.former_type, counted) } else { it.used };
+        }
+        used
     }
 
     /// `returned` are the lines that an exchange gives back.
@@ -152,6 +177,10 @@ impl Model {
         }
         self.show_mut(id).options.windows = all.to_vec();
         self.emit_for(id, Event::PricingChanged);
+        if self.level >= 6 {
+            self.check_entry_days(id);
+            self.release_withheld_places(id);
+        }
         Ok(Outcome::Done)
     }
 

@@ -92,6 +92,7 @@ impl Model {
     /// Repeatedly offers free seats to the first entry that they satisfy, up to the limit per step.
     pub(super) fn offer(&mut self) {
         self.block_removed_seats();
+        self.withhold_ended_places();
         loop {
             let first = self.entries.iter().find_map(|entry| {
                 let is_due = self.shows[&entry.showtime].offers_due.is_some();

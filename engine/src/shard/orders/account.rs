@@ -87,6 +87,13 @@ impl Shard {
         }
     }
 
+    /// Below level 6, an order keeps its marketing consent when it is given to somebody else.
+    fn had_another_address(&self, order: &OrderView) -> bool {
+        self.order_notes(order.order).iter().any(|note| {
+            matches!(&note.change, crate::OrderChanged::Readdressed { from } if !from.eq_ignore_ascii_case(&order.email))
+        })
+    }
+
     pub(crate) fn order_account(&self, id: OrderId) -> Option<OrderAccount> {
         let order = self.order(id).ok()?;
         let shortfall = self.shortfall(id);
@@ -95,7 +102,10 @@ impl Shard {
         let attributes = self.attributes_of(id);
         let given_away = attributes.map(|it| it.given_away.clone()).unwrap_or_default();
         let refunds = attributes.iter().flat_map(|it| &it.refunds).map(|it| (it.amount, it.lines.clone())).collect();
-        let consent = attributes.and_then(|it| it.consent.as_ref());
+        let mut consent = attributes.and_then(|it| it.consent.as_ref());
+        if consent.is_some() && self.had_another_address(order) {
+            consent = None;
+        }
         Some(OrderAccount {
             consent: consent.map(|it| (it.given_at, it.text.clone())),
             cancelled_places: self.attributes_of(id).and_then(|it| it.cancelled_places.clone()),

@@ -12,6 +12,10 @@ impl Shard {
         self.check_address_change(order, &args.email)?;
         let from = order.email.clone();
 
+        let has_consent = self.attributes_of(args.order).is_some_and(|it| it.consent.is_some());
+        if has_consent && self.state.rules().ties_consent_to_address && !from.eq_ignore_ascii_case(&args.email) {
+            self.attributes_mut(args.order).consent = None;
+        }
         if from != args.email {
             self.record_order_change(args.order, OrderChanged::Readdressed { from });
             self.report_buyer_change(args.order, events);

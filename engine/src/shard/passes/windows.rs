@@ -26,6 +26,10 @@ impl Shard {
         }
         self.attributes.get_or_default(id).options.windows = windows.to_vec();
         events.push(id, Event::PricingChanged);
+        if self.state.rules().withholds_ended_days {
+            self.update_ended_days(id);
+            self.release_withheld_places(id, events);
+        }
         Ok(())
     }
 
@@ -41,9 +45,14 @@ impl Shard {
         let Some(options) = self.options_of(id).filter(|it| !it.windows.is_empty()) else { return Ok(()) };
         let last = |line_id| options.windows_of(self.showtimes[&id].category_of(line_id)).last();
         if places.line_ids().into_iter().filter_map(last).any(|it| it.until <= self.state.now) {
-            return Err(Refusal::out_of_bounds("holdId", "the last entry day of one of its places has ended"));
+            return Err(Refusal::out_of_bounds("holdId", crate::ENTRY_ENDED_REASON));
         }
         Ok(())
+    }
+
+    /// Like [`Self::require_entry_ahead`], for the steps before and after an order that older levels do not check.
+    pub(in crate::shard) fn require_not_withheld(&self, id: ShowtimeId, places: &crate::Places) -> Result<(), Refusal> {
+        if self.state.rules().withholds_ended_days { self.require_entry_ahead(id, places) } else { Ok(()) }
     }
 
     /// When a visit that begins at this time ends by itself.

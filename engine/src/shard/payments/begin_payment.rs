@@ -42,6 +42,10 @@ impl Shard {
         {
             return Err(Refusal::PaymentInProgress { payment, begun_at });
         }
+        // A payment that is under way may already have been charged, so it can be repeated.
+        if self.pending_payments.get(args.order.counter()).is_none() {
+            self.require_not_withheld(order.showtime, &order.places)?;
+        }
         Ok(None)
     }
 

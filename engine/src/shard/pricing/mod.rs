@@ -141,7 +141,7 @@ impl Shard {
         PricingDetails {
             promo_limits: it.promo_limits.clone(),
             own_tax: it.own_tax.as_ref().map(|tax| (tax.rate, tax.exemption_note.clone())),
-            options: it.options.clone(),
+            options: self.shared_options(id).into_owned(),
             presence_since: it.options.windows.iter().map(|it| it.until).rfind(|until| *until <= self.state.now),
             documents: it.documents.clone(),
             former_types: it.former_types.iter().map(|it| (it.name.clone(), it.condition.clone())).collect(),

@@ -1,12 +1,15 @@
 //! The quotas and ends of ticket types. An order uses a quota while it is pending or paid.
 
-use std::collections::BTreeMap;
+use std::borrow::Cow;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::shard::{Events, Shard};
 use crate::{
-    Event, OrderState, OrderView, PricingRefusal, Quote, Refusal, SetTicketTypes, ShowtimeId, TicketType, TicketTypeId,
-    Timestamp, TypeLimits,
+    Event, InheritedQuota, OrderState, OrderView, PricingRefusal, Quote, Refusal, SetTicketTypes, ShowtimeId,
+    ShowtimeOptions, TicketTypeId, TierChoices, Timestamp, TypeLimits, TypeSettings,
 };
+
+const INHERITED_MAX: usize = 1_000;
 
 type Counts = BTreeMap<TicketTypeId, u32>;
 
@@ -18,23 +21,27 @@ fn count(types: impl Iterator<Item = TicketTypeId>) -> Counts {
 
 impl Shard {
     /// A quota may be lower than the number sold, which stops the type's sale.
-    pub(crate) fn set_limited_types(
+    pub(crate) fn set_type_settings(
         &mut self,
         id: ShowtimeId,
         version: u64,
-        all: &[(TicketType, TypeLimits)],
+        all: &[TypeSettings],
         events: &mut Events,
     ) -> Result<(), Refusal> {
-        let numbered = (1..=u8::MAX).map(TicketTypeId).zip(all.iter().map(|it| it.1));
-        let limits: BTreeMap<_, _> = numbered.filter(|it| it.1 != TypeLimits::default()).collect();
+        let numbered = (1..=u8::MAX).map(TicketTypeId).zip(all);
+        let limited = numbered.clone().filter(|(_, it)| it.limits != TypeLimits::default());
+        let limits: BTreeMap<_, _> = limited.map(|(id, it)| (id, it.limits)).collect();
+        let tiers: TierChoices = numbered.filter_map(|(id, it)| Some((id, it.is_tier?))).collect();
         let before = self.options_of(id).map(|it| it.type_limits.clone()).unwrap_or_default();
+        let former_tiers = self.attributes.get(&id).map(|it| it.tier_choices.clone()).unwrap_or_default();
+        let is_changed = limits != before || tiers != former_tiers;
         let actual = self.pricing.version_of(id);
-        if limits != before && version != actual {
+        if is_changed && version != actual {
             return Err(Refusal::VersionMismatch { expected: version, actual });
         }
-        let types = all.iter().map(|it| it.0.clone()).collect();
+        let types = all.iter().map(|it| it.ticket_type.clone()).collect();
         self.set_ticket_types(&SetTicketTypes { showtime: id, version, types }, events)?;
-        if limits == before {
+        if !is_changed {
             return Ok(());
         }
         self.pricing.types.get_mut([id.0]).expect("only stored types have limits").version = actual + 1;
@@ -43,9 +50,68 @@ impl Shard {
         if counted(&limits) != counted(&before) {
             self.pricing.changed_orders.extend(&self.showtimes[&id].orders);
         }
-        self.attributes.get_or_default(id).options.type_limits = limits;
+        let attributes = self.attributes.get_or_default(id);
+        attributes.options.type_limits = limits;
+        attributes.tier_choices = tiers;
         events.push(id, Event::PricingChanged);
         Ok(())
+    }
+
+    pub(crate) fn inherit_quotas(
+        &mut self,
+        id: ShowtimeId,
+        all: &[InheritedQuota],
+        events: &mut Events,
+    ) -> Result<(), Refusal> {
+        if all.len() > INHERITED_MAX {
+            return Err(Refusal::out_of_bounds("replaces", format!("they have more than {INHERITED_MAX} quotas")));
+        }
+        self.attributes.get_or_default(id).inherited_quotas = all.to_vec();
+        events.push(id, Event::PricingChanged);
+        Ok(())
+    }
+
+    /// The tickets that use a type's quota, in this sale and in all that it has replaced.
+    fn shared_quota_used(&self, id: ShowtimeId, ticket_type: TicketTypeId) -> u32 {
+        let mut used = 0_u32;
+        let mut seen = BTreeSet::new();
+        let mut pending = vec![(id, ticket_type)];
+        while let Some((sale, ticket_type)) = pending.pop() {
+            let Some(attributes) = self.attributes.get(&sale) else { continue };
+            if !seen.insert((sale, ticket_type)) {
+                continue;
+            }
+            used = used.saturating_add(attributes.options.quota_used.get(&ticket_type).copied().unwrap_or(0));
+            for it in attributes.inherited_quotas.iter().filter(|it| it.ticket_type == ticket_type) {
+                if it.former_sale.group() == self.state.group {
+                    pending.push((it.former_sale, it.former_type));
+                } else {
+                    used = used.saturating_add(it.used);
+                }
+            }
+        }
+        used
+    }
+
+    /// A showtime's options, with the quotas that replaced sales use.
+    pub(crate) fn shared_options(&self, id: ShowtimeId) -> Cow<'_, ShowtimeOptions> {
+        let Some(attributes) = self.attributes.get(&id) else { return Cow::default() };
+        let mut options = Cow::Borrowed(&attributes.options);
+        for ticket_type in BTreeSet::from_iter(attributes.inherited_quotas.iter().map(|it| it.ticket_type)) {
+            options.to_mut().quota_used.insert(ticket_type, self.shared_quota_used(id, ticket_type));
+        }
+        options
+    }
+
+    /// The options that decide what can be ordered. The rest of a replaced sale's quotas belongs to its replacement.
+    pub(crate) fn selling_options(&self, id: ShowtimeId) -> Cow<'_, ShowtimeOptions> {
+        let mut options = self.shared_options(id);
+        if self.state.rules().keeps_replacements_together && self.is_replaced(id) {
+            for limits in options.to_mut().type_limits.values_mut() {
+                limits.quota = limits.quota.and(Some(0));
+            }
+        }
+        options
     }
 
     /// Checks that a quote's types are still on sale. An exchange may keep the types that it has `returned`.
@@ -70,8 +136,9 @@ impl Shard {
         returned: &[TicketTypeId],
         at: Timestamp,
     ) -> Result<(), PricingRefusal> {
+        let options = self.selling_options(id);
         for (ticket_type, wanted) in wanted {
-            let Some(left) = self.options_of(id).and_then(|it| it.tickets_left(ticket_type, at)) else { continue };
+            let Some(left) = options.tickets_left(ticket_type, at) else { continue };
             match left.saturating_add(returned.iter().filter(|it| **it == ticket_type).count() as u32) {
                 0 => return Err(PricingRefusal::TypeNotAvailable(ticket_type)),
                 max if wanted > max => return Err(PricingRefusal::TypeLimit { ticket_type, max }),

@@ -10,7 +10,8 @@ use crate::{
 impl Shard {
     pub(crate) fn amend_sale(&mut self, args: &AmendSale, events: &mut Events) -> Result<Outcome, Refusal> {
         match &args.change {
-            SaleAmendment::Settings { patch, accessible_hours, .. } => {
+            SaleAmendment::Settings { patch, accessible_hours, .. }
+            | SaleAmendment::SettingsAndPhases { patch, accessible_hours, .. } => {
                 patch.validate()?;
                 accessible_hours.flatten().map_or(Ok(()), check_accessible_hours)?;
             }
@@ -22,9 +23,13 @@ impl Shard {
         if let Some(expected) = args.expected_digest.filter(|expected| *expected != actual) {
             return Err(Refusal::VersionMismatch { expected: expected.into(), actual: actual.into() });
         }
+        if let SaleAmendment::SettingsAndPhases { phase_starts, .. } = &args.change {
+            self.check_phase_starts(showtime, phase_starts)?;
+        }
 
         match &args.change {
-            SaleAmendment::Settings { patch, accessible_hours, counts_addresses } => {
+            SaleAmendment::Settings { patch, accessible_hours, counts_addresses }
+            | SaleAmendment::SettingsAndPhases { patch, accessible_hours, counts_addresses, .. } => {
                 // Only this first step can still be refused.
                 let outcome = self.update_sale(&UpdateSale { showtime, patch: (**patch).clone() }, events)?;
                 if let Some(hours) = *accessible_hours {
@@ -32,6 +37,9 @@ impl Shard {
                 }
                 if let Some(counts) = *counts_addresses {
                     self.count_addresses(&CountAddresses { showtime, counts })?;
+                }
+                if let SaleAmendment::SettingsAndPhases { phase_starts, .. } = &args.change {
+                    self.move_phases(showtime, phase_starts, events);
                 }
                 Ok(outcome)
             }

@@ -69,6 +69,24 @@ impl Shard {
         Ok(())
     }
 
+    /// Refuses unless there is one start for each upcoming phase, in order.
+    pub(crate) fn check_phase_starts(&self, id: ShowtimeId, starts: &[Timestamp]) -> Result<(), Refusal> {
+        let count = self.options_of(id).map_or(0, |it| it.phases.len());
+        if count == 0 || starts.len() != count || !starts.is_sorted_by(|one, next| one < next) {
+            return Err(Refusal::out_of_bounds("opensAt", "the phases have changed in the meantime"));
+        }
+        Ok(())
+    }
+
+    pub(crate) fn move_phases(&mut self, id: ShowtimeId, starts: &[Timestamp], events: &mut Events) {
+        let phases = &mut self.attributes.get_or_default(id).options.phases;
+        self.deadlines.replace(phases.first().map(|it| it.starts_at), starts.first().copied(), Due::Phase(id));
+        for (phase, &starts_at) in phases.iter_mut().zip(starts) {
+            phase.starts_at = starts_at;
+        }
+        events.push(id, Event::PricingChanged);
+    }
+
     /// The caller has already removed the deadline.
     pub(crate) fn begin_next_phase(&mut self, id: ShowtimeId, events: &mut Events) {
         let options = &mut self.attributes.get_or_default(id).options;

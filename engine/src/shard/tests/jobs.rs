@@ -144,3 +144,35 @@ fn marketing_consent_is_stored_with_its_order_until_erasure() {
         4s org show consent             => none
     "#]]);
 }
+
+#[test]
+fn marketing_consent_ends_when_the_order_gets_another_address() {
+    check(expect![[r#"
+        0s org raise 6                  => done
+        0s org sale passthrough         => created 1
+        1s ann hold A1
+        2s ann create h1 consent=News
+        3s org readdress o1 A@b.example
+        3s org show consent
+        4s org readdress o1 c@d.example
+        4s org show consent
+    "#]]);
+}
+
+#[test]
+fn places_of_an_ended_day_are_withheld_until_it_is_postponed() {
+    check(expect![[r#"
+        0s org raise 6
+        0s org sale passthrough
+        0s org apply 1 day=100
+        1s ann hold A1
+        2s ann create h1
+        100s bob hold A2
+        100s ann begin o1 p1
+        101s ann cancel o1
+        102s org restart
+        102s bob hold A1
+        103s org apply 2 day=500
+        104s bob hold A1 A2
+    "#]]);
+}

@@ -357,6 +357,7 @@ impl Shard {
     pub(super) fn make_offers(&mut self, events: &mut Events) {
         while let Some(id) = self.freed.pop_first() {
             self.block_removed_seats(id, events);
+            self.withhold_ended_places(id, events);
             let offers = |showtime: &Showtime| showtime.is_waitlist_active() && showtime.waitlist.len() > 0;
             if !self.showtimes.get(&id).is_some_and(|showtime| offers(showtime) && showtime.offers_due().is_none()) {
                 continue;

@@ -95,6 +95,9 @@ fn begin_job() -> Entry {
             {
                 first = Some(amend);
                 options.push(JobOption::CorrectedStart(last.showtime, last.starts_at, last.starts_at + Millis(1)));
+                if model.level >= 6 {
+                    options.push(JobOption::CurrentPlan(last.showtime, last.seat_map_version + 1));
+                }
             }
             begin(dice.number(model.organisations.len() as u64), first, dice.text(1, 32_768), options)
         },

@@ -110,6 +110,12 @@ fn amend_sale() -> Entry {
             // `SetPrices` covers the limit on price changes.
             let change = match terms.filter(|terms| terms.earlier.len() < PRICE_CHANGES_MAX && !dice.one_in(3)) {
                 Some(terms) => first_price(dice.pick(&[0, 700, 5_000, -1]), terms.prices.len()),
+                None if model.level >= 6 && dice.one_in(2) => SaleAmendment::SettingsAndPhases {
+                    patch: Box::default(),
+                    accessible_hours: None,
+                    counts_addresses: None,
+                    phase_starts: (0..dice.below(3)).map(|_| model.now + Millis::from_secs(dice.below(90))).collect(),
+                },
                 None => settings(6_000, dice.pick(&[None, Some(1), Some(48), Some(9_000)])),
             };
             amend_command(of.showtime, dice.pick(&[digest, digest, digest, None, Some(7)]), change)

@@ -21,6 +21,11 @@ fn change(word: &str) -> ShowtimeChange {
         ("block", seat) => ShowtimeChange::Block(BlockView { reason: text(), channel: None, seats: seats(&[seat]) }),
         ("used", uses) => ShowtimeChange::PromoCode(promo, uses.parse().unwrap()),
         ("end", secs) => ShowtimeChange::SaleEnd(Timestamp(secs.parse::<u64>().unwrap() * 1_000)),
+        ("day", secs) => ShowtimeChange::EntryWindows(vec![EntryWindow {
+            from: Timestamp(0),
+            until: Timestamp(secs.parse::<u64>().unwrap() * 1_000),
+            categories: [CategoryId(0)].into(),
+        }]),
         ("replace", _) => ShowtimeChange::Replace,
         ("reset", _) => ShowtimeChange::ResetScans,
         _ => panic!("no such change: {word}"),
@@ -43,15 +48,26 @@ fn random_option(dice: &mut SeededRng, model: &Model, id: ShowtimeId) -> Option<
         at = at + Millis::from_secs(dice.pick(&[0, 1, 5, 20, 60, 60, 300, 3_000]));
         at
     };
-    Some(match dice.below(4) {
+    Some(match dice.below(if model.level >= 6 { 6 } else { 4 }) {
+        4 => ShowtimeChange::ShareCodes(dice.pick(&Vec::from_iter(model.shows.keys().copied()))),
+        5 => {
+            let elsewhere = ShowtimeId::new(GroupId(id.group().0 + 1), 1);
+            let sales = Vec::from_iter(model.shows.keys().copied().chain([elsewhere]));
+            let ticket_type = |dice: &mut SeededRng| TicketTypeId(1 + dice.below(2) as u8);
+            let mut quota = || InheritedQuota::new(ticket_type(dice), dice.pick(&sales), ticket_type(dice), 1);
+            ShowtimeChange::InheritedQuotas(vec![quota(), quota()])
+        }
         0 => {
             let pricing = model.pricing_options(id);
             let mut limits = || TypeLimits {
                 quota: (!dice.one_in(4)).then(|| dice.below(4) as u32),
                 until: dice.one_in(4).then(|| later(dice)),
             };
-            let types = pricing.types.into_iter().map(|it| (it, limits())).collect();
-            ShowtimeChange::LimitedTicketTypes(pricing.version + u64::from(dice.one_in(10)), types)
+            let mut types = Vec::from_iter(pricing.types.into_iter().map(|it| TypeSettings::new(it, limits(), None)));
+            if model.level >= 6 {
+                types.iter_mut().for_each(|it| it.is_tier = dice.pick(&[None, None, Some(false), Some(true)]));
+            }
+            ShowtimeChange::for_types(pricing.version + u64::from(dice.one_in(10)), types)
         }
         1 => {
             let phases = (0..dice.below(3)).map(|_| SalePhase {
