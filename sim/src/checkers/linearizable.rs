@@ -28,6 +28,7 @@ use std::collections::{BTreeMap, BTreeSet, HashSet};
 use std::sync::Arc;
 use std::time::Duration;
 use vestibule_cluster::Consistency;
+use vestibule_engine::ENDED_BLOCK_REASON;
 use vestibule_engine::{
     ChangeHold, Event, GroupId, HoldAnswer, HoldId, HoldView, LeaveQueue, LeaveWaitlist, OCCUPIED_BLOCK_REASON,
     OfferId, OrderId, OrderState, Outcome, RecordPayment, RecordTransfer, Refusal, Reply, RequestId, SeatChoice,
@@ -536,7 +537,7 @@ impl Checker for Linearizable {
     fn observe(&mut self, observation: &Observation) -> Result<(), String> {
         for record in observation.played.iter().flat_map(|played| played.events()) {
             if let (Event::SeatsBlocked { seats, reason }, Some(showtime)) = (&record.event, record.showtime)
-                && reason == OCCUPIED_BLOCK_REASON
+                && [OCCUPIED_BLOCK_REASON, ENDED_BLOCK_REASON].contains(&reason.as_str())
             {
                 self.occupied.push((showtime, seats.clone()));
             }

@@ -1,8 +1,11 @@
-//! Cancellation workload: a small sale is repriced between orders, has a presale, and is then cancelled and fully refunded.
+//! Cancellation workload: a small sale is repriced between orders, has a presale and is replaced. Both sales are then
+//! cancelled and fully refunded.
 
 use super::Client;
+use super::SaleCatalogue;
 use super::closing::{due, order};
 use crate::dice::Dice;
+use vestibule_engine::ScheduleShowtime;
 use vestibule_engine::{
     CancelShowtime, HoldSeats, Method, Money, OpenQueue, OrderId, OrderState, Outcome, PaymentId, PaymentOutcome,
     PlaceOrder, RecordPayment, RecordRefund, RenewLink, SalePatch, SeatChoice, SeatId, SetPrices, ShardCommand,
@@ -12,8 +15,15 @@ use vestibule_engine::{
 /// The start of a range of user ids that no other client uses.
 const FIRST_BUYER: u128 = 900_000;
 
-/// Runs the workload in a newly created showtime with these prices.
-pub(super) async fn run(client: &Client, showtime: ShowtimeId, prices: &[Money], dice: &mut Dice) {
+/// Runs the workload in a showtime that was newly created from `schedule`.
+pub(super) async fn run(
+    client: &Client,
+    showtime: ShowtimeId,
+    schedule: &ScheduleShowtime,
+    catalogue: &SaleCatalogue,
+    dice: &mut Dice,
+) {
+    let prices = &schedule.prices;
     let request = async |command| client.shard(showtime.group(), command).await?.ok();
     let patch = SalePatch { method: Some(Method::Passthrough), ..SalePatch::default() };
     request(ShardCommand::UpdateSale(UpdateSale { showtime, patch })).await;
@@ -39,7 +49,17 @@ pub(super) async fn run(client: &Client, showtime: ShowtimeId, prices: &[Money],
             request(ShardCommand::RenewLink(RenewLink { order: order.order })).await;
         }
     }
-    orders.extend(super::presale::run(client, showtime, dice).await.unwrap_or_default());
+    if let Some(placed) = super::presale::run(client, showtime, dice).await {
+        orders.extend(placed);
+        if let Some(successor) = super::presale::replace(client, showtime, schedule, catalogue).await {
+            let placed = super::presale::sell_shared_quota(client, showtime, successor, catalogue, dice).await;
+            cancel_and_refund(client, successor, placed.unwrap_or_default(), dice).await;
+        }
+    }
+    cancel_and_refund(client, showtime, orders, dice).await;
+}
+
+async fn cancel_and_refund(client: &Client, showtime: ShowtimeId, orders: Vec<OrderId>, dice: &mut Dice) {
     let cancel = ShardCommand::CancelShowtime(CancelShowtime { showtime, reason: "a storm".to_owned() });
     // A group at an older level refuses the cancellation.
     if matches!(client.shard(showtime.group(), cancel).await, Some(Ok(_))) {

@@ -174,10 +174,11 @@ impl CatalogueEditor {
             draw_secret,
         };
         let Some(Outcome::ShowtimeStored { showtime: record }) =
-            self.propose(DirectoryCommand::ScheduleShowtime(request)).await
+            self.propose(DirectoryCommand::ScheduleShowtime(request.clone())).await
         else {
             return;
         };
+        let schedule = request;
         let showtime = record.showtime;
         let organisation = self.catalogue.organisation;
         let seat_map = self.catalogue.seat_map.clone();
@@ -197,7 +198,7 @@ impl CatalogueEditor {
             }
             // At the end of a run, outstanding refunds are paid only in the groups of the main sale.
             if self.catalogue.showtimes.iter().any(|selling| selling.group() == showtime.group()) {
-                super::cancellation::run(&self.client, showtime, &prices, &mut self.dice).await;
+                super::cancellation::run(&self.client, showtime, &schedule, &self.catalogue, &mut self.dice).await;
             } else if options.grows {
                 self.client.shard(showtime.group(), ShardCommand::CloseUnused(CloseUnused { showtime })).await;
             }

@@ -1,10 +1,15 @@
 //! Presale workload, in a small sale. The plan is corrected, and buyers compete for an early-bird tier while the next
-//! phase begins and an entry window ends. The reference model checks every reply.
+//! phase begins and an entry window ends. A replacement then sells the rest of the tier. The reference model checks every reply.
 
 use super::Client;
+use super::SaleCatalogue;
 use crate::dice::Dice;
 use futures::future::join_all;
 use tokio::time::sleep;
+use vestibule_engine::{
+    ActivateShowtime, CreateShowtime, DirectoryCommand, InheritedQuota, Method, OpenQueue, Planned, Sale,
+    ScheduleOverlapping, ScheduleShowtime,
+};
 use vestibule_engine::{
     ApplyChanges, CategoryId, EntryWindow, HoldSeats, LineId, Millis, Money, OrderId, Outcome, PaymentId,
     PaymentOutcome, PlaceOrder, PlacePricedOrder, RecordPayment, SEAT_REMOVED, SalePhase, SeatChoice, SeatId, SeatMap,
@@ -51,10 +56,68 @@ pub(super) async fn run(client: &Client, showtime: ShowtimeId, dice: &mut Dice) 
     Some(join_all(buyers).await.into_iter().flatten().collect())
 }
 
-/// A tier, a phase and an entry window, whose times fall among the purchases.
-fn schedule(now: Timestamp, categories: usize, dice: &mut Dice) -> Vec<ShowtimeChange> {
-    let mut soon = || now + Millis(dice.within(1..=900));
-    let tier = TicketType {
+/// Creates a sale that replaces `old`. `None` unless it is in the same group, as from level 6.
+pub(super) async fn replace(
+    client: &Client,
+    old: ShowtimeId,
+    schedule: &ScheduleShowtime,
+    catalogue: &SaleCatalogue,
+) -> Option<ShowtimeId> {
+    // The old sale may have moved by a quarter of an hour. A start in between overlaps it either way.
+    let starts_at = schedule.starts_at + Millis(60_000);
+    let sale = Sale { method: Method::Passthrough, ..schedule.sale.clone() };
+    let request = ScheduleOverlapping {
+        beside: Vec::new(),
+        replaced: vec![old],
+        names_all: false,
+        original: None,
+        hours: None,
+        is_hot: false,
+        planned: Planned::Showtime(ScheduleShowtime { starts_at, sale: sale.clone(), ..schedule.clone() }),
+    };
+    let Ok(Outcome::ShowtimeStored { showtime: record }) =
+        client.directory(DirectoryCommand::ScheduleOverlapping(request)).await?
+    else {
+        return None;
+    };
+    let showtime = record.showtime;
+    let create = CreateShowtime {
+        showtime,
+        organisation: record.organisation,
+        seat_map: catalogue.seat_map.clone(),
+        prices: record.prices,
+        sale,
+        draw_secret: record.draw_secret,
+    };
+    client.shard(showtime.group(), ShardCommand::CreateShowtime(create)).await?.ok()?;
+    client.directory(DirectoryCommand::ActivateShowtime(ActivateShowtime { showtime, expected_version: None })).await;
+    (showtime.group() == old.group()).then_some(showtime)
+}
+
+/// Three buyers compete for a quota of three, of which the replaced sale has used up to two. Returns their orders.
+pub(super) async fn sell_shared_quota(
+    client: &Client,
+    old: ShowtimeId,
+    showtime: ShowtimeId,
+    catalogue: &SaleCatalogue,
+    dice: &mut Dice,
+) -> Option<Vec<OrderId>> {
+    let group = showtime.group();
+    let apply = |id, changes| ShardCommand::ApplyChanges(ApplyChanges::new(id, ApplyChanges::NO_JOB, changes));
+    let mut limits = TypeLimits::default();
+    limits.quota = Some(3);
+    let changes = vec![
+        ShowtimeChange::LimitedTicketTypes(0, vec![(tier(catalogue.seat_map.categories.len()), limits)]),
+        ShowtimeChange::InheritedQuotas(vec![InheritedQuota::new(TicketTypeId(1), old, TicketTypeId(1), 0)]),
+    ];
+    client.shard(group, apply(showtime, changes)).await?.ok()?;
+    client.shard(group, ShardCommand::OpenQueue(OpenQueue { showtime })).await?.ok()?;
+    let buyers = [7, 8, 9].map(|seat| buy(client, showtime, SeatId(seat), dice.number()));
+    Some(join_all(buyers).await.into_iter().flatten().collect())
+}
+
+fn tier(categories: usize) -> TicketType {
+    TicketType {
         name: "Early bird".to_owned(),
         condition: String::new(),
         prices: vec![Some(TIER_PRICE); categories],
@@ -62,7 +125,12 @@ fn schedule(now: Timestamp, categories: usize, dice: &mut Dice) -> Vec<ShowtimeC
         audience: TicketAudience::Anybody,
         tax_rate: None,
         is_retired: false,
-    };
+    }
+}
+
+/// A tier, a phase and an entry window, whose times fall among the purchases.
+fn schedule(now: Timestamp, categories: usize, dice: &mut Dice) -> Vec<ShowtimeChange> {
+    let mut soon = || now + Millis(dice.within(1..=900));
     let mut limits = TypeLimits::default();
     let mut phase = SalePhase::default();
     limits.quota = Some(2);
@@ -75,7 +143,7 @@ fn schedule(now: Timestamp, categories: usize, dice: &mut Dice) -> Vec<ShowtimeC
     window.until = soon() + Millis(500);
     window.categories = [CategoryId(0)].into();
     vec![
-        ShowtimeChange::LimitedTicketTypes(0, vec![(tier, limits)]),
+        ShowtimeChange::LimitedTicketTypes(0, vec![(tier(categories), limits)]),
         ShowtimeChange::Phases("Presale".to_owned(), vec![phase]),
         ShowtimeChange::EntryWindows(vec![window]),
     ]
