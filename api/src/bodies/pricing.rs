@@ -107,6 +107,10 @@ pub struct TicketTypeBody {
     pub quota: Option<u32>,
     /// When its sale ends.
     pub ends_at: Option<Time>,
+    /// Whether the type is a tier, if that was set.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub tier: Option<bool>,
     /// How many can still be ordered, if there is a quota or the sale has ended.
     pub remaining: Option<u32>,
 }
@@ -129,6 +133,7 @@ impl TicketTypeBody {
             retired: it.is_retired,
             quota: None,
             ends_at: None,
+            tier: None,
             remaining: None,
         };
         types.iter().zip(1..=u8::MAX).map(body).collect()
@@ -179,6 +184,9 @@ pub struct TicketTypeInput {
     pub quota: Option<u32>,
     /// When its sale ends.
     pub ends_at: Option<Time>,
+    /// Whether the shop gives every buyer this price while it lasts. If omitted, that is so for a type that has a quota
+    /// or an end, and no condition.
+    pub tier: Option<bool>,
 }
 
 /// The body of `POST /showtimes/{showtime}/ticket-types`.

@@ -35,6 +35,9 @@ pub struct QuoteInput {
     /// A promo code. Case and spaces are ignored.
     #[schema(min_length = 1, max_length = 100)]
     pub promo_code: Option<String>,
+    /// Gives the places that are not named the cheapest tier that is on sale, as the shop does.
+    #[serde(default)]
+    pub apply_tiers: bool,
 }
 
 /// The price of a hold with ticket types and a promo code. A quote reserves no use of the code.

@@ -18,8 +18,9 @@ fn corrections() -> Vec<Call> {
     vec![
         call("moveShowtime", "POST /showtimes/{showtime}/move", "Reschedules a showtime.")
             .about(
-                "Tickets stay valid. The closing time and the last dates for transfers and returns shift by the \
-                 same amount, and unpaid transfers and scanner keys follow. \
+                "Tickets stay valid. The closing time, the entry windows and the last dates for transfers and returns \
+                 keep their distance from the start in local time, and unpaid transfers and scanner keys follow. \
+                 A `Vestibule-Warning` header names each phase or tier that no longer fits. \
                  Any showtimes replaced by this one are also rescheduled.",
             )
             .takes_idempotency_key()

@@ -24,6 +24,18 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::post(segments!["holds", hold, "quote"]).token(access).json(&body)).await
     }
 
+    /// Like [`quote_hold`](Self::quote_hold), but the places that are not named get the cheapest tier, as in the shop.
+    pub async fn quote_hold_with_tiers(
+        &self,
+        access: &Token,
+        hold: &HoldId,
+        tickets: &[TicketChoice],
+        promo_code: Option<&str>,
+    ) -> Result<Quote, Error> {
+        let body = json!({"tickets": tickets, "promoCode": promo_code, "applyTiers": true});
+        self.fetch_json(Call::post(segments!["holds", hold, "quote"]).token(access).json(&body)).await
+    }
+
     /// Creates an order from a hold.
     pub async fn order(
         &self,

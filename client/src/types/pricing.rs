@@ -51,6 +51,10 @@ pub struct TicketTypeSettings {
     /// When its sale ends.
     #[serde(default, with = "time::serde::rfc3339::option", skip_serializing_if = "Option::is_none")]
     pub ends_at: Option<OffsetDateTime>,
+    /// Whether the shop gives every buyer this price while it lasts. If `None`, that is so for a type that has a quota or
+    /// an end, and no condition.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub tier: Option<bool>,
 }
 
 impl TicketTypeSettings {

@@ -45,6 +45,8 @@ pub(crate) struct TicketType {
     quota: Option<u32>,
     /// When its sale ends.
     ends_at: Option<DateTime>,
+    /// Whether the type is a tier, if that was set.
+    tier: Option<bool>,
     /// How many can still be ordered, if there is a quota or the sale has ended.
     remaining: Option<u32>,
 }

@@ -123,8 +123,9 @@ impl Query {
         hold_id: ID,
         tickets: Option<Vec<TicketChoice>>,
         promo_code: Option<String>,
+        #[graphql(default, desc = "Gives the places that are not named the cheapest tier.")] apply_tiers: bool,
     ) -> Nullable<Quote> {
-        let body = json!({"tickets": tickets, "promoCode": promo_code});
+        let body = json!({"tickets": tickets, "promoCode": promo_code, "applyTiers": apply_tiers});
         send(ctx, Call::post("/holds/{}/quote", &[&hold_id]).body(body)).await
     }
 

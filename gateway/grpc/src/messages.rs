@@ -41,6 +41,7 @@ fn ticket_type(body: &Value) -> Option<proto::TicketType> {
         quota: count(&body["quota"]),
         ends_at: time(&body["endsAt"]),
         remaining: count(&body["remaining"]),
+        tier: body["tier"].as_bool(),
     })
 }
 

@@ -11,7 +11,7 @@
 
 use crate::common::error::ServiceError;
 use crate::common::running_time;
-use crate::common::running_time::LENGTH_FIELD;
+use crate::common::running_time::RunningTime;
 use crate::common::shared_body::SharedBody;
 use crate::common::time_zones;
 use jiff::civil::Date;
@@ -26,6 +26,7 @@ use std::time::Duration;
 use tokio::sync::{OnceCell, Semaphore, watch};
 use tokio::time::Instant;
 use vestibule_cluster::{ClusterCalls, Consistency};
+use vestibule_engine::VenueId;
 use vestibule_engine::{
     CatalogueEvent, CataloguePart, DirectoryQuery, EventEntry, EventFilter, EventId, EventMatcher, EventText, Millis,
     OrganisationId, ProfileOf, Sequence, Timestamp, codec,
@@ -126,9 +127,16 @@ struct CatalogueSnapshot {
 struct IndexedEvent {
     event: CatalogueEvent,
     text: EventText,
-    /// The local date of each showtime at its venue.
-    days: Vec<Date>,
-    length: Option<Millis>,
+    /// One for each of the event's starts.
+    dates: Vec<IndexedDate>,
+}
+
+/// When a showtime takes place.
+struct IndexedDate {
+    time: Range<Timestamp>,
+    /// In the venue's time zone.
+    first_day: Date,
+    last_day: Date,
 }
 
 /// Search options that only the cache supports. The directory ignores time zones and sorts only by id.
@@ -229,12 +237,7 @@ impl CatalogueCache {
         let copy = self.0.copy.read();
         let events = &copy.as_ref().filter(|copy| copy.index >= self.0.cluster.directory_index())?.events;
         let own = events.iter().filter(|(_, it)| it.event.entry.organisation == organisation);
-        Some(
-            own.flat_map(|(&id, it)| {
-                it.event.starts.iter().map(move |&(at, _)| (at..running_time::end_of(at, it.length), id))
-            })
-            .collect(),
-        )
+        Some(own.flat_map(|(&id, it)| it.dates.iter().map(move |date| (date.time.clone(), id))).collect())
     }
 
     async fn refresh_if_stale(&self) {
@@ -314,14 +317,21 @@ impl CatalogueCache {
 }
 
 impl IndexedEvent {
-    fn new(event: CatalogueEvent, length: Option<Millis>) -> Self {
+    fn new(event: CatalogueEvent, running_time: Option<RunningTime>) -> Self {
         let zones: BTreeMap<_, _> =
             event.venues.iter().map(|venue| (venue.venue, time_zones::named(venue.time_zone.as_deref()))).collect();
-        let days = event
-            .starts
-            .iter()
-            .map(|(at, venue)| time_zones::day(*at, zones.get(venue).unwrap_or(&jiff::tz::TimeZone::UTC)));
-        Self { text: EventText::in_venues(&event.entry.details, &event.venues), days: days.collect(), event, length }
+        let utc = jiff::tz::TimeZone::UTC;
+        let date = |&(starts_at, venue): &(Timestamp, VenueId)| {
+            let zone = zones.get(&venue).unwrap_or(&utc);
+            let ends_at = running_time::end_of(starts_at, running_time, zone);
+            IndexedDate {
+                time: starts_at..ends_at,
+                first_day: time_zones::day(starts_at, zone),
+                last_day: running_time::last_day(starts_at, ends_at, zone),
+            }
+        };
+        let dates = event.starts.iter().map(date).collect();
+        Self { text: EventText::in_venues(&event.entry.details, &event.venues), dates, event }
     }
 
     fn size(&self) -> usize {
@@ -333,6 +343,7 @@ impl IndexedEvent {
             + performers.sum::<usize>()
             + self.text.size()
             + size_of_val(&*self.event.starts)
+            + size_of_val(&*self.dates)
     }
 
     /// Returns `None` if the event does not match the search.
@@ -340,21 +351,21 @@ impl IndexedEvent {
         let EventFilter { organisation, from, to, .. } = search.filter;
         let entry = &self.event.entry;
         let DateOptions { days: [first, last], next_after } = search.calendar;
-        let is_then = |(at, day): &(Timestamp, &Date)| {
-            first.map_or(from.is_none_or(|from| *at >= from), |first| **day >= first)
-                && last.map_or(to.is_none_or(|to| *at < to), |last| **day <= last)
+        let is_then = |date: &&IndexedDate| {
+            first.map_or(from.is_none_or(|from| date.time.start >= from), |first| date.last_day >= first)
+                && last.map_or(to.is_none_or(|to| date.time.start < to), |last| date.first_day <= last)
         };
-        let starts = || self.event.starts.iter().map(|(at, _)| *at).zip(&self.days).filter(is_then).map(|(at, _)| at);
+        let dates = || self.dates.iter().filter(is_then);
         let is_any_time = from.is_none() && to.is_none();
         let is_wanted = organisation.is_none_or(|organisation| organisation == entry.organisation)
-            && (is_any_time || starts().next().is_some())
+            && (is_any_time || dates().next().is_some())
             && search.wanted.matches(&self.text);
         let Some(now) = next_after.filter(|_| is_wanted) else {
             return is_wanted.then_some((Timestamp(0), entry.event));
         };
         // Undated events sort after upcoming ones, and past events last.
-        let at = match (starts().find(|at| running_time::end_of(*at, self.length) > now), self.event.starts.last()) {
-            (Some(at), _) => at,
+        let at = match (dates().find(|date| date.time.end > now), self.event.starts.last()) {
+            (Some(date), _) => date.time.start,
             (None, None) => Timestamp(u64::MAX - 1),
             (None, Some((at, _))) if *at + DELIST_AFTER < now && is_any_time && search.filter.text.is_none() => {
                 return None;
@@ -412,8 +423,8 @@ impl Inner {
             profiles.extend(found.map_err(|_| BACKOFF)?);
         }
         let indexed = events.into_iter().map(|event| {
-            let minutes = profiles.get(&of(&event)).and_then(|it| it.get(LENGTH_FIELD));
-            IndexedEvent::new(event, running_time::stated(minutes.map(String::as_str)))
+            let running_time = profiles.get(&of(&event)).and_then(RunningTime::stated);
+            IndexedEvent::new(event, running_time)
         });
         Ok(indexed.collect())
     }

@@ -4,8 +4,10 @@ use super::brands::load_brand;
 use super::forwards::relocated_from;
 use crate::common::error::{ServiceError, no_such_event};
 use crate::common::running_time;
-use crate::common::running_time::LENGTH_FIELD;
+use crate::common::running_time::RunningTime;
 use crate::common::single_flight::SingleFlight;
+use crate::common::time_zones;
+use jiff::tz::TimeZone;
 use lru::LruCache;
 use parking_lot::Mutex;
 use std::collections::{BTreeMap, BTreeSet};
@@ -15,8 +17,8 @@ use std::time::Duration;
 use tokio::time::Instant;
 use vestibule_cluster::{ClusterCalls, Consistency};
 use vestibule_engine::{
-    DirectoryAnswer, DirectoryQuery, EventEntry, EventFilter, EventId, GroupId, Millis, OrganisationId, Profile,
-    ProfileOf, ShowtimeId, ShowtimeRecord, ShowtimeState, Timestamp, VenueDetails, VenueId,
+    DirectoryAnswer, DirectoryQuery, EventEntry, EventFilter, EventId, GroupId, OrganisationId, Profile, ProfileOf,
+    ShowtimeId, ShowtimeRecord, ShowtimeState, Timestamp, VenueDetails, VenueId,
 };
 use vestibule_web::views::Brand;
 
@@ -58,17 +60,23 @@ impl CachedEvent {
     }
 
     /// The running time, if the organiser has given one.
-    pub(crate) fn length(&self) -> Option<Millis> {
-        running_time::stated(self.text(ProfileOf::Event(self.event.event), LENGTH_FIELD))
+    pub(crate) fn running_time(&self) -> Option<RunningTime> {
+        RunningTime::stated(self.profiles.get(&ProfileOf::Event(self.event.event))?)
     }
 
-    pub(crate) fn end_of(&self, starts_at: Timestamp) -> Timestamp {
-        running_time::end_of(starts_at, self.length())
+    /// The end of a performance, if the organiser has given a running time.
+    pub(crate) fn stated_end(&self, starts_at: Timestamp, venue: VenueId) -> Option<Timestamp> {
+        Some(self.running_time()?.end(starts_at, &time_zones::named(self.zone(venue))))
+    }
+
+    pub(crate) fn end_of(&self, starts_at: Timestamp, venue: VenueId) -> Timestamp {
+        // Without a running time the zone does not matter, and looking it up takes time.
+        self.stated_end(starts_at, venue).unwrap_or_else(|| running_time::end_of(starts_at, None, &TimeZone::UTC))
     }
 
     /// Whether a performance is upcoming or running.
     pub(crate) fn is_current(&self, record: &ShowtimeRecord, now: Timestamp) -> bool {
-        now < self.end_of(record.starts_at)
+        now < record.starts_at || now < self.end_of(record.starts_at, record.venue)
     }
 
     /// The current performances apart from one.

@@ -10,7 +10,8 @@ use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::Instant;
 use vestibule_cluster::{ClusterCalls, Consistency};
-use vestibule_engine::{QueueState, ShardAnswer, ShardQuery, ShowtimeId, ShowtimeRecord, ShowtimeTerms};
+use vestibule_engine::{Money, PublicStatus, Timestamp};
+use vestibule_engine::{QueueState, ShowtimeId, ShowtimeRecord, ShowtimeTerms};
 
 const CAPACITY: NonZeroUsize = NonZeroUsize::new(4_096).expect("the constant is not zero");
 const AGE_MAX: Duration = Duration::from_secs(10);
@@ -24,6 +25,8 @@ pub(crate) struct Summary {
     pub(crate) terms: ShowtimeTerms,
     /// Whether the sale is known not to have opened yet.
     pub(crate) is_upcoming: bool,
+    /// The lowest price at which a place is on sale.
+    pub(crate) price_from: Option<Money>,
 }
 
 pub(crate) struct SummaryCache {
@@ -40,7 +43,7 @@ impl Default for SummaryCache {
 impl SummaryCache {
     /// Returns a summary up to ten seconds old. If the group is unresponsive, falls back to the last cached value, then
     /// to the initial terms.
-    pub(crate) async fn get(&self, cluster: &ClusterCalls, record: &ShowtimeRecord) -> Arc<Summary> {
+    pub(crate) async fn get(&self, cluster: &ClusterCalls, record: &ShowtimeRecord, now: Timestamp) -> Arc<Summary> {
         let id = record.showtime;
         let before = match self.entries.lock().get(&id) {
             Some((known, read_at)) if read_at.elapsed() < AGE_MAX => return Arc::clone(known),
@@ -50,20 +53,22 @@ impl SummaryCache {
         let known = Arc::clone(&self.entries);
         let read = || async move {
             if let Some(terms) = cluster.showtime_terms(id, Consistency::AppliedMin(0)).await? {
-                let query = ShardQuery::Showtime(id);
-                let is_upcoming = matches!(
-                    cluster.ask_shard(id.group(), &query, Consistency::AppliedMin(0)).await,
-                    Ok((ShardAnswer::Showtime(Some(view)), _))
-                        if matches!(view.state, QueueState::Scheduled | QueueState::Prequeue)
-                );
-                known.lock().put(id, (Arc::new(Summary { terms: *terms, is_upcoming }), Instant::now()));
+                let status = cluster.public_status(id, now, Consistency::AppliedMin(0)).await?;
+                let Some((PublicStatus { view, sale, .. }, _)) = status else { return Ok(()) };
+                let summary = Summary {
+                    terms: *terms,
+                    is_upcoming: matches!(view.state, QueueState::Scheduled | QueueState::Prequeue),
+                    price_from: sale.prices.range(&view.availability).map(|[lowest, _]| lowest),
+                };
+                known.lock().put(id, (Arc::new(summary), Instant::now()));
             }
             Ok(())
         };
         // A successful fetch stores its result in the cache.
         let _ = tokio::time::timeout(WAIT_MAX, self.reading.join(id, read)).await;
         let mut known = self.entries.lock();
-        let initial = || Arc::new(Summary { terms: initial_terms(record), is_upcoming: false });
+        let price_from = record.prices.iter().copied().min_by_key(|it| it.amount);
+        let initial = || Arc::new(Summary { terms: initial_terms(record), is_upcoming: false, price_from });
         let fallback = || (before.unwrap_or_else(initial), Instant::now());
         let entry = known.get_or_insert_mut(id, fallback);
         entry.1 = Instant::now();

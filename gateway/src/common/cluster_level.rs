@@ -37,6 +37,12 @@ pub(crate) enum Feature {
     /// All gateways enforce an organisation's demand for idempotency keys on refunds.
     RefundKeys,
     RefundOnce,
+    /// A replacement shares the quotas and access codes of the sale that it replaces.
+    SharedReplacements,
+    /// A type can say whether it is a tier.
+    TierChoices,
+    /// One command moves an opening and its phases, and a postponed showtime can get its venue's plan.
+    Timetables,
 }
 
 impl Feature {
@@ -50,7 +56,7 @@ impl Feature {
             | Self::ErasureOfMentions
             | Self::LimitOnChangedAddress => 4,
             Self::Jobs | Self::CreateOrder | Self::RoomOptions | Self::HmacCookies | Self::RefundKeys => 5,
-            Self::RefundOnce => 6,
+            Self::RefundOnce | Self::SharedReplacements | Self::TierChoices | Self::Timetables => 6,
         }
     }
 }

@@ -31,3 +31,8 @@ pub(crate) fn shift(at: Timestamp, before: (Timestamp, &TimeZone), after: (Times
     let offset = local(at, before.1)?.duration_since(local(before.0, before.1)?);
     instant(local(after.0, after.1)?.checked_add(offset).ok()?, after.1)
 }
+
+/// The instant at which the zone `to` has the local time that `from` has at `at`.
+pub(crate) fn same_local_time(at: Timestamp, from: &TimeZone, to: &TimeZone) -> Option<Timestamp> {
+    instant(local(at, from)?, to)
+}

@@ -76,6 +76,11 @@ impl Problem {
         self.0.status
     }
 
+    /// Whether places were refused because their last entry day has ended.
+    pub(crate) fn is_entry_ended(&self) -> bool {
+        self.code() == Code::OutOfBounds && self.detail().contains(vestibule_engine::ENTRY_ENDED_REASON)
+    }
+
     pub(crate) fn detail(&self) -> &str {
         &self.0.detail
     }

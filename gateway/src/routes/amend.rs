@@ -1,6 +1,6 @@
 //! API handlers for rescheduling, repricing and cancelling a showtime that is on sale.
 
-use super::showtimes::{precondition, versioned_response};
+use super::showtimes::{precondition, versioned_response, with_timetable_warnings};
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::{Body, Id};
 use crate::http::problem::Problem;
@@ -55,7 +55,8 @@ pub(super) async fn reschedule(
         precondition,
     };
     let written = app.sales.move_showtime(caller, id, &key, start).await?;
-    Ok(replayed(versioned_response(&app, caller, id).await?, written.replayed))
+    let response = replayed(versioned_response(&app, caller, id).await?, written.replayed);
+    Ok(with_timetable_warnings(&app, id, response).await)
 }
 
 /// `PATCH /showtimes/{id}/prices`

@@ -83,8 +83,9 @@ pub(super) async fn add_codes(
 ) -> HandlerResult {
     let own: Vec<&str> = input.codes.iter().map(String::as_str).collect();
     let codes = app.queue.add_invitation_codes(caller, id, &own, input.count as usize, &key).await?;
+    let salt = app.queue.code_salt(id).await?;
     let items = input.codes.iter().chain(&codes);
-    let items = items.map(|code| InvitationCodeBody::new(id_text(invitation_code_id(id, code)), Some(code.clone())));
+    let items = items.map(|code| InvitationCodeBody::new(id_text(invitation_code_id(salt, code)), Some(code.clone())));
     let items = Some(items.collect());
     json(StatusCode::CREATED, &codes_body(&app, id, codes, items).await?)
 }
@@ -115,8 +116,10 @@ pub(super) async fn withdraw_codes(
     caller: Caller,
     Body(input): Body<WithdrawCodesInput>,
 ) -> HandlerResult {
+    app.ctx.get_own_showtime(caller, id).await?;
+    let salt = app.queue.code_salt(id).await?;
     let mut codes: Vec<_> =
-        input.codes.iter().flat_map(|code| crate::services::invitation_code_ids(id, code)).collect();
+        input.codes.iter().flat_map(|code| crate::services::invitation_code_ids(salt, code)).collect();
     for (index, text) in input.code_ids.iter().enumerate() {
         codes.push(parse_id(text).ok_or_else(|| out_of_bounds("codeIds", format!("index {index} is not a codeId")))?);
     }

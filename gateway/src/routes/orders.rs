@@ -76,7 +76,13 @@ pub(super) async fn quote(
     caller: Caller,
     Body(input): Body<QuoteInput>,
 ) -> Result<Response, Problem> {
-    let (selection, showtime) = app.checkout.resolve_selection(caller, id, &input.tickets, input.promo_code).await?;
+    let (mut selection, showtime) =
+        app.checkout.resolve_selection(caller, id, &input.tickets, input.promo_code).await?;
+    if input.apply_tiers {
+        let hold = app.checkout.get_hold(caller, id).await?.hold;
+        let prices = showtime.price_places(&showtime.prices_now().await?, &hold.places, Some(id), &selection.types);
+        selection.types.extend(prices.into_iter().map(|(line_id, it)| (line_id, it.ticket_type)));
+    }
     let quote = app.checkout.quote_hold(caller, id, selection).await?;
     json(StatusCode::OK, &QuoteBody::new(&quote, showtime.seating(&[])))
 }

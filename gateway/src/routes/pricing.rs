@@ -1,5 +1,6 @@
 //! API handlers for ticket types and promo codes.
 
+use super::showtimes::with_timetable_warnings;
 use crate::cache::Showtime;
 use crate::common::cluster_level::Feature;
 use crate::common::error::out_of_bounds;
@@ -52,6 +53,7 @@ pub(super) async fn list_types(
                         body.ticket_type = number;
                         body.quota = spec.quota;
                         body.ends_at = spec.until.map(Time);
+                        body.tier = spec.is_tier;
                     });
                     items.append(&mut body);
                 }
@@ -60,7 +62,10 @@ pub(super) async fn list_types(
         }
         found => {
             let (showtime, options) = found?;
-            let items = type_bodies(&app, &showtime, &options.types, &showtime.options_now().await?);
+            let mut items = type_bodies(&app, &showtime, &options.types, &showtime.options_now().await?);
+            for (body, settings) in items.iter_mut().zip(app.pricing.type_settings(id).await?) {
+                body.tier = settings.is_tier;
+            }
             TicketTypeList::new(options.version, items)
         }
     };
@@ -88,7 +93,8 @@ pub(super) async fn set_types(
         }
         written => written?.replayed,
     };
-    Ok(replayed(list_types(State(app), Id(id), caller).await?, is_replayed))
+    let response = replayed(list_types(State(Arc::clone(&app)), Id(id), caller).await?, is_replayed);
+    Ok(with_timetable_warnings(&app, id, response).await)
 }
 
 /// `GET /showtimes/{id}/promo-codes`

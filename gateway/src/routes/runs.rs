@@ -1,6 +1,7 @@
 //! API handlers for settings across dates, sale phases, entry windows and corrections of a venue.
 
 use super::entry::parse_gate;
+use super::showtimes::with_timetable_warnings;
 use crate::cache::Layout;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::http::extract::{Body, Id};
@@ -117,12 +118,13 @@ pub(super) async fn set_phases(
         phases.push(phase);
     }
     app.runs.set_phases(caller, id, &input.current_name, phases).await?;
-    show_phases(State(app), Id(id)).await
+    let response = show_phases(State(Arc::clone(&app)), Id(id)).await?;
+    Ok(with_timetable_warnings(&app, id, response).await)
 }
 
 pub(super) async fn list_windows(State(app): State<Arc<AppState>>, Id(id): Id<ShowtimeId>) -> HandlerResult {
     let showtime = app.ctx.cache.showtime(id).await?;
-    let end = app.ctx.cached_event(showtime.info.event).await?.end_of(showtime.starts_at());
+    let end = app.ctx.cached_event(showtime.info.event).await?.end_of(showtime.starts_at(), showtime.info.venue);
     let options = showtime.options().await?;
     json(StatusCode::OK, &EntryWindowList::new(end, &options.windows, &showtime.layout.map))
 }

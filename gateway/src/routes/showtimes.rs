@@ -8,6 +8,7 @@ use crate::common::idempotency::IdempotencyKey;
 use crate::http::etag::{expected_version, with_version};
 use crate::http::extract::{Body, Id, OptionalBody, Query, read_body, read_json};
 use crate::http::problem::Problem;
+use crate::http::query_warnings::warn;
 use crate::http::responses::{json, json_bytes, replayed, with_age};
 use crate::http::session::OptionalOrganiser;
 use crate::services::{
@@ -101,6 +102,17 @@ pub(super) async fn versioned_response(app: &AppState, caller: Caller, id: Showt
     Ok(with_version(json(StatusCode::OK, &showtime_body(&snapshot))?, version))
 }
 
+/// Adds a `Vestibule-Warning` header for each conflict in a published showtime's timetable. The change has been made by
+/// then, so a failed check does not fail the request.
+pub(super) async fn with_timetable_warnings(app: &AppState, id: ShowtimeId, mut response: Response) -> Response {
+    match Box::pin(app.runs.timetable_warnings(id)).await {
+        Ok(warnings) => warnings.iter().for_each(|warning| warn(&mut response, warning)),
+        Err(error) if error.is_not_found() => {}
+        Err(_) => warn(&mut response, "the timetable could not be checked"),
+    }
+    response
+}
+
 /// The condition that `If-Match` sets on a change to a published showtime.
 pub(super) async fn precondition(
     app: &AppState,
@@ -178,8 +190,12 @@ pub(super) async fn update_sale(
             .await;
     }
     change.precondition = precondition(&app, caller, id, &headers).await?;
+    let changes_times = change.settings.opens_at.is_some() || change.settings.closes_at.is_some();
     let written = app.sales.update_sale_settings(caller, id, &key, change).await?;
-    let response = replayed(json(StatusCode::OK, &sale_body(&written.value))?, written.replayed);
+    let mut response = replayed(json(StatusCode::OK, &sale_body(&written.value))?, written.replayed);
+    if changes_times {
+        response = with_timetable_warnings(&app, id, response).await;
+    }
     // The response has no `ETag` if somebody else has changed the settings already.
     Ok(match SaleSnapshot::current(&app.sales, caller, id).await {
         Ok((now, version)) if now.settings == written.value => with_version(response, version),
@@ -214,7 +230,8 @@ pub(super) async fn publish(
     };
     let written = app.sales.publish_draft(caller, &key, id, seen.flatten(), &answers).await?;
     let snapshot = SaleSnapshot::cached(&app.sales, written.value).await?;
-    Ok(replayed(json(StatusCode::OK, &showtime_body(&snapshot))?, written.replayed))
+    let response = replayed(json(StatusCode::OK, &showtime_body(&snapshot))?, written.replayed);
+    Ok(with_timetable_warnings(&app, written.value, response).await)
 }
 
 /// `GET /showtimes/{id}/group`

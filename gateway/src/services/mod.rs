@@ -121,12 +121,15 @@ pub(crate) use sales::draft_outline::{Outline, PublishBlocker, recommended_sale}
 pub(crate) use sales::drafts::{Draft, DraftChange, PublishOptions};
 pub(crate) use sales::expected_demand::ExpectedDemand;
 pub(crate) use sales::overlap::OverlapResolution;
+pub(crate) use sales::phases::price_changes;
 pub(crate) use sales::precondition::Precondition;
 pub(crate) use sales::provisioning::NewShowtime;
 pub(crate) use sales::queue_control::QueueControl;
 pub(crate) use sales::relocation::{RelocationBlocker, is_unused};
 pub(crate) use sales::reschedule::{RescheduleRequest, resets_check_ins_by_default};
 pub(crate) use sales::sale_settings::{FullSaleSettings, SaleChange};
+pub(crate) use sales::timetable::{Misfit, Slot};
+pub(crate) use sales::timetable_preview::{Edit, Preview};
 pub(crate) use sales::transfer_deadlines::default_transfer_terms;
 
 pub(crate) use back_office::cash_up::entry_kind;

@@ -4,6 +4,7 @@ use crate::organisation::OrganisationSettings;
 use crate::passes::{OrderPass, Pass, PassPlace};
 use crate::reader::{ShowtimeInfo, ShowtimeSeats};
 use crate::seats;
+use jiff::tz::{TimeZone, TimeZoneDatabase};
 use std::sync::Arc;
 use vestibule_documents::isolate;
 use vestibule_engine::{BoughtView, CategoryId, Money, OrderLines, OrderView, Picture, Places, Timestamp};
@@ -38,6 +39,8 @@ pub(crate) struct Show {
     pub(crate) artwork: Option<Arc<Picture>>,
     pub(crate) starts_at: Timestamp,
     pub(crate) zone: Option<String>,
+    /// When the places that the email is about first admit, if they have entry days.
+    pub(crate) first_entry: Option<Timestamp>,
     /// How many minutes before the start the doors open. `length` is the running time in minutes.
     pub(crate) doors: Option<u32>,
     pub(crate) length: Option<u32>,
@@ -95,6 +98,7 @@ impl Show {
             title: info.title.clone(),
             artwork: info.artwork.clone(),
             starts_at: billing.starts_at,
+            first_entry: None,
             zone: billing.venue.time_zone.clone(),
             doors: number("doorsMinutes"),
             length: number("lengthMinutes"),
@@ -106,6 +110,12 @@ impl Show {
             uid,
             sequence: u32::try_from(info.version).unwrap_or(u32::MAX / 2) + u32::from(cancellation.is_some()),
         }
+    }
+
+    /// Notes the categories of the places that an email without tickets is about.
+    pub(crate) fn for_places(self, info: &ShowtimeInfo, categories: impl Iterator<Item = CategoryId>) -> Self {
+        let entries = categories.map(|category| info.options.windows_of(category).next().map(|first| first.from));
+        Self { first_entry: entries.min().flatten(), ..self }
     }
 }
 
@@ -237,6 +247,7 @@ impl BookingDetails {
             title: words.word("email-sample-show"),
             artwork: None,
             starts_at,
+            first_entry: None,
             zone: Some("UTC".to_owned()),
             doors: Some(60),
             length: Some(150),
@@ -308,8 +319,29 @@ impl BookingDetails {
 
     /// The start of the show or, if all tickets are for later days of it, of their first day.
     pub(crate) fn visit_at(&self) -> Timestamp {
-        let first = self.tickets.iter().map(|it| it.validity.as_ref().map(|it| it.0)).min().flatten();
-        first.map_or(self.show.starts_at, |at| at.max(self.show.starts_at))
+        let first = self.tickets.iter().map(|it| it.validity.as_ref().map(|it| it.0)).min();
+        first.unwrap_or(self.show.first_entry).map_or(self.show.starts_at, |at| at.max(self.show.starts_at))
+    }
+
+    /// What [`Self::visit_at`] was before the show was last rescheduled. A later day of it moves by whole days.
+    pub(crate) fn former_visit_at(&self) -> Option<Timestamp> {
+        let (before, _) = self.show.moved?;
+        let zone = self.show.zone.as_deref().and_then(|name| TimeZoneDatabase::bundled().get(name).ok());
+        let zone = zone.unwrap_or(TimeZone::UTC);
+        let local =
+            |at: Timestamp| Some(zone.to_datetime(jiff::Timestamp::from_millisecond(i64::try_from(at.0).ok()?).ok()?));
+        let visit = local(self.visit_at())?;
+        let start = local(self.show.starts_at)?;
+        if visit.date() == start.date() {
+            return Some(before + (self.visit_at() - self.show.starts_at));
+        }
+        let former = visit.checked_sub(start.date().duration_since(local(before)?.date())).ok()?;
+        u64::try_from(zone.to_timestamp(former).ok()?.as_millisecond()).ok().map(Timestamp)
+    }
+
+    /// Whether the latest rescheduling has left these tickets' own time as it was.
+    pub(crate) fn is_unaffected_by_move(&self) -> bool {
+        self.visit_at() != self.show.starts_at && self.former_visit_at() == Some(self.visit_at())
     }
 
     /// The formatted start time.

@@ -107,8 +107,9 @@ impl Composer {
         let seating = reader.showtime_seats(order.showtime).await?;
         let info = reader.showtime_info(order.showtime).await?;
         let keys = reader.keys().await?;
-        let show = Show::new(&info, format!("{}@{}", order.order, self.host()));
         let lines = lines_if_supported(self.cluster(), order.order).await?;
+        let categories = lines.iter().flat_map(|all| &all.lines).filter(|it| !it.is_exchanged).map(|it| it.category);
+        let show = Show::new(&info, format!("{}@{}", order.order, self.host())).for_places(&info, categories);
         let passes = if show.is_canceled { Vec::new() } else { keys.0.of_buyer(bought, lines.as_ref())? };
         let has_sent_tickets = passes.iter().any(|it| it.is_valid() && it.sent.is_some());
         let had_tickets = order.state == OrderState::Completed || bought.refunded != Default::default();

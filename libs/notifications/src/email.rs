@@ -122,7 +122,8 @@ impl EmailReason {
                 (vec![Some(deadline), Some(words.word("email-turn-missed"))], Some("email-open-place"))
             }
             Self::Moved(_) => {
-                let before = show.moved.map(|(before, _)| words.say("email-moved-from", &[("when", &date(before))]));
+                let before =
+                    booking.former_visit_at().map(|before| words.say("email-moved-from", &[("when", &date(before))]));
                 let unpaid = transfer.map(|transfer| format!("{} {transfer}", words.word("email-still-unpaid")));
                 (vec![before, reason, unpaid], tickets.or(order))
             }

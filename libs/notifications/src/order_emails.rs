@@ -100,6 +100,7 @@ impl Composer {
             News::Moved if facts.is_unpaid() && !show.is_canceled => {
                 facts.history.awaits_transfer.then(|| EmailReason::Moved(facts.pending_transfer()))
             }
+            News::Moved if booking.is_unaffected_by_move() => None,
             News::Moved if is_concerned => Some(EmailReason::Moved(None)),
             // The show may have begun, or moved to a later day.
             News::Reminder if booking.has_tickets() => (1..=25 * 60 * 60_000)

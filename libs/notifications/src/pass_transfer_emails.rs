@@ -60,18 +60,9 @@ impl Composer {
         let seating = reader.showtime_seats(lines.showtime).await?;
         let info = reader.showtime_info(lines.showtime).await?;
         let keys = reader.keys().await?;
-        let mut show = Show::new(&info, format!("{order}@{}", self.host()));
         // An invitation has no ticket yet, but must name a day ticket's own day.
-        let first_day = lines
-            .lines
-            .iter()
-            .find(|it| it.spot == transfer.spot)
-            .and_then(|it| info.options.windows_of(it.category).next());
-        if let Some(day) =
-            first_day.filter(|it| transfer.state == PassTransferState::Pending && it.from > show.starts_at)
-        {
-            show.starts_at = day.from;
-        }
+        let categories = lines.lines.iter().filter(|it| it.spot == transfer.spot).map(|it| it.category);
+        let show = Show::new(&info, format!("{order}@{}", self.host())).for_places(&info, categories);
         let passes = keys.0.of_lines(lines, PassHolder::Recipient(transfer.number))?;
         let passes = passes.into_iter().filter(|_| !show.is_canceled).collect();
         let path = received_pass_path(order, transfer.spot, &keys.1.transfer_token(order, transfer));
@@ -212,9 +203,10 @@ fn recipient_reason(
         Event::RecipientInformed { news: News::CalledOff, .. } => {
             Some(email("pass-canceled", vec![reason], None, !is_pending))
         }
-        Event::RecipientInformed { news: News::Moved, .. } if is_live => {
-            let date = |(before, _)| words.date(&booking.local_time(before));
-            let before = show.moved.map(|moved| words.say("email-moved-from", &[("when", &date(moved))]));
+        Event::RecipientInformed { news: News::Moved, .. } if is_live && !booking.is_unaffected_by_move() => {
+            let date = |before| words.date(&booking.local_time(before));
+            let before =
+                booking.former_visit_at().map(|moved| words.say("email-moved-from", &[("when", &date(moved))]));
             let button = if is_pending { ACCEPT_BUTTON } else { OPEN_BUTTON };
             Some(email("pass-moved", vec![before, reason], Some(button), !is_pending))
         }

@@ -10,6 +10,7 @@ use aws_lc_rs::constant_time::verify_slices_are_equal;
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use vestibule_cluster::Consistency;
+use vestibule_engine::LineId;
 use vestibule_engine::{HoldAnswer, HoldId, HoldView, OfferId, ShardAnswer, ShardQuery, ShowtimeId, UserId};
 use vestibule_web::views::EmailView;
 
@@ -73,11 +74,24 @@ impl Composer {
         let seating = reader.showtime_seats(hold.showtime).await?;
         let link = OfferLink { showtime: hold.showtime, entry: id, hold: hold.hold, user: hold.user };
         let link = self.url(&format!("/offer/{}", link.code(&reader.keys().await?.1)));
+        let info = reader.showtime_info(hold.showtime).await?;
+        let category_of = |line_id: LineId| match line_id.as_seat() {
+            Some(seat) => seating.index.category(seat),
+            None => Some(seating.map.area(line_id.as_standing()?.0)?.category),
+        };
+        let places: Vec<_> = hold.places.line_ids().into_iter().filter_map(|it| Some((it, category_of(it)?))).collect();
+        let status = self.cluster().public_status(hold.showtime, self.now(), Consistency::AppliedMin(index)).await?;
+        let prices = status.map(|(status, _)| status.sale.prices).unwrap_or_default();
+        let mut total = hold.total;
+        if !prices.tiers.is_empty() {
+            let priced = prices.price_places(places.clone(), info.terms.prices_of(hold.hold), &[]);
+            total.amount = priced.iter().map(|(_, it)| it.price.amount).sum();
+        }
         let booking = BookingDetails {
             organisation: reader.organisation(seating.house).await?,
             language,
             now: self.now(),
-            show: Show::new(&*reader.showtime_info(hold.showtime).await?, String::new()),
+            show: Show::new(&info, String::new()).for_places(&info, places.iter().map(|(_, category)| *category)),
             name: None,
             number: None,
             paid: None,
@@ -94,7 +108,7 @@ impl Composer {
         let deadline = words.zoned_date(&booking.local_time(hold.expires_at));
         let title: String = booking.show.title.chars().take(SHORT_TITLE_LEN).collect();
         let text = words.say("email-offer-short", &[("show", &title), ("when", &deadline), ("link", &link)]);
-        let view = email_view(&booking, &hold, &seating, &deadline);
+        let view = email_view(&booking, &HoldView { total, ..*hold }, &seating, &deadline);
         let email = contact.email.clone().map(|to| Email::about_booking(&view, &booking, to, None));
         Ok(Some(TurnNotification { contact, letter: email.transpose()?, title: view.head, text, link }))
     }

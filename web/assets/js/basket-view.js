@@ -55,8 +55,8 @@ export class BasketView {
       one("button", item)?.setAttribute("aria-label", text("drop", { seat: name }));
       return item;
     });
-    const areas = this.basket.areas.map(({ area, quantity, price }) => {
-      const item = line(counted("places", quantity, { area }), price && { ...price, amount: price.amount * quantity });
+    const areas = this.basket.areas.map(({ area, quantity, price, sum }) => {
+      const item = line(counted("places", quantity, { area }), sum ?? (price && { ...price, amount: price.amount * quantity }));
       item.dataset.area = area;
       one("button", item)?.setAttribute("aria-label", text("drop", { seat: counted("places", 1, { area }) }));
       return item;

@@ -5,7 +5,7 @@ import { change, get } from "./api.js";
 
 /** @typedef {{amount: number, currency: string}} Money */
 /** @typedef {{id: string, price: Money | null}} HeldSeat */
-/** @typedef {{area: string, quantity: number, price: Money | null}} HeldArea */
+/** @typedef {{area: string, quantity: number, price: Money | null, sum?: Money}} HeldArea */
 
 /**
  * Why the selection could not be held. Each value names a text of the page.
@@ -24,6 +24,7 @@ export class Basket {
   total = null;
   /** @type {Set<string>} */
   chosen = new Set(); // the buyer's selection
+  hasTiers = false; // checkout then asks less than the full prices that a hold has
   isStuck = false; // the choice was refused; it is sent again after the next change
   /** @type {Promise<void> | undefined} */
   settling;
@@ -56,7 +57,7 @@ export class Basket {
   /** Reads the hold from the server: the page only has the ids of its seats. */
   async read() {
     const { hold } = this;
-    const response = hold ? await get(`/holds/${hold}`) : null;
+    const response = hold ? await this.withTierPrices(await get(`/holds/${hold}`)) : null;
     if (response?.ok && this.hold === hold && !this.settling) this.applyHold(response, [], []);
   }
 
@@ -144,7 +145,7 @@ export class Basket {
   /** @param {import("./api.js").ApiResponse} response @param {string[]} add @param {string[]} remove */
   async applyUpdate(response, add, remove) {
     if (response.ok) {
-      this.applyHold(response, add, remove);
+      this.applyHold(await this.withTierPrices(response), add, remove);
       this.onHoldSaved();
     } else {
       await this.handleRefusal(response, add);
@@ -169,6 +170,26 @@ export class Basket {
     if (add.length) changes.add = selection;
     if (remove.length) changes.remove = { seats: remove };
     return change("PATCH", `/holds/${this.hold}`, changes);
+  }
+
+  /**
+   * Gives a hold the prices that checkout would ask now. If they cannot be read, it keeps the full prices, which are never lower.
+   * @param {import("./api.js").ApiResponse} response
+   */
+  async withTierPrices(response) {
+    const hold = response.body;
+    if (!this.hasTiers || !response.ok || !hold.holdId) return response;
+    const quote = await change("POST", `/holds/${hold.holdId}/quote`, { applyTiers: true });
+    if (!quote.ok) return response;
+    /** @type {{seat: string | null, area: string | null, price: Money}[]} */
+    const tickets = quote.body.tickets;
+    for (const seat of hold.seats ?? []) seat.price = tickets.find((ticket) => ticket.seat === seat.id)?.price ?? seat.price;
+    for (const held of hold.areas ?? []) {
+      const amount = tickets.filter((ticket) => ticket.area === held.area).reduce((sum, ticket) => sum + ticket.price.amount, 0);
+      held.sum = { ...quote.body.total, amount };
+    }
+    hold.total = quote.body.total;
+    return response;
   }
 
   /** @param {import("./api.js").ApiResponse} response @param {string[]} add @param {string[]} remove */
@@ -212,7 +233,7 @@ export class Basket {
       // Another tab may have changed the hold, so this page may show an old one.
       const now = this.hold ? await get(`/holds/${this.hold}`) : null;
       if (now && ENDED.includes(now.body.code)) return this.end();
-      if (now?.ok) this.applyHold(now, [], []);
+      if (now?.ok) this.applyHold(await this.withTierPrices(now), [], []);
       const isOther = before.size !== this.held.size || [...before.keys()].some((id) => !this.held.has(id));
       const isLimit = code === "buyer_limit" || code === "too_many_seats";
       const other = isOther ? "changed" : response.status === 0 ? "offline" : "failed";

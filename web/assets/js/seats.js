@@ -39,6 +39,7 @@ let map = null;
 let tip = null;
 
 const basket = new Basket(showtime, basketElement.dataset.hold ?? "", all("[data-seat]", basketElement).map((line) => line.dataset.seat ?? ""));
+basket.hasTiers = "tiers" in basketElement.dataset;
 const view = new BasketView(basketElement, basket, describe, (id) => priceOf(seatOf(id)));
 const list = new SeatList(tick);
 const form = new SeatForm(showtime, basket);

@@ -2,19 +2,23 @@
 
 use super::office::copy_sample;
 use super::{OPENING, Sample, euros, moment, show};
+use serde::Serialize;
+use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use vestibule_web::Page;
 use vestibule_web::views::{
     Forms, MarketingConsent, Moment, PlanConflict, RunPage, SaleSchedule, SettingChange, SettingPart, SettingPreview,
     ShowtimeForm,
 };
+use vestibule_web::{PageView, views::SerialisedView};
 
 const SETTINGS: &str = "price:Stalls type:Child code:FRIENDS10 hold:Press area:Floor access phases windows opening closing \
     returns transfers offers waitlist message tax limits timers admission gaps addresses accessible";
 const PARTS: &str = "per-order per-buyer quota from until joining tax percent-off amount-off unlocks uses except rate active \
     days hours claim session hold hold-total payment capacity held";
 const WORDS: &str = "dates-on dates-off dates-draw dates-fifo dates-passthrough dates-reject dates-if-wanted";
-const CONFLICTS: &str = "dearer code invitations taken band type currency uses sold full late replaced";
+const CONFLICTS: &str =
+    "dearer code invitations taken band type currency uses sold full late replaced before-opening after-closing";
 
 fn day(number: u8) -> Moment {
     moment(OPENING + i64::from(number) * 86_400_000)
@@ -117,9 +121,39 @@ fn add_corrections(samples: &mut Vec<Sample>) {
     }
 }
 
+#[derive(Serialize)]
+struct ConfirmTimes(Value);
+
+impl PageView for ConfirmTimes {
+    const TEMPLATE: &'static str = "organiser/confirm-times.html";
+}
+
+/// Every kind of time and conflict, in no meaningful combination.
+fn add_timetables(samples: &mut Vec<Sample>) {
+    let mut misfits = ["before-opening", "after-closing", "outside"].into_iter();
+    let kinds = "prequeue opening phase type transfers returns closing start day-from day-until end".split(' ');
+    let row = |kind| json!({"kind": kind, "name": "1", "before": day(1), "after": day(8), "misfit": misfits.next()});
+    let timetable = SerialisedView::part(&Vec::from_iter(kinds.map(row)));
+    for (suffix, has_conflicts) in [("confirm-conflicts", true), ("confirm-times", false)] {
+        let prices =
+            Vec::from_iter(has_conflicts.then(|| json!({"name": "Stalls", "before": euros(50), "after": euros(5)})));
+        let view =
+            json!({"show": show(), "action": "/sale", "fields": [], "has_conflicts": has_conflicts, "prices": prices});
+        let sample = copy_sample(samples, "organiser-live-early", suffix);
+        sample.page = Page::from_view(&ConfirmTimes(view));
+        sample.details.run.timetable = Some(timetable.clone());
+    }
+    let has_overlaps = |it: &&Sample| !it.details.organiser.planner.overlaps.is_empty();
+    let review = samples.iter().find(has_overlaps).expect("a sample of the review").name.clone();
+    let details = &mut copy_sample(samples, &review, "times").details;
+    details.run.timetable = Some(timetable);
+    details.organiser.planner.loses_codes = vec![show().showtime];
+}
+
 pub(super) fn add_all(samples: &mut Vec<Sample>) {
     add_settings(samples);
     add_corrections(samples);
+    add_timetables(samples);
     let run = &mut copy_sample(samples, "seats-standing", "ended").details.run;
     run.schedules = schedules();
     run.schedules.values_mut().for_each(|it| it.ended.push("Friday".to_owned()));

@@ -39,7 +39,7 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     pay.choices = Some(unused);
     pay.priced.iter_mut().for_each(|priced| priced.promo_code = None);
 
-    for (index, refusal) in PRICING_REFUSALS.into_iter().chain(["tier_sold_out"]).enumerate() {
+    for (index, refusal) in PRICING_REFUSALS.into_iter().chain(["tier_sold_out", "day_ended"]).enumerate() {
         let mut refused = choices.clone();
         refused.is_code_accepted = false;
         refused.max = 2;

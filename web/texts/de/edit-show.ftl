@@ -46,7 +46,6 @@ form-sure-tell = Der E-Mail-Versand ist nicht eingerichtet. Bitte informieren Si
 form-sure-guests = Besucherliste öffnen
 form-sure-yes = Absagen und alles erstatten
 form-sure-no = Termin beibehalten
-form-move-end = Das Verkaufsende ({ $when }) verschiebt sich entsprechend.
 org-part-refunds = Erstattungen
 bulk-refund-head = Dieser Termin ist abgesagt
 bulk-refund-all = { $count ->

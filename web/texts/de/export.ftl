@@ -229,4 +229,6 @@ export-receipt-note-paid = Dieser Betrag ist bezahlt.
 export-receipt-note-credited = Dieser Betrag wird der Bestellung gutgeschrieben.
 export-receipt-net-price = Einzelpreis netto: { $amount }
 export-orders-consent-at = Werbeeinwilligung erteilt am
+export-orders-unsubscribed = Abgemeldet
+export-orders-unsubscribed-yes = ja
 export-orders-consent-text = Werbeeinwilligung

@@ -87,7 +87,6 @@ terms-returns-save = Rückgabe-Einstellungen speichern
 terms-returns-stop = Keine Rückgabe mehr erlauben
 form-done-returns = Rückgabe-Einstellungen gespeichert.
 form-error-returns-until = Bitte wählen Sie einen Zeitpunkt in der Zukunft, spätestens den Beginn des Termins.
-form-move-returns = Das Ende der Rückgabefrist, { $when }, verschiebt sich entsprechend.
 guests-sent = { $count } weitergegeben: Einlass nur mit QR-Code
 office-passes = Weitergabe und Einlass
 office-pass-inside = Eingecheckt: { $door }, { $when }.

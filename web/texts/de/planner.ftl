@@ -216,6 +216,7 @@ plan-other-sold = { $sold ->
    *[other] { $sold } Plätze verkauft, { $held } im Warenkorb
 }
 plan-other-replace = Bestehenden Termin ersetzen
+plan-other-loses-codes = Die Zugangscodes gelten dann nicht mehr. Sie müssen neue erstellen.
 plan-other-replace-hint = Der bisherige Verkauf endet. Verkaufte Tickets bleiben gültig, und ihre Plätze werden nicht noch einmal verkauft.
 plan-other-waiting = { $count ->
     [one] { $count } Person wartet dort und muss sich neu anstellen.

@@ -46,7 +46,6 @@ form-sure-tell = Email isn’t set up, so you’ll need to tell your customers y
 form-sure-guests = Open attendee list
 form-sure-yes = Cancel and refund all orders
 form-sure-no = Keep performance
-form-move-end = The off-sale time ({ $when }) moves by the same amount.
 org-part-refunds = Refunds
 bulk-refund-head = This performance is cancelled
 bulk-refund-all = { $count ->

@@ -229,4 +229,6 @@ export-receipt-note-paid = This amount has been paid.
 export-receipt-note-credited = This amount is credited to the order.
 export-receipt-net-price = Net unit price: { $amount }
 export-orders-consent-at = Marketing consent given at
+export-orders-unsubscribed = Unsubscribed
+export-orders-unsubscribed-yes = yes
 export-orders-consent-text = Marketing consent

@@ -87,7 +87,6 @@ terms-returns-save = Save return settings
 terms-returns-stop = Stop accepting returns
 form-done-returns = Return settings saved.
 form-error-returns-until = Choose a time in the future, no later than the start of the performance.
-form-move-returns = The return deadline, { $when }, moves by the same amount.
 guests-sent = { $count } transferred: admit by QR code only
 office-passes = Transfers and check-ins
 office-pass-inside = Checked in at { $door }, { $when }.

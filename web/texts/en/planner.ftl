@@ -216,6 +216,7 @@ plan-other-sold = { $sold ->
    *[other] { $sold } seats sold, { $held } in baskets
 }
 plan-other-replace = Replace the existing performance
+plan-other-loses-codes = Its access codes will stop working, so you’ll need to create new ones.
 plan-other-replace-hint = It goes off sale. Tickets already sold stay valid, and their seats won’t be sold again.
 plan-other-waiting = { $count ->
     [one] { $count } person in its queue will have to join the new one.

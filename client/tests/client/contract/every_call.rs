@@ -204,6 +204,7 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
         order(token, hold, "ann@example.org", key);
         place_order(token, &NewOrder::new(hold.clone(), text()), key);
         place_order(token, &with!(NewOrder::new(hold.clone(), text()), name: Some(text()), external_reference: Some(text())), key);
+        quote_hold_with_tiers(token, hold, &[], None);
         quote_hold(token, hold, &[vestibule_client::TicketChoice::seat(text(), 1), vestibule_client::TicketChoice::area(text(), 2, 1)], Some("SPRING"));
         place_order(token, &with!(NewOrder::new(hold.clone(), text()), tickets: vec![vestibule_client::TicketChoice::seat(text(), 1), vestibule_client::TicketChoice::area(text(), 2, 1)], promo_code: Some(text()), expected_total: Some(money()), marketing_consent: Some(text())), key);
         get_order(token, order);
@@ -234,7 +235,7 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
     }
 
     let bare_type = TicketTypeSettings::new("Child", BTreeMap::from([(text(), money())]));
-    let full_type = with!(bare_type.clone(), condition: text(), max_per_order: Some(2), tax_rate: Some("7".to_owned()), retired: true, quota: Some(5), ends_at: Some(time));
+    let full_type = with!(bare_type.clone(), condition: text(), max_per_order: Some(2), tax_rate: Some("7".to_owned()), retired: true, quota: Some(5), ends_at: Some(time), tier: Some(true));
     let promo = with!(PromoCodeSettings::new("FRIENDS"), percent_off: Some(10), amount_off: Some(money()),
         unlocks_ticket_type: Some(1), max_uses: Some(5), ends_at: Some(time), max_tickets: Some(2), excluded_ticket_types: vec![1]);
     calls! {

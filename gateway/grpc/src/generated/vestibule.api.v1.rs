@@ -95,6 +95,9 @@ pub struct TicketType {
     /// How many can still be ordered, if there is a quota or the sale has ended.
     #[prost(uint32, optional, tag = "10")]
     pub remaining: ::core::option::Option<u32>,
+    /// Whether the type is a tier, if that was set.
+    #[prost(bool, optional, tag = "11")]
+    pub tier: ::core::option::Option<bool>,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct GetPhasesRequest {
@@ -414,6 +417,9 @@ pub struct QuoteHoldRequest {
     pub tickets: ::prost::alloc::vec::Vec<TicketChoice>,
     #[prost(string, optional, tag = "3")]
     pub promo_code: ::core::option::Option<::prost::alloc::string::String>,
+    /// Gives the places that are not named the cheapest tier.
+    #[prost(bool, tag = "4")]
+    pub apply_tiers: bool,
 }
 /// What an order of a hold would cost.
 #[derive(Clone, PartialEq, ::prost::Message)]

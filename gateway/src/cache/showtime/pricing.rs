@@ -2,6 +2,7 @@
 
 use super::Showtime;
 use crate::common::error::ServiceError;
+use crate::common::error::no_such_showtime;
 use crate::common::single_flight::SingleFlight;
 use futures::future::BoxFuture;
 use parking_lot::Mutex;
@@ -9,6 +10,8 @@ use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::Instant;
 use vestibule_cluster::ClusterCalls;
+use vestibule_cluster::Consistency;
+use vestibule_engine::{CategoryPrice, HoldId, LineId, Places, PriceList, TicketTypeId};
 use vestibule_engine::{PricingOptions, ReturnTerms, ShowtimeId, ShowtimeOptions};
 
 /// Limits the age of the options of a showtime whose events this gateway does not follow.
@@ -86,6 +89,30 @@ impl Showtime {
     /// The same, uncached.
     pub(crate) async fn options_now(&self) -> Result<ShowtimeOptions, ServiceError> {
         Ok(self.cluster.pricing_details(self.id()).await?.options)
+    }
+
+    /// What a place costs now. In a rush, a tier sells out faster than the status expires, so its count is read anew.
+    pub(crate) async fn prices_now(self: &Arc<Self>) -> Result<PriceList, ServiceError> {
+        let status = self.status().await?;
+        if status.sale.prices.tiers.is_empty() {
+            return Ok(status.sale.prices.clone());
+        }
+        let current = self.cluster.public_status(self.id(), self.clock.now(), Consistency::Linearizable).await?;
+        Ok(current.ok_or_else(no_such_showtime)?.0.sale.prices)
+    }
+
+    /// What places cost in a hold, or would cost in a new one, apart from those whose types the buyer has `chosen`.
+    pub(crate) fn price_places(
+        &self,
+        prices: &PriceList,
+        places: &Places,
+        hold: Option<HoldId>,
+        chosen: &[(LineId, TicketTypeId)],
+    ) -> Vec<(LineId, CategoryPrice)> {
+        let terms = self.terms();
+        let full = hold.map_or(&*terms.prices, |hold| terms.prices_of(hold));
+        let lines = places.line_ids().into_iter().filter_map(|it| Some((it, self.layout.category_of(it)?)));
+        prices.price_places(lines, full, chosen)
     }
 
     /// The terms on which buyers may return tickets.

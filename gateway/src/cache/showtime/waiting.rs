@@ -43,6 +43,7 @@ impl Showtime {
 /// A hash of the prices, phases and entry rule, which the script updates from the status. Some change without an event.
 pub(super) fn terms_version(view: &ShowtimeView, sale: &SaleStatus) -> u32 {
     let full_prices: Vec<_> = view.availability.iter().map(|counts| counts.price).collect();
-    let terms = (&sale.gate, &sale.phase_name, &sale.phases, &sale.prices.tiers, full_prices);
+    let tiers: Vec<_> = sale.prices.tiers.iter().map(|it| (&it.name, &it.prices, it.until, it.state)).collect();
+    let terms = (&sale.gate, &sale.phase_name, &sale.phases, tiers, full_prices);
     fingerprint(&[&codec::encode(&(terms, view.sale.seats_per_hold_max))]) as u32
 }

@@ -2,6 +2,7 @@
 
 use super::saved_links::SavedLinks;
 use crate::cache::{CachedEvent, DateOptions, Status};
+use crate::common::running_time;
 use crate::common::time_zones;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
@@ -145,11 +146,12 @@ async fn card(
     now: Timestamp,
     DateOptions { days: [first, _], .. }: DateOptions,
 ) -> (Card, CardDetails, EventAvailability) {
-    let day = |showtime: &ShowtimeRecord| {
-        time_zones::day(showtime.starts_at, &time_zones::named(cached_event.zone(showtime.venue)))
+    let last_day = |showtime: &ShowtimeRecord| {
+        let ends_at = cached_event.end_of(showtime.starts_at, showtime.venue);
+        running_time::last_day(showtime.starts_at, ends_at, &time_zones::named(cached_event.zone(showtime.venue)))
     };
     let is_later = |showtime: &&ShowtimeRecord| {
-        cached_event.is_current(showtime, now) && first.is_none_or(|first| day(showtime) >= first)
+        cached_event.is_current(showtime, now) && first.is_none_or(|first| last_day(showtime) >= first)
     };
     let details = &cached_event.event.details;
     let later: Vec<&ShowtimeRecord> = cached_event.on_offer().filter(is_later).collect();
@@ -164,7 +166,7 @@ async fn card(
         false => EventAvailability::Other,
     };
     let selling = summaries.iter().filter(|summary| summary.terms.cancellation.is_none() && !summary.terms.is_sold_out);
-    let prices = selling.filter_map(|summary| price_range(&summary.terms.prices)).map(|(lowest, _)| lowest);
+    let prices = selling.filter_map(|summary| summary.price_from).map(money);
     let mut card_details = CardDetails::default();
     let mut known = on.iter().filter_map(|&at| summaries.get(at)).peekable();
     card_details.is_upcoming = known.peek().is_some() && known.all(|summary| summary.is_upcoming);
@@ -273,7 +275,10 @@ async fn row(
     let row = ShowtimeRow {
         show: show(&showtime, Some(cached_event)),
         state,
-        prices: price_range(&showtime.terms().prices),
+        prices: match &status {
+            Some(status) => price_range(status.sale.prices.range(&status.view.availability).as_slice().as_flattened()),
+            None => price_range(&showtime.terms().prices),
+        },
         left: status.as_ref().map(|status| available_count(&status.view)),
     };
     Some((row, status))

@@ -17,6 +17,7 @@ use std::time::Duration;
 use tokio::time::timeout;
 use vestibule_api::Code;
 use vestibule_api::hex::hex;
+use vestibule_engine::PriceList;
 use vestibule_engine::{BUYER_LEN_MAX, HoldView};
 use vestibule_web::views::{Checkout, FieldProblem, FormField, Notice, Pay, PaymentOptions, TestCard, WaitlistOffer};
 
@@ -37,7 +38,8 @@ pub(super) async fn checkout(
         Some(refused) => pay_form(Some(refused), None),
         None => prefilled_form(visit).await,
     };
-    let mut hold_view = hold_view(context, hold);
+    // An order without ticket types costs the full price. `add_choices` replaces it with a quote.
+    let mut hold_view = hold_view(context, hold, &PriceList::default());
     if let Some((entry, _)) = context.offer() {
         let offer = WaitlistOffer::new(entry.view.entry.to_string(), context.moment(hold.expires_at));
         visit.details.waitlist.offer = Some(offer);
@@ -142,5 +144,9 @@ pub(super) fn hold_fingerprint(hold: &HoldView) -> String {
 /// The message at the top of the page after a refused form; `None` if a field shows the reason.
 pub(super) fn form_level_notice(pay: &Pay, problem: &Problem) -> Option<Notice> {
     let has_field_error = [&pay.name, &pay.email, &pay.card].iter().any(|field| field.problem.is_some());
-    if has_field_error || pricing_refusal(problem).is_some() { None } else { error_notice(problem) }
+    if has_field_error || pricing_refusal(problem).is_some() || problem.is_entry_ended() {
+        None
+    } else {
+        error_notice(problem)
+    }
 }

@@ -3,7 +3,6 @@
 
 use crate::cache::Showtime;
 use crate::http::problem::Problem;
-use crate::pages::shared::sale_schedule::open_tiers;
 use crate::pages::shared::view_models::{line_item, line_sort_key, money, priced_items};
 use crate::pages::shared::visit::Visit;
 use std::collections::BTreeMap;
@@ -14,6 +13,7 @@ use vestibule_engine::{
     HoldView, LineId, Money, PromoEffect, Quote, QuotedLine, SEAT_COMPANION, SEAT_WHEELCHAIR, ShowtimeOptions,
     TicketAudience, TicketSelection, TicketType, TicketTypeId, Timestamp,
 };
+use vestibule_engine::{PriceList, TypeSettings};
 use vestibule_web::views::{PRICING_REFUSALS, PlaceChoice, TicketChoices, TypeOption};
 
 /// How long a page waits to find out whether it should mention reduced prices.
@@ -26,12 +26,12 @@ pub(super) fn pricing_refusal(problem: &Problem) -> Option<&'static str> {
 
 impl Visit {
     /// Notes whether any buyer can choose a type that costs less than the full price.
-    pub(super) async fn mention_reduced_prices(&mut self, showtime: &Showtime) {
+    pub(super) async fn mention_reduced_prices(&mut self, showtime: &Arc<Showtime>) {
         let Ok(Ok(options)) = timeout(MENTION_TIMEOUT, self.app.ctx.pricing_options(showtime)).await else { return };
         let terms = showtime.terms();
-        let Ok(Ok(limits)) = timeout(MENTION_TIMEOUT, showtime.options()).await else { return };
+        let Ok(Ok(status)) = timeout(MENTION_TIMEOUT, showtime.status()).await else { return };
         let is_reduced = |(it, id): (&TicketType, u8)| {
-            let is_tier = it.condition.is_empty() && limits.type_limits.contains_key(&TicketTypeId(id));
+            let is_tier = status.sale.prices.tiers.iter().any(|tier| tier.id == TicketTypeId(id));
             let mut prices = it.prices.iter().zip(terms.prices.iter());
             let is_cheaper = prices.any(|(own, full)| own.is_some_and(|own| own < full.amount));
             !is_tier && is_cheaper && !it.is_retired && it.audience == TicketAudience::Anybody
@@ -46,7 +46,7 @@ impl Visit {
 /// order form was refused.
 pub(super) async fn add_choices(
     visit: &mut Visit,
-    showtime: &Showtime,
+    showtime: &Arc<Showtime>,
     hold: &HoldView,
     refused: Option<&Problem>,
 ) -> Option<Money> {
@@ -74,7 +74,17 @@ pub(super) async fn add_choices(
     if drop_sold_out(&mut selection, &limits, now) {
         choices.refusal = Some("tier_sold_out");
     }
-    preselect(&mut selection, showtime, hold, &options.types, &open_tiers(&options.types, &limits, now));
+    let status = showtime.status().await.ok()?;
+    let is_over =
+        |line_id: &LineId| showtime.layout.category_of(*line_id).is_some_and(|it| status.sale.ended.contains(&it));
+    if line_ids.iter().any(is_over) || refused.is_some_and(Problem::is_entry_ended) {
+        choices.refusal = Some("day_ended");
+    }
+    let types = TypeSettings::list(&options.types, &limits, &status.sale.tier_choices);
+    let prices = PriceList::new(&status.view.availability, &types, &limits, now);
+    preselect_companions(&mut selection, showtime, hold, &options.types, &prices);
+    let others = showtime.price_places(&prices, &hold.places, Some(hold.hold), &selection.types);
+    selection.types.extend(others.into_iter().map(|(line_id, it)| (line_id, it.ticket_type)));
     selection.types.retain(|it| it.1 != TicketTypeId::FULL_PRICE);
     let quote = quote_accepted_part(visit, hold, selection.clone(), &mut choices).await;
     let promo = quote.as_ref().and_then(|quote| quote.promo.as_ref());
@@ -131,35 +141,33 @@ fn drop_sold_out(selection: &mut TicketSelection, limits: &ShowtimeOptions, now:
     selection.types.len() < before
 }
 
-/// Gives each place without a choice the cheapest type that the buyer is entitled to: an open tier or a companion's.
-fn preselect(
+/// Gives one place for each wheelchair space a companion's type, unless the place costs less anyway.
+fn preselect_companions(
     selection: &mut TicketSelection,
     showtime: &Showtime,
     hold: &HoldView,
     types: &[TicketType],
-    tiers: &[(TicketTypeId, &TicketType, u32)],
+    prices: &PriceList,
 ) {
-    let terms = showtime.terms();
-    let mut line_ids = hold.places.line_ids();
-    let has = |line_id: &LineId, flag| line_id.as_seat().is_some_and(|seat| showtime.layout.flags(seat) & flag != 0);
+    let has = |line_id: LineId, flag| line_id.as_seat().is_some_and(|seat| showtime.layout.flags(seat) & flag != 0);
     let is_companion = |it: &TicketType| it.audience == TicketAudience::Companion && !it.is_retired;
-    let spaces = line_ids.iter().filter(|it| has(it, SEAT_WHEELCHAIR)).count();
-    line_ids.retain(|line_id| selection.types.iter().all(|it| it.0 != *line_id));
-    line_ids.sort_by_key(|it| !has(it, SEAT_COMPANION));
-    for line_id in line_ids {
-        let Some(band) = showtime.layout.category_of(line_id).map(|it| usize::from(it.0)) else { continue };
-        let companions = selection.types.iter().filter(|it| it.1.find_in(types).is_some_and(is_companion)).count();
-        let may_accompany = companions < spaces && !has(&line_id, SEAT_WHEELCHAIR);
-        let own = (1..=u8::MAX)
-            .zip(types)
-            .filter(|it| may_accompany && is_companion(it.1))
-            .map(|(id, it)| (TicketTypeId(id), it, u32::MAX));
-        let open = own.chain(tiers.iter().copied()).filter(|&(id, it, left)| {
-            selection.types.iter().filter(|it| it.1 == id).count() < left.min(it.per_order_max.unwrap_or(left)) as usize
+    let spaces = hold.places.line_ids().into_iter().filter(|&it| has(it, SEAT_WHEELCHAIR)).count();
+    let mut open = showtime.price_places(prices, &hold.places, Some(hold.hold), &selection.types);
+    open.retain(|&(line_id, _)| !has(line_id, SEAT_WHEELCHAIR));
+    open.sort_by_key(|&(line_id, _)| !has(line_id, SEAT_COMPANION));
+    for (line_id, otherwise) in open {
+        let chosen = || selection.types.iter().map(|(_, id)| *id);
+        if chosen().filter(|id| id.find_in(types).is_some_and(is_companion)).count() >= spaces {
+            return;
+        }
+        let Some(band) = showtime.layout.category_of(line_id) else { continue };
+        let offers = (1..=u8::MAX).map(TicketTypeId).zip(types).filter_map(|(id, it)| {
+            let has_room = it.per_order_max.is_none_or(|max| chosen().filter(|it| *it == id).count() < max as usize);
+            let amount = (*it.prices.get(usize::from(band.0))?)?;
+            (is_companion(it) && has_room && amount < otherwise.price.amount).then_some((amount, id))
         });
-        let cheapest = open.filter_map(|(id, it, _)| Some(((*it.prices.get(band)?)?, id))).min();
-        let full = terms.prices_of(hold.hold).get(band).map_or(0, |it| it.amount);
-        selection.types.extend(cheapest.filter(|it| it.0 < full).map(|it| (line_id, it.1)));
+        let cheapest = offers.min();
+        selection.types.extend(cheapest.map(|(_, id)| (line_id, id)));
     }
 }
 

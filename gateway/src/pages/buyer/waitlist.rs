@@ -9,8 +9,9 @@ use crate::http::problem::Problem;
 use crate::pages::shared::entry_requirements::entry_path_of;
 use crate::pages::shared::form::Form;
 use crate::pages::shared::retry::with_retry;
+use crate::pages::shared::sale_terms::current_prices;
 use crate::pages::shared::showtime_context::{load_event, path_of, pay_path_of};
-use crate::pages::shared::view_models::{price_groups, show};
+use crate::pages::shared::view_models::show;
 use crate::pages::shared::visit::{FrameSettings, Visit, error_notice};
 use crate::services::{ContactMethods, WaitlistRequest};
 use axum::response::Response;
@@ -151,7 +152,7 @@ async fn join_page(visit: &Visit, id: ShowtimeId, status: &ShowtimeView) -> Resu
         return Ok(WaitlistPage::NotYet);
     }
     Ok(WaitlistPage::Join {
-        prices: price_groups(&status.availability),
+        prices: current_prices(&visit.app.ctx.cache.showtime(id).await?.status().await?),
         quantity_max: status.sale.seats_per_hold_max.min(status.sale.seats_per_buyer_max),
         offer_seconds: waitlist.terms.offer_ttl.max(status.sale.hold_ttl).0 / 1_000,
     })

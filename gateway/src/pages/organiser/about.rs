@@ -6,6 +6,7 @@ use super::profile_form::read_profile;
 use super::{settings, venues};
 use crate::common::error::ServiceError;
 use crate::common::running_time::LENGTH_FIELD;
+use crate::common::running_time::RunningTime;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::pages::shared::form::Form;
@@ -51,9 +52,9 @@ pub(crate) async fn save_show(
     let mut texts = read_profile(&mut reader, EVENT_PROFILE_FIELDS, &["title"]);
     if let Some(end) = reader.edited_text("ends") {
         let (showtime, event) = with_retry(|| app.sales.reload_own_showtime(caller, id)).await?;
-        match VenueTimeZone::of(event.zone(showtime.info.venue)).running_minutes(showtime.starts_at(), &end) {
+        match VenueTimeZone::of(event.zone(showtime.info.venue)).running_time(showtime.starts_at(), &end) {
             None if !end.is_empty() => reader.reject("ends", "ends"),
-            minutes => _ = texts.insert(LENGTH_FIELD.to_owned(), minutes.map(|it| it.to_string()).unwrap_or_default()),
+            running_time => texts.extend(RunningTime::fields(running_time)),
         }
     }
     let mut saved = Ok(());
@@ -86,8 +87,8 @@ async fn store_show(
         city: None,
         performers: reader.edited_text("performers").map(names),
     };
-    if let Some(minutes) = texts.get(LENGTH_FIELD) {
-        app.catalogue.require_entry_days_within(event, minutes).await?;
+    if texts.contains_key(LENGTH_FIELD) {
+        app.catalogue.require_entry_days_within(event, RunningTime::stated(texts)).await?;
     }
     app.catalogue.update_event(event, &form.key, None, change).await?;
     if !texts.is_empty() {
@@ -175,12 +176,13 @@ async fn render_page(
     let event = ProfileOf::Event(showtime.info.event);
     let details = &cached_event.event.details;
     let zone = VenueTimeZone::of(cached_event.zone(showtime.info.venue));
+    let ends_at = cached_event.stated_end(showtime.starts_at(), showtime.info.venue);
     let mut saved: BTreeMap<String, String> = [
         ("title", details.title.clone()),
         ("description", details.description.clone()),
         ("category", details.category.clone()),
         ("performers", details.performers.join("\n")),
-        ("ends", cached_event.length().map(|it| zone.format(showtime.starts_at() + it)).unwrap_or_default()),
+        ("ends", ends_at.map(|at| zone.format(at)).unwrap_or_default()),
         ("venueId", showtime.info.venue.to_string()),
     ]
     .map(|(name, text)| (name.to_owned(), text))

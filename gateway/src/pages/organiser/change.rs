@@ -4,6 +4,7 @@ use super::cancelled::path_of;
 use super::form_state::{RejectedForm, form_state};
 use super::planner::prices::{format_amount, parse_amount};
 use super::run_page::{dearer_types, next_path};
+use super::timetable::timetable_part;
 use crate::common::cluster_level::Feature;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
@@ -14,6 +15,7 @@ use crate::pages::shared::local_time::VenueTimeZone;
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::view_models::{moment, money, order_number, show};
 use crate::pages::shared::visit::{FrameSettings, Visit, error_notice};
+use crate::services::Edit;
 use crate::services::{RescheduleRequest, WriteResult, resets_check_ins_by_default};
 use crate::tokens::Caller;
 use axum::response::Response;
@@ -71,6 +73,8 @@ pub(crate) async fn reschedule(
             visit.details.organiser.change.resets_check_ins =
                 Some(resets_check_ins_by_default(showtime.starts_at(), starts_at, now));
         }
+        let preview = with_retry(|| app.runs.preview_edit(caller, id, Edit::Start(starts_at))).await?;
+        visit.details.run.timetable = timetable_part(&preview, cached_event.zone(showtime.info.venue));
         visit.details.organiser.change.new_start = Some(moment(starts_at, cached_event.zone(showtime.info.venue)));
         return ask_for_confirmation(id, caller, visit, &form).await;
     }
@@ -139,7 +143,7 @@ pub(crate) async fn reprice(
 }
 
 /// Whether a price changes by more than a quarter, which may well be a typing mistake.
-fn is_large_change(old: Money, new: Money) -> bool {
+pub(super) fn is_large_change(old: Money, new: Money) -> bool {
     old.amount.abs_diff(new.amount) > old.amount.unsigned_abs() / 4
 }
 
@@ -238,10 +242,6 @@ async fn render_page(
     visit.details.run.dearer_types =
         dearer_types(&showtime, &showtime.pricing_options().await.unwrap_or_default().types);
     visit.add_schedule_change(&showtime, Some(&cached_event));
-    // The page still works if this query fails, for example during an upgrade.
-    let returns = app.passes.get_return_terms(caller, id).await.ok().flatten();
-    visit.details.ticket.passes.returns_until =
-        returns.map(|terms| moment(terms.until, cached_event.zone(showtime.info.venue)));
     visit.details.channels = app.notifications.cached_relay_capabilities(showtime.group()).await;
     let terms = showtime.terms();
     let currency = back.returned.currency.to_string();

@@ -91,7 +91,7 @@ async fn render(
             .extend([(format!("from-{row}"), clock.format(it.from)), (format!("until-{row}"), clock.format(it.until))]);
         saved.extend(it.categories.iter().map(|band| (format!("band-{}-{row}", band.0), "1".to_owned())));
     }
-    let days = event.length().map_or(1, |it| it.0.div_ceil(DAY.0)) as usize;
+    let days = event.running_time().map_or(1, |it| it.length().0.div_ceil(DAY.0)) as usize;
     page.saved = options.windows.len();
     page.rows = days.max(page.saved + 1).min(ENTRY_WINDOWS_MAX);
     render_run_page(visit, (showtime, event), form_values(saved, submitted, done), page, Page::EntryDays).await

@@ -59,6 +59,7 @@ pub(super) mod sign_in;
 mod stats;
 pub(super) mod tax;
 pub(super) mod terms;
+mod timetable;
 mod transfer_terms;
 pub(super) mod venues;
 pub(super) mod waitlist;

@@ -15,6 +15,7 @@ use crate::services::{count_ticket_types, ticket_types_text};
 use crate::tokens::Caller;
 use axum::response::Response;
 use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 use std::collections::btree_map::Entry;
 use vestibule_api::bodies::orders::contact_email;
 use vestibule_api::time::time_text;
@@ -24,7 +25,7 @@ use vestibule_web::views::OrderStatusView;
 
 /// Maximum number of orders in a file.
 const ORDERS_MAX: usize = 100_000;
-const COLUMNS: &str = "number day time status name email event performance seats total received refunded currency id ticket-types promo-code checked-in consent-at consent-text";
+const COLUMNS: &str = "number day time status name email event performance seats total received refunded currency id ticket-types promo-code checked-in consent-at consent-text unsubscribed";
 
 /// Exports every matching order. Fails if there are too many, because an incomplete file would mislead.
 pub(super) async fn export_orders(
@@ -55,8 +56,20 @@ pub(super) async fn export_orders(
     let accounts = with_retry(|| app.ctx.order_accounts(list.orders.iter().map(|it| it.order.order).collect())).await?;
     let today = time_zones::day(app.ctx.clock.now(), &time_zones::named(Some(&list.zone)));
     let name = slug(&format!("{} {today}", export_text("orders", "file", language)));
-    export_response(app, move || table(&list, &lines, &performances, &checked_in, &accounts, language), format, &name)
+    let consenting =
+        list.orders.iter().filter(|it| accounts.get(&it.order.order).is_some_and(|it| it.consent.is_some()));
+    let addresses: BTreeSet<String> = consenting.map(|it| it.order.email.clone()).collect();
+    let organisation = caller.organiser()?.organisation()?;
+    let unsubscribed = with_retry(|| app.notifications.unsubscribed_among(organisation, &addresses)).await?;
+    let consents = Consents { accounts, unsubscribed };
+    export_response(app, move || table(&list, &lines, &performances, &checked_in, &consents, language), format, &name)
         .await
+}
+
+struct Consents {
+    accounts: BTreeMap<OrderId, OrderAccount>,
+    /// The addresses that have consented, and unsubscribed since.
+    unsubscribed: BTreeSet<String>,
 }
 
 /// `performances` has each showtime's title and local start time.
@@ -65,7 +78,7 @@ fn table(
     lines: &BTreeMap<OrderId, OrderLines>,
     performances: &BTreeMap<ShowtimeId, [String; 2]>,
     checked_in: &BTreeMap<OrderId, i64>,
-    accounts: &BTreeMap<OrderId, OrderAccount>,
+    consents: &Consents,
     language: Language,
 ) -> Table {
     let zone = time_zones::named(Some(&list.zone));
@@ -75,7 +88,8 @@ fn table(
         let placed = time_zones::local(order.placed_at, &zone).unwrap_or_default();
         let status = status_key(order_status_view(order, current_total(order, lines.get(&order.order))));
         let [title, starts] = performances.get(&order.showtime).cloned().unwrap_or_default();
-        let consent = accounts.get(&order.order).and_then(|it| it.consent.clone());
+        let has_unsubscribed = consents.unsubscribed.contains(&order.email);
+        let consent = consents.accounts.get(&order.order).and_then(|it| it.consent.clone());
         let (consent_at, consent_text) = consent.map(|(at, text)| (time_text(at), text)).unwrap_or_default();
         rows.push(vec![
             Cell::Text(order_number(order.order)),
@@ -99,6 +113,11 @@ fn table(
             Cell::Number(checked_in.get(&order.order).copied().unwrap_or(0)),
             Cell::Text(consent_at),
             Cell::Text(consent_text),
+            Cell::Text(if has_unsubscribed {
+                export_text("orders", "unsubscribed-yes", language)
+            } else {
+                String::new()
+            }),
         ]);
     }
     let mut heads = headers("orders", COLUMNS, language);

@@ -1,9 +1,10 @@
 //! The page of a sale's phases. Each field's name ends with the number of its phase.
 
-use super::change::field_of;
+use super::change::{field_of, is_large_change};
 use super::planner::prices::{format_amount, parse_amount};
 use super::pricing_forms::{positive, text_of};
 use super::run_page::{form_values, next_path, render_run_page};
+use super::timetable::{PriceRow, Question, ask_before_saving};
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::pages::shared::entry_requirements::{parse_admits, requirements_view};
@@ -12,7 +13,9 @@ use crate::pages::shared::form_reader::FieldErrors;
 use crate::pages::shared::form_reader::FormReader;
 use crate::pages::shared::local_time::VenueTimeZone;
 use crate::pages::shared::retry::with_retry;
+use crate::pages::shared::view_models::money;
 use crate::pages::shared::visit::Visit;
+use crate::services::{Edit, price_changes};
 use crate::tokens::Caller;
 use axum::response::Response;
 use vestibule_engine::{CategoryId, Gate, PHASES_MAX, SaleAudience, SalePhase, ShowtimeId, Timestamp};
@@ -37,18 +40,31 @@ pub(crate) async fn save(
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let (showtime, event) = with_retry(|| app.sales.reload_own_showtime(caller, id)).await?;
+    let status = with_retry(|| showtime.status_now()).await?;
     let sale = CurrentSale {
         zone: VenueTimeZone::of(event.zone(showtime.info.venue)),
         currency: showtime.info.currency.to_string(),
         band_count: showtime.layout.map.categories.len() as u16,
-        closes_at: with_retry(|| showtime.status_now()).await?.view.sale.closes_at,
+        closes_at: status.view.sale.closes_at,
         needs_work: with_retry(|| app.queue.get_gate(id, true)).await?.gate.needs_work,
         now: app.ctx.clock.now(),
     };
-    let phases = match parse_phases(&form, &sale) {
+    let mut phases = match parse_phases(&form, &sale) {
+        Ok(_) if form.has("edit") => return render(id, caller, visit, Some((&form, FieldErrors::new())), None).await,
         Ok(phases) => phases,
         Err(errors) => return render(id, caller, visit, Some((&form, errors)), None).await,
     };
+    phases.sort_by_key(|it| it.starts_at);
+    if !form.has("sure") {
+        let preview = with_retry(|| app.runs.preview_edit(caller, id, Edit::Phases(&phases))).await?;
+        let changes = price_changes(&status.view.availability, &status.sale.phases, &phases).into_iter();
+        let large = changes.filter(|it| is_large_change(it.before, it.after));
+        let prices: Vec<_> =
+            large.map(|it| PriceRow { name: it.name, before: money(it.before), after: money(it.after) }).collect();
+        if preview.has_conflicts() || !prices.is_empty() {
+            return ask_before_saving(id, caller, visit, &form, Question { path: "phases", preview, prices }).await;
+        }
+    }
     match with_retry(|| app.runs.set_phases(caller, id, form.text("phase-name"), phases.clone())).await {
         Ok(()) => visit.redirect(&next_path(id, &form, "phases?done=phases", &["phases".to_owned()]), None, None),
         Err(problem) if matches!(field_of(&problem), "name" | "currentName") => {

@@ -5,10 +5,12 @@ use super::cancelled;
 use super::change::field_of;
 use super::pricing_forms::{audience_name, code_values, limit_values, parse_code, parse_type, type_values};
 use super::run_page::{dearer_types, next_path};
+use super::timetable::{Question, ask_before_saving};
 use crate::common::cluster_level::Feature;
 use crate::pages::shared::form_reader::FieldErrors;
 use crate::pages::shared::local_time::VenueTimeZone;
 use crate::pages::shared::retry::with_retry;
+use crate::services::Edit;
 
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::{Id, Query};
@@ -80,11 +82,23 @@ pub(crate) async fn save_type(
     let state = PageState::of_form("type", &form);
     let (showtime, event) = with_retry(|| app.sales.reload_own_showtime(caller, id)).await?;
     let spec = match parse_type(&form, &showtime, &VenueTimeZone::of(event.zone(showtime.info.venue))) {
+        Ok(_) if form.has("edit") => return render(id, caller, visit, state).await,
         Ok(spec) => spec,
         Err(wrong) => return render(id, caller, visit, PageState { wrong, ..state }).await,
     };
     let version = form.parsed::<u64>("version").unwrap_or_default();
     let edited = form.parsed("edited").map(TicketTypeId);
+    if spec.until.is_some() && !form.has("sure") {
+        let index = edited.and_then(|it| usize::from(it.0).checked_sub(1));
+        match with_retry(|| app.runs.preview_edit(caller, id, Edit::Type(index, &spec))).await {
+            Ok(preview) if preview.has_conflicts() => {
+                let question = Question { path: "pricing/type", preview, prices: Vec::new() };
+                return ask_before_saving(id, caller, visit, &form, question).await;
+            }
+            Ok(_) => {}
+            Err(problem) => return render(id, caller, visit, state.with_problem(problem)).await,
+        }
+    }
     if let Err(problem) = with_retry(|| app.pricing.save_ticket_type(caller, id, version, edited, &spec)).await {
         return render(id, caller, visit, state.with_problem(problem)).await;
     }
@@ -163,7 +177,8 @@ async fn render(id: ShowtimeId, caller: Caller, mut visit: Visit, state: PageSta
     let zone = event.zone(showtime.info.venue);
     let now = app.ctx.clock.now();
     let (kind, edited) = state.editor.unwrap_or_default();
-    let edited_type = edited.parse().ok().and_then(|number| TicketTypeId(number).find_in(&options.types));
+    let settings = with_retry(|| app.pricing.type_settings(id)).await?;
+    let edited_type = edited.parse::<usize>().ok().and_then(|number| settings.get(number.checked_sub(1)?));
 
     let limited = with_retry(|| showtime.options_now()).await?;
     let limits = |number| limited.type_limits.get(&TicketTypeId(number)).copied().unwrap_or_default();
@@ -177,8 +192,7 @@ async fn render(id: ShowtimeId, caller: Caller, mut visit: Visit, state: PageSta
     visit.details.run.type_limits = (1..=options.types.len() as u8).map(usage).collect();
     visit.details.run.dearer_types = dearer_types(&showtime, &options.types);
     let saved = match kind {
-        "type" => edited_type
-            .map(|it| type_values(it, limits(edited.parse().unwrap_or(0)), currency, &VenueTimeZone::of(zone))),
+        "type" => edited_type.map(|it| type_values(it, currency, &VenueTimeZone::of(zone))),
         _ => (codes.iter().find(|view| view.promo.code == edited))
             .map(|view| code_values(&view.promo, currency, &VenueTimeZone::of(zone))),
     };

@@ -9,8 +9,9 @@ use crate::pages::shared::local_time::VenueTimeZone;
 use crate::services::TicketTypeSpec;
 use std::collections::BTreeMap;
 use vestibule_api::bodies::pricing::TaxPercent;
+use vestibule_engine::TypeSettings;
 use vestibule_engine::{
-    Currency, Money, PromoCode, PromoEffect, PromoLimits, TicketAudience, TicketType, TicketTypeId, TypeLimits,
+    Currency, Money, PromoCode, PromoEffect, PromoLimits, TicketAudience, TicketTypeId, TypeLimits,
     normalise_promo_code,
 };
 use vestibule_seatlist::whole_number;
@@ -37,11 +38,11 @@ pub(super) fn positive(text: &str) -> Option<u32> {
 }
 
 pub(super) fn type_values(
-    it: &TicketType,
-    limits: TypeLimits,
+    settings: &TypeSettings,
     currency: Currency,
     clock: &VenueTimeZone,
 ) -> BTreeMap<String, String> {
+    let TypeSettings { ticket_type: it, limits, .. } = settings;
     let digits = minor_digits(&currency.to_string());
     let prices =
         it.prices.iter().enumerate().map(|(at, price)| {
@@ -52,6 +53,7 @@ pub(super) fn type_values(
         ("type-condition", it.condition.clone()),
         ("type-audience", audience_name(it.audience).to_owned()),
         ("type-max", text_of(it.per_order_max)),
+        ("type-tier", if settings.is_tier() { "yes" } else { "no" }.to_owned()),
         ("type-quota", text_of(limits.quota)),
         ("type-until", text_of(limits.until.map(|at| clock.format(at)))),
         ("type-tax", text_of(it.tax_rate.map(TaxPercent))),
@@ -81,7 +83,7 @@ pub(super) fn parse_type(
     let parse_audience = |text: &str| AUDIENCES.into_iter().find(|&audience| audience_name(audience) == text);
     let audience = reader.required("type-audience", "choice", parse_audience);
     let tax_rate = |text: &str| text.trim_end_matches('%').parse::<TaxPercent>().ok().map(|percent| percent.0);
-    let spec = TicketTypeSpec {
+    let mut spec = TicketTypeSpec {
         name: reader.required_text("type-name").to_owned(),
         condition: form.text("type-condition").to_owned(),
         prices,
@@ -91,7 +93,17 @@ pub(super) fn parse_type(
         is_retired: form.has("type-retired"),
         quota: reader.optional("type-quota", "number", whole_number),
         until: reader.optional_time("type-until", clock),
+        is_tier: None,
     };
+    let is_for_anybody = audience == Some(TicketAudience::Anybody);
+    let is_tier = reader.optional("type-tier", "choice", |text| ["yes", "no"].contains(&text).then_some(text == "yes"));
+    if is_tier == Some(true) && (!is_for_anybody || spec.limits() == TypeLimits::default()) {
+        reader.reject("type-tier", "type-tier");
+    }
+    // An answer that equals the default is not stored, so that it needs no particular cluster version.
+    let resolved = spec.resolve(&showtime.layout.map, currency);
+    let by_default = resolved.is_ok_and(|it| spec.settings(it).is_tier());
+    spec.is_tier = is_tier.filter(|is_tier| *is_tier != by_default);
     reader.finish(spec)
 }
 

@@ -7,6 +7,7 @@ use super::fields::{PlannerErrors, parse_number_field, submitted_or_saved};
 use super::form_state::RejectedForm;
 use super::return_terms;
 use super::run_page::next_path;
+use super::timetable::{Question, ask_before_saving};
 use super::transfer_terms;
 use crate::cache::{CachedEvent, Showtime, Status};
 use crate::http::extract::{Id, Query};
@@ -17,6 +18,7 @@ use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::showtime_context::load_event;
 use crate::pages::shared::view_models::{moment, show};
 use crate::pages::shared::visit::{FrameSettings, Visit, error_notice};
+use crate::services::Edit;
 use crate::services::{AppState, DedicatedGroupStatus, DedicatedPlacement, RelocationBlocker, SaleChange};
 use crate::tokens::Caller;
 use axum::response::Response;
@@ -101,7 +103,7 @@ pub(crate) async fn change(
     let body = parse_sale_patch(&both, &showtime, &status, &clock, app.ctx.clock.now(), &mut wrong);
     // There is no conflict if this form changes nothing.
     let conflicts = Some(conflicts).filter(|conflicts| !conflicts.is_empty() && !body.is_empty());
-    if !wrong.is_empty() || conflicts.is_some() {
+    if !wrong.is_empty() || conflicts.is_some() || form.has("edit") {
         return render_page(
             id,
             caller,
@@ -115,7 +117,19 @@ pub(crate) async fn change(
         return finish_change(id, visit, &form, None);
     }
     let input: SaleInput = serde_json::from_value(Value::Object(body)).map_err(Problem::internal)?;
-    let changed = match SaleChange::from(input).patch(&status.view.sale) {
+    let patch = SaleChange::from(input).patch(&status.view.sale);
+    if let Ok(patch) = &patch
+        && !form.has("sure")
+        && (patch.opens_at.is_some() || patch.closes_at.is_some())
+        && patch.apply(&status.view.sale).validate().is_ok()
+    {
+        let preview = with_retry(|| app.runs.preview_edit(caller, id, Edit::Sale(patch))).await?;
+        if preview.has_conflicts() || preview.moves_phases() {
+            let question = Question { path: "sale", preview, prices: Vec::new() };
+            return ask_before_saving(id, caller, visit, &form, question).await;
+        }
+    }
+    let changed = match patch {
         Ok(patch) => with_retry(|| app.sales.update_sale(caller, id, &form.key, patch.clone())).await,
         Err(error) => Err(error.into()),
     };

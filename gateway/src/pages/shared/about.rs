@@ -4,6 +4,7 @@ use super::view_models::moment;
 use super::visit::Visit;
 use crate::cache::{CachedEvent, PictureName, Showtime};
 use crate::common::cluster_level::Feature;
+use crate::common::time_zones;
 use crate::http::cache_control;
 use crate::http::problem::Problem;
 use crate::services::{AppState, PICTURE_FIELD};
@@ -48,8 +49,10 @@ impl Visit {
 
     pub(crate) fn add_schedule_change(&mut self, showtime: &Showtime, cached_event: Option<&CachedEvent>) {
         let zone = cached_event.and_then(|cached_event| cached_event.zone(showtime.info.venue));
-        if let Some(length) = cached_event.and_then(CachedEvent::length).filter(|it| it.0 >= 24 * 3_600_000) {
-            self.details.run.last_days.insert(showtime.id().to_string(), moment(showtime.starts_at() + length, zone));
+        if let Some(running_time) = cached_event.and_then(CachedEvent::running_time).filter(|it| it.minutes >= 24 * 60)
+        {
+            let ends_at = running_time.end(showtime.starts_at(), &time_zones::named(zone));
+            self.details.run.last_days.insert(showtime.id().to_string(), moment(ends_at, zone));
         }
         let change = match (&showtime.terms().cancellation, &showtime.schedule().moved) {
             (Some(cancellation), _) => Change { moved_from: None, reason: cancellation.reason.clone() },

@@ -1,6 +1,6 @@
 //! Times in form fields: local time of the venue, without a zone.
 
-use crate::common::running_time::LENGTH_MINUTES_MAX;
+use crate::common::running_time::RunningTime;
 use crate::common::time_zones;
 use jiff::civil::DateTime;
 use jiff::tz::{AmbiguousOffset, TimeZone, TimeZoneDatabase};
@@ -39,10 +39,13 @@ impl VenueTimeZone {
         self.local(at).map(|at| at.strftime("%Y-%m-%dT%H:%M").to_string()).unwrap_or_default()
     }
 
+    pub(crate) fn zone(&self) -> TimeZone {
+        self.0.clone()
+    }
+
     /// The running time up to a local end. `None` unless that is a valid end for this start.
-    pub(crate) fn running_minutes(&self, start: Timestamp, end: &str) -> Option<u32> {
-        let minutes = self.parse_earlier(end)?.0.checked_sub(start.0)? / 60_000;
-        u32::try_from(minutes).ok().filter(|it| (1..=LENGTH_MINUTES_MAX).contains(it))
+    pub(crate) fn running_time(&self, start: Timestamp, end: &str) -> Option<RunningTime> {
+        RunningTime::between(start, self.parse_earlier(end)?, &self.0)
     }
 
     /// Parses a local time. When daylight saving time ends, some times occur twice, and `which` selects the `first` or
@@ -72,7 +75,7 @@ impl VenueTimeZone {
 
     /// The instant at which this zone has the same wall-clock time as `other` has at `at`.
     pub(crate) fn same_wall_time(&self, other: &Self, at: Timestamp) -> Timestamp {
-        other.local(at).and_then(|local| time_zones::instant(local, &self.0)).unwrap_or(at)
+        time_zones::same_local_time(at, &other.0, &self.0).unwrap_or(at)
     }
 }
 

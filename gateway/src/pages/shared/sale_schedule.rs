@@ -3,75 +3,49 @@
 use super::view_models::{moment, money};
 use super::visit::Visit;
 use crate::cache::{CachedEvent, Showtime};
+use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::timeout;
-use vestibule_engine::{CategoryId, Money, ShowtimeOptions, TicketAudience, TicketType, TicketTypeId, Timestamp};
+use vestibule_engine::CategoryId;
 use vestibule_notifications::passes::OrderPass;
 use vestibule_web::views::SaleSchedule;
 
 /// The page is shown without the schedule if the group takes longer.
 const TIMEOUT: Duration = Duration::from_millis(250);
 
-/// The open tiers with the tickets that each has left. A tier is a type with a quota or an end that anybody may buy.
-pub(crate) fn open_tiers<'a>(
-    types: &'a [TicketType],
-    options: &ShowtimeOptions,
-    now: Timestamp,
-) -> Vec<(TicketTypeId, &'a TicketType, u32)> {
-    let limited = options
-        .type_limits
-        .keys()
-        .filter_map(|&id| Some((id, id.find_in(types)?, options.tickets_left(id, now).unwrap_or(u32::MAX))));
-    limited
-        .filter(|(_, it, left)| {
-            *left > 0 && !it.is_retired && it.audience == TicketAudience::Anybody && it.condition.is_empty()
-        })
-        .collect()
-}
-
 impl Visit {
-    pub(crate) async fn add_sale_schedule(&mut self, showtime: &Showtime, event: Option<&CachedEvent>) {
+    pub(crate) async fn add_sale_schedule(&mut self, showtime: &Arc<Showtime>, event: Option<&CachedEvent>) {
         let now = self.app.ctx.clock.now();
         let mut schedule = SaleSchedule::default();
         let local = |at| moment(at, event.and_then(|it| it.zone(showtime.info.venue)));
-        schedule.ends_at = event.and_then(CachedEvent::length).map(|length| local(showtime.starts_at() + length));
+        schedule.ends_at = event.and_then(|it| it.stated_end(showtime.starts_at(), showtime.info.venue)).map(local);
         if let Ok(Ok(options)) = timeout(TIMEOUT, showtime.options()).await {
             // The cached phases may include one that has just begun.
             let (begun, upcoming) = options.phases.split_at(options.phases.partition_point(|it| it.starts_at <= now));
             schedule.phase.clone_from(begun.last().map_or(&options.phase_name, |it| &it.name));
             schedule.next = upcoming.first().map(|it| (it.name.clone(), local(it.starts_at)));
             let name = |&id: &CategoryId| Some(showtime.layout.map.category(id)?.name.clone());
-            let bands = (0..).map(CategoryId).take(showtime.layout.map.categories.len());
-            let ended = bands.filter(|&id| options.windows_of(id).last().is_some_and(|it| it.until <= now));
-            schedule.ended.extend(ended.filter_map(|id| name(&id)));
             schedule.windows.extend(
                 options
                     .windows
                     .iter()
                     .map(|it| (local(it.from), local(it.until), it.categories.iter().filter_map(name).collect())),
             );
-            if !options.type_limits.is_empty()
-                && let Ok(Ok(pricing)) = timeout(TIMEOUT, showtime.pricing_options()).await
-            {
-                let tiers = open_tiers(&pricing.types, &options, now).into_iter();
-                for (index, band) in showtime.layout.map.categories.iter().enumerate() {
-                    let cheapest =
-                        tiers.clone().filter_map(|(_, it, _)| Some(((*it.prices.get(index)?)?, &it.name))).min();
-                    let tier = cheapest.map(|(amount, name)| {
-                        (name.clone(), money(Money { amount, currency: showtime.info.currency }))
-                    });
-                    schedule.band_tiers.extend(tier.map(|tier| (band.name.clone(), tier)));
-                }
-                let cheapest =
-                    tiers.filter_map(|(id, it, _)| Some((*it.prices.iter().flatten().min()?, id, &it.name))).min();
-                schedule.tier = cheapest.map(|(amount, id, name)| {
-                    (
-                        name.clone(),
-                        money(Money { amount, currency: showtime.info.currency }),
-                        options.type_limits[&id].until.map(local),
-                    )
-                });
+        }
+        if let Ok(Ok(status)) = timeout(TIMEOUT, showtime.status()).await {
+            let bands = &status.view.availability;
+            let ended = bands.iter().filter(|it| status.sale.ended.contains(&it.category));
+            schedule.ended = ended.map(|it| it.name.clone()).collect();
+            let prices = &status.sale.prices;
+            let in_tiers = bands.iter().zip(&prices.categories).filter_map(|(band, it)| {
+                let tier = prices.tiers.iter().find(|tier| tier.id == it.ticket_type)?;
+                (band.available > 0).then_some((band, tier, it.price))
+            });
+            for (band, tier, price) in in_tiers.clone() {
+                schedule.band_tiers.insert(band.name.clone(), (tier.name.clone(), money(price)));
             }
+            let cheapest = in_tiers.min_by_key(|(_, _, price)| price.amount);
+            schedule.tier = cheapest.map(|(_, tier, price)| (tier.name.clone(), money(price), tier.until.map(local)));
         }
         if schedule != SaleSchedule::default() {
             self.details.run.schedules.insert(showtime.id().to_string(), schedule);

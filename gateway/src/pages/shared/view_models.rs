@@ -4,12 +4,11 @@ use crate::cache::{CachedEvent, Layout, Showtime};
 pub(crate) use crate::common::validation::order_number;
 use crate::services::{OrderWithShowtime, current_lines};
 use std::collections::BTreeMap;
-use vestibule_engine::{CategoryCounts, HoldId, LineId, OrderLines, Places, SeatId, ShowtimeRecord, Timestamp};
+use vestibule_engine::PriceList;
+use vestibule_engine::{HoldId, LineId, OrderLines, Places, SeatId, ShowtimeRecord, Timestamp};
 use vestibule_notifications::passes::{OrderPass, PassPlace};
 use vestibule_notifications::seats;
-use vestibule_web::views::{
-    HoldItem, Moment, Money, Pass, PassState, PriceGroup, PricedItems, SeatKind, SeatName, Show,
-};
+use vestibule_web::views::{HoldItem, Moment, Money, Pass, PassState, PricedItems, SeatKind, SeatName, Show};
 
 pub(crate) fn money(money: vestibule_engine::Money) -> Money {
     Money { amount: money.amount, currency: money.currency.to_string() }
@@ -56,16 +55,6 @@ pub(crate) fn show_of_record(record: &ShowtimeRecord, event: &CachedEvent) -> Sh
     }
 }
 
-/// Prices, and how many seats are left at each, in the order of the layout.
-pub(crate) fn price_groups(counts: &[CategoryCounts]) -> Vec<PriceGroup> {
-    let group = |counts: &CategoryCounts| PriceGroup {
-        name: counts.name.clone(),
-        price: Some(money(counts.price)),
-        left: Some(counts.available.into()),
-    };
-    counts.iter().map(group).collect()
-}
-
 fn seat_name(layout: &Layout, seat: SeatId) -> Option<SeatName> {
     seats::name_of(&layout.map, &layout.index, seat)
 }
@@ -90,26 +79,32 @@ pub(crate) fn total(items: &[HoldItem]) -> Option<Money> {
     prices.reduce(|sum, price| Money { amount: sum.amount.saturating_add(price.amount), ..sum })
 }
 
-/// Seats and places with the prices that they have in a hold, or would have in a new one.
+/// Seats and places with the full prices that they have in a hold, or would have in a new one.
 pub(crate) fn items(places: &Places, hold: Option<HoldId>, showtime: &Showtime) -> Vec<HoldItem> {
+    items_at(&PriceList::default(), places, hold, showtime)
+}
+
+/// Like [`items`], with the prices that checkout would ask.
+pub(crate) fn items_at(
+    prices: &PriceList,
+    places: &Places,
+    hold: Option<HoldId>,
+    showtime: &Showtime,
+) -> Vec<HoldItem> {
     let layout = &showtime.layout;
-    let terms = showtime.terms();
-    let prices = hold.map_or(&*terms.prices, |hold| terms.prices_of(hold));
-    let mut seats = places.seats.clone();
-    seats.sort_by_cached_key(|&seat| seat_sort_key(layout, seat));
-    let price = |category: vestibule_engine::CategoryId| prices.get(usize::from(category.0)).copied();
-    let seats = seats.iter().filter_map(|&seat| {
-        Some(HoldItem::Seat {
-            id: layout.index.label(seat)?.to_owned(),
-            name: seat_name(layout, seat)?,
-            price: money(price(layout.index.category(seat)?)?),
-        })
+    let priced = showtime.price_places(prices, places, hold, &[]);
+    let mut seats: Vec<_> = priced.iter().filter_map(|(line_id, it)| Some((line_id.as_seat()?, it.price))).collect();
+    seats.sort_by_cached_key(|&(seat, _)| seat_sort_key(layout, seat));
+    let seats = seats.into_iter().filter_map(|(seat, price)| {
+        let id = layout.index.label(seat)?.to_owned();
+        Some(HoldItem::Seat { id, name: seat_name(layout, seat)?, price: money(price) })
     });
     let areas = places.areas.iter().filter_map(|&(id, quantity)| {
-        let area = layout.map.area(id)?;
-        let mut price = price(area.category)?;
-        price.amount = price.amount.saturating_mul(quantity.into());
-        Some(HoldItem::Places { area: area.name.clone(), quantity, price: money(price) })
+        let own = priced.iter().filter(|(line_id, _)| line_id.as_standing().is_some_and(|(area, _)| area == id));
+        let price = own
+            .map(|(_, it)| it.price)
+            .reduce(|sum, price| vestibule_engine::Money { amount: sum.amount.saturating_add(price.amount), ..sum })?;
+        Some(HoldItem::Places { area: layout.map.area(id)?.name.clone(), quantity, price: money(price) })
     });
     seats.chain(areas).collect()
 }

@@ -18,6 +18,7 @@ use std::sync::Arc;
 use vestibule_api::bodies::orders::contact_email;
 use vestibule_cluster::succession::SOLD_BEFORE;
 use vestibule_cluster::{CallError, Consistency};
+use vestibule_engine::ENDED_BLOCK_REASON;
 use vestibule_engine::{
     BlockView, BoughtView, Calls, Money, OrderFilter, OrderId, OrderLine, OrderState, PLAN_BLOCK_REASON, PassHolder,
     Places, PricingOptions, SEAT_WHEELCHAIR, SalesBreakdown, SalesView, ShardAnswer, ShardQuery, ShowtimeId, Timestamp,
@@ -374,7 +375,7 @@ impl ShowtimeGuestList {
 
 /// The seats that organisers have blocked for named guests, sorted by name. These seats have no order.
 pub(crate) fn named_blocks(mut blocks: Vec<BlockView>) -> Vec<BlockView> {
-    blocks.retain(|block| ![PLAN_BLOCK_REASON, SOLD_BEFORE].contains(&block.reason.as_str()));
+    blocks.retain(|block| ![PLAN_BLOCK_REASON, SOLD_BEFORE, ENDED_BLOCK_REASON].contains(&block.reason.as_str()));
     blocks.sort_by_cached_key(|block| plain(&block.reason));
     blocks
 }

@@ -19,7 +19,7 @@ impl CatalogueService {
 
     /// A showtime's prices and its upcoming, sold-out or cancelled status, for event listings.
     pub(crate) async fn showtime_summary(&self, record: &ShowtimeRecord) -> Arc<Summary> {
-        self.ctx.summaries.get(&self.ctx.cluster, record).await
+        self.ctx.summaries.get(&self.ctx.cluster, record, self.ctx.clock.now()).await
     }
 
     /// The published showtimes of the caller's organisation with their titles, the earliest first.

@@ -10,6 +10,8 @@ use crate::common::cluster_level::Feature;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::running_time::{self, LENGTH_FIELD, LENGTH_MINUTES_MAX};
+use crate::common::running_time::{LOCAL_LENGTH_FIELD, RunningTime};
+use crate::common::time_zones;
 use crate::common::validation::{self, check_line, check_lines, check_name};
 use crate::services::context::jobs::DocumentScope;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
@@ -54,6 +56,7 @@ pub(crate) enum ProfileFieldKind {
 /// The fields of each kind of profile, named as in the API and in forms.
 pub(crate) const EVENT_PROFILE_FIELDS: &[(&str, ProfileFieldKind)] = &[
     (LENGTH_FIELD, ProfileFieldKind::Number(LENGTH_MINUTES_MAX)),
+    (LOCAL_LENGTH_FIELD, ProfileFieldKind::Number(LENGTH_MINUTES_MAX)),
     ("intervalMinutes", ProfileFieldKind::Number(600)),
     ("doorsMinutes", ProfileFieldKind::Number(1_440)),
     ("ageMin", ProfileFieldKind::Number(99)),
@@ -187,9 +190,11 @@ impl CatalogueService {
         key: &IdempotencyKey,
         texts: &Profile,
     ) -> Result<WriteResult<()>, ServiceError> {
-        let texts = validate(EVENT_PROFILE_FIELDS, texts)?;
-        if let Some(minutes) = texts.get(LENGTH_FIELD) {
-            self.require_entry_days_within(event, minutes).await?;
+        let mut texts = validate(EVENT_PROFILE_FIELDS, texts)?;
+        if texts.contains_key(LENGTH_FIELD) {
+            // A running time in minutes replaces a typed end.
+            texts.entry(LOCAL_LENGTH_FIELD.to_owned()).or_default();
+            self.require_entry_days_within(event, RunningTime::stated(&texts)).await?;
         }
         self.update_profile(event.by, key, ProfileOf::Event(event.id), texts).await
     }
@@ -198,23 +203,18 @@ impl CatalogueService {
     pub(crate) async fn require_entry_days_within(
         &self,
         OwnEvent { id, .. }: OwnEvent,
-        minutes: &str,
+        running_time: Option<RunningTime>,
     ) -> Result<(), ServiceError> {
         let event = self.ctx.event_cache.refresh(&self.ctx.cluster, id).await?;
         let now = self.ctx.clock.now();
         for record in event.on_offer() {
-            let end = running_time::end_of(record.starts_at, running_time::stated(Some(minutes)));
-            if end.max(now) < event.end_of(record.starts_at)
-                && self
-                    .ctx
-                    .cluster
-                    .pricing_details(record.showtime)
-                    .await?
-                    .options
-                    .windows
-                    .iter()
-                    .any(|it| it.from >= end)
-            {
+            let end =
+                running_time::end_of(record.starts_at, running_time, &time_zones::named(event.zone(record.venue)));
+            if end.max(now) >= event.end_of(record.starts_at, record.venue) {
+                continue;
+            }
+            let windows = self.ctx.cluster.pricing_details(record.showtime).await?.options.windows;
+            if windows.iter().any(|it| it.from >= end) {
                 return Err(out_of_bounds(
                     LENGTH_FIELD,
                     format!("{} has an entry window after this end", record.showtime),

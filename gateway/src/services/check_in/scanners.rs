@@ -40,10 +40,9 @@ impl CheckInService {
         }
         let door = parse_door(door)?.to_owned();
         let now = self.ctx.clock.now();
-        let expires_at = scanner_key_expiry(
-            showtime.starts_at() + self.ctx.cached_event(showtime.info.event).await?.length().unwrap_or_default(),
-            now,
-        );
+        let event = self.ctx.cached_event(showtime.info.event).await?;
+        let ends_at = event.stated_end(showtime.starts_at(), showtime.info.venue).unwrap_or(showtime.starts_at());
+        let expires_at = scanner_key_expiry(ends_at, now);
         let params = ApiKeyParams {
             name: door.clone(),
             scopes: vec![Scope::Scan.as_str().to_owned()],

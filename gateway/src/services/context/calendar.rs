@@ -32,7 +32,7 @@ impl Period {
     }
 
     fn rank_of(self, event: &CachedEvent, record: &ShowtimeRecord) -> Option<(u64, ShowtimeId)> {
-        Some((self.rank(&(record.starts_at..event.end_of(record.starts_at)))?, record.showtime))
+        Some((self.rank(&(record.starts_at..event.end_of(record.starts_at, record.venue)))?, record.showtime))
     }
 
     /// An event's performances in this period, including replaced sales.
@@ -56,7 +56,9 @@ impl Context {
             dates = cached;
         } else {
             for event in cached_events(self, self.read_organisation_events(organisation).await?).await? {
-                dates.extend(event.showtimes.iter().map(|it| (it.starts_at..event.end_of(it.starts_at), it.event)));
+                dates.extend(
+                    event.showtimes.iter().map(|it| (it.starts_at..event.end_of(it.starts_at, it.venue), it.event)),
+                );
             }
         }
         let mut ranked: Vec<_> = dates.iter().filter_map(|(time, id)| Some((period.rank(time)?, *id))).collect();

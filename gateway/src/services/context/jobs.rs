@@ -9,6 +9,7 @@ use futures::future::BoxFuture;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use vestibule_cluster::{Applied, CallError, Consistency};
+use vestibule_engine::TierChoices;
 use vestibule_engine::{
     ApplyChanges, BeginJob, DirectoryCommand, EventId, FinishJob, FirstCommand, Job, JobOption, OrganisationId,
     Outcome, Refusal, RequestId, ShardCommand, ShowtimeChange, ShowtimeId, TicketType, TypeLimits, UserId, VenueId,
@@ -51,6 +52,11 @@ pub(in crate::services) struct Publication {
     pub(in crate::services) is_presale: bool,
     /// The running time of a new event.
     pub(in crate::services) length_minutes: Option<u32>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(in crate::services) local_length_minutes: Option<u32>,
+    /// By the position of the ticket type.
+    #[serde(skip_serializing_if = "TierChoices::is_empty")]
+    pub(in crate::services) tier_choices: TierChoices,
 }
 
 #[derive(Debug, Clone, Copy, Serialize, Deserialize)]

@@ -2,8 +2,13 @@
 
 use super::service::NotificationService;
 use crate::common::error::ServiceError;
+use futures::{StreamExt, TryStreamExt, stream};
+use std::collections::BTreeSet;
 use vestibule_cluster::Consistency;
+use vestibule_engine::ExactAddress;
 use vestibule_engine::{OrganisationId, RequestId, StaffCommand, Suppression};
+
+const LOOKUPS_AT_ONCE: usize = 64;
 
 impl NotificationService {
     async fn verify_unsubscribe_token(&self, token: &str) -> Result<(OrganisationId, Suppression), ServiceError> {
@@ -16,6 +21,21 @@ impl NotificationService {
     pub(crate) async fn get_unsubscribed(&self, token: &str) -> Result<(OrganisationId, bool), ServiceError> {
         let (organisation, entry) = self.verify_unsubscribe_token(token).await?;
         Ok((organisation, self.ctx.cluster.is_suppressed(entry, Consistency::Linearizable).await?))
+    }
+
+    /// Those of the addresses that have unsubscribed from an organisation's messages.
+    pub(crate) async fn unsubscribed_among(
+        &self,
+        organisation: OrganisationId,
+        addresses: &BTreeSet<String>,
+    ) -> Result<BTreeSet<String>, ServiceError> {
+        let check = |address: String| async move {
+            let entry = Suppression::Unsubscribed(organisation, ExactAddress::of(&address));
+            let is_listed = self.ctx.cluster.is_suppressed(entry, Consistency::Linearizable).await?;
+            Ok::<_, ServiceError>(is_listed.then_some(address))
+        };
+        let checks = stream::iter(addresses.clone()).map(check).buffer_unordered(LOOKUPS_AT_ONCE);
+        Ok(checks.try_collect::<Vec<_>>().await?.into_iter().flatten().collect())
     }
 
     /// Unsubscribes the link's address, or subscribes it again.

@@ -6,6 +6,7 @@ use super::promo_codes::for_other_types;
 use super::promo_codes::limits_for_other_types;
 use super::service::PricingService;
 use super::ticket_types::find_by_name;
+use crate::common::cluster_level::Feature;
 use crate::common::error::ServiceError;
 use crate::services::context::jobs::{Fence, Publication};
 use serde::{Deserialize, Serialize};
@@ -16,6 +17,7 @@ use vestibule_engine::{
     PutSetting, RequestId, Secret, Setting, ShowtimeChange, ShowtimeId, ShowtimeRecord, ShowtimeState, TicketType,
     Timestamp, TypeLimits, VenueId,
 };
+use vestibule_engine::{InheritedQuota, ShowtimeOptions, TicketTypeId, TypeSettings};
 
 /// The prefix of the settings that hold [`PendingTypes`].
 const SETTING_PREFIX: &str = "types_";
@@ -59,6 +61,8 @@ impl PricingService {
         let mut limited = Vec::new();
         let mut own_tax = None;
         let mut limits = publication.type_limits.clone();
+        let mut tiers = publication.tier_choices.clone();
+        let mut inherited = Vec::new();
         for &old in replaced {
             let currency = self.ctx.cache.showtime(old).await?.info.currency;
             if record.prices.first().is_none_or(|price| price.currency != currency) {
@@ -72,14 +76,22 @@ impl PricingService {
             let details = cluster.pricing_details(old).await?;
             own_tax = own_tax.or(details.own_tax);
             limits.resize(types.len(), TypeLimits::default());
-            for (it, limits) in types.iter().zip(&mut limits) {
+            let former_tiers = cluster.tier_choices(old).await?;
+            let shares_quotas = self.ctx.level.supports(Feature::SharedReplacements).await?;
+            for ((it, limits), own_id) in types.iter().zip(&mut limits).zip((1..=u8::MAX).map(TicketTypeId)) {
                 let Some(id) = find_by_name(&source.types, &it.name) else { continue };
+                let former_limits = details.options.type_limits.get(&id).copied().unwrap_or_default();
                 if publication.ticket_types.is_empty() && *limits == TypeLimits::default() {
-                    *limits = details.options.type_limits.get(&id).copied().unwrap_or_default();
+                    *limits = former_limits;
+                    tiers.extend(former_tiers.get(&id).map(|&is_tier| (own_id, is_tier)));
                 }
                 // The tickets of the replaced sale stay valid, so they still use the quota.
-                limits.quota =
-                    limits.quota.map(|it| it.saturating_sub(details.options.quota_used.get(&id).copied().unwrap_or(0)));
+                let used = details.options.quota_used.get(&id).copied().unwrap_or(0);
+                if !shares_quotas {
+                    limits.quota = limits.quota.map(|it| it.saturating_sub(used));
+                } else if used > 0 {
+                    inherited.push(InheritedQuota::new(own_id, old, id, used));
+                }
             }
             for PromoCodeView { promo, uses, .. } in own {
                 if let Some(promo) = for_other_types(&promo, &source.types, &types) {
@@ -98,12 +110,16 @@ impl PricingService {
         }
         let codes =
             codes.into_values().take(PROMO_CODES_MAX).map(|(promo, uses)| ShowtimeChange::PromoCode(promo, uses));
-        let types = (!types.is_empty()).then(|| match limits.iter().all(|it| *it == TypeLimits::default()) {
+        let mut options = ShowtimeOptions::default();
+        options.type_limits = (1..=u8::MAX).map(TicketTypeId).zip(limits).collect();
+        let is_plain = tiers.is_empty() && options.type_limits.values().all(|it| *it == TypeLimits::default());
+        let types = (!types.is_empty()).then(|| match is_plain {
             true => ShowtimeChange::TicketTypes(types),
-            false => ShowtimeChange::LimitedTicketTypes(0, types.into_iter().zip(limits).collect()),
+            false => ShowtimeChange::for_types(0, TypeSettings::list(&types, &options, &tiers)),
         });
         Ok(types
             .into_iter()
+            .chain((!inherited.is_empty()).then_some(ShowtimeChange::InheritedQuotas(inherited)))
             .chain(codes)
             .chain(limited)
             .chain(own_tax.map(|it| ShowtimeChange::OwnTaxRate(Some(it))))

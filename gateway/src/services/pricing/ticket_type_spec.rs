@@ -7,9 +7,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use vestibule_api::bodies::pricing::{TicketAudienceName, TicketTypeInput};
 use vestibule_api::money::amounts;
 use vestibule_engine::{
-    Currency, Money, PRICE_MAX, SeatMap, ShowtimeOptions, TICKET_TYPE_CONDITION_LEN_MAX, TICKET_TYPE_NAME_LEN_MAX,
-    TICKET_TYPES_MAX, TaxRate, TicketType, TicketTypeId, Timestamp, TypeLimits,
+    Currency, Money, PRICE_MAX, SeatMap, TICKET_TYPE_CONDITION_LEN_MAX, TICKET_TYPE_NAME_LEN_MAX, TICKET_TYPES_MAX,
+    TaxRate, TicketType, Timestamp, TypeLimits,
 };
+use vestibule_engine::{TicketAudience, TypeSettings};
 
 /// See [`TicketType`]. Drafts store it as JSON, so no field may be renamed.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -24,6 +25,8 @@ pub(crate) struct TicketTypeSpec {
     pub(crate) is_retired: bool,
     pub(crate) quota: Option<u32>,
     pub(crate) until: Option<Timestamp>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) is_tier: Option<bool>,
 }
 
 impl From<TicketTypeInput> for TicketTypeSpec {
@@ -38,20 +41,20 @@ impl From<TicketTypeInput> for TicketTypeSpec {
             is_retired: input.retired,
             quota: input.quota,
             until: input.ends_at.map(|it| it.0),
+            is_tier: input.tier,
         }
     }
 }
 
 impl TicketTypeSpec {
     /// All types of a showtime.
-    pub(crate) fn list(
-        types: &[TicketType],
-        options: &ShowtimeOptions,
-        map: &SeatMap,
-        currency: Currency,
-    ) -> Vec<Self> {
-        let limits = (1..=u8::MAX).map(|it| options.type_limits.get(&TicketTypeId(it)).copied().unwrap_or_default());
-        types.iter().zip(limits).map(|(it, limits)| Self::of(it, limits, map, currency)).collect()
+    pub(crate) fn list(types: &[TypeSettings], map: &SeatMap, currency: Currency) -> Vec<Self> {
+        types.iter().map(|it| Self::of(it, map, currency)).collect()
+    }
+
+    /// Adds the other settings to the type that [`Self::resolve`] has returned.
+    pub(crate) fn settings(&self, resolved: TicketType) -> TypeSettings {
+        TypeSettings::new(resolved, self.limits(), self.is_tier)
     }
 
     pub(crate) fn limits(&self) -> TypeLimits {
@@ -61,7 +64,8 @@ impl TicketTypeSpec {
         limits
     }
 
-    fn of(it: &TicketType, limits: TypeLimits, map: &SeatMap, currency: Currency) -> Self {
+    fn of(settings: &TypeSettings, map: &SeatMap, currency: Currency) -> Self {
+        let it = &settings.ticket_type;
         let prices = (map.categories.iter().zip(&it.prices))
             .filter_map(|(category, &amount)| Some((category.name.clone(), Money { amount: amount?, currency })));
         Self {
@@ -72,8 +76,9 @@ impl TicketTypeSpec {
             audience: it.audience.into(),
             tax_rate: it.tax_rate,
             is_retired: it.is_retired,
-            quota: limits.quota,
-            until: limits.until,
+            quota: settings.limits.quota,
+            until: settings.limits.until,
+            is_tier: settings.is_tier,
         }
     }
 
@@ -92,6 +97,9 @@ impl TicketTypeSpec {
         }
         if self.per_order_max == Some(0) {
             return Err(out_of_bounds("maxPerOrder", "expected at least 1"));
+        }
+        if self.is_tier == Some(true) && TicketAudience::from(self.audience) != TicketAudience::Anybody {
+            return Err(out_of_bounds("tier", "a tier must be available to anybody"));
         }
         for (category, price) in &self.prices {
             if !map.categories.iter().any(|known| known.name == *category) {

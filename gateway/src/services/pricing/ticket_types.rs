@@ -9,6 +9,7 @@ use crate::common::idempotency::{IdempotencyKey, step};
 use crate::services::context::write_result::WriteResult;
 use crate::tokens::Caller;
 use std::sync::Arc;
+use vestibule_engine::TypeSettings;
 use vestibule_engine::{
     Money, PricingOptions, SetTicketTypes, ShardCommand, ShowtimeChange, ShowtimeId, TicketType, TicketTypeId,
     TypeLimits,
@@ -31,6 +32,14 @@ impl PricingService {
         Ok((showtime, self.ctx.cluster.pricing_options(id).await?))
     }
 
+    /// A showtime's uncached ticket types with all their settings.
+    pub(crate) async fn type_settings(&self, id: ShowtimeId) -> Result<Vec<TypeSettings>, ServiceError> {
+        let cluster = &self.ctx.cluster;
+        let types = cluster.pricing_options(id).await?.types;
+        let options = cluster.pricing_details(id).await?.options;
+        Ok(TypeSettings::list(&types, &options, &cluster.tier_choices(id).await?))
+    }
+
     /// Replaces the types. Fails if they have changed since `version`.
     pub(crate) async fn set_ticket_types(
         &self,
@@ -46,12 +55,10 @@ impl PricingService {
         let types = TicketTypeSpec::resolve_all(specs, map, currency)?;
         let request = key.request_id(&*self.ctx.ids, caller.organiser()?.user);
         let command = ShardCommand::SetTicketTypes(SetTicketTypes { showtime: id, version, types: types.clone() });
-        let had_limits = !self.ctx.cluster.pricing_details(id).await?.options.type_limits.is_empty();
-        let written = if had_limits || specs.iter().any(|it| it.limits() != TypeLimits::default()) {
-            let all = types.iter().cloned().zip(specs.iter().map(TicketTypeSpec::limits)).collect();
-            self.ctx
-                .change_showtime(id, step(request, "limits"), vec![ShowtimeChange::LimitedTicketTypes(version, all)])
-                .await?
+        let all: Vec<_> = specs.iter().zip(&types).map(|(spec, it)| spec.settings(it.clone())).collect();
+        let has_settings = |it: &TypeSettings| it.limits != TypeLimits::default() || it.is_tier.is_some();
+        let written = if all.iter().chain(&self.type_settings(id).await?).any(has_settings) {
+            self.ctx.change_showtime(id, step(request, "limits"), vec![ShowtimeChange::for_types(version, all)]).await?
         } else {
             self.change(&showtime, request, command).await?
         };
@@ -75,9 +82,9 @@ impl PricingService {
         edited: Option<TicketTypeId>,
         spec: &TicketTypeSpec,
     ) -> Result<(), ServiceError> {
-        let (showtime, options) = self.get_ticket_types(caller, id).await?;
-        let limits = self.ctx.cluster.pricing_details(id).await?.options;
-        let mut specs = TicketTypeSpec::list(&options.types, &limits, &showtime.layout.map, showtime.info.currency);
+        let (_, showtime) = self.ctx.get_own_showtime(caller, id).await?;
+        let types = self.type_settings(id).await?;
+        let mut specs = TicketTypeSpec::list(&types, &showtime.layout.map, showtime.info.currency);
         match edited.and_then(|it| usize::from(it.0).checked_sub(1)).filter(|&index| index < specs.len()) {
             Some(index) => specs[index] = spec.clone(),
             None if specs.contains(spec) => {}

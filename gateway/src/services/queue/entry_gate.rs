@@ -31,7 +31,7 @@ pub(crate) struct GateProofs<'a> {
     pub(crate) altcha: Option<&'a str>,
 }
 
-/// The fingerprint under which a sale stores an invitation code.
+/// The fingerprint under which a sale stores an invitation code. `showtime` is the sale's [salt](QueueService::code_salt).
 pub(crate) fn invitation_code_id(showtime: ShowtimeId, code: &str) -> Fingerprint {
     hash_code(&showtime.0.to_be_bytes(), &fold_code(&String::from_iter(code.nfkc())).collect::<String>())
 }
@@ -78,6 +78,11 @@ impl QueueService {
         Ok(())
     }
 
+    /// The id with which a sale's access codes are hashed. A replacement keeps that of the sale that it replaced.
+    pub(crate) async fn code_salt(&self, id: ShowtimeId) -> Result<ShowtimeId, ServiceError> {
+        Ok(self.ctx.cache.showtime_or_run(id).await?.status().await?.sale.code_owner.unwrap_or(id))
+    }
+
     /// Adds the invitation codes in `own` and generates `count` more. Returns the generated codes, since only
     /// fingerprints are stored.
     pub(crate) async fn add_invitation_codes(
@@ -107,7 +112,9 @@ impl QueueService {
         let made: Vec<_> = (0..count)
             .map(|at| format_code(fingerprint(&[&seed.expose().to_be_bytes(), &(at as u64).to_be_bytes()]), CODE_LEN))
             .collect();
-        let all = own.iter().copied().chain(made.iter().map(String::as_str)).map(|code| invitation_code_id(id, code));
+        let owner = self.code_salt(id).await?;
+        let all =
+            own.iter().copied().chain(made.iter().map(String::as_str)).map(|code| invitation_code_id(owner, code));
         self.sessions.send_identity_command(id.group(), IdentityCommand::AddCodes(id, all.collect())).await?;
         self.gates.evict(&id);
         Ok(made)
@@ -206,7 +213,10 @@ impl QueueService {
             }
             None => false,
         };
-        let codes = proofs.code.map(|code| invitation_code_ids(showtime, code)).unwrap_or_default();
+        let codes = match proofs.code {
+            Some(code) => invitation_code_ids(self.code_salt(showtime).await?, code),
+            None => Vec::new(),
+        };
         let attempt = GateAttempt { showtime, user, has_worked, codes: &codes, join_key };
         let (account, session) = match caller.via {
             AuthSource::Session(account, session) => (account, session),

@@ -6,9 +6,12 @@ use crate::cache::Layout;
 use crate::common::error::ServiceError;
 use crate::common::time_zones;
 use crate::common::validation::order_number;
+use jiff::SignedDuration;
 use jiff::tz::TimeZone;
 use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 use vestibule_documents::{Receipt, isolate, receipts_pdf};
+use vestibule_engine::{CategoryId, ShowtimeOptions};
 use vestibule_engine::{
     Currency, DocumentContent, DocumentDetails, Invoice, OrderView, ReceiptKind, ReceiptLine, Refusal, TaxRate,
     TaxReceipt, TaxTerms, Timestamp,
@@ -47,9 +50,12 @@ impl ReceiptService {
         }
         let words = Words::of(language);
         let layout = showtime.layout.clone();
+        let zone = time_zones::named(showtime.schedule().venue.time_zone.as_deref());
+        let entry_days = EntryDays::new(&*showtime.options().await?, showtime.starts_at(), &zone);
         let render = move || {
             let word = |((receipt, terms), content): (&(TaxReceipt, TaxTerms), &DocumentContent)| {
-                Wording::new(language, content.details.as_ref().unwrap_or(&current))
+                let details = content.details.as_ref().unwrap_or(&current);
+                Wording::new(language, details, &entry_days.of(receipt, &layout))
                     .receipt(receipt, terms, content, &layout)
             };
             receipts_pdf(
@@ -86,6 +92,45 @@ fn place_of(line: &ReceiptLine, layout: &Layout) -> (Place, String) {
     (Place::Area(area.map(|area| isolate(area.name.clone())).unwrap_or_default()), String::new())
 }
 
+/// The entry days of each price band that has any, counted from the day of the start. A document stores the start, so
+/// its days stay the same when the performance is rescheduled.
+struct EntryDays(BTreeMap<CategoryId, BTreeSet<i64>>);
+
+impl EntryDays {
+    fn new(options: &ShowtimeOptions, starts_at: Timestamp, zone: &TimeZone) -> Self {
+        let mut days = BTreeMap::<_, BTreeSet<_>>::new();
+        for window in &options.windows {
+            let distance = time_zones::day(window.from, zone).duration_since(time_zones::day(starts_at, zone));
+            for &category in &window.categories {
+                days.entry(category).or_default().insert(distance.as_hours() / 24);
+            }
+        }
+        Self(days)
+    }
+
+    /// The days of a document's tickets.
+    fn of(&self, receipt: &TaxReceipt, layout: &Layout) -> BTreeSet<i64> {
+        let bands = receipt.lines.iter().filter_map(|line| layout.category_of(line.spot?));
+        bands.flat_map(|band| self.0.get(&band).cloned().unwrap_or_else(|| [0].into())).collect()
+    }
+}
+
+/// The date of supply: the start or, for tickets of other days, those days.
+fn performance_date(words: Words, details: &DocumentDetails, days: &BTreeSet<i64>) -> String {
+    let zone = time_zones::named(details.venue_zone.as_deref());
+    let moment =
+        |at: Timestamp| Moment { millis: i64::try_from(at.0).unwrap_or(i64::MAX), zone: details.venue_zone.clone() };
+    if days.iter().all(|day| *day == 0) {
+        return words.date(&moment(details.starts_at));
+    }
+    let named = days.iter().filter_map(|&day| {
+        let later =
+            time_zones::local(details.starts_at, &zone)?.checked_add(SignedDuration::from_hours(24 * day)).ok()?;
+        Some(words.day(&moment(time_zones::instant(later, &zone)?)))
+    });
+    named.collect::<Vec<_>>().join("; ")
+}
+
 /// What all documents of an order share.
 struct Wording {
     words: Words,
@@ -96,14 +141,12 @@ struct Wording {
 }
 
 impl Wording {
-    fn new(language: Language, details: &DocumentDetails) -> Self {
-        let starts_at =
-            Moment { millis: i64::try_from(details.starts_at.0).unwrap_or(i64::MAX), zone: details.venue_zone.clone() };
+    fn new(language: Language, details: &DocumentDetails, days: &BTreeSet<i64>) -> Self {
         let words = Words::of(language);
         let place = [&details.venue, &details.city].map(|text| isolate(text.clone())).join(", ");
         let subject = vec![
             details.title.clone(),
-            words.say("export-receipt-performance", &[("date", &words.date(&starts_at))]),
+            words.say("export-receipt-performance", &[("date", &performance_date(words, details, days))]),
             place,
         ];
         Self {

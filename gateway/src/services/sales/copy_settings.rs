@@ -1,7 +1,7 @@
 //! Gives one date the settings of another.
 
 use super::date_settings::DateSettings;
-use super::differences::Comparison;
+use super::differences::{Comparison, Wanted};
 use crate::common::error::ServiceError;
 use crate::services::context::Context;
 use crate::services::context::jobs::{Fence, RefusedChanges};
@@ -12,9 +12,9 @@ pub(super) async fn copy_settings(
     ctx: &Context,
     fence: Fence,
     (from, to): (ShowtimeId, ShowtimeId),
-    is_wanted: &(dyn Fn(&str) -> bool + Sync),
+    wanted: &Wanted<'_>,
 ) -> Result<RefusedChanges, ServiceError> {
     let (source, target) = futures::try_join!(DateSettings::read(ctx, from), DateSettings::read(ctx, to))?;
-    let changes = Comparison::new(&source, &target, ctx.clock.now(), is_wanted).changes;
+    let changes = Comparison::new(&source, &target, ctx.clock.now(), wanted).changes;
     if changes.is_empty() { Ok(Vec::new()) } else { ctx.apply_changes(fence, to, changes).await }
 }

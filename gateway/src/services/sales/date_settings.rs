@@ -1,5 +1,6 @@
 //! Reads all settings of one date, uncached. The showtime need not be active yet.
 
+use super::timetable::Timetable;
 use crate::cache::Layout;
 use crate::common::error::{ServiceError, no_such_showtime};
 use crate::common::time_zones;
@@ -12,10 +13,11 @@ use std::sync::Arc;
 use vestibule_cluster::succession::SOLD_BEFORE;
 use vestibule_cluster::{CallError, Consistency};
 use vestibule_engine::{
-    AreaSize, Currency, EntryWindow, Gate, IdentityAnswer, IdentityQuery, OCCUPIED_BLOCK_REASON, PLAN_BLOCK_REASON,
-    PricingDetails, PricingOptions, PromoCodeView, ReturnTerms, SeatId, SeatsView, ShardAnswer, ShardQuery, ShowtimeId,
-    ShowtimeRecord, ShowtimeView, Timestamp, TransferTerms, WaitlistTerms,
+    AreaSize, Currency, Gate, IdentityAnswer, IdentityQuery, OCCUPIED_BLOCK_REASON, PLAN_BLOCK_REASON, PricingDetails,
+    PricingOptions, PromoCodeView, ReturnTerms, SeatId, SeatsView, ShardAnswer, ShardQuery, ShowtimeId, ShowtimeRecord,
+    ShowtimeView, TransferTerms, WaitlistTerms,
 };
+use vestibule_engine::{ENDED_BLOCK_REASON, ShowtimeChange, TierChoices, TypeSettings};
 
 pub(super) struct DateSettings {
     pub(super) record: ShowtimeRecord,
@@ -32,6 +34,7 @@ pub(super) struct DateSettings {
     pub(super) counts_addresses: bool,
     pub(super) accessible_hours: Option<u32>,
     pub(super) pricing: PricingOptions,
+    pub(super) tier_choices: TierChoices,
     pub(super) details: PricingDetails,
     pub(super) codes: Vec<PromoCodeView>,
     /// The seats that staff have blocked, by reason and channel.
@@ -61,7 +64,7 @@ impl DateSettings {
             };
             let mut holds = BTreeMap::<_, BTreeSet<_>>::new();
             for it in if_supported(cluster.blocks(id).await)?.unwrap_or_default() {
-                if ![SOLD_BEFORE, PLAN_BLOCK_REASON, OCCUPIED_BLOCK_REASON].contains(&&*it.reason) {
+                if ![SOLD_BEFORE, PLAN_BLOCK_REASON, OCCUPIED_BLOCK_REASON, ENDED_BLOCK_REASON].contains(&&*it.reason) {
                     holds.entry((it.reason, it.channel)).or_default().extend(it.seats);
                 }
             }
@@ -82,6 +85,7 @@ impl DateSettings {
                 details: cluster.pricing_details(id).await?,
                 codes: if pricing.has_promo_codes { cluster.promo_codes(id).await? } else { Vec::new() },
                 pricing,
+                tier_choices: cluster.tier_choices(id).await?,
                 holds,
                 seats: *seats,
                 areas: cluster.area_sizes(id).await?,
@@ -90,21 +94,53 @@ impl DateSettings {
         })
     }
 
-    pub(super) fn ticket_types(&self) -> Vec<TicketTypeSpec> {
-        TicketTypeSpec::list(&self.pricing.types, &self.details.options, &self.layout.map, self.currency)
+    pub(super) fn type_settings(&self) -> Vec<TypeSettings> {
+        TypeSettings::list(&self.pricing.types, &self.details.options, &self.tier_choices)
     }
-}
 
-/// Moves entry windows. A time that cannot be moved stays.
-pub(super) fn shift_windows(
-    windows: &[EntryWindow],
-    shift: impl Fn(Timestamp) -> Option<Timestamp>,
-) -> Vec<EntryWindow> {
-    let mut all = windows.to_vec();
-    all.iter_mut().flat_map(|it| [&mut it.from, &mut it.until]).for_each(|at| *at = shift(*at).unwrap_or(*at));
-    // A window within the hour that a change of clocks skips has no length.
-    all.retain(|it| it.from < it.until);
-    all
+    pub(super) fn ticket_types(&self) -> Vec<TicketTypeSpec> {
+        TicketTypeSpec::list(&self.type_settings(), &self.layout.map, self.currency)
+    }
+
+    /// The timetable without the running time, which belongs to the event.
+    pub(super) fn timetable(&self) -> Timetable {
+        let sale = &self.view.sale;
+        Timetable {
+            zone: self.zone.clone(),
+            prequeue_at: sale.prequeue_at,
+            opens_at: sale.opens_at,
+            phases: self.details.options.phases.clone(),
+            types: self.type_settings(),
+            closes_at: sale.closes_at,
+            starts_at: self.record.starts_at,
+            running_time: None,
+            windows: self.details.options.windows.clone(),
+            transfers_until: self.transfers.map(|it| it.until),
+            returns_until: self.returns.map(|it| it.until),
+        }
+    }
+
+    /// The changes that give this date the times of `wanted`, apart from its start, opening and closing.
+    pub(super) fn changes_to(&self, wanted: Timetable) -> Vec<ShowtimeChange> {
+        let current = self.timetable();
+        let mut changes = Vec::new();
+        if wanted.phases != current.phases {
+            changes.push(ShowtimeChange::Phases(self.details.options.phase_name.clone(), wanted.phases));
+        }
+        if wanted.types != current.types {
+            changes.push(ShowtimeChange::for_types(self.pricing.version, wanted.types));
+        }
+        if wanted.windows != current.windows {
+            changes.push(ShowtimeChange::EntryWindows(wanted.windows));
+        }
+        if let Some((terms, until)) = self.transfers.zip(wanted.transfers_until) {
+            changes.push(ShowtimeChange::TransferTerms(TransferTerms { until, ..terms }));
+        }
+        if let Some((terms, until)) = self.returns.zip(wanted.returns_until) {
+            changes.push(ShowtimeChange::ReturnTerms(ReturnTerms { until, ..terms }));
+        }
+        changes
+    }
 }
 
 /// A node that is too old for a query has no such setting.

@@ -1,15 +1,16 @@
 //! Compares the settings of two dates. The preview, the job that applies it and a new date all use this one comparison.
 //!
-//! Price bands, ticket types and areas are matched by name. Deadlines keep their distance from the start, in local time,
-//! whereas the opening, phases and the ends of types and codes are the same instants for all dates.
+//! Price bands, ticket types and areas are matched by name. [`Setting::handling`] says which times follow the start.
 
-use super::date_settings::{DateSettings, shift_windows};
-use crate::common::time_zones;
+use super::date_settings::DateSettings;
+use super::settings::Setting;
+use super::timetable::{Misfit, Move, Timetable};
 use crate::services::pricing::promo_codes::{for_other_types, limits_for_other_types};
 use crate::services::pricing::ticket_type_spec::TicketTypeSpec;
 use crate::services::pricing::ticket_types::find_by_name;
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_api::bodies::pricing::TaxPercent;
+use vestibule_engine::SalePhase;
 use vestibule_engine::{
     AreaId, BlockView, CategoryId, EntryWindow, Gate, Method, Millis, Money, PromoCode, PromoCodeView, PromoEffect,
     QueueState, ReturnTerms, Sale, SaleAmendment, SaleAudience, SalePatch, SeatId, SeatState, ShowtimeChange,
@@ -91,6 +92,7 @@ fn type_facts(it: &TicketTypeSpec) -> Facts {
         ("per-order", it.per_order_max.map(Fact::Number)),
         ("quota", it.quota.map(Fact::Number)),
         ("until", it.until.map(Fact::Time)),
+        ("", it.is_tier.map(|is_tier| Fact::Word(if is_tier { "pricing-tier-yes" } else { "pricing-tier-no" }))),
         ("tax", it.tax_rate.map(|it| Fact::Text(TaxPercent(it).to_string()))),
         ("", it.is_retired.then_some(Fact::Word("pricing-retired"))),
     ]));
@@ -120,9 +122,9 @@ fn band_name(date: &DateSettings, id: CategoryId) -> Fact {
     Fact::Text(date.layout.map.category(id).map(|it| it.name.clone()).unwrap_or_default())
 }
 
-fn phase_facts(date: &DateSettings) -> Facts {
+fn phase_facts(date: &DateSettings, phases: &[SalePhase]) -> Facts {
     let mut facts = present([("", text(&date.details.options.phase_name))]);
-    for it in &date.details.options.phases {
+    for it in phases {
         facts.extend([("from", Fact::Time(it.starts_at)), ("", Fact::Text(it.name.clone()))]);
         facts.extend(it.gate.iter().flat_map(gate_facts));
         for (&id, &amount) in &it.prices {
@@ -145,25 +147,35 @@ fn window_facts(date: &DateSettings, windows: &[EntryWindow]) -> Facts {
     facts
 }
 
+/// The settings to compare.
+pub(super) struct Wanted<'a> {
+    /// Decides by a setting and its full name.
+    pub(super) includes: &'a (dyn Fn(Setting, &str) -> bool + Sync),
+    /// Whether the target is a new copy or replacement, whose phases follow its own opening.
+    pub(super) is_new: bool,
+}
+
 /// The result of a comparison.
 pub(super) struct Comparison<'a> {
     from: &'a DateSettings,
     to: &'a DateSettings,
     now: Timestamp,
-    is_wanted: &'a (dyn Fn(&str) -> bool + Sync),
+    wanted: &'a Wanted<'a>,
+    /// The source's times, moved to the target's start.
+    times: Timetable,
     pub(super) differences: Vec<Difference>,
     /// What removes all differences that can be removed.
     pub(super) changes: Vec<ShowtimeChange>,
 }
 
 impl<'a> Comparison<'a> {
-    pub(super) fn new(
-        from: &'a DateSettings,
-        to: &'a DateSettings,
-        now: Timestamp,
-        is_wanted: &'a (dyn Fn(&str) -> bool + Sync),
-    ) -> Self {
-        let mut it = Self { from, to, now, is_wanted, differences: Vec::new(), changes: Vec::new() };
+    pub(super) fn new(from: &'a DateSettings, to: &'a DateSettings, now: Timestamp, wanted: &'a Wanted<'a>) -> Self {
+        let mut times = from.timetable().moved(Move::Start(to.record.starts_at, &to.zone));
+        if wanted.is_new {
+            let sale = &to.view.sale;
+            times = times.moved(Move::Opening { prequeue_at: sale.prequeue_at, opens_at: sale.opens_at });
+        }
+        let mut it = Self { from, to, now, wanted, times, differences: Vec::new(), changes: Vec::new() };
         if !to.is_cancelled {
             it.compare_prices();
             let types = it.compare_types();
@@ -177,24 +189,42 @@ impl<'a> Comparison<'a> {
     }
 
     /// Returns whether the setting will change.
-    fn add(&mut self, name: &str, [current, new]: [Facts; 2], planned: Planned) -> bool {
-        if current == new || !(self.is_wanted)(name) {
+    fn add(&mut self, setting: Setting, facts: [Facts; 2], planned: Planned) -> bool {
+        self.add_named(setting, setting.name().to_owned(), facts, planned)
+    }
+
+    /// For one band, type, code, hold or area.
+    fn add_item(&mut self, setting: Setting, item: &str, facts: [Facts; 2], planned: Planned) -> bool {
+        self.add_named(setting, format!("{}:{item}", setting.name()), facts, planned)
+    }
+
+    fn add_named(&mut self, setting: Setting, name: String, [current, new]: [Facts; 2], planned: Planned) -> bool {
+        if current == new || !(self.wanted.includes)(setting, &name) {
             return false;
         }
         let is_possible = planned.is_ok();
         let (changes, conflict) = planned.unwrap_or_else(|conflict| (Vec::new(), Some(conflict)));
         self.changes.extend(changes);
-        self.differences.push(Difference { name: name.to_owned(), current, new, conflict, is_possible });
+        self.differences.push(Difference { name, current, new, conflict, is_possible });
         is_possible
     }
 
-    fn add_plain(&mut self, name: &str, facts: fn(&DateSettings) -> Facts, planned: Planned) {
-        self.add(name, [self.to, self.from].map(facts), planned);
+    fn add_plain(&mut self, setting: Setting, facts: fn(&DateSettings) -> Facts, planned: Planned) {
+        self.add(setting, [self.to, self.from].map(facts), planned);
     }
 
-    fn shift(&self, at: Timestamp) -> Timestamp {
-        let [before, after] = [self.from, self.to].map(|it| (it.record.starts_at, &it.zone));
-        time_zones::shift(at, before, after).filter(|_| before.0 != after.0).unwrap_or(at)
+    /// A warning if the target's timetable would get a conflict from this edit alone.
+    fn conflict_after(&self, edit: impl FnOnce(&mut Timetable)) -> Option<&'static str> {
+        let mut times = self.to.timetable();
+        let known = times.conflicts(self.now);
+        edit(&mut times);
+        let mut new = times.conflicts(self.now).into_iter().filter(|it| !known.contains(it));
+        new.find_map(|it| match it.misfit {
+            Misfit::BeforeOpening => Some("before-opening"),
+            Misfit::AfterClosing => Some("after-closing"),
+            // All dates of an event have the same running time.
+            Misfit::OutsidePerformance => None,
+        })
     }
 
     fn band(&self, id: CategoryId) -> Result<CategoryId, &'static str> {
@@ -213,7 +243,7 @@ impl<'a> Comparison<'a> {
             let mut reduced = types.iter().filter(|it| !it.is_retired).filter_map(|it| it.prices.get(&band.name));
             let warning = reduced.any(|it| it.amount > band.price.amount).then_some("dearer");
             let facts = [there, band].map(|it| vec![("", Fact::Money(it.price))]);
-            if self.add(&format!("price:{}", band.name), facts, self.same_currency().map(|()| (Vec::new(), warning))) {
+            if self.add_item(Setting::Price, &band.name, facts, self.same_currency().map(|()| (Vec::new(), warning))) {
                 prices[usize::from(there.category.0)] = Some(band.price);
             }
         }
@@ -225,7 +255,7 @@ impl<'a> Comparison<'a> {
         let from = self.from;
         let to = self.to;
         let current = self.to.ticket_types();
-        let before: Vec<_> = to.pricing.types.iter().cloned().zip(current.iter().map(TicketTypeSpec::limits)).collect();
+        let before = to.type_settings();
         let mut all = before.clone();
         let position = |types, name: &str| find_by_name(types, name).map(|it| usize::from(it.0) - 1);
         for (index, spec) in from.ticket_types().iter().enumerate() {
@@ -247,16 +277,17 @@ impl<'a> Comparison<'a> {
                 .iter()
                 .any(|it| spec.prices.get(&it.name).is_some_and(|own| own.amount > it.price.amount));
             let facts = [there.map(|it| type_facts(&current[it])).unwrap_or_default(), type_facts(spec)];
-            let planned = resolved.clone().map(|_| (Vec::new(), is_dearer.then_some("dearer")));
-            match (self.add(&format!("type:{}", spec.name), facts, planned), resolved, there) {
-                (true, Ok(it), Some(index)) => all[index] = (it, spec.limits()),
-                (true, Ok(it), None) => all.push((it, spec.limits())),
+            let resolved = resolved.map(|it| spec.settings(it));
+            let conflict = self.conflict_after(|times| times.types.extend(resolved.clone()));
+            let planned = resolved.clone().map(|_| (Vec::new(), conflict.or(is_dearer.then_some("dearer"))));
+            match (self.add_item(Setting::Type, &spec.name, facts, planned), resolved, there) {
+                (true, Ok(it), Some(index)) => all[index] = it,
+                (true, Ok(it), None) => all.push(it),
                 _ => {}
             }
         }
-        self.changes
-            .extend((all != before).then(|| ShowtimeChange::LimitedTicketTypes(to.pricing.version, all.clone())));
-        all.into_iter().map(|it| it.0).collect()
+        self.changes.extend((all != before).then(|| ShowtimeChange::for_types(to.pricing.version, all.clone())));
+        all.into_iter().map(|it| it.ticket_type).collect()
     }
 
     fn compare_codes(&mut self, types: &[TicketType]) {
@@ -286,7 +317,7 @@ impl<'a> Comparison<'a> {
                 )),
             };
             let facts = [there.map(|it| code_facts(to, &it.promo)).unwrap_or_default(), code_facts(from, promo)];
-            self.add(&format!("code:{}", promo.code), facts, planned);
+            self.add_item(Setting::Code, &promo.code, facts, planned);
         }
     }
 
@@ -296,27 +327,26 @@ impl<'a> Comparison<'a> {
         let options = &self.from.details.options;
         let lacks_codes = from.gate.admits == SaleAudience::Invited && to.gate.admits != SaleAudience::Invited;
         let gate = Ok((vec![ShowtimeChange::Gate(from.gate.clone())], lacks_codes.then_some("invitations")));
-        self.add_plain("access", |it| gate_facts(&it.gate), gate);
+        self.add_plain(Setting::Access, |it| gate_facts(&it.gate), gate);
 
-        let mut phases = options.phases.clone();
+        let mut phases = self.times.phases.clone();
+        let facts = [phase_facts(to, &to.details.options.phases), phase_facts(from, &phases)];
         let matched = phases.iter_mut().try_for_each(|it| {
             let prices = it.prices.iter().map(|(&id, &amount)| Ok((self.same_currency().and(self.band(id))?, amount)));
             prices.collect::<Result<_, &'static str>>().map(|prices| it.prices = prices)
         });
-        self.add_plain(
-            "phases",
-            phase_facts,
-            matched.and(just(ShowtimeChange::Phases(options.phase_name.clone(), phases))),
-        );
+        let conflict = self.conflict_after(|times| times.phases.clone_from(&phases));
+        let change = ShowtimeChange::Phases(options.phase_name.clone(), phases);
+        let has_new_phases = self.add(Setting::Phases, facts, matched.map(|()| (vec![change], conflict)));
 
-        let mut windows = shift_windows(&options.windows, |at| Some(self.shift(at)));
+        let mut windows = self.times.windows.clone();
         let facts = [window_facts(to, &to.details.options.windows), window_facts(from, &windows)];
         let matched = windows.iter_mut().try_for_each(|it| {
             it.categories.iter().map(|&id| self.band(id)).collect::<Result<_, _>>().map(|all| it.categories = all)
         });
-        self.add("windows", facts, matched.and(just(ShowtimeChange::EntryWindows(windows))));
+        self.add(Setting::Windows, facts, matched.and(just(ShowtimeChange::EntryWindows(windows))));
 
-        let Sale { method, prequeue_at, opens_at, closes_at, ref beacon, .. } = from.view.sale;
+        let Sale { method, prequeue_at, opens_at, ref beacon, .. } = from.view.sale;
         if [from, to].iter().all(|it| matches!(it.view.state, QueueState::Scheduled | QueueState::Prequeue)) {
             let patch = SalePatch {
                 method: Some(method),
@@ -340,19 +370,29 @@ impl<'a> Comparison<'a> {
                 ])
             };
             let is_valid = patch.apply(&to.view.sale).validate().is_ok();
-            self.add_plain("opening", facts, if is_valid { settings(patch, None, None) } else { Err("late") });
+            let moved = to.timetable().moved(Move::Opening { prequeue_at, opens_at });
+            let conflict = self.conflict_after(|times| times.clone_from(&moved));
+            let planned = settings(patch, None, None).map(|(mut changes, _)| {
+                if !has_new_phases && moved.phases != to.details.options.phases {
+                    changes.push(ShowtimeChange::Phases(to.details.options.phase_name.clone(), moved.phases));
+                }
+                (changes, conflict)
+            });
+            self.add_plain(Setting::Opening, facts, if is_valid { planned } else { Err("late") });
         }
-        if let Some(end) = closes_at.map(|at| self.shift(at)) {
+        if let Some(end) = self.times.closes_at {
             let facts = [to.view.sale.closes_at, Some(end)].map(|at| present([("", at.map(Fact::Time))]));
             let is_ahead = Some(end) > to.view.sale.opens_at.max(Some(self.now));
-            self.add("closing", facts, if is_ahead { just(ShowtimeChange::SaleEnd(end)) } else { Err("late") });
+            let conflict = self.conflict_after(|times| times.closes_at = Some(end));
+            let planned = if is_ahead { Ok((vec![ShowtimeChange::SaleEnd(end)], conflict)) } else { Err("late") };
+            self.add(Setting::Closing, facts, planned);
         }
     }
 
     fn compare_terms(&mut self) {
         let from = self.from;
         let to = self.to;
-        let returns = from.returns.map(|it| ReturnTerms { until: self.shift(it.until), ..it });
+        let returns = from.returns.zip(self.times.returns_until).map(|(it, until)| ReturnTerms { until, ..it });
         let facts = |it: ReturnTerms| {
             present([
                 ("until", Some(Fact::Time(it.until))),
@@ -360,16 +400,16 @@ impl<'a> Comparison<'a> {
             ])
         };
         self.add(
-            "returns",
+            Setting::Returns,
             [to.returns, returns].map(|it| it.map(facts).unwrap_or_default()),
             just(returns.map_or(ShowtimeChange::NoReturns, ShowtimeChange::ReturnTerms)),
         );
 
-        let transfers = from.transfers.map(|it| TransferTerms { until: self.shift(it.until), ..it });
+        let transfers = from.transfers.zip(self.times.transfers_until).map(|(it, until)| TransferTerms { until, ..it });
         let facts = |it: TransferTerms| vec![("days", Fact::Number(it.days)), ("until", Fact::Time(it.until))];
         let change = transfers.map_or(ShowtimeChange::NoTransfers, ShowtimeChange::TransferTerms);
         let planned = if transfers.is_some() { self.same_currency().and(just(change)) } else { just(change) };
-        self.add("transfers", [to.transfers, transfers].map(|it| it.map(facts).unwrap_or_default()), planned);
+        self.add(Setting::Transfers, [to.transfers, transfers].map(|it| it.map(facts).unwrap_or_default()), planned);
 
         // The terms come first, because switching the waitlist on can make offers at once.
         if let Some(terms) = from.offers {
@@ -380,16 +420,20 @@ impl<'a> Comparison<'a> {
                 ])
             };
             self.add(
-                "offers",
+                Setting::Offers,
                 [to.offers.map(facts).unwrap_or_default(), facts(terms)],
                 just(ShowtimeChange::WaitlistTerms(terms)),
             );
         }
         let patch = SalePatch { waitlist: Some(from.view.sale.waitlist), ..SalePatch::default() };
-        self.add_plain("waitlist", |it| vec![("", Fact::Flag(it.view.sale.waitlist))], settings(patch, None, None));
+        self.add_plain(
+            Setting::Waitlist,
+            |it| vec![("", Fact::Flag(it.view.sale.waitlist))],
+            settings(patch, None, None),
+        );
 
         let message = from.view.message.clone().map_or(ShowtimeChange::NoQueueMessage, ShowtimeChange::QueueMessage);
-        self.add_plain("message", |it| present([("", it.view.message.clone().map(Fact::Text))]), just(message));
+        self.add_plain(Setting::Message, |it| present([("", it.view.message.clone().map(Fact::Text))]), just(message));
         let facts = |it: &DateSettings| {
             it.details
                 .own_tax
@@ -397,18 +441,18 @@ impl<'a> Comparison<'a> {
                 .flat_map(|(rate, note)| present([("tax", text(&TaxPercent(*rate).to_string())), ("", text(note))]))
                 .collect()
         };
-        self.add_plain("tax", facts, just(ShowtimeChange::OwnTaxRate(from.details.own_tax.clone())));
+        self.add_plain(Setting::Tax, facts, just(ShowtimeChange::OwnTaxRate(from.details.own_tax.clone())));
     }
 
     fn compare_limits(&mut self) {
         let from = self.from;
         let sale = &self.from.view.sale;
         let unchanged = SalePatch::default;
-        let mut add = |name, facts: fn(&Sale) -> Facts, patch| {
-            self.add(name, [&self.to.view.sale, sale].map(facts), settings(patch, None, None));
+        let mut add = |setting, facts: fn(&Sale) -> Facts, patch| {
+            self.add(setting, [&self.to.view.sale, sale].map(facts), settings(patch, None, None));
         };
         add(
-            "limits",
+            Setting::Limits,
             |it| {
                 vec![
                     ("per-buyer", Fact::Number(it.seats_per_buyer_max)),
@@ -427,7 +471,7 @@ impl<'a> Comparison<'a> {
             ["claim", "session", "hold", "hold-total", "payment"].into_iter().zip(all.map(Fact::Span)).collect()
         };
         add(
-            "timers",
+            Setting::Timers,
             timers,
             SalePatch {
                 claim_ttl: Some(sale.admission.claim_ttl),
@@ -439,7 +483,7 @@ impl<'a> Comparison<'a> {
             },
         );
         add(
-            "admission",
+            Setting::Admission,
             |it| {
                 vec![
                     ("rate", Fact::Number(it.admission.rate_per_minute)),
@@ -453,7 +497,7 @@ impl<'a> Comparison<'a> {
             },
         );
         add(
-            "gaps",
+            Setting::Gaps,
             |it| vec![("", Fact::Flag(it.prevent_orphans))],
             SalePatch { prevent_orphans: Some(sale.prevent_orphans), ..unchanged() },
         );
@@ -463,9 +507,9 @@ impl<'a> Comparison<'a> {
         } else {
             settings(unchanged(), None, Some(false))
         };
-        self.add_plain("addresses", |it| vec![("", Fact::Flag(it.counts_addresses))], planned);
+        self.add_plain(Setting::Addresses, |it| vec![("", Fact::Flag(it.counts_addresses))], planned);
         self.add_plain(
-            "accessible",
+            Setting::Accessible,
             |it| present([("hours", it.accessible_hours.map(Fact::Number))]),
             settings(unchanged(), Some(from.accessible_hours), None),
         );
@@ -503,7 +547,7 @@ impl<'a> Comparison<'a> {
             };
             let facts = [current, &new]
                 .map(|it| present([("", (!it.is_empty()).then(|| Fact::Seats(it.iter().copied().collect())))]));
-            self.add(&format!("hold:{reason}"), facts, planned);
+            self.add_item(Setting::Hold, reason, facts, planned);
         }
         let areas = from.areas.iter().zip(&to.areas).zip(&to.seats.areas).zip(&to.layout.map.areas);
         for ((((&new, &current), counts), area), id) in areas.zip((0..).map(AreaId)) {
@@ -514,7 +558,7 @@ impl<'a> Comparison<'a> {
             };
             let facts = [current, new]
                 .map(|it| vec![("capacity", Fact::Number(it.capacity)), ("held", Fact::Number(it.kept_back))]);
-            self.add(&format!("area:{}", area.name), facts, planned);
+            self.add_item(Setting::Area, &area.name, facts, planned);
         }
     }
 }

@@ -2,11 +2,14 @@
 
 use super::expected_demand::ExpectedDemand;
 use super::sale_settings::SaleChange;
+use super::timetable::{Move, Timetable};
 use crate::cache::Layout;
 use crate::common::error::{ServiceError, out_of_bounds};
+use crate::common::running_time::RunningTime;
 use crate::common::time_zones;
 use crate::services::pricing::ticket_type_spec::TicketTypeSpec;
 use jiff::civil::Date;
+use jiff::tz::TimeZone;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_api::time::time_text;
@@ -45,6 +48,8 @@ pub(crate) struct Outline {
     pub(crate) crowd: ExpectedDemand,
     /// The running time of a new event.
     pub(crate) length_minutes: Option<u32>,
+    /// See [`RunningTime::local_minutes`].
+    pub(crate) local_length_minutes: Option<u32>,
     /// The start and the closing of the copied sale, until the copy has a date.
     pub(crate) copied_closing: Option<(Timestamp, Timestamp)>,
 }
@@ -116,14 +121,24 @@ impl Outline {
 
     /// The settings of the sale of one date.
     pub(super) fn sale_for_date(&self, date: Timestamp) -> Sale {
-        let first = self.dates.first().copied().unwrap_or(date);
-        let zone = time_zones::named(self.zone.as_deref());
-        // Keep the first date's offset from the start in the venue's local time, so that noon stays noon across a
-        // daylight saving change.
-        let moved = |closes_at| time_zones::shift(closes_at, (first, &zone), (date, &zone));
-        let closes_at =
-            self.sale.closes_at.and_then(|at| if date == first { Some(at) } else { moved(at) }).unwrap_or(date);
+        let closes_at = self.closing_in(date, &time_zones::named(self.zone.as_deref())).unwrap_or(date);
         Sale { closes_at: Some(closes_at), ..self.sale.clone() }
+    }
+
+    /// When the sale of a date closes, if the organiser has set that for the first date.
+    pub(crate) fn closing_in(&self, date: Timestamp, zone: &TimeZone) -> Option<Timestamp> {
+        let mut first = Timetable::new(self.dates.first().copied().unwrap_or(date), zone.clone());
+        first.closes_at = self.sale.closes_at;
+        first.moved(Move::Start(date, zone)).closes_at
+    }
+
+    pub(crate) fn running_time(&self) -> Option<RunningTime> {
+        Some(RunningTime { minutes: self.length_minutes?, local_minutes: self.local_length_minutes })
+    }
+
+    pub(crate) fn set_running_time(&mut self, running_time: Option<RunningTime>) {
+        self.length_minutes = running_time.map(|it| it.minutes);
+        self.local_length_minutes = running_time.and_then(|it| it.local_minutes);
     }
 
     /// Repeats each time of day from its first date until `last_day`, on these days of the week, where Monday is 1.

@@ -16,6 +16,8 @@ use crate::common::audit_notes;
 use crate::common::cluster_level::Feature;
 use crate::common::error::{ServiceError, no_such_showtime, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
+use crate::common::running_time::RunningTime;
+use crate::common::time_zones;
 use crate::services::catalogue::events::check_event_details;
 use crate::services::context::jobs::Publication;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
@@ -30,6 +32,7 @@ use vestibule_engine::{
     OrganisationId, Outcome, Planned, PlannedDate, PublishDraft, PutDraft, Refusal, ShowtimeId, ShowtimeState,
     Timestamp, TypeLimits, VenueId,
 };
+use vestibule_engine::{TicketTypeId, TierChoices};
 
 /// A stored draft with its parsed outline.
 #[derive(Debug, Clone)]
@@ -273,6 +276,17 @@ impl SalesService {
         if options.is_presale || type_limits.iter().any(|it| *it != TypeLimits::default()) {
             self.ctx.level.require(Feature::Jobs).await?;
         }
+        let numbered = (1..=u8::MAX).map(TicketTypeId).zip(&outline.ticket_types);
+        let tier_choices: TierChoices = numbered.filter_map(|(id, it)| Some((id, it.is_tier?))).collect();
+        if !tier_choices.is_empty() {
+            self.ctx.level.require(Feature::TierChoices).await?;
+        }
+        // The end may have been typed before the venue's time zone was known.
+        let zone = time_zones::named(outline.zone.as_deref());
+        let mut running_time = if draft.event.is_none() { outline.running_time() } else { None };
+        if let (Some(typed), Some(&first)) = (&mut running_time, outline.dates.first()) {
+            typed.minutes = RunningTime::between(first, typed.end(first, &zone), &zone).unwrap_or(*typed).minutes;
+        }
         // This is asked before the draft is published, so that a failed query changes nothing.
         let has_types_without_job = !ticket_types.is_empty() && !self.ctx.level.supports(Feature::Jobs).await?;
         let publication = Publication {
@@ -281,7 +295,9 @@ impl SalesService {
             type_limits,
             original,
             is_presale: options.is_presale,
-            length_minutes: outline.length_minutes.filter(|_| draft.event.is_none()),
+            length_minutes: running_time.map(|it| it.minutes),
+            local_length_minutes: running_time.and_then(|it| it.local_minutes),
+            tier_choices,
             ..Publication::default()
         };
         let how = SchedulingOptions {
@@ -387,15 +403,14 @@ impl SalesService {
         let layout = &showtime.layout;
         let names = layout.map.categories.iter().map(|category| category.name.clone());
         let hours = self.accessible_hours(&showtime).await?;
-        let types = self.ctx.cluster.pricing_options(id).await?.types;
-        let options = self.ctx.cluster.pricing_details(id).await?.options;
+        let types = self.pricing.type_settings(id).await?;
         let sale = showtime.status().await?.view.sale.clone();
         let prices = &showtime.terms().prices;
         let outline = Outline {
             venue: Some(info.venue),
             currency: prices.first().map(|price| price.currency),
             prices: names.zip(prices.iter().copied()).collect(),
-            ticket_types: TicketTypeSpec::list(&types, &options, &layout.map, info.currency)
+            ticket_types: TicketTypeSpec::list(&types, &layout.map, info.currency)
                 .into_iter()
                 .filter(|it| !it.is_retired)
                 .collect(),

@@ -1,6 +1,7 @@
 //! Runs the jobs that change sales.
 
 use super::copy_settings::copy_settings;
+use super::differences::Wanted;
 use super::relocation::Relocation;
 use super::service::SalesService;
 use super::time_zone::keep_local_times;
@@ -86,7 +87,8 @@ impl SalesService {
                     Task::Cancel(reason) => self.apply_cancellation(fence, id, reason).await,
                     Task::CopySettings(from, _) if *from == id => Ok(()),
                     Task::CopySettings(from, names) => {
-                        copy_settings(&self.ctx, fence, (*from, id), &|name| names.contains(name)).await.map(drop)
+                        let wanted = Wanted { includes: &|_, name| names.contains(name), is_new: false };
+                        copy_settings(&self.ctx, fence, (*from, id), &wanted).await.map(drop)
                     }
                     Task::CorrectPlan => install_seat_map(&self.ctx, fence, id).await,
                     Task::CorrectTimeZone(from, to) => {

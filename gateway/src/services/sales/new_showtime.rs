@@ -1,20 +1,24 @@
 //! The job of a publication: creates each showtime in its shard, applies all its settings, and activates it.
 
 use super::copy_settings::copy_settings;
+use super::differences::Wanted;
+use super::settings::{Setting, Source};
 use super::transfer_deadlines::default_transfer_terms;
 use crate::cache::relocated_from;
 use crate::common::cluster_level::Feature;
 use crate::common::error::{ServiceError, no_such_showtime};
 use crate::common::idempotency::step;
-use crate::common::running_time::LENGTH_FIELD;
+use crate::common::running_time::RunningTime;
 use crate::services::context::Context;
 use crate::services::context::jobs::{Fence, Publication, require_applied};
 use crate::services::pricing::PricingService;
 use std::sync::Arc;
+use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    ActivateShowtime, ChangeProfile, CreateShowtime, DirectoryCommand, Gate, Profile, ProfileOf, RequestId,
-    SaleAudience, ShardCommand, ShowtimeChange, ShowtimeId, ShowtimeRecord, ShowtimeState, UserId,
+    ActivateShowtime, ChangeProfile, CreateShowtime, DirectoryCommand, Gate, ProfileOf, RequestId, SaleAudience,
+    ShardCommand, ShowtimeChange, ShowtimeId, ShowtimeRecord, ShowtimeState, UserId,
 };
+use vestibule_engine::{IdentityAnswer, IdentityQuery};
 
 /// The steps for one showtime.
 pub(super) struct Provisioner {
@@ -111,20 +115,51 @@ impl Provisioner {
         publication: &Publication,
     ) -> Result<(), ServiceError> {
         changes.extend(self.pricing.initial_pricing(record, publication, replaced).await?);
+        changes.extend(self.shared_codes(record.showtime, replaced).await?);
+        // A job makes each kind of change only once, so the order below is the order of precedence.
+        for &old in replaced {
+            let includes = |setting: Setting, _: &str| {
+                let is_set = setting == Setting::Access && publication.is_presale;
+                setting.handling().in_replacement == Source::Comparison && !is_set
+            };
+            let wanted = Wanted { includes: &includes, is_new: true };
+            require_applied(copy_settings(&self.ctx, fence, (old, record.showtime), &wanted).await?)?;
+        }
         require_applied(self.ctx.apply_changes(fence, record.showtime, changes).await?)?;
         if let Some(minutes) = publication.length_minutes {
-            let texts = Profile::from([(LENGTH_FIELD.to_owned(), minutes.to_string())]);
+            let mut texts =
+                RunningTime::fields(Some(RunningTime { minutes, local_minutes: publication.local_length_minutes }));
+            texts.retain(|_, text| !text.is_empty());
             let change = ChangeProfile { by: UserId(0), of: ProfileOf::Event(record.event), texts };
             let request = step(RequestId(record.event.0.into()), "running time");
             self.ctx.cluster.directory(request, DirectoryCommand::ChangeProfile(change)).await?.outcome()?;
         }
         let Some(original) = relocated_from(record).or(publication.original) else { return Ok(()) };
-        // The draft has the other settings, and blocks are inherited together with the seats of replaced sales.
-        let is_wanted = |name: &str| match name.split(':').next().unwrap_or(name) {
-            "code" | "tax" => replaced.is_empty(),
-            "transfers" => !publication.offers_transfers,
-            kind => ["access", "phases", "windows", "returns", "offers", "message", "addresses"].contains(&kind),
+        let includes = |setting: Setting, _: &str| {
+            let handling = setting.handling();
+            let is_inherited = !replaced.is_empty() && handling.in_replacement == Source::Inheritance;
+            let is_set = setting == Setting::Transfers && publication.offers_transfers;
+            handling.in_copy == Source::Comparison && !is_inherited && !is_set
         };
-        require_applied(copy_settings(&self.ctx, fence, (original, record.showtime), &is_wanted).await?)
+        let wanted = Wanted { includes: &includes, is_new: true };
+        require_applied(copy_settings(&self.ctx, fence, (original, record.showtime), &wanted).await?)
+    }
+
+    /// Takes over the access codes of the first replaced sale in the same group that has any.
+    async fn shared_codes(
+        &self,
+        id: ShowtimeId,
+        replaced: &[ShowtimeId],
+    ) -> Result<Option<ShowtimeChange>, ServiceError> {
+        for &old in replaced.iter().filter(|old| old.group() == id.group()) {
+            if !self.ctx.level.supports(Feature::SharedReplacements).await? {
+                break;
+            }
+            let gate = self.ctx.cluster.ask_people(old.group(), IdentityQuery::Gate(old), Consistency::Linearizable);
+            if matches!(gate.await?, IdentityAnswer::Gate(view) if view.codes > 0) {
+                return Ok(Some(ShowtimeChange::ShareCodes(old)));
+            }
+        }
+        Ok(None)
     }
 }

@@ -1,8 +1,9 @@
 //! Applies settings of one date to other dates of its event, after a preview.
 
 use super::date_settings::DateSettings;
-use super::differences::{Comparison, Difference};
+use super::differences::{Comparison, Difference, Wanted};
 use super::runs::RunService;
+use super::settings::Setting;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::{audit_notes, effects};
 use crate::services::context::jobs::{Task, job_number};
@@ -40,12 +41,13 @@ impl RunService {
     ) -> Result<Vec<DifferingSetting>, ServiceError> {
         let others = self.other_dates(caller, id).await?;
         let source = DateSettings::read(&self.ctx, id).await?;
-        let is_allowed = |name: &str| name != "tax" || caller.require_scope(Scope::Money).is_ok();
+        let is_allowed = |setting, _: &str| setting != Setting::Tax || caller.require_scope(Scope::Money).is_ok();
+        let wanted = Wanted { includes: &is_allowed, is_new: false };
         let mut dates = stream::iter(others).map(|id| DateSettings::read(&self.ctx, id)).buffered(CONCURRENCY);
         let mut all = Vec::new();
         let mut positions = BTreeMap::new();
         while let Some(date) = dates.next().await.transpose()? {
-            for it in Comparison::new(&source, &date, self.ctx.clock.now(), &is_allowed).differences {
+            for it in Comparison::new(&source, &date, self.ctx.clock.now(), &wanted).differences {
                 let index = *positions.entry(it.name.clone()).or_insert_with(|| {
                     all.push(DifferingSetting { name: it.name.clone(), dates: Vec::new() });
                     all.len() - 1

@@ -1,8 +1,11 @@
 //! Queue control, sale updates and lookups for an organiser's own showtimes.
 
+use super::date_settings::DateSettings;
 use super::service::SalesService;
+use crate::cache::Showtime;
 use crate::cache::Status;
 use crate::common::audit_notes;
+use crate::common::cluster_level::Feature;
 use crate::common::error::{ServiceError, no_such_showtime, out_of_bounds, unexpected};
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation::check_lines;
@@ -10,6 +13,7 @@ use crate::services::context::write_result::WriteResult;
 use crate::tokens::Caller;
 use vestibule_api::time::time_text;
 use vestibule_cluster::Consistency;
+use vestibule_engine::{AmendSale, SaleAmendment};
 use vestibule_engine::{
     AwaitOpening, CloseQueue, KeepGroup, Method, OpenQueue, Outcome, PauseQueue, QueueState, RecordBeacon, Report,
     ResumeQueue, Sale, SalePatch, SetQueueMessage, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, Timestamp,
@@ -167,6 +171,42 @@ fn note_sale_changes(before: &Sale, after: &Sale) {
     audit_notes::change("per-buyer", before.seats_per_buyer_max, after.seats_per_buyer_max);
 }
 
+/// Extends a command that postpones the opening past a phase, so that it also moves the phases.
+async fn with_moved_phases(
+    sales: &SalesService,
+    showtime: &Showtime,
+    patch: &SalePatch,
+    command: ShardCommand,
+) -> Result<ShardCommand, ServiceError> {
+    let ctx = &sales.ctx;
+    if patch.opens_at.flatten().is_none() || showtime.options_now().await?.phases.is_empty() {
+        return Ok(command);
+    }
+    let date = DateSettings::read(ctx, showtime.id()).await?;
+    let before = date.timetable();
+    let after = date.with_patch(&before, patch, ctx.level.supports(Feature::Timetables).await?);
+    if after.phases == before.phases {
+        return Ok(command);
+    }
+    let mut amend = AmendSale {
+        showtime: showtime.id(),
+        expected_digest: None,
+        change: SaleAmendment::Settings {
+            patch: Box::new(patch.clone()),
+            accessible_hours: None,
+            counts_addresses: None,
+        },
+    };
+    if let ShardCommand::AmendSale(given) = command {
+        amend = given;
+    }
+    if let SaleAmendment::Settings { patch, accessible_hours, counts_addresses } = amend.change {
+        let phase_starts = after.phases.iter().map(|it| it.starts_at).collect();
+        amend.change = SaleAmendment::SettingsAndPhases { patch, accessible_hours, counts_addresses, phase_starts };
+    }
+    Ok(ShardCommand::AmendSale(amend))
+}
+
 /// Sends `command`, which applies `patch` to a sale.
 pub(super) async fn send_sale_patch(
     sales: &SalesService,
@@ -185,6 +225,7 @@ pub(super) async fn send_sale_patch(
         return Err(out_of_bounds("closesAt", reason));
     }
     let opens_at = patch.opens_at;
+    let command = with_moved_phases(sales, &showtime, patch, command).await?;
     let before = showtime.status().await.ok();
     let applied = sales.ctx.cluster.shard(id.group(), key.request_id(&*sales.ctx.ids, organiser.user), command).await?;
     let replayed = applied.replayed;

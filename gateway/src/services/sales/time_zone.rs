@@ -1,19 +1,19 @@
 //! Corrects a venue's time zone, so that its performances and their deadlines keep their local times.
 
-use super::date_settings::{DateSettings, shift_windows};
+use super::date_settings::DateSettings;
 use super::runs::RunService;
 use super::service::SalesService;
+use super::timetable::{Move, Timetable};
 use crate::common::error::ServiceError;
 use crate::common::{effects, time_zones};
 use crate::services::context::Context;
 use crate::services::context::jobs::{DocumentScope, Fence, Task};
-use crate::services::pricing::ticket_type_spec::TicketTypeSpec;
 use futures::{StreamExt, TryStreamExt, stream};
 use std::cmp::Reverse;
 use vestibule_cluster::CallError;
 use vestibule_engine::{
-    AmendVenue, FirstCommand, JobOption, OrganisationId, PromoCode, PromoCodeView, QueueState, RequestId, ReturnTerms,
-    SaleAmendment, SalePatch, ShowtimeChange, ShowtimeId, ShowtimeRecord, Timestamp, TransferTerms, VenueId,
+    AmendVenue, FirstCommand, JobOption, OrganisationId, PromoCode, PromoCodeView, QueueState, RequestId,
+    SaleAmendment, SalePatch, ShowtimeChange, ShowtimeId, ShowtimeRecord, Timestamp, VenueId,
 };
 
 /// A job names at most this many showtimes. Older ones keep their instants.
@@ -21,7 +21,7 @@ const SHOWTIMES_MAX: usize = 1_000;
 
 fn same_local_time(at: Timestamp, zones: [Option<&str>; 2]) -> Option<Timestamp> {
     let [from, to] = zones.map(time_zones::named);
-    time_zones::instant(time_zones::local(at, &from)?, &to)
+    time_zones::same_local_time(at, &from, &to)
 }
 
 impl RunService {
@@ -84,50 +84,32 @@ pub(super) async fn keep_local_times(
 ) -> Result<(), ServiceError> {
     let date = DateSettings::read(ctx, id).await?;
     let now = ctx.clock.now();
-    let sale = &date.view.sale;
-    let options = &date.details.options;
-    // What has already happened stays as it is.
-    let shift = |at| same_local_time(at, zones).filter(|_| at > now);
-    let shift_end = |until: Option<Timestamp>| until.map(|at| shift(at).unwrap_or(at));
+    let [from, to] = zones.map(time_zones::named);
+    // The directory already has the corrected start and zone.
+    let before = Timetable { zone: from, ..date.timetable() };
+    let after = before.moved(Move::Zone { zone: &to, now });
     let mut changes = vec![ShowtimeChange::CorrectedStart(date.record.starts_at, date.record.version)];
 
+    let mut patch = Box::<SalePatch>::default();
+    let changed = |before, after| (before != after).then_some(after);
     // A draw's beacon round fixes the instant of its opening.
-    let is_ahead = matches!(date.view.state, QueueState::Scheduled | QueueState::Prequeue) && sale.beacon.is_none();
-    let [prequeue_at, opens_at] = [sale.prequeue_at, sale.opens_at].map(|at| shift(at.filter(|_| is_ahead)?).map(Some));
-    let closes_at = sale.closes_at.and_then(shift).filter(|_| date.view.state != QueueState::Closed).map(Some);
-    let patch = Box::new(SalePatch { prequeue_at, opens_at, closes_at, ..SalePatch::default() });
+    if matches!(date.view.state, QueueState::Scheduled | QueueState::Prequeue) && date.view.sale.beacon.is_none() {
+        patch.prequeue_at = changed(before.prequeue_at, after.prequeue_at);
+        patch.opens_at = changed(before.opens_at, after.opens_at);
+    }
+    if date.view.state != QueueState::Closed {
+        patch.closes_at = changed(before.closes_at, after.closes_at);
+    }
     changes.push(ShowtimeChange::Sale(SaleAmendment::Settings {
         patch,
         accessible_hours: None,
         counts_addresses: None,
     }));
-    changes.extend(
-        date.returns.and_then(|it| Some(ShowtimeChange::ReturnTerms(ReturnTerms { until: shift(it.until)?, ..it }))),
-    );
-    changes.extend(
-        date.transfers
-            .and_then(|it| Some(ShowtimeChange::TransferTerms(TransferTerms { until: shift(it.until)?, ..it }))),
-    );
-    if !options.windows.is_empty() {
-        changes.push(ShowtimeChange::EntryWindows(shift_windows(&options.windows, |at| same_local_time(at, zones))));
-    }
-    if !options.phases.is_empty() {
-        let mut phases = options.phases.clone();
-        phases.iter_mut().for_each(|it| it.starts_at = shift(it.starts_at).unwrap_or(it.starts_at));
-        changes.push(ShowtimeChange::Phases(options.phase_name.clone(), phases));
-    }
-    if !options.type_limits.is_empty() {
-        let limits =
-            date.ticket_types().into_iter().map(|it| TicketTypeSpec { until: shift_end(it.until), ..it }.limits());
-        changes.push(ShowtimeChange::LimitedTicketTypes(
-            date.pricing.version,
-            date.pricing.types.iter().cloned().zip(limits).collect(),
-        ));
-    }
+    changes.extend(date.changes_to(after));
     for PromoCodeView { promo, .. } in date.codes.iter().filter(|it| it.promo.until > Some(now)) {
         let limits = date.details.promo_limits.get(&promo.code).cloned().unwrap_or_default();
         changes.push(ShowtimeChange::LimitedPromoCode(
-            PromoCode { until: shift_end(promo.until), ..promo.clone() },
+            PromoCode { until: promo.until.map(|at| same_local_time(at, zones).unwrap_or(at)), ..promo.clone() },
             limits,
         ));
     }

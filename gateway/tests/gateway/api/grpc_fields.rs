@@ -98,6 +98,7 @@ async fn concession_is_quoted_ordered_and_named_at_the_door() {
         hold_id: text(&hold["holdId"]),
         tickets: vec![current::TicketChoice { seat, ticket_type: student.ticket_type, ..Default::default() }],
         promo_code: Some("HALF".into()),
+        apply_tiers: true,
     };
     let quote: current::QuoteHoldResponse = as_buyer("QuoteHold").grpc(&request).await.message().await;
     assert_eq!(quote.total, Some(eur(1_000)));

@@ -9,3 +9,6 @@ mod drafts;
 mod organisers;
 pub(crate) mod runs;
 mod sale_phases;
+mod selling_prices;
+mod timetables;
+mod unusual_settings;

@@ -66,7 +66,13 @@ export class Submitter {
       // The address has the basket, so the clerk can go on after signing in again.
       if (response.status === 401) return location.reload();
       const page = new DOMParser().parseFromString(await response.text(), "text/html");
-      if (!one("#basket", page)) throw new Error(`no basket in the response with status ${response.status}`);
+      if (!one("#basket", page)) {
+        // The server has answered with an error page, whose heading names the reason.
+        const reason = one("main h1", page)?.textContent;
+        if (!reason || response.status >= 500) throw new Error(`no basket in the response with status ${response.status}`);
+        this.queue.length = 0;
+        return showError(reason);
+      }
       this.show(page, sent, response.redirected);
       if (!response.ok) this.queue.length = 0;
       this.onResponse(response.redirected); // only a completed order redirects

@@ -19,6 +19,8 @@ pub const COUNTER_ERRORS: &[&str] = &[
     "promo_code_expired",
     "promo_code_used_up",
     "ticket_type_not_available",
+    "ticket_type_limit",
+    "day_ended",
     "void_period_over",
     "order_changed",
     "pass_used",

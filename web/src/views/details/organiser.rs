@@ -340,6 +340,8 @@ pub struct PlannerDetails {
     pub has_bank_account: bool,
     /// The submitted values of the fields that the steps' released view models lack, by field name.
     pub submitted: BTreeMap<String, String>,
+    /// The overlapping showtimes whose access codes a replacement could not use.
+    pub loses_codes: Vec<String>,
 }
 
 /// A buyer's marketing consent.

@@ -110,6 +110,8 @@ pub struct RunDetails {
     pub conflicts: Vec<(String, Moment, String)>,
     /// The end of each date of a draft, if it has a running time.
     pub planned_ends: Vec<Moment>,
+    /// The times that a change would move, or that do not fit.
+    pub timetable: Option<crate::views::SerialisedView>,
     /// The titles of the events that a plan correction changes.
     #[deprecated(note = "use `PlanCorrectionDetails::events`")]
     pub corrected_events: std::collections::BTreeSet<String>,

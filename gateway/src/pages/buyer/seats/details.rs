@@ -4,7 +4,8 @@ use super::preferences::{self, OfferRequest};
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use crate::pages::shared::showtime_context::ShowtimeContext;
-use crate::pages::shared::view_models::{items, seat_kinds, total};
+use crate::pages::shared::view_models::items_at;
+use crate::pages::shared::view_models::{seat_kinds, total};
 use crate::services::{AppState, SeatOfferReason, SeatPreferences, quantity};
 use vestibule_engine::{Places, SeatId};
 use vestibule_web::Page;
@@ -89,7 +90,7 @@ async fn offer(
     let mut offer = SeatOffer::new(reason, wanted);
     let seats = found.seats;
     let places = Places { seats: seats.iter().copied().collect(), areas: Vec::new() };
-    offer.items = items(&places, held.map(|hold| hold.hold), showtime);
+    offer.items = items_at(&context.status.sale.prices, &places, held.map(|hold| hold.hold), showtime);
     offer.total = total(&offer.items);
     offer.can_swap = !mine.is_empty() && reason != OfferReason::Nearest;
     offer.can_add = reason != OfferReason::MoveTogether

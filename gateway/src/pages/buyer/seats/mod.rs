@@ -8,10 +8,12 @@ pub(super) use details::details;
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use crate::pages::shared::form::Form;
+use crate::pages::shared::sale_terms::current_prices;
 use crate::pages::shared::showtime_context::{ShowtimeContext, pay_path_of};
-use crate::pages::shared::view_models::{items, money, price_groups, secs_until};
+use crate::pages::shared::view_models::{items_at, money, secs_until, total};
 use crate::services::AppState;
 use vestibule_api::Code;
+use vestibule_engine::{CategoryId, PriceList};
 use vestibule_engine::{
     HoldView, RowOfSeats, SEAT_GAP_AFTER, SEAT_RESTRICTED_VIEW, SEAT_WHEELCHAIR, SeatId, SeatState as State, SeatsView,
 };
@@ -104,7 +106,7 @@ pub(super) async fn view(
         opened: context.channel_seats.iter().map(|seat| seat.0).collect(),
         asks_need: app.sales.requires_accessibility_confirmation(&context.showtime).await?,
         best: preferences::search_form(context, query, refused, max_seats),
-        hold: held.map(|hold| hold_view(context, hold)),
+        hold: held.map(|hold| hold_view(context, hold, &context.status.sale.prices)),
         pay_href: pay_path_of(context.showtime.id()),
         max_seats,
         session_left: ticket.and_then(|ticket| ticket.session_expires_at).map(|at| secs_until(at, context.now)),
@@ -136,12 +138,13 @@ fn row_seat(
     })
 }
 
-/// The visitor's hold.
-pub(super) fn hold_view(context: &ShowtimeContext, hold: &HoldView) -> Hold {
+/// The visitor's hold, at these prices.
+pub(super) fn hold_view(context: &ShowtimeContext, hold: &HoldView, prices: &PriceList) -> Hold {
+    let items = items_at(prices, &hold.places, Some(hold.hold), &context.showtime);
     Hold {
         hold: hold.hold.to_string(),
-        items: items(&hold.places, Some(hold.hold), &context.showtime),
-        total: money(hold.total),
+        total: total(&items).unwrap_or_else(|| money(hold.total)),
+        items,
         left: secs_until(hold.expires_at, context.now),
         // Whether the hold can be extended is only known when the buyer tries.
         extend_seconds: Some(context.status.view.sale.hold_ttl.0 / 1_000),
@@ -150,10 +153,11 @@ pub(super) fn hold_view(context: &ShowtimeContext, hold: &HoldView) -> Hold {
 
 /// The prices for this visitor. A hold keeps its original prices, even for seats added later.
 fn prices_for(context: &ShowtimeContext, held: Option<&HoldView>) -> Vec<views::PriceGroup> {
-    let mut groups = price_groups(&context.status.view.availability);
+    let mut groups = current_prices(&context.status);
     if let Some(hold) = held {
-        for (group, &price) in groups.iter_mut().zip(context.showtime.terms().prices_of(hold.hold)) {
-            group.price = Some(money(price));
+        let terms = context.showtime.terms();
+        for ((group, &full), category) in groups.iter_mut().zip(terms.prices_of(hold.hold)).zip((0..).map(CategoryId)) {
+            group.price = Some(money(context.status.sale.prices.next_price(category, full, &[]).price));
         }
     }
     groups

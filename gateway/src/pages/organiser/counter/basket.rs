@@ -2,7 +2,9 @@
 
 use super::fields::Fields;
 use crate::cache::Layout;
+use crate::cache::Showtime;
 use crate::pages::shared::view_models::{moment, money, seat_sort_key};
+use vestibule_engine::PriceList;
 use vestibule_engine::{BlockView, HoldView, LineId, Money, Quote, QuotedLine, TicketType, TicketTypeId};
 use vestibule_notifications::seats;
 use vestibule_web::minor_digits;
@@ -35,23 +37,42 @@ fn offered_types(layout: &Layout, types: &[TicketType], line_id: LineId) -> Vec<
     types.iter().zip(1..=u8::MAX).filter(|&(it, _)| !it.is_retired && has_price(it)).map(|(_, id)| id).collect()
 }
 
-/// The type of each held place: the first one offered among "set all to", the form's choice and the type of the ticket
-/// that the place replaces.
+/// The type of each held place.
+pub(super) struct ChosenTypes {
+    pub(super) types: Vec<(LineId, TicketTypeId)>,
+    /// Whether the clerk has chosen a type more often than it has tickets left.
+    pub(super) has_run_out: bool,
+}
+
+/// Gives each held place the first type that is on sale among "set all to", the form's choice, the type of the ticket that
+/// the place replaces, and the current tier. `tickets_left` does not count the `replaced` tickets.
 pub(super) fn choose_types(
-    layout: &Layout,
-    types: &[TicketType],
+    showtime: &Showtime,
+    (types, prices): (&[TicketType], &PriceList),
+    tickets_left: impl Fn(TicketTypeId) -> Option<u32>,
     hold: &HoldView,
     fields: &Fields,
     replaced: &[TicketTypeId],
-) -> Vec<(LineId, TicketTypeId)> {
-    let choose = |(index, line_id): (usize, LineId)| {
-        let offered = offered_types(layout, types, line_id);
+) -> ChosenTypes {
+    let mut chosen = ChosenTypes { types: Vec::new(), has_run_out: false };
+    for (index, line_id) in hold.places.line_ids().into_iter().enumerate() {
+        let offered = offered_types(&showtime.layout, types, line_id);
         let wishes =
             [fields.parsed("all").map(TicketTypeId), fields.ticket_type(line_id), replaced.get(index).copied()];
-        let chosen = wishes.into_iter().flatten().find(|it| *it == TicketTypeId::FULL_PRICE || offered.contains(&it.0));
-        (line_id, chosen.unwrap_or_default())
-    };
-    hold.places.line_ids().into_iter().enumerate().map(choose).collect()
+        let mut wishes =
+            wishes.into_iter().flatten().filter(|it| *it == TicketTypeId::FULL_PRICE || offered.contains(&it.0));
+        let found = wishes.find(|&wish| {
+            let taken = chosen.types.iter().filter(|(_, it)| *it == wish).count();
+            let returned = replaced.iter().filter(|it| **it == wish).count();
+            let has_room = tickets_left(wish).is_none_or(|left| taken < left as usize + returned);
+            chosen.has_run_out |= !has_room;
+            has_room
+        });
+        chosen.types.extend(found.map(|it| (line_id, it)));
+    }
+    let others = showtime.price_places(prices, &hold.places, Some(hold.hold), &chosen.types);
+    chosen.types.extend(others.into_iter().map(|(line_id, it)| (line_id, it.ticket_type)));
+    chosen
 }
 
 pub(super) fn basket_view(

@@ -94,6 +94,9 @@ pub(super) fn render(
 }
 
 fn known_error(problem: &Problem) -> Option<&'static str> {
+    if problem.is_entry_ended() {
+        return Some("day_ended");
+    }
     let field =
         problem.member("field").and_then(|field| field.as_str()).filter(|_| problem.code() == Code::OutOfBounds);
     let name = field.unwrap_or(problem.code().as_str());
@@ -115,7 +118,7 @@ async fn load_sources(app: &AppState, caller: Caller, showtime: &Arc<Showtime>) 
     let map = &showtime.layout.map;
     let mut bands = Vec::new();
     let mut standing = Vec::new();
-    for band in &status.view.availability {
+    for (band, now) in status.view.availability.iter().zip(&status.sale.prices.categories) {
         let mut left = band.available;
         for (_, area) in map.areas.iter().zip(&areas).filter(|(area, _)| area.category == band.category) {
             let free = area.counts.available();
@@ -123,12 +126,12 @@ async fn load_sources(app: &AppState, caller: Caller, showtime: &Arc<Showtime>) 
             standing.push(CounterSource {
                 name: area.name.clone(),
                 is_area: true,
-                price: money(band.price),
+                price: money(now.price),
                 left: free,
             });
         }
         if map.seats().any(|seat| seat.category == band.category) {
-            bands.push(CounterSource { name: band.name.clone(), is_area: false, price: money(band.price), left });
+            bands.push(CounterSource { name: band.name.clone(), is_area: false, price: money(now.price), left });
         }
     }
     bands.append(&mut standing);
@@ -140,7 +143,7 @@ async fn load_sources(app: &AppState, caller: Caller, showtime: &Arc<Showtime>) 
 async fn load_basket(
     app: &AppState,
     caller: Caller,
-    showtime: &Showtime,
+    showtime: &Arc<Showtime>,
     types: &[TicketType],
     fields: &mut Fields,
     refused: &mut Option<Problem>,
@@ -172,27 +175,42 @@ async fn load_basket(
         }
     };
 
-    let types = choose_types(&showtime.layout, types, &hold, fields, &replaced);
-    let mut selection = TicketSelection { types, promo_code: fields.get("promo").map(str::to_owned) };
-    let mut quote = match with_retry(|| app.counter.quote(caller, id, hold_id, selection.clone())).await {
-        Err(problem) if selection.promo_code.is_some() && !problem.code().is_server_error() => {
-            fields.remove("promo");
-            selection.promo_code = None;
-            *refused = Some(problem);
-            with_retry(|| app.counter.quote(caller, id, hold_id, selection.clone())).await?
-        }
-        quoted => quoted?,
-    };
-    fields.set_types(&selection.types);
+    let prices = with_retry(|| showtime.prices_now()).await?;
+    let limits = with_retry(|| showtime.options_now()).await?;
+    let now = app.ctx.clock.now();
+    let chosen = choose_types(showtime, (types, &prices), |it| limits.tickets_left(it, now), &hold, fields, &replaced);
+    if chosen.has_run_out {
+        *refused = Some(Problem::new(Code::TicketTypeNotAvailable, "too few tickets of this type are left"));
+    }
+    fields.set_types(&chosen.types);
     if let (Some((order, _)), Some(view), false) = (&order, &mut exchange, line_ids.is_empty()) {
-        let wanted = ExchangeRequest { line_ids, hold: hold_id, types: selection.types };
+        let wanted = ExchangeRequest { line_ids, hold: hold_id, types: chosen.types.clone() };
         match with_retry(|| app.counter.quote_exchange(caller, order, wanted.clone())).await {
             Ok(quoted) => {
                 view.quote = Some((money(quoted.old), money(quoted.difference)));
-                quote = quoted.new;
+                return Ok((Some((hold, quoted.new)), exchange));
             }
             Err(problem) => *refused = Some(problem),
         }
     }
-    Ok((Some((hold, quote)), exchange))
+
+    // Each refusal removes the code or the types, so that the basket stays on screen.
+    let mut selection = TicketSelection { types: chosen.types, promo_code: fields.get("promo").map(str::to_owned) };
+    loop {
+        let problem = match with_retry(|| app.counter.quote(caller, id, hold_id, selection.clone())).await {
+            Ok(quote) => return Ok((Some((hold, quote)), exchange)),
+            Err(problem) if problem.code().is_server_error() => return Err(problem),
+            Err(problem) => problem,
+        };
+        if selection.promo_code.take().is_some() {
+            fields.remove("promo");
+            *refused = Some(problem);
+            continue;
+        }
+        refused.get_or_insert(problem);
+        if std::mem::take(&mut selection.types).is_empty() {
+            return Ok((None, exchange));
+        }
+        fields.set_types(&[]);
+    }
 }

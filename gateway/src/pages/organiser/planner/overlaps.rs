@@ -54,6 +54,9 @@ pub(super) async fn add_overlaps(context: &PlannerContext, details: &mut Planner
         }
         // Skip a showtime that is still being created.
         let Ok(showtime) = app.ctx.cache.showtime(record.showtime).await else { continue };
+        if app.runs.replacement_loses_codes(context.caller, record.showtime, outline.crowd).await.unwrap_or(true) {
+            details.loses_codes.push(record.showtime.to_string());
+        }
         let cached_event = app.ctx.cached_event(record.event).await.ok();
         let figures = match showtime.status().await {
             Ok(status) => sale_stats(app, context.caller, &showtime, cached_event.as_deref(), &status).await.ok(),

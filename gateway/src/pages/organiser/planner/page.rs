@@ -5,6 +5,7 @@ use super::step::Step;
 use super::{changes, drawing, limits, overlaps, prices, review, schedule, show, ticket_types, venue};
 use crate::http::problem::Problem;
 use crate::pages::organiser::fields::PlannerErrors;
+use crate::pages::organiser::timetable::timetable_part;
 use crate::pages::shared::form::Form;
 use crate::pages::shared::view_models::moment;
 use crate::pages::shared::visit::{FrameSettings, Visit, error_notice};
@@ -50,6 +51,8 @@ impl PlannerContext {
             let seller = self.app.catalogue.get_seller_profile(self.caller).await;
             visit.details.organiser.planner.has_bank_account = seller.is_ok_and(|seller| seller.contains_key("iban"));
             overlaps::add_overlaps(&self, &mut visit.details.organiser.planner).await;
+            let preview = self.app.runs.preview_draft(&self.outline).await?;
+            visit.details.run.timetable = timetable_part(&preview, self.outline.effective_time_zone(&self.venues));
         }
         visit.details.organiser.planner.wants_dedicated_group = self.outline.crowd.is_hot();
         visit
@@ -60,10 +63,9 @@ impl PlannerContext {
             .entry("ends".to_owned())
             .or_insert(show::saved_end(&self).unwrap_or_default());
         let zone = self.outline.effective_time_zone(&self.venues);
-        if let Some(length) =
-            self.outline.length_minutes.map(|it| vestibule_engine::Millis::from_secs(u64::from(it) * 60))
-        {
-            visit.details.run.planned_ends = self.outline.dates.iter().map(|&at| moment(at + length, zone)).collect();
+        if let Some(running_time) = self.outline.running_time() {
+            let ends = self.outline.dates.iter().map(|&at| running_time.end(at, &self.clock().zone()));
+            visit.details.run.planned_ends = ends.map(|at| moment(at, zone)).collect();
         }
         // An edit conflict has its own message.
         let (theirs, problem) = match problem {

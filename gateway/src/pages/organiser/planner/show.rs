@@ -5,7 +5,7 @@ use crate::common::error::ServiceError;
 use crate::common::validation::{check_line, check_lines, check_name};
 use crate::pages::organiser::fields::{PlannerErrors, submitted_or_saved};
 use crate::pages::shared::form::Form;
-use vestibule_engine::{Millis, Timestamp};
+use vestibule_engine::Timestamp;
 use vestibule_web::views::{PlannerFieldError, ShowStep};
 
 /// The number of empty date fields shown by default, and after a user without JavaScript asks for more.
@@ -51,15 +51,13 @@ pub(super) fn apply_form(context: &mut PlannerContext, form: &Form) -> PlannerEr
     dates.sort_unstable();
     dates.dedup();
     // The end of the sale is set relative to the first date, so it moves with it.
-    if let (Some(closes_at), Some(&before), Some(&first)) =
-        (outline.sale.closes_at, outline.dates.first(), dates.first())
-    {
-        outline.sale.closes_at = Some(Timestamp((closes_at.0 + first.0).saturating_sub(before.0)));
+    if let (Some(&first), Some(_)) = (dates.first(), outline.sale.closes_at) {
+        outline.sale.closes_at = outline.closing_in(first, &clock.zone());
     }
     outline.dates = dates;
     outline.restore_copied_closing();
     if let Some(&first) = outline.dates.first().filter(|_| form.has("ends")) {
-        outline.length_minutes = clock.running_minutes(first, form.text("ends"));
+        outline.set_running_time(clock.running_time(first, form.text("ends")));
         wrong.extend(
             (outline.length_minutes.is_none() && !form.text("ends").is_empty())
                 .then(|| ("ends".to_owned(), PlannerFieldError::Time)),
@@ -86,8 +84,8 @@ pub(super) fn is_blank(form: &Form) -> bool {
 
 /// The end of the first date, as its field shows it.
 pub(super) fn saved_end(context: &PlannerContext) -> Option<String> {
-    let length = Millis::from_secs(u64::from(context.outline.length_minutes?) * 60);
-    Some(context.clock().format(*context.outline.dates.first()? + length))
+    let clock = context.clock();
+    Some(clock.format(context.outline.running_time()?.end(*context.outline.dates.first()?, &clock.zone())))
 }
 
 pub(super) fn view(context: &PlannerContext, form: Option<&Form>) -> ShowStep {

@@ -1,0 +1,201 @@
+//! What a change would do to a timetable: the times before and after, and those that no longer fit.
+
+use super::date_settings::DateSettings;
+use super::draft_outline::Outline;
+use super::runs::RunService;
+use super::timetable::{Conflict, Misfit, Move, Slot, Timetable};
+use crate::common::cluster_level::Feature;
+use crate::common::error::ServiceError;
+use crate::common::time_zones;
+use crate::services::context::Context;
+use crate::services::pricing::ticket_type_spec::TicketTypeSpec;
+use crate::tokens::Caller;
+use vestibule_api::time::time_text;
+use vestibule_engine::{QueueState, SalePatch, SalePhase, ShowtimeId, Timestamp};
+
+/// A time that changes, or that does not fit.
+#[derive(Debug, Clone)]
+pub(crate) struct PreviewRow {
+    pub(crate) slot: Slot,
+    /// The name of the phase or ticket type.
+    pub(crate) name: String,
+    pub(crate) before: Option<Timestamp>,
+    pub(crate) after: Timestamp,
+    pub(crate) misfit: Option<Misfit>,
+}
+
+/// The difference between two timetables.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Preview {
+    pub(crate) rows: Vec<PreviewRow>,
+}
+
+impl Preview {
+    /// A time that did not fit before is listed only if it changes.
+    fn new(before: &Timetable, after: &Timetable, now: Timestamp) -> Self {
+        let former_times = before.times();
+        let former_conflicts = before.conflicts(now);
+        let conflicts = after.conflicts(now);
+        let mut rows = Vec::new();
+        for (slot, at) in after.times() {
+            let name = after.name_of(slot);
+            let former = former_times.iter().find(|(other, _)| *other == slot && before.name_of(slot) == name);
+            let former = former.map(|(_, at)| *at);
+            let conflict = conflicts.iter().find(|it| it.slot == slot);
+            if former != Some(at) || conflict.is_some_and(|it| !former_conflicts.contains(it)) {
+                let misfit = conflict.map(|it| it.misfit);
+                rows.push(PreviewRow { slot, name: name.to_owned(), before: former, after: at, misfit });
+            }
+        }
+        Self { rows }
+    }
+
+    pub(crate) fn has_conflicts(&self) -> bool {
+        self.rows.iter().any(|it| it.misfit.is_some())
+    }
+
+    pub(crate) fn moves_phases(&self) -> bool {
+        self.rows.iter().any(|it| matches!(it.slot, Slot::Phase(_)) && it.before != Some(it.after))
+    }
+}
+
+impl Timetable {
+    fn name_of(&self, slot: Slot) -> &str {
+        match slot {
+            Slot::Phase(index) => &self.phases[index].name,
+            Slot::TypeEnd(index) => &self.types[index].ticket_type.name,
+            _ => "",
+        }
+    }
+
+    /// One sentence for each conflict. They contain nothing that a user has typed, so that they fit into a header.
+    pub(crate) fn warnings(&self, now: Timestamp) -> Vec<String> {
+        let times = self.times();
+        let describe = |Conflict { slot, misfit }| {
+            let subject = match slot {
+                Slot::Phase(index) => format!("the start of upcoming phase {}", index + 1),
+                Slot::TypeEnd(index) => format!("the end of ticket type {}", index + 1),
+                Slot::DayFrom(index) | Slot::DayUntil(index) => format!("entry window {}", index + 1),
+                Slot::Transfers => "the last date for bank transfers".to_owned(),
+                Slot::Returns => "the deadline for returns".to_owned(),
+                Slot::Prequeue | Slot::Opening | Slot::Closing | Slot::Start | Slot::End => "the sale's end".to_owned(),
+            };
+            let reason = match misfit {
+                Misfit::BeforeOpening => "is not after the sale opens",
+                Misfit::AfterClosing => "is not before the sale closes",
+                Misfit::OutsidePerformance => "is outside the performance",
+            };
+            let (_, at) = times.iter().find(|(other, _)| *other == slot)?;
+            Some(format!("{subject} ({}) {reason}", time_text(*at)))
+        };
+        self.conflicts(now).into_iter().filter_map(describe).collect()
+    }
+}
+
+/// A change that an organiser has entered.
+pub(crate) enum Edit<'a> {
+    Start(Timestamp),
+    Sale(&'a SalePatch),
+    /// All upcoming phases, in any order.
+    Phases(&'a [SalePhase]),
+    /// The ticket type at this position, or a new one.
+    Type(Option<usize>, &'a TicketTypeSpec),
+}
+
+impl DateSettings {
+    /// The timetable after the performance has been rescheduled.
+    pub(super) fn rescheduled(&self, before: &Timetable, starts_at: Timestamp, now: Timestamp) -> Timetable {
+        let mut after = before.moved(Move::Start(starts_at, &self.zone));
+        if self.view.state == QueueState::Closed && before.closes_at <= Some(now) {
+            after.closes_at = before.closes_at;
+        } else if after.closes_at.is_some_and(|end| Some(end) <= after.opens_at.max(Some(now))) {
+            after.closes_at = Some(starts_at);
+        }
+        after
+    }
+
+    /// The timetable after the sale's times have been changed. `moves_phases` is false below level 6.
+    pub(super) fn with_patch(&self, before: &Timetable, patch: &SalePatch, moves_phases: bool) -> Timetable {
+        let sale = patch.apply(&self.view.sale);
+        let mut after = before.moved(Move::Opening { prequeue_at: sale.prequeue_at, opens_at: sale.opens_at });
+        after.closes_at = sale.closes_at;
+        if !moves_phases {
+            after.phases.clone_from(&before.phases);
+        }
+        after
+    }
+}
+
+/// A published showtime's settings and timetable.
+pub(super) async fn read_timetable(
+    ctx: &Context,
+    id: ShowtimeId,
+) -> Result<(Box<DateSettings>, Timetable), ServiceError> {
+    let date = DateSettings::read(ctx, id).await?;
+    let mut timetable = date.timetable();
+    timetable.running_time = ctx.event_cache.refresh(&ctx.cluster, date.record.event).await?.running_time();
+    Ok((date, timetable))
+}
+
+impl RunService {
+    /// The conflicts in a showtime's timetable, as sentences.
+    pub(crate) async fn timetable_warnings(&self, id: ShowtimeId) -> Result<Vec<String>, ServiceError> {
+        let (_, timetable) = read_timetable(&self.ctx, id).await?;
+        Ok(timetable.warnings(self.ctx.clock.now()))
+    }
+
+    /// What an edit would do to a showtime of the caller's organisation.
+    pub(crate) async fn preview_edit(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+        edit: Edit<'_>,
+    ) -> Result<Preview, ServiceError> {
+        self.ctx.get_own_showtime(caller, id).await?;
+        let (date, before) = read_timetable(&self.ctx, id).await?;
+        let now = self.ctx.clock.now();
+        let mut after = before.clone();
+        match edit {
+            Edit::Start(starts_at) => after = date.rescheduled(&before, starts_at, now),
+            Edit::Sale(patch) => {
+                after = date.with_patch(&before, patch, self.ctx.level.supports(Feature::Timetables).await?);
+            }
+            Edit::Phases(phases) => {
+                after.phases = phases.to_vec();
+                after.phases.sort_by_key(|it| it.starts_at);
+            }
+            Edit::Type(index, spec) => {
+                let settings = spec.settings(spec.resolve(&date.layout.map, date.currency)?);
+                match index.and_then(|index| after.types.get_mut(index)) {
+                    Some(edited) => *edited = settings,
+                    None => after.types.push(settings),
+                }
+            }
+        }
+        Ok(Preview::new(&before, &after, now))
+    }
+
+    /// The times of a draft's first date that the planner has no field for, compared with those of its original.
+    pub(crate) async fn preview_draft(&self, outline: &Outline) -> Result<Preview, ServiceError> {
+        let outline = self.sales.with_venue_time_zone(outline.clone()).await?;
+        let Some(&starts_at) = outline.dates.first() else { return Ok(Preview::default()) };
+        let zone = time_zones::named(outline.zone.as_deref());
+        let before = match outline.original {
+            Some(original) => read_timetable(&self.ctx, original).await?.1,
+            None => Timetable::new(starts_at, zone.clone()),
+        };
+        let sale = outline.sale_for_date(starts_at);
+        let opening = Move::Opening { prequeue_at: sale.prequeue_at, opens_at: sale.opens_at };
+        let mut after = before.moved(Move::Start(starts_at, &zone)).moved(opening);
+        after.closes_at = sale.closes_at;
+        let layout = self.sales.draft_layout(&outline).await?;
+        // The review lists invalid types by itself.
+        let types = outline.resolve_ticket_types(layout.as_deref()).unwrap_or_default();
+        after.types = outline.ticket_types.iter().zip(types).map(|(spec, it)| spec.settings(it)).collect();
+
+        let mut preview = Preview::new(&before, &after, self.ctx.clock.now());
+        let has_field = |slot| matches!(slot, Slot::Prequeue | Slot::Opening | Slot::Closing | Slot::Start | Slot::End);
+        preview.rows.retain(|it| !has_field(it.slot) && (it.before.is_some() || it.misfit.is_some()));
+        Ok(preview)
+    }
+}
