@@ -47,21 +47,6 @@ pub struct AmendSale {
     pub change: SaleAmendment,
 }
 
-impl AmendSale {
-    /// The command that changes the same settings, but moves no phases. `None` if this one moves none.
-    pub(crate) fn without_phases(&self) -> Option<crate::ShardCommand> {
-        let SaleAmendment::SettingsAndPhases { patch, accessible_hours, counts_addresses, .. } = self.change.clone()
-        else {
-            return None;
-        };
-        if self.expected_digest.is_none() && accessible_hours.is_none() && counts_addresses.is_none() {
-            return Some(crate::ShardCommand::UpdateSale(crate::UpdateSale { showtime: self.showtime, patch: *patch }));
-        }
-        let change = SaleAmendment::Settings { patch, accessible_hours, counts_addresses };
-        Some(crate::ShardCommand::AmendSale(Self { change, ..self.clone() }))
-    }
-}
-
 /// The change that [`AmendSale`] makes.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]

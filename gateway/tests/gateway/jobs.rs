@@ -23,7 +23,11 @@ fn postponement() -> Value {
 
 /// A replaced sale and its successor, with every setting that a job changes, a guest inside and an awaited transfer.
 async fn busy_performance() -> Performance {
-    let mut it = Performance::open(World::new().with_public_url(ORIGIN)).await;
+    busy_performance_in(World::new()).await
+}
+
+async fn busy_performance_in(world: World) -> Performance {
+    let mut it = Performance::open(world.with_public_url(ORIGIN)).await;
     it.ok("POST /tax", tax_terms("19")).await;
     it.ok("PATCH /seller", json!({"accountHolder": "Theatre Royal Ltd", "iban": "DE89370400440532013000"})).await;
     it.ok("POST ~/ticket-types", json!({"version": 0, "items": [{"name": "Child", "prices": {"Stalls": eur(1_000)}}]}))
@@ -198,7 +202,8 @@ async fn move_first_finishes_the_interrupted_move_of_a_replaced_sale() {
 
 #[tokio::test(start_paused = true)]
 async fn staff_and_operators_see_a_stuck_job() {
-    let it = busy_performance().await;
+    // At this level, a replacement is in another group than the sale that it replaces.
+    let it = busy_performance_in(World::at_level(5)).await;
     let dead = it.sales[0].parse::<ShowtimeId>().unwrap().group();
     *it.world.cluster.injected_fault.lock() = Some((0, InjectedFault::LostReply));
     it.send("POST ~/cancel", json!({"reason": "Storm"})).await;

@@ -84,6 +84,22 @@ impl ShowtimeChange {
     }
 }
 
+impl crate::AmendSale {
+    /// The command that changes the same settings, but moves no phases. `None` if this one moves none.
+    pub(crate) fn without_phases(&self) -> Option<ShardCommand> {
+        let crate::SaleAmendment::SettingsAndPhases { patch, accessible_hours, counts_addresses, .. } =
+            self.change.clone()
+        else {
+            return None;
+        };
+        if self.expected_digest.is_none() && accessible_hours.is_none() && counts_addresses.is_none() {
+            return Some(ShardCommand::UpdateSale(UpdateSale { showtime: self.showtime, patch: *patch }));
+        }
+        let change = crate::SaleAmendment::Settings { patch, accessible_hours, counts_addresses };
+        Some(ShardCommand::AmendSale(Self { change, ..self.clone() }))
+    }
+}
+
 impl CreateOrder {
     /// Whether commands of earlier levels can store every option: [`Self::placement`], followed by the language and
     /// the payment of a free order. If not, a gateway refuses the order until the cluster is upgraded.

@@ -4,14 +4,6 @@ use super::Model;
 use super::show::ModelBlock;
 use super::validation::bounds;
 use crate::*;
-use std::collections::BTreeMap;
-
-#[derive(Debug, Clone, Default)]
-pub(super) struct ModelEndedDays {
-    /// The days that had ended at this time are withheld. `None` until the rule applies to the showtime.
-    pub(super) checked_at: Option<Timestamp>,
-    pub(super) withheld: BTreeMap<AreaId, u32>,
-}
 
 impl Model {
     fn last_entry(&self, id: ShowtimeId, category: CategoryId) -> Option<Timestamp> {

@@ -3,7 +3,7 @@
 use super::Model;
 use super::validation::{bounds, check_len, check_line};
 use crate::*;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The options of one showtime.
 #[derive(Debug, Clone, Default)]
@@ -13,7 +13,14 @@ pub(super) struct ModelOptions {
     tiers: Vec<(usize, bool)>,
     pub(super) inherited_quotas: Vec<InheritedQuota>,
     pub(super) windows: Vec<EntryWindow>,
-    pub(super) ended_days: super::ended_days::ModelEndedDays,
+    pub(super) ended_days: ModelEndedDays,
+}
+
+#[derive(Debug, Clone, Default)]
+pub(super) struct ModelEndedDays {
+    /// The days that had ended at this time are withheld. `None` until the rule applies to the showtime.
+    pub(super) checked_at: Option<Timestamp>,
+    pub(super) withheld: BTreeMap<AreaId, u32>,
 }
 
 pub(super) fn count_price_changes(phases: &[SalePhase]) -> usize {

@@ -150,29 +150,29 @@ fn marketing_consent_ends_when_the_order_gets_another_address() {
     check(expect![[r#"
         0s org raise 6                  => done
         0s org sale passthrough         => created 1
-        1s ann hold A1
-        2s ann create h1 consent=News
-        3s org readdress o1 A@b.example
-        3s org show consent
-        4s org readdress o1 c@d.example
-        4s org show consent
+        1s ann hold A1                  => h1 of ann: A1, 5000 until 301s
+        2s ann create h1 consent=News   => o1 pendingPayment until 602s: A1, 5000
+        3s org readdress o1 A@b.example => o1 pendingPayment until 602s: A1, 5000
+        3s org show consent             => News
+        4s org readdress o1 c@d.example => o1 pendingPayment until 602s: A1, 5000
+        4s org show consent             => none
     "#]]);
 }
 
 #[test]
 fn places_of_an_ended_day_are_withheld_until_it_is_postponed() {
     check(expect![[r#"
-        0s org raise 6
-        0s org sale passthrough
-        0s org apply 1 day=100
-        1s ann hold A1
-        2s ann create h1
-        100s bob hold A2
-        100s ann begin o1 p1
-        101s ann cancel o1
-        102s org restart
-        102s bob hold A1
-        103s org apply 2 day=500
-        104s bob hold A1 A2
+        0s org raise 6           => done
+        0s org sale passthrough  => created 1
+        0s org apply 1 day=100   => applied except []
+        1s ann hold A1           => h1 of ann: A1, 5000 until 301s
+        2s ann create h1         => o1 pendingPayment until 602s: A1, 5000
+        100s bob hold A2         => refused: A2 not available
+        100s ann begin o1 p1     => refused: holdId is out of bounds: the last entry day of one of its places has ended
+        101s ann cancel o1       => o1 canceled: A1, 5000
+        102s org restart         => restarted
+        102s bob hold A1         => refused: A1 not available
+        103s org apply 2 day=500 => applied except []
+        104s bob hold A1 A2      => h2 of bob: A1 A2, 10000 until 404s
     "#]]);
 }

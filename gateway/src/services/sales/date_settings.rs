@@ -1,5 +1,6 @@
 //! Reads all settings of one date, uncached. The showtime need not be active yet.
 
+use super::settings::Setting;
 use super::timetable::Timetable;
 use crate::cache::Layout;
 use crate::common::error::{ServiceError, no_such_showtime};
@@ -12,6 +13,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use vestibule_cluster::succession::SOLD_BEFORE;
 use vestibule_cluster::{CallError, Consistency};
+use vestibule_engine::{Admission, Sale};
 use vestibule_engine::{
     AreaSize, Currency, Gate, IdentityAnswer, IdentityQuery, OCCUPIED_BLOCK_REASON, PLAN_BLOCK_REASON, PricingDetails,
     PricingOptions, PromoCodeView, ReturnTerms, SeatId, SeatsView, ShardAnswer, ShardQuery, ShowtimeId, ShowtimeRecord,
@@ -41,6 +43,62 @@ pub(super) struct DateSettings {
     pub(super) holds: BTreeMap<(String, Option<String>), BTreeSet<SeatId>>,
     pub(super) seats: SeatsView,
     pub(super) areas: Vec<AreaSize>,
+}
+
+/// Names the setting of each stored field. A new field does not compile until it is listed here, and a new [`Setting`]
+/// until [`Setting::handling`] says what happens to it.
+macro_rules! settings_of_fields {
+    ($($stored:ident { $($field:ident: [$($setting:ident),*],)+ })+) => {$(
+        const _: fn($stored) = |$stored { $($field: _,)+ }| {
+            $($(let _ = Setting::$setting;)*)+
+        };
+    )+};
+}
+
+settings_of_fields! {
+    DateSettings {
+        record: [],
+        zone: [],
+        layout: [],
+        currency: [],
+        is_cancelled: [],
+        has_replaced_sales: [],
+        seats: [],
+        view: [Price, Message],
+        transfers: [Transfers],
+        returns: [Returns],
+        offers: [Offers],
+        gate: [Access],
+        counts_addresses: [Addresses],
+        accessible_hours: [Accessible],
+        pricing: [Type],
+        tier_choices: [Type],
+        details: [Type, Code, Tax, Phases, Windows],
+        codes: [Code],
+        holds: [Hold],
+        areas: [Area],
+    }
+    Sale {
+        method: [Opening],
+        prequeue_at: [Opening],
+        opens_at: [Opening],
+        beacon: [Opening],
+        closes_at: [Closing],
+        admission: [],
+        hold_ttl: [Timers],
+        hold_total_max: [Timers],
+        payment_ttl: [Timers],
+        seats_per_hold_max: [Limits],
+        seats_per_buyer_max: [Limits],
+        prevent_orphans: [Gaps],
+        waitlist: [Waitlist],
+    }
+    Admission {
+        rate_per_minute: [Admission],
+        active_max: [Admission],
+        claim_ttl: [Timers],
+        session_ttl: [Timers],
+    }
 }
 
 impl DateSettings {

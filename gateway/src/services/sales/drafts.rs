@@ -1,7 +1,7 @@
 //! Drafts: unpublished showtimes, saved step by step and visible only to their organisation. Publishing puts them on
 //! sale.
 //!
-//! A showtime keeps its draft's id unless it is assigned a different, dedicated group. The directory stores the
+//! A showtime keeps its draft's id unless it gets a dedicated group, or that of a sale that it replaces. The directory stores the
 //! [`Outline`] as opaque text.
 
 use super::draft_outline::DATES_MAX;

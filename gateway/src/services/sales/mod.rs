@@ -2,6 +2,7 @@
 
 mod accessible_seats;
 mod copy_settings;
+mod current_plan;
 mod date_settings;
 pub(super) mod dedicated_group;
 pub(super) mod differences;

@@ -231,6 +231,9 @@ pub(super) async fn send_sale_patch(
     let replayed = applied.replayed;
     let index = applied.position.index;
     showtime.record_change(index);
+    if opens_at.is_some() {
+        showtime.invalidate_pricing();
+    }
     match applied.outcome()? {
         Outcome::SaleUpdated { sale } => {
             if let Some(before) = &before {

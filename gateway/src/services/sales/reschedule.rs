@@ -1,13 +1,13 @@
 //! Rescheduling. One command moves the showtime, the sales that it replaced and its scanner keys in the directory, and a
 //! job takes the new date and deadlines to the shards.
 
+use super::current_plan::install_current_plan;
 use super::date_settings::DateSettings;
 use super::precondition::{Precondition, explain_mismatch};
 use super::service::SalesService;
 use super::timetable::Timetable;
 use super::transfer_deadlines::Deadlines;
 use crate::cache::Showtime;
-use crate::common::cluster_level::Feature;
 use crate::common::error::{ServiceError, no_such_showtime, out_of_bounds};
 use crate::common::idempotency::{IdempotencyKey, step};
 use crate::common::running_time::RunningTime;
@@ -19,10 +19,8 @@ use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::services::sessions::api_key_auth::{SCANNER_KEY_GRACE, is_scanner_key, scanner_key_expiry};
 use crate::tokens::Caller;
 use std::sync::Arc;
-use std::time::Duration;
 use vestibule_api::time::time_text;
 use vestibule_cluster::{Applied, CallError, Consistency};
-use vestibule_engine::SeatMap;
 use vestibule_engine::{
     DirectoryCommand, FirstCommand, JobOption, Millis, MoveShowtime, MoveShowtimeFrom, OrganisationId, Refusal,
     RequestId, ShowtimeChange, ShowtimeId, Timestamp,
@@ -47,12 +45,6 @@ pub(crate) struct RescheduleRequest {
 /// Whether guests who have checked in will go home before the new start.
 pub(crate) fn resets_check_ins_by_default(before: Timestamp, starts_at: Timestamp, now: Timestamp) -> bool {
     starts_at > before.max(now) + DELAY_MAX
-}
-
-/// Whether a plan keeps the price bands of an earlier one, and the id of every seat.
-fn is_correction_of(plan: &SeatMap, earlier: &SeatMap) -> bool {
-    let seats = plan.seats().take(earlier.seat_count());
-    plan.categories == earlier.categories && seats.map(|it| &it.guid).eq(earlier.seats().map(|it| &it.guid))
 }
 
 /// Notes the sale's new end in the audit entry. The job that moves it may finish on another gateway.
@@ -106,7 +98,7 @@ impl SalesService {
         let others: Vec<_> = others.iter().map(|other| other.showtime).filter(|other| *other != id).collect();
         let may_overlap = alongside || !others.is_empty() && self.are_all_cancelled(others).await?;
         self.ctx.freeze_documents(organisation, DocumentScope::Event(showtime.info.event)).await?;
-        self.install_current_plan(&showtime).await?;
+        install_current_plan(self, &showtime).await?;
         let ask = MoveShowtime { by: organiser.user, showtime: id, starts_at, reason, may_overlap };
         let request = key.request_id(&*self.ctx.ids, organiser.user);
         let first = match precondition.map(|precondition| precondition.start_secs(before.0 / 1_000)) {
@@ -148,28 +140,6 @@ impl SalesService {
         showtime.read_schedule(Consistency::AppliedMin(written.index)).await?;
         self.finish_jobs_of(organisation, &[id]).await?;
         Ok(written)
-    }
-
-    /// Plan corrections skip performances that have ended, so one that is rescheduled catches up before it sells again.
-    async fn install_current_plan(&self, showtime: &Showtime) -> Result<(), ServiceError> {
-        let id = showtime.id();
-        let record = self.ctx.cluster.showtime_record(id).await?.ok_or_else(no_such_showtime)?;
-        if self.ctx.cached_event(record.event).await?.is_current(&record, self.ctx.clock.now()) {
-            return Ok(());
-        }
-        let own = self.ctx.cache.layout_version(record.venue, record.seat_map_version).await?;
-        let latest = self.ctx.cache.latest_layout(record.venue, Duration::ZERO).await?;
-        if latest.seat_map_version == own.seat_map_version || !is_correction_of(&latest.map, &own.map) {
-            return Ok(());
-        }
-        if !self.ctx.level.supports(Feature::Timetables).await? {
-            // The API accepts this move at every level.
-            return Ok(());
-        }
-        let options = vec![JobOption::CurrentPlan(id, latest.seat_map_version)];
-        let begin = Task::CorrectPlan.begin(record.organisation, None, options)?;
-        self.ctx.begin_job(RequestId(self.ctx.ids.draw()), begin).await?.ok_or(CallError::Upgrading)?.outcome()?;
-        self.finish_jobs_of(record.organisation, &[id]).await
     }
 
     /// The same steps below level 5, where only a retry with the same idempotency key finishes an interrupted move.

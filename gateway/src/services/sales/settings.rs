@@ -1,8 +1,5 @@
 //! The settings of a performance, and what becomes of each when it is copied, replaced, moved or applied to other dates.
 
-use super::date_settings::DateSettings;
-use vestibule_engine::{Admission, Sale};
-
 /// A setting that organisers change as a whole.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Setting {
@@ -108,61 +105,5 @@ impl Setting {
             Self::Hold => "hold",
             Self::Area => "area",
         }
-    }
-}
-
-/// Names the setting of each stored field. A new field does not compile until it is listed here, and a new [`Setting`]
-/// until [`Setting::handling`] says what happens to it.
-macro_rules! settings_of_fields {
-    ($($stored:ident { $($field:ident: [$($setting:ident),*],)+ })+) => {$(
-        const _: fn($stored) = |$stored { $($field: _,)+ }| {
-            $($(let _ = Setting::$setting;)*)+
-        };
-    )+};
-}
-
-settings_of_fields! {
-    DateSettings {
-        record: [],
-        zone: [],
-        layout: [],
-        currency: [],
-        is_cancelled: [],
-        has_replaced_sales: [],
-        seats: [],
-        view: [Price, Message],
-        transfers: [Transfers],
-        returns: [Returns],
-        offers: [Offers],
-        gate: [Access],
-        counts_addresses: [Addresses],
-        accessible_hours: [Accessible],
-        pricing: [Type],
-        tier_choices: [Type],
-        details: [Type, Code, Tax, Phases, Windows],
-        codes: [Code],
-        holds: [Hold],
-        areas: [Area],
-    }
-    Sale {
-        method: [Opening],
-        prequeue_at: [Opening],
-        opens_at: [Opening],
-        beacon: [Opening],
-        closes_at: [Closing],
-        admission: [],
-        hold_ttl: [Timers],
-        hold_total_max: [Timers],
-        payment_ttl: [Timers],
-        seats_per_hold_max: [Limits],
-        seats_per_buyer_max: [Limits],
-        prevent_orphans: [Gaps],
-        waitlist: [Waitlist],
-    }
-    Admission {
-        rate_per_minute: [Admission],
-        active_max: [Admission],
-        claim_ttl: [Timers],
-        session_ttl: [Timers],
     }
 }

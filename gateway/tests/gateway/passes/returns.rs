@@ -44,7 +44,7 @@ async fn buyer_returns_a_ticket_after_confirming_the_refund() {
     let change = format!("/organiser/showtimes/{}/change", fixture.showtime);
     staff.open(&change).await;
     let confirmation = staff.submit(&format!("{change}/move"), &[("starts", "2027-03-12T20:00")]).await;
-    assert!(confirmation.contains("The return deadline,"), "{}", confirmation.html);
+    assert!(confirmation.contains("Return deadline"), "{}", confirmation.html);
 
     assert!(ann.open(&link).await.contains("Return tickets"));
     ann.open(&action).await;

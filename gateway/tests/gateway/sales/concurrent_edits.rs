@@ -152,8 +152,8 @@ async fn replacement_resumes_after_failure_at_any_step() {
             break;
         }
         stopped += 1;
-        world.post(&publish).token(&token).key("one").json(replaces).send().await.expect(StatusCode::OK);
-        let seats = world.actual_seats(&draft);
+        let new = world.post(&publish).token(&token).key("one").json(replaces).send().await.expect(StatusCode::OK);
+        let seats = world.actual_seats(new["showtimeId"].as_str().unwrap());
         assert_eq!(seats["states"]["Stalls-A-1"], "blocked", "after {good}");
         assert_eq!(seats["areas"]["Standing"]["available"], 0, "after {good}");
     }
@@ -181,7 +181,9 @@ async fn review_prompts_about_overlapping_showtime() {
     assert_eq!(status["state"], "closed");
     world.advance(Duration::from_secs(10)).await;
     let page = ann.open(&format!("/showtimes/{old}")).await;
-    assert!(page.contains(&format!("data-showtime=\"{draft}\"")), "the old page shows the new showtime: {}", page.html);
+    // The new sale is in the old one's group, so it has another id than its draft.
+    let new = world.get(&format!("/showtimes/{draft}")).send().await.expect(StatusCode::OK)["showtimeId"].take();
+    assert!(page.contains(&format!("data-showtime={new}")), "the old page shows the new showtime: {}", page.html);
 }
 
 /// The planned opening passes while the review is open.

@@ -124,8 +124,10 @@ async fn day_ticket_is_not_sold_after_its_day() {
     let it = open().await;
     let day = json!({"from": "2026-12-24T06:00:00Z", "until": "2026-12-24T08:00:00Z", "categories": ["Stalls"]});
     it.ok("POST ~/entry-windows", json!({"items": [day]})).await;
-    it.world.jump(HOUR * 24 * 34);
+    it.world.jump(HOUR * 24 * 34 - HOUR - HOUR / 60);
     let (token, held) = hold(&it.world, &it.sales[0], seat(1)).await;
+    it.world.jump(HOUR / 30);
+    assert_eq!(hold(&it.world, &it.sales[0], seat(2)).await.1.code(), "seats_unavailable");
     let order = json!({"holdId": held.json()["holdId"], "email": "ann@example.org"});
     it.world.post("/orders").token(&token).key("late").json(order).send().await.expect_problem(422, "out_of_bounds");
     it.sell(json!({"seats": ["Circle-A-1"]})).await;

@@ -43,7 +43,12 @@ async fn page_asks_before_it_moves_phases() {
     let mut staff = signed_in(&it.world, "Theatre Royal").await;
     let form = format!("/organiser/showtimes/{}/sale", it.sales[0]);
     staff.open(&form).await;
-    let question = staff.submit(&form, &[("opens", "2026-12-08T09:00")]).await;
+    let question = staff
+        .submit(
+            &form,
+            &[("opens", "2026-12-08T09:00"), ("closes", "2026-12-26T19:30"), ("seats", "4"), ("minutes", "5")],
+        )
+        .await;
     assert!(question.contains("General sale") && question.contains("10 December"), "{}", question.html);
     assert_eq!(phase_starts(&it, "~").await, ["2026-12-03T09:00:00Z"]);
     staff.submit(&form, &[("sure", "1")]).await;
