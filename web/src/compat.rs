@@ -418,7 +418,8 @@ mod tests {
             details.performance = Default::default();
             details.organiser.change = Default::default();
             details.organiser.settings = Default::default();
-            details.organiser.planner.loses_codes.clear();
+            details.organiser.planner.inherited = None;
+            details.organiser.planner.replacements.clear();
             details.organiser.planner.labels = Default::default();
             details.organiser.planner.has_bank_account = Default::default();
             details.room = Default::default();

@@ -36,11 +36,11 @@ pub struct QueuePace {
 impl QueuePace {
     /// `None` unless the queue is open. This takes every position up to the cursor for a person who was called.
     pub fn of(status: &ShowtimeView) -> Option<Self> {
-        Self::after_calls(status, status.cursor)
+        Self::after_calls(status, status.cursor, status.cursor)
     }
 
-    /// The pace after `called` people have had their turn. `None` unless the queue is open.
-    pub fn after_calls(status: &ShowtimeView, called: u64) -> Option<Self> {
+    /// The pace after `called` people have had their turn, of whom `served` used it. `None` unless the queue is open.
+    pub fn after_calls(status: &ShowtimeView, called: u64, served: u64) -> Option<Self> {
         if status.state != QueueState::Open {
             return None;
         }
@@ -59,7 +59,7 @@ impl QueuePace {
             achieved => achieved.into(),
         };
         let trust =
-            if usual < rate { ((called as f64 - capacity) / capacity.max(SAMPLE_MIN)).clamp(0.0, 1.0) } else { 1.0 };
+            if usual < rate { ((served as f64 - capacity) / capacity.max(SAMPLE_MIN)).clamp(0.0, 1.0) } else { 1.0 };
         let per_minute = trust * measured + (1.0 - trust) * usual;
         let active_max = u64::from(admission.active_max);
         let is_filling = called < active_max && usual < rate;

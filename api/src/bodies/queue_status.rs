@@ -50,7 +50,7 @@ impl<'a> QueueStatusBody<'a> {
     /// Adds the count of people who wait, and the terms of the sale. `terms_version` must change with the terms.
     #[must_use]
     pub fn with_sale(mut self, view: &ShowtimeView, sale: &SaleStatus, terms_version: u32) -> Self {
-        self.waiting.pace = QueuePace::after_calls(view, sale.queue.called);
+        self.waiting.pace = QueuePace::after_calls(view, sale.queue.called, sale.queue.claimed);
         self.sale = Some(SaleFields::new(view, sale, terms_version));
         self
     }

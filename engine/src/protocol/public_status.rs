@@ -57,7 +57,13 @@ impl PublicStatus {
         let types = TypeSettings::list(types, options, &tier_choices);
         let ended = options.entry_ends().into_iter().filter(|(_, end)| *end <= now);
         let sale = SaleStatus {
-            queue: QueueProfile { waiting, called: view.cursor, cursor: view.cursor, ..QueueProfile::default() },
+            queue: QueueProfile {
+                waiting,
+                called: view.cursor,
+                claimed: view.cursor,
+                cursor: view.cursor,
+                ..QueueProfile::default()
+            },
             gate,
             phase_name: options.phase_name.clone(),
             phases: options.phases.clone(),
@@ -81,6 +87,8 @@ pub struct QueueProfile {
     pub returned: u64,
     /// The number of calls so far.
     pub called: u64,
+    /// The number of calls after which the buyer began to choose seats.
+    pub claimed: u64,
     /// The last position called.
     pub cursor: u64,
     /// Exact counts at some positions, in order. There are none unless people have left.

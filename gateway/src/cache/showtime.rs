@@ -136,7 +136,7 @@ pub(crate) struct Status {
 impl Status {
     /// `None` unless the queue is open.
     pub(crate) fn pace(&self) -> Option<QueuePace> {
-        QueuePace::after_calls(&self.view, self.sale.queue.called)
+        QueuePace::after_calls(&self.view, self.sale.queue.called, self.sale.queue.claimed)
     }
 
     /// The age of the status, if it is stale because the group is not responding.

@@ -129,7 +129,7 @@ pub(crate) use sales::relocation::{RelocationBlocker, is_unused};
 pub(crate) use sales::reschedule::{RescheduleRequest, resets_check_ins_by_default};
 pub(crate) use sales::sale_settings::{FullSaleSettings, SaleChange};
 pub(crate) use sales::timetable::{Misfit, Slot};
-pub(crate) use sales::timetable_preview::{Edit, Preview};
+pub(crate) use sales::timetable_preview::{Edit, InheritedTerms, Preview};
 pub(crate) use sales::transfer_deadlines::default_transfer_terms;
 
 pub(crate) use back_office::cash_up::entry_kind;

@@ -1,5 +1,6 @@
 //! The localised data that an email or a ticket shows. Rendering it needs no further cluster calls.
 
+use crate::entry_days::former_entry;
 use crate::organisation::OrganisationSettings;
 use crate::passes::{OrderPass, Pass, PassPlace};
 use crate::reader::{ShowtimeInfo, ShowtimeSeats};
@@ -323,20 +324,11 @@ impl BookingDetails {
         first.unwrap_or(self.show.first_entry).map_or(self.show.starts_at, |at| at.max(self.show.starts_at))
     }
 
-    /// What [`Self::visit_at`] was before the show was last rescheduled. A later day of it moves by whole days.
+    /// What [`Self::visit_at`] was before the show was last rescheduled.
     pub(crate) fn former_visit_at(&self) -> Option<Timestamp> {
         let (before, _) = self.show.moved?;
         let zone = self.show.zone.as_deref().and_then(|name| TimeZoneDatabase::bundled().get(name).ok());
-        let zone = zone.unwrap_or(TimeZone::UTC);
-        let local =
-            |at: Timestamp| Some(zone.to_datetime(jiff::Timestamp::from_millisecond(i64::try_from(at.0).ok()?).ok()?));
-        let visit = local(self.visit_at())?;
-        let start = local(self.show.starts_at)?;
-        if visit.date() == start.date() {
-            return Some(before + (self.visit_at() - self.show.starts_at));
-        }
-        let former = visit.checked_sub(start.date().duration_since(local(before)?.date())).ok()?;
-        u64::try_from(zone.to_timestamp(former).ok()?.as_millisecond()).ok().map(Timestamp)
+        former_entry(self.visit_at(), before, self.show.starts_at, &zone.unwrap_or(TimeZone::UTC))
     }
 
     /// Whether the latest rescheduling has left these tickets' own time as it was.

@@ -30,6 +30,7 @@ mod compat;
 mod composer;
 mod email;
 mod email_template;
+pub mod entry_days;
 mod error;
 pub mod links;
 mod mailbox;

@@ -25,7 +25,10 @@ class Feed {
     this.pollInterval = POLL_SEATS; // seconds between two polls
     this.stopped = false;
     this.wake = () => document.hidden || this.scheduleReconnect(Math.random() * (1 + this.spread));
+    // A phone that has slept without a network must not sit out its backoff.
+    this.retry = () => this.failed > 0 && this.wake();
     addEventListener("online", this.wake);
+    document.addEventListener("visibilitychange", this.retry);
     // A page in the browser's back cache must close its connection, and reconnects when it is shown again.
     addEventListener("pagehide", () => this.close());
     addEventListener("pageshow", (event) => event.persisted && this.wake());
@@ -35,6 +38,7 @@ class Feed {
     this.stopped = true;
     clearTimeout(this.timer);
     removeEventListener("online", this.wake);
+    document.removeEventListener("visibilitychange", this.retry);
     this.close();
   }
 
@@ -63,11 +67,13 @@ class Feed {
    */
   resetIdleTimer(seconds = IDLE_TIMEOUT) {
     clearTimeout(this.idleTimer);
-    this.idleTimer = setTimeout(() => {
-      this.close();
-      this.refused = REFUSALS_MAX;
-      this.scheduleReconnect(this.spread * Math.random());
-    }, seconds * 1000);
+    this.idleTimer = setTimeout(() => this.switchToPolling(), seconds * 1000);
+  }
+
+  switchToPolling() {
+    this.close();
+    this.refused = REFUSALS_MAX;
+    this.scheduleReconnect(this.spread * Math.random());
   }
 
   /** @param {number} seconds */
@@ -272,6 +278,8 @@ export class QueueFeed extends Feed {
       this.hasMessage = false;
       const refused = source.readyState === EventSource.CLOSED;
       if (refused) this.refused += 1;
+      // A proxy that refuses streams is no outage, unless the polls fail too.
+      if (refused && this.refused >= REFUSALS_MAX) return this.switchToPolling();
       // After the first failure the browser reconnects by itself: it sends the id of the last event, and the server
       // continues from there.
       if (refused || this.failed > 0) this.handleFailure(this.spread * Math.random());

@@ -40,7 +40,7 @@ function formatDate(time) {
     hour: "2-digit",
     minute: "2-digit",
   });
-  return part("date", Object.fromEntries(format.formatToParts(Date.parse(time)).map((it) => [it.type, it.value])));
+  return part("date", Object.fromEntries(format.formatToParts(Date.parse(time)).map((it) => [it.type, it.value.replace(/\.$/, "")])));
 }
 
 /** Applies the phases whose countdown has ended, so that nobody waits for their next poll to join. @param {any} status */
@@ -61,7 +61,11 @@ function withBegunPhases(status) {
 function showEntry({ admits, proofOfWork }) {
   const rule = proofOfWork ? `${admits} work` : admits;
   for (const element of all("[data-gated]")) element.hidden = rule === "anybody";
-  for (const element of all("[data-ungated]")) element.hidden = rule !== "anybody";
+  for (const element of all("[data-ungated]")) {
+    const appears = element.hidden && rule === "anybody";
+    element.hidden = rule !== "anybody";
+    if (appears && document.activeElement === document.body) one("button", element)?.focus();
+  }
   const hint = one("[data-entry]");
   if (hint && hint.dataset.entry !== rule) {
     hint.dataset.entry = rule;
@@ -75,12 +79,13 @@ function showEntry({ admits, proofOfWork }) {
 function showPhase({ phase, upcomingPhases: [next] }) {
   const box = one("[data-live=phase]");
   if (!box) return;
-  const sentences = phase ? [`<strong>${isolated(phase)}.</strong>`] : [];
+  const sentences = phase ? [`<strong>${part("phase-now", { name: isolated(phase) })}</strong>`] : [];
   if (next) {
     const at = Date.parse(next.startsAt);
     const left = Math.max(1, Math.ceil((at - rendered.server - (now() - rendered.local)) / 1000));
     sentences.push(part("phase-next", { name: isolated(next.name), when: formatDate(next.startsAt) }));
     if (left) sentences.push(part("countdown", { at: String(at) }).replace('data-left="0"', `data-left="${left}"`));
+    if (left && next.entry) sentences.push(part("phase-in-order"));
   }
   box.hidden = sentences.length === 0;
   box.innerHTML = `<p>${sentences.join(" ")}</p>`;
@@ -101,7 +106,7 @@ function showPrices({ availability, tiers, upcomingPhases }) {
   }
 
   const priced = (/** @type {BandPrice} */ { category, price }) =>
-    (availability.length > 1 ? `${isolated(category)}&nbsp;` : "") + money(price.amount, price.currency);
+    (availability.length > 1 ? `${isolated(category)}&nbsp;` : "") + money(price.amount, price.currency, true);
   /** @param {string} kind @param {string} name @param {string} note @param {BandPrice[]} prices */
   const step = (kind, name, note, prices) =>
     `<li class="${kind}"><span><b>${name}</b> <span class="muted">${note}</span></span> <span class="price">${prices.map(priced).join(", ")}</span></li>`;

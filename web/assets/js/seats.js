@@ -211,7 +211,9 @@ document.addEventListener("submit", async (event) => {
     one("#best .button")?.focus();
   } else if (button?.value === "keep") {
     await basket.settle();
-    if (basket.isSettled && basket.hold) location.assign(basketElement.dataset.pay ?? "");
+    // Checkout says so if a tier has sold out since the basket showed this total.
+    const seen = basket.hasTiers && basket.total ? `&seen=${basket.total.amount}` : "";
+    if (basket.isSettled && basket.hold) location.assign(`${basketElement.dataset.pay}${seen}`);
   } else {
     form.send(target, button);
   }

@@ -66,7 +66,8 @@ pub(super) fn add_sale_terms(samples: &mut Vec<Sample>) {
         step("full", "", None, 95),
         step("upcoming", "General sale", Some(OPENING + DAY), 110),
     ];
-    let next = json!({"name": "General sale", "starts_at": moment(OPENING + DAY), "starts_in": 600});
+    let next =
+        json!({"name": "General sale", "starts_at": moment(OPENING + DAY), "starts_in": 600, "changes_entry": true});
     let terms = |now_secs: Option<u64>| {
         let values = json!({
             "version": 0, "phase": "Presale", "next": next, "steps": steps, "now_secs": now_secs, "history": "", "sequence": 0,

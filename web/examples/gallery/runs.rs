@@ -146,8 +146,9 @@ fn add_timetables(samples: &mut Vec<Sample>) {
     let has_overlaps = |it: &&Sample| !it.details.organiser.planner.overlaps.is_empty();
     let review = samples.iter().find(has_overlaps).expect("a sample of the review").name.clone();
     let details = &mut copy_sample(samples, &review, "times").details;
-    details.run.timetable = Some(timetable);
-    details.organiser.planner.loses_codes = vec![show().showtime];
+    let inherited = json!({"rows": timetable, "is_restricted": true, "has_phase_prices": true, "loses_codes": true});
+    details.organiser.planner.inherited = Some(SerialisedView::part(&inherited));
+    details.organiser.planner.replacements.insert(show().showtime, SerialisedView::part(&inherited));
 }
 
 pub(super) fn add_all(samples: &mut Vec<Sample>) {

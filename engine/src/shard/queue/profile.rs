@@ -21,6 +21,7 @@ impl Queue {
             waiting: self.waiting(),
             returned: self.returned_waiting(),
             called: self.head.report.called,
+            claimed: self.head.report.claimed,
             cursor: self.head.cursor,
             marks: self.marks(),
         }

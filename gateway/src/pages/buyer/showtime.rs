@@ -184,7 +184,11 @@ fn render_page<'a>(
                 if visit.details.waitlist.link_code.is_none() {
                     visit.path = pay_path_of(id);
                 }
-                (Page::Checkout(checkout::checkout(&mut visit, &context, hold, typed).await), None)
+                let checkout = checkout::checkout(&mut visit, &context, hold, typed).await;
+                if query.parsed::<i64>("seen").ok().flatten().is_some_and(|seen| seen < checkout.hold.total.amount) {
+                    visit.details.pay.choices.get_or_insert_default().refusal.get_or_insert("tier_sold_out");
+                }
+                (Page::Checkout(checkout), None)
             }
             (_, Some((checkout, retake))) => {
                 visit.details.pay.until = of_checkout.and_then(|(form, _)| form.parsed("until")).unwrap_or_default();

@@ -302,7 +302,9 @@ fn redirect_to_blocks(visit: Visit, id: ShowtimeId, written: SeatsDone, index: u
 async fn render_page(id: ShowtimeId, caller: Caller, mut visit: Visit, extras: Extras) -> Result<Response, Problem> {
     let app = visit.app.clone();
     visit.path = path_of(id);
-    let (showtime, blocks) = with_retry(|| app.inventory.list_seat_blocks(caller, id)).await?;
+    let (showtime, mut blocks) = with_retry(|| app.inventory.list_seat_blocks(caller, id)).await?;
+    // The engine makes and lifts these by itself.
+    blocks.retain(|block| block.reason != vestibule_engine::ENDED_BLOCK_REASON);
     if let Some(path) = super::cancelled::redirect_path(&showtime).await {
         return visit.redirect(&path, None, None);
     }

@@ -5,7 +5,7 @@ use crate::pages::shared::form::Form;
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::view_models::{moment, show};
 use crate::pages::shared::visit::{FrameSettings, Visit};
-use crate::services::{Misfit, Preview, Slot};
+use crate::services::{InheritedTerms, Misfit, Preview, Slot};
 use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
@@ -54,6 +54,21 @@ pub(super) fn timetable_part(preview: &Preview, zone: Option<&str>) -> Option<Se
         rows.push(TimeRow { kind, name, before, after: moment(it.after, zone), misfit });
     }
     (!rows.is_empty()).then(|| SerialisedView::part(&rows))
+}
+
+#[derive(Serialize)]
+struct InheritedView {
+    rows: Option<SerialisedView>,
+    is_restricted: bool,
+    has_phase_prices: bool,
+    loses_codes: bool,
+}
+
+/// The values of `organiser/plan/inherited.html`. `None` if there is nothing to say.
+pub(super) fn inherited_part(terms: &InheritedTerms, loses_codes: bool, zone: Option<&str>) -> Option<SerialisedView> {
+    let InheritedTerms { is_restricted, has_phase_prices, .. } = *terms;
+    let view = InheritedView { rows: timetable_part(&terms.times, zone), is_restricted, has_phase_prices, loses_codes };
+    (view.rows.is_some() || is_restricted || has_phase_prices || loses_codes).then(|| SerialisedView::part(&view))
 }
 
 /// A price that changes by so much that it may be a typing mistake.

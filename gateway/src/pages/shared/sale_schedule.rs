@@ -3,10 +3,12 @@
 use super::view_models::{moment, money};
 use super::visit::Visit;
 use crate::cache::{CachedEvent, Showtime};
+use crate::common::time_zones;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::timeout;
 use vestibule_engine::CategoryId;
+use vestibule_notifications::entry_days::former_entry;
 use vestibule_notifications::passes::OrderPass;
 use vestibule_web::views::SaleSchedule;
 
@@ -56,6 +58,17 @@ impl Visit {
     pub(crate) async fn add_entry_windows(&mut self, showtime: &Showtime, passes: &[OrderPass]) {
         let options = showtime.options().await.unwrap_or_default();
         let schedule = showtime.schedule();
+        let first_entry = |pass: &OrderPass| Some(options.windows_of(pass.line.as_ref()?.category).next()?.from);
+        if let Some((entry, moved)) = passes.iter().map(first_entry).min().flatten().zip(schedule.moved.as_ref())
+            && entry > showtime.starts_at()
+            && showtime.terms().cancellation.is_none()
+        {
+            let zone = time_zones::named(schedule.venue.time_zone.as_deref());
+            if former_entry(entry, moved.from, showtime.starts_at(), &zone) == Some(entry) {
+                // The performance begins at another time, but these tickets' own day has stayed as it was.
+                self.details.about.changes.remove(&showtime.id().to_string());
+            }
+        }
         for (row, pass) in self.details.ticket.passes.rows.iter_mut().zip(passes) {
             let windows = pass.line.iter().flat_map(|line| options.windows_of(line.category));
             row.windows = windows

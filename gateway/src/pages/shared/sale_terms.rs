@@ -29,6 +29,7 @@ struct NextPhase<'a> {
     starts_at: Moment,
     /// The seconds of a countdown.
     starts_in: Option<u64>,
+    changes_entry: bool,
 }
 
 /// A tier, the full price, or an announced change of the full price.
@@ -69,6 +70,7 @@ pub(crate) fn sale_terms(
         name: &phase.name,
         starts_at: local(phase.starts_at),
         starts_in: joining_at.map(|now| secs_until(phase.starts_at, now)),
+        changes_entry: phase.gate.is_some(),
     });
     let mut terms = LiveTerms {
         version: status.terms_version,

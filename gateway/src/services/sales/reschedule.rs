@@ -6,6 +6,7 @@ use super::date_settings::DateSettings;
 use super::precondition::{Precondition, explain_mismatch};
 use super::service::SalesService;
 use super::timetable::Timetable;
+use super::timetable_preview::new_running_time;
 use super::transfer_deadlines::Deadlines;
 use crate::cache::Showtime;
 use crate::common::error::{ServiceError, no_such_showtime, out_of_bounds};
@@ -21,6 +22,7 @@ use crate::tokens::Caller;
 use std::sync::Arc;
 use vestibule_api::time::time_text;
 use vestibule_cluster::{Applied, CallError, Consistency};
+use vestibule_engine::{ChangeProfile, ProfileOf};
 use vestibule_engine::{
     DirectoryCommand, FirstCommand, JobOption, Millis, MoveShowtime, MoveShowtimeFrom, OrganisationId, Refusal,
     RequestId, ShowtimeChange, ShowtimeId, Timestamp,
@@ -99,6 +101,7 @@ impl SalesService {
         let may_overlap = alongside || !others.is_empty() && self.are_all_cancelled(others).await?;
         self.ctx.freeze_documents(organisation, DocumentScope::Event(showtime.info.event)).await?;
         install_current_plan(self, &showtime).await?;
+        let new_running_time = Box::pin(new_running_time(&self.ctx, id, starts_at)).await?;
         let ask = MoveShowtime { by: organiser.user, showtime: id, starts_at, reason, may_overlap };
         let request = key.request_id(&*self.ctx.ids, organiser.user);
         let first = match precondition.map(|precondition| precondition.start_secs(before.0 / 1_000)) {
@@ -136,6 +139,15 @@ impl SalesService {
             });
         }
         let written = applied.into_write_result(None, |_| Ok(())).map_err(explain_mismatch)?;
+        if new_running_time.is_some() {
+            let texts = RunningTime::fields(new_running_time);
+            let change = ChangeProfile { by: organiser.user, of: ProfileOf::Event(showtime.info.event), texts };
+            self.ctx
+                .cluster
+                .directory(step(request, "end"), DirectoryCommand::ChangeProfile(change))
+                .await?
+                .outcome()?;
+        }
         self.ctx.event_cache.evict(showtime.info.event);
         showtime.read_schedule(Consistency::AppliedMin(written.index)).await?;
         self.finish_jobs_of(organisation, &[id]).await?;

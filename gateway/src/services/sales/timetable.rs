@@ -6,6 +6,7 @@ use crate::common::running_time::{self, RunningTime};
 use crate::common::time_zones;
 use jiff::tz::TimeZone;
 use vestibule_engine::{EntryWindow, Millis, SalePhase, Timestamp, TypeSettings};
+use vestibule_notifications::entry_days::days_moved;
 
 /// An entry day may end this long before the start, such as a day for collecting wristbands.
 const EARLY_ENTRY_MAX: Millis = Millis::from_secs(24 * 60 * 60);
@@ -207,20 +208,34 @@ impl Timetable {
         if starts_at == self.starts_at && *zone == self.zone {
             return Some(at);
         }
-        let has_later_days = self.windows.iter().any(|it| time_zones::day(it.from, &self.zone) > first_day);
         let is_first_entry =
             self.windows.iter().any(|it| it.from == at) && time_zones::day(at, &self.zone) == first_day;
-        if has_later_days && at > self.starts_at && !is_first_entry {
-            let days = time_zones::day(starts_at, zone).duration_since(first_day);
+        if self.has_later_days() && at > self.starts_at && !is_first_entry {
+            let days = days_moved(time_zones::local(self.starts_at, &self.zone)?, time_zones::local(starts_at, zone)?);
             return time_zones::instant(time_zones::local(at, &self.zone)?.checked_add(days).ok()?, zone);
         }
         time_zones::shift(at, (self.starts_at, &self.zone), (starts_at, zone))
     }
 
-    /// A first day that now begins after its end keeps its length. No day reaches into the next.
+    /// The running time with which a performance of several days keeps the time of its end, after a move of its start.
+    pub(crate) fn running_time_after(&self, moved: &Self) -> Option<RunningTime> {
+        let stated = self.running_time?;
+        if !self.has_later_days() {
+            return Some(stated);
+        }
+        let ends_at = self.follow_start(self.ends_at(), moved.starts_at, &moved.zone);
+        ends_at.and_then(|end| RunningTime::between(moved.starts_at, end, &moved.zone)).or(Some(stated))
+    }
+
+    fn has_later_days(&self) -> bool {
+        let first_day = time_zones::day(self.starts_at, &self.zone);
+        self.windows.iter().any(|it| time_zones::day(it.from, &self.zone) > first_day)
+    }
+
+    /// A first day that would now end before the start keeps its length. No day reaches into the next.
     fn keep_entry_days_apart(&self, moved: &mut Self) {
         for (window, before) in moved.windows.iter_mut().zip(&self.windows) {
-            if window.until <= window.from {
+            if window.until <= window.from || window.until <= moved.starts_at && before.until > self.starts_at {
                 window.until = window.from + (before.until - before.from);
             }
         }

@@ -6,11 +6,13 @@ use super::runs::RunService;
 use super::timetable::{Conflict, Misfit, Move, Slot, Timetable};
 use crate::common::cluster_level::Feature;
 use crate::common::error::ServiceError;
+use crate::common::running_time::RunningTime;
 use crate::common::time_zones;
 use crate::services::context::Context;
 use crate::services::pricing::ticket_type_spec::TicketTypeSpec;
 use crate::tokens::Caller;
 use vestibule_api::time::time_text;
+use vestibule_engine::SaleAudience;
 use vestibule_engine::{QueueState, SalePatch, SalePhase, ShowtimeId, Timestamp};
 
 /// A time that changes, or that does not fit.
@@ -31,10 +33,8 @@ pub(crate) struct Preview {
 }
 
 impl Preview {
-    /// A time that did not fit before is listed only if it changes.
     fn new(before: &Timetable, after: &Timetable, now: Timestamp) -> Self {
         let former_times = before.times();
-        let former_conflicts = before.conflicts(now);
         let conflicts = after.conflicts(now);
         let mut rows = Vec::new();
         for (slot, at) in after.times() {
@@ -42,11 +42,13 @@ impl Preview {
             let former = former_times.iter().find(|(other, _)| *other == slot && before.name_of(slot) == name);
             let former = former.map(|(_, at)| *at);
             let conflict = conflicts.iter().find(|it| it.slot == slot);
-            if former != Some(at) || conflict.is_some_and(|it| !former_conflicts.contains(it)) {
+            if former != Some(at) || conflict.is_some() {
                 let misfit = conflict.map(|it| it.misfit);
                 rows.push(PreviewRow { slot, name: name.to_owned(), before: former, after: at, misfit });
             }
         }
+        // The start comes first, because the other times follow it.
+        rows.sort_by_key(|it| it.slot != Slot::Start);
         Self { rows }
     }
 
@@ -137,6 +139,32 @@ pub(super) async fn read_timetable(
     Ok((date, timetable))
 }
 
+/// The running time belongs to the event, so only the move of its only date may change it.
+async fn is_only_date(ctx: &Context, date: &DateSettings) -> Result<bool, ServiceError> {
+    Ok(ctx.cached_event(date.record.event).await?.on_offer().count() == 1)
+}
+
+/// The event's running time after a showtime has moved to `starts_at`, if that changes it.
+pub(super) async fn new_running_time(
+    ctx: &Context,
+    id: ShowtimeId,
+    starts_at: Timestamp,
+) -> Result<Option<RunningTime>, ServiceError> {
+    let (date, before) = read_timetable(ctx, id).await?;
+    let running_time = before.running_time_after(&before.moved(Move::Start(starts_at, &date.zone)));
+    let is_changed = before.starts_at != starts_at && running_time != before.running_time;
+    Ok(if is_changed && is_only_date(ctx, &date).await? { running_time } else { None })
+}
+
+/// What a draft takes over from another performance, and the planner has no field for.
+#[derive(Default)]
+pub(crate) struct InheritedTerms {
+    pub(crate) times: Preview,
+    /// Whether not everybody may buy.
+    pub(crate) is_restricted: bool,
+    pub(crate) has_phase_prices: bool,
+}
+
 impl RunService {
     /// The conflicts in a showtime's timetable, as sentences.
     pub(crate) async fn timetable_warnings(&self, id: ShowtimeId) -> Result<Vec<String>, ServiceError> {
@@ -156,7 +184,12 @@ impl RunService {
         let now = self.ctx.clock.now();
         let mut after = before.clone();
         match edit {
-            Edit::Start(starts_at) => after = date.rescheduled(&before, starts_at, now),
+            Edit::Start(starts_at) => {
+                after = date.rescheduled(&before, starts_at, now);
+                if is_only_date(&self.ctx, &date).await? {
+                    after.running_time = before.running_time_after(&after);
+                }
+            }
             Edit::Sale(patch) => {
                 after = date.with_patch(&before, patch, self.ctx.level.supports(Feature::Timetables).await?);
             }
@@ -175,15 +208,23 @@ impl RunService {
         Ok(Preview::new(&before, &after, now))
     }
 
-    /// The times of a draft's first date that the planner has no field for, compared with those of its original.
-    pub(crate) async fn preview_draft(&self, outline: &Outline) -> Result<Preview, ServiceError> {
+    /// What a draft's first date gets from `source`, which it copies or replaces.
+    pub(crate) async fn preview_draft(
+        &self,
+        outline: &Outline,
+        source: Option<ShowtimeId>,
+    ) -> Result<InheritedTerms, ServiceError> {
         let outline = self.sales.with_venue_time_zone(outline.clone()).await?;
-        let Some(&starts_at) = outline.dates.first() else { return Ok(Preview::default()) };
+        let mut inherited = InheritedTerms::default();
+        let Some(&starts_at) = outline.dates.first() else { return Ok(inherited) };
         let zone = time_zones::named(outline.zone.as_deref());
-        let before = match outline.original {
-            Some(original) => read_timetable(&self.ctx, original).await?.1,
-            None => Timetable::new(starts_at, zone.clone()),
-        };
+        let mut before = Timetable::new(starts_at, zone.clone());
+        if let Some(source) = source {
+            let (date, timetable) = read_timetable(&self.ctx, source).await?;
+            inherited.is_restricted = date.gate.admits != SaleAudience::Anybody;
+            inherited.has_phase_prices = timetable.phases.iter().any(|it| !it.prices.is_empty());
+            before = timetable;
+        }
         let sale = outline.sale_for_date(starts_at);
         let opening = Move::Opening { prequeue_at: sale.prequeue_at, opens_at: sale.opens_at };
         let mut after = before.moved(Move::Start(starts_at, &zone)).moved(opening);
@@ -196,6 +237,7 @@ impl RunService {
         let mut preview = Preview::new(&before, &after, self.ctx.clock.now());
         let has_field = |slot| matches!(slot, Slot::Prequeue | Slot::Opening | Slot::Closing | Slot::Start | Slot::End);
         preview.rows.retain(|it| !has_field(it.slot) && (it.before.is_some() || it.misfit.is_some()));
-        Ok(preview)
+        inherited.times = preview;
+        Ok(inherited)
     }
 }

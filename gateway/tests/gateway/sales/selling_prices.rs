@@ -99,7 +99,7 @@ async fn counter_keeps_the_basket_when_a_tier_runs_out() {
     clerk.open(&counter).await;
     assert!(clerk.submit(&counter, &[("from", "band:Stalls"), ("do", "best:2")]).await.contains("€60.00"));
     let page = clerk.submit(&counter, &[("do", "all:1")]).await;
-    assert!(page.contains(r#"name="hold""#) && page.contains("no longer on sale"), "{}", page.html);
+    assert!(page.contains(r#"name="hold""#) && page.contains("Too few tickets of that type"), "{}", page.html);
 }
 
 #[tokio::test(start_paused = true)]

@@ -62,7 +62,7 @@ async fn move_before_a_phase_is_accepted_with_a_warning() {
     let page = format!("/organiser/showtimes/{}/change", it.sales[0]);
     staff.open(&page).await;
     let question = staff.submit(&format!("{page}/move"), &[("starts", "2026-12-02T19:30")]).await;
-    assert!(question.contains("General sale") && question.contains("after the sale has closed"), "{}", question.html);
+    assert!(question.contains("General sale") && question.contains("The sale closes earlier"), "{}", question.html);
 
     let response = it.send("POST ~/move", json!({"startsAt": "2026-12-02T19:30:00Z"})).await;
     assert_eq!(response.status, 200);
@@ -96,8 +96,12 @@ async fn later_start_on_the_first_day_leaves_the_other_days_alone() {
     let days = [day("24T19:30", "24T23:00", "Stalls"), day("26T10:00", "26T20:00", "Circle")];
     it.ok("POST ~/entry-windows", json!({"items": days})).await;
     it.ok("POST ~/move", json!({"startsAt": "2026-12-24T21:30:00Z"})).await;
-    let windows = it.get("~/entry-windows").await["items"].take();
-    assert_eq!(windows, json!([day("24T21:30", "24T23:00", "Stalls"), days[1]]));
+    let windows = it.get("~/entry-windows").await;
+    assert_eq!(windows["items"], json!([day("24T21:30", "24T23:00", "Stalls"), days[1]]));
+    assert_eq!(windows["endsAt"], "2026-12-26T21:30:00Z");
+
+    it.ok("POST ~/move", json!({"startsAt": "2026-12-25T00:30:00Z"})).await;
+    assert_eq!(it.get("~/entry-windows").await["items"], json!([day("25T00:30", "25T02:00", "Stalls"), days[1]]));
 }
 
 #[tokio::test(start_paused = true)]

@@ -340,8 +340,10 @@ pub struct PlannerDetails {
     pub has_bank_account: bool,
     /// The submitted values of the fields that the steps' released view models lack, by field name.
     pub submitted: BTreeMap<String, String>,
-    /// The overlapping showtimes whose access codes a replacement could not use.
-    pub loses_codes: Vec<String>,
+    /// What a copy takes over from its original.
+    pub inherited: Option<crate::views::SerialisedView>,
+    /// What the draft would take over from each overlapping showtime by replacing it.
+    pub replacements: BTreeMap<String, crate::views::SerialisedView>,
 }
 
 /// A buyer's marketing consent.

@@ -119,6 +119,9 @@ async fn load_sources(app: &AppState, caller: Caller, showtime: &Arc<Showtime>) 
     let mut bands = Vec::new();
     let mut standing = Vec::new();
     for (band, now) in status.view.availability.iter().zip(&status.sale.prices.categories) {
+        if status.sale.ended.contains(&band.category) {
+            continue;
+        }
         let mut left = band.available;
         for (_, area) in map.areas.iter().zip(&areas).filter(|(area, _)| area.category == band.category) {
             let free = area.counts.available();
@@ -180,7 +183,7 @@ async fn load_basket(
     let now = app.ctx.clock.now();
     let chosen = choose_types(showtime, (types, &prices), |it| limits.tickets_left(it, now), &hold, fields, &replaced);
     if chosen.has_run_out {
-        *refused = Some(Problem::new(Code::TicketTypeNotAvailable, "too few tickets of this type are left"));
+        *refused = Some(Problem::new(Code::TicketTypeLimit, "too few tickets of this type are left"));
     }
     fields.set_types(&chosen.types);
     if let (Some((order, _)), Some(view), false) = (&order, &mut exchange, line_ids.is_empty()) {

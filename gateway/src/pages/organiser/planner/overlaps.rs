@@ -3,6 +3,7 @@
 use super::context::PlannerContext;
 use crate::http::problem::Problem;
 use crate::pages::organiser::stats::sale_stats;
+use crate::pages::organiser::timetable::inherited_part;
 use crate::pages::shared::view_models::show;
 use vestibule_engine::{ShowtimeRecord, ShowtimeState, VenueId};
 use vestibule_web::views::{PlannerDetails, ShowtimeListRow};
@@ -54,8 +55,11 @@ pub(super) async fn add_overlaps(context: &PlannerContext, details: &mut Planner
         }
         // Skip a showtime that is still being created.
         let Ok(showtime) = app.ctx.cache.showtime(record.showtime).await else { continue };
-        if app.runs.replacement_loses_codes(context.caller, record.showtime, outline.crowd).await.unwrap_or(true) {
-            details.loses_codes.push(record.showtime.to_string());
+        let loses_codes = app.runs.replacement_loses_codes(context.caller, record.showtime, outline.crowd).await;
+        if let Ok(inherited) = app.runs.preview_draft(outline, Some(record.showtime)).await {
+            let zone = outline.effective_time_zone(&context.venues);
+            let part = inherited_part(&inherited, loses_codes.unwrap_or(true), zone);
+            details.replacements.extend(part.map(|part| (record.showtime.to_string(), part)));
         }
         let cached_event = app.ctx.cached_event(record.event).await.ok();
         let figures = match showtime.status().await {

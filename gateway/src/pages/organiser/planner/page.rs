@@ -5,7 +5,7 @@ use super::step::Step;
 use super::{changes, drawing, limits, overlaps, prices, review, schedule, show, ticket_types, venue};
 use crate::http::problem::Problem;
 use crate::pages::organiser::fields::PlannerErrors;
-use crate::pages::organiser::timetable::timetable_part;
+use crate::pages::organiser::timetable::inherited_part;
 use crate::pages::shared::form::Form;
 use crate::pages::shared::view_models::moment;
 use crate::pages::shared::visit::{FrameSettings, Visit, error_notice};
@@ -51,8 +51,9 @@ impl PlannerContext {
             let seller = self.app.catalogue.get_seller_profile(self.caller).await;
             visit.details.organiser.planner.has_bank_account = seller.is_ok_and(|seller| seller.contains_key("iban"));
             overlaps::add_overlaps(&self, &mut visit.details.organiser.planner).await;
-            let preview = self.app.runs.preview_draft(&self.outline).await?;
-            visit.details.run.timetable = timetable_part(&preview, self.outline.effective_time_zone(&self.venues));
+            let inherited = self.app.runs.preview_draft(&self.outline, self.outline.original).await?;
+            let zone = self.outline.effective_time_zone(&self.venues);
+            visit.details.organiser.planner.inherited = inherited_part(&inherited, false, zone);
         }
         visit.details.organiser.planner.wants_dedicated_group = self.outline.crowd.is_hot();
         visit
