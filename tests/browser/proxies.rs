@@ -98,6 +98,11 @@ fn count_prices_and_turn_arrive_behind_every_proxy() {
     let staff = cluster.token();
     let sale = format!("/showtimes/{}", cluster.sell(&staff, &["--method", "fifo"]));
     call(&staff, &format!("POST {sale}/queue/pause"), "");
+    let admit = |count: u64| {
+        let admission = json!({"admission": {"maxActive": count, "ratePerMinute": 6_000, "claimSeconds": 600}});
+        call(&staff, &format!("PATCH {sale}/sale"), &admission.to_string());
+    };
+    admit(1);
     let join = |_| {
         let guest = call("", "POST /auth/guest", "")["accessToken"].as_str().expect("a token").to_owned();
         let ticket = call(&guest, &format!("POST {sale}/queue/entries"), "");
@@ -114,11 +119,6 @@ fn count_prices_and_turn_arrive_behind_every_proxy() {
         window.click("form[action$='/join'] button");
         window.wait_for("[data-stand=paused]");
     }
-    let admit = |count: u64| {
-        let admission = json!({"admission": {"maxActive": count, "ratePerMinute": 6_000, "claimSeconds": 600}});
-        call(&staff, &format!("PATCH {sale}/sale"), &admission.to_string());
-    };
-    admit(1);
     call(&staff, &format!("POST {sale}/queue/resume"), "");
     for (guest, leave) in &crowd[10..90] {
         call(guest, leave, "");
