@@ -8,11 +8,10 @@ use crate::admin::AdminError;
 use crate::{Cluster, Consistency, QueryError};
 use std::sync::Arc;
 use std::time::Duration;
-use vestibule_engine::ENDED_BLOCK_REASON;
 use vestibule_engine::{
     AREA_CAPACITY_MAX, AreaCounts, AreaId, AreaSize, BlockView, CloseQueue, Directory, DirectoryAnswer, DirectoryQuery,
-    Envelope, GroupId, OCCUPIED_BLOCK_REASON, Outcome, PLAN_BLOCK_REASON, Refusal, SeatId, SeatMap, Shard, ShardAnswer,
-    ShardCommand, ShardQuery, ShowtimeChange, ShowtimeId,
+    ENDED_BLOCK_REASON, Envelope, GroupId, OCCUPIED_BLOCK_REASON, Outcome, PLAN_BLOCK_REASON, Refusal, SeatId, SeatMap,
+    Shard, ShardAnswer, ShardCommand, ShardQuery, ShowtimeChange, ShowtimeId,
 };
 
 /// The block reason for seats that were sold in the replaced sale.

@@ -6,10 +6,9 @@ use super::showtime::Showtime;
 use crate::incremental::{QueryBudget, cost};
 use crate::{
     BoughtView, BuyerHoldings, BuyerView, DrawView, HoldAnswer, HoldId, Holder, Method, OrderKey, OrderView,
-    PlannedBeacon, QueryStep, QueueState, SeatsView, ShardAnswer, ShardQuery, ShowtimeId, ShowtimeView, TicketNumber,
-    TicketState, TicketView, UserId,
+    PlannedBeacon, PublicStatus, QueryStep, QueueState, SeatsView, ShardAnswer, ShardQuery, ShowtimeId, ShowtimeView,
+    TicketNumber, TicketState, TicketView, Timestamp, UserId,
 };
-use crate::{PublicStatus, Timestamp};
 
 /// The maximum number of orders per showtime in a buyer's holdings.
 const ORDERS_OF_SHOWTIME_MAX: usize = 20;

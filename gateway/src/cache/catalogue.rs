@@ -10,10 +10,9 @@
 //! copy, the search goes to the directory.
 
 use crate::common::error::ServiceError;
-use crate::common::running_time;
 use crate::common::running_time::RunningTime;
 use crate::common::shared_body::SharedBody;
-use crate::common::time_zones;
+use crate::common::{running_time, time_zones};
 use jiff::civil::Date;
 use lru::LruCache;
 use parking_lot::{Mutex, RwLock};
@@ -26,10 +25,9 @@ use std::time::Duration;
 use tokio::sync::{OnceCell, Semaphore, watch};
 use tokio::time::Instant;
 use vestibule_cluster::{ClusterCalls, Consistency};
-use vestibule_engine::VenueId;
 use vestibule_engine::{
     CatalogueEvent, CataloguePart, DirectoryQuery, EventEntry, EventFilter, EventId, EventMatcher, EventText, Millis,
-    OrganisationId, ProfileOf, Sequence, Timestamp, codec,
+    OrganisationId, ProfileOf, Sequence, Timestamp, VenueId, codec,
 };
 
 /// A copy this old is refreshed before a search.

@@ -3,10 +3,9 @@
 use super::brands::load_brand;
 use super::forwards::relocated_from;
 use crate::common::error::{ServiceError, no_such_event};
-use crate::common::running_time;
 use crate::common::running_time::RunningTime;
 use crate::common::single_flight::SingleFlight;
-use crate::common::time_zones;
+use crate::common::{running_time, time_zones};
 use jiff::tz::TimeZone;
 use lru::LruCache;
 use parking_lot::Mutex;

@@ -33,10 +33,9 @@ use vestibule_api::since::Since;
 use vestibule_cluster::seams::Clock;
 use vestibule_cluster::{ClusterCalls, Consistency};
 use vestibule_engine::{
-    Currency, Event, EventId, EventRecord, GroupId, Money, OrganisationId, QueueState, RoomId, SeatsView, Sequence,
-    ShowtimeId, ShowtimeRecord, ShowtimeView, Timestamp, VenueId,
+    Currency, Event, EventId, EventRecord, GroupId, Money, OrganisationId, PublicStatus, QueueState, RoomId,
+    SaleStatus, SeatsView, Sequence, ShowtimeId, ShowtimeRecord, ShowtimeView, Timestamp, VenueId,
 };
-use vestibule_engine::{PublicStatus, SaleStatus};
 
 /// Stale-while-revalidate: during a refresh, the old status is served for up to this multiple of its TTL.
 const STALE_FACTOR: u32 = 4;

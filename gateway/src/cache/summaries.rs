@@ -10,8 +10,7 @@ use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::Instant;
 use vestibule_cluster::{ClusterCalls, Consistency};
-use vestibule_engine::{Money, PublicStatus, Timestamp};
-use vestibule_engine::{QueueState, ShowtimeId, ShowtimeRecord, ShowtimeTerms};
+use vestibule_engine::{Money, PublicStatus, QueueState, ShowtimeId, ShowtimeRecord, ShowtimeTerms, Timestamp};
 
 const CAPACITY: NonZeroUsize = NonZeroUsize::new(4_096).expect("the constant is not zero");
 const AGE_MAX: Duration = Duration::from_secs(10);

@@ -10,8 +10,7 @@ use aws_lc_rs::constant_time::verify_slices_are_equal;
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use vestibule_cluster::Consistency;
-use vestibule_engine::LineId;
-use vestibule_engine::{HoldAnswer, HoldId, HoldView, OfferId, ShardAnswer, ShardQuery, ShowtimeId, UserId};
+use vestibule_engine::{HoldAnswer, HoldId, HoldView, LineId, OfferId, ShardAnswer, ShardQuery, ShowtimeId, UserId};
 use vestibule_web::views::EmailView;
 
 /// The length of the truncated HMAC, in bytes.

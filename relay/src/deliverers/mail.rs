@@ -1,9 +1,8 @@
 //! Delivers email to buyers and organisations. There are four sinks with separate priorities, so that tickets and
 //! "your turn" emails never wait behind a bulk message or a burst of registrations.
 
-use super::pass_transfers;
 use super::quota::Quota;
-use super::{suppression, turns};
+use super::{pass_transfers, suppression, turns};
 use crate::deliverer::{Deliverer, Delivery, DeliveryOptions, Failure, Sent, truncate_response};
 use crate::flow::{Destination, Feedback, Limits, Priority};
 use crate::order_of::order_of;

@@ -28,11 +28,10 @@ use std::collections::{BTreeMap, BTreeSet, HashSet};
 use std::sync::Arc;
 use std::time::Duration;
 use vestibule_cluster::Consistency;
-use vestibule_engine::ENDED_BLOCK_REASON;
 use vestibule_engine::{
-    ChangeHold, Event, GroupId, HoldAnswer, HoldId, HoldView, LeaveQueue, LeaveWaitlist, OCCUPIED_BLOCK_REASON,
-    OfferId, OrderId, OrderState, Outcome, RecordPayment, RecordTransfer, Refusal, Reply, RequestId, SeatChoice,
-    SeatId, ShardAnswer, ShardCommand, ShowtimeId, Timestamp, UserId,
+    ChangeHold, ENDED_BLOCK_REASON, Event, GroupId, HoldAnswer, HoldId, HoldView, LeaveQueue, LeaveWaitlist,
+    OCCUPIED_BLOCK_REASON, OfferId, OrderId, OrderState, Outcome, RecordPayment, RecordTransfer, Refusal, Reply,
+    RequestId, SeatChoice, SeatId, ShardAnswer, ShardCommand, ShowtimeId, Timestamp, UserId,
 };
 
 /// The search gives up after this many states.

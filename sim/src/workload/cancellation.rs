@@ -1,15 +1,13 @@
 //! Cancellation workload: a small sale is repriced between orders, has a presale and is replaced. Both sales are then
 //! cancelled and fully refunded.
 
-use super::Client;
-use super::SaleCatalogue;
 use super::closing::{due, order};
+use super::{Client, SaleCatalogue};
 use crate::dice::Dice;
-use vestibule_engine::ScheduleShowtime;
 use vestibule_engine::{
     CancelShowtime, HoldSeats, Method, Money, OpenQueue, OrderId, OrderState, Outcome, PaymentId, PaymentOutcome,
-    PlaceOrder, RecordPayment, RecordRefund, RenewLink, SalePatch, SeatChoice, SeatId, SetPrices, ShardCommand,
-    ShowtimeId, UpdateSale, UserId,
+    PlaceOrder, RecordPayment, RecordRefund, RenewLink, SalePatch, ScheduleShowtime, SeatChoice, SeatId, SetPrices,
+    ShardCommand, ShowtimeId, UpdateSale, UserId,
 };
 
 /// The start of a range of user ids that no other client uses.

@@ -1,20 +1,16 @@
 //! Presale workload, in a small sale. The plan is corrected, and buyers compete for an early-bird tier while the next
 //! phase begins and an entry window ends. A replacement then sells the rest of the tier. The reference model checks every reply.
 
-use super::Client;
-use super::SaleCatalogue;
+use super::{Client, SaleCatalogue};
 use crate::dice::Dice;
 use futures::future::join_all;
 use tokio::time::sleep;
 use vestibule_engine::{
-    ActivateShowtime, CreateShowtime, DirectoryCommand, InheritedQuota, Method, OpenQueue, Planned, Sale,
-    ScheduleOverlapping, ScheduleShowtime,
-};
-use vestibule_engine::{
-    ApplyChanges, CategoryId, EntryWindow, HoldSeats, LineId, Millis, Money, OrderId, Outcome, PaymentId,
-    PaymentOutcome, PlaceOrder, PlacePricedOrder, RecordPayment, SEAT_REMOVED, SalePhase, SeatChoice, SeatId, SeatMap,
-    ShardAnswer, ShardCommand, ShardQuery, ShowtimeChange, ShowtimeId, TicketAudience, TicketSelection, TicketType,
-    TicketTypeId, Timestamp, TypeLimits, UserId, VenueId,
+    ActivateShowtime, ApplyChanges, CategoryId, CreateShowtime, DirectoryCommand, EntryWindow, HoldSeats,
+    InheritedQuota, LineId, Method, Millis, Money, OpenQueue, OrderId, Outcome, PaymentId, PaymentOutcome, PlaceOrder,
+    PlacePricedOrder, Planned, RecordPayment, SEAT_REMOVED, Sale, SalePhase, ScheduleOverlapping, ScheduleShowtime,
+    SeatChoice, SeatId, SeatMap, ShardAnswer, ShardCommand, ShardQuery, ShowtimeChange, ShowtimeId, TicketAudience,
+    TicketSelection, TicketType, TicketTypeId, Timestamp, TypeLimits, UserId, VenueId,
 };
 
 /// The start of a range of user ids that no other client uses.

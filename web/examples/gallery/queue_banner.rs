@@ -4,8 +4,9 @@ use super::{DAY, OPENING, Sample, euros, moment, show};
 use serde_json::json;
 use vestibule_web::Page;
 use vestibule_web::views::Retake::{Free, Outside, Taken};
-use vestibule_web::views::{Bought, Delay, Loss, Notice, Place, QueueViewState, Turn, UnpaidOrder};
-use vestibule_web::views::{EntryRequirements, SerialisedView, Topic};
+use vestibule_web::views::{
+    Bought, Delay, EntryRequirements, Loss, Notice, Place, QueueViewState, SerialisedView, Topic, Turn, UnpaidOrder,
+};
 
 /// Adds a copy of the sample `base`, named `{base}-{suffix}`.
 pub(super) fn copy_sample<'a>(samples: &'a mut Vec<Sample>, base: &str, suffix: &str) -> &'a mut Sample {

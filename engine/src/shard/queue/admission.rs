@@ -10,9 +10,8 @@
 //! A ticket's `ahead` counts the tickets that will be called up to and including it. The count may include abandoned
 //! tickets until the queue has passed them.
 
-use super::ProgressSample;
 use super::ticket::Flag;
-use super::{Queue, Segment};
+use super::{ProgressSample, Queue, Segment};
 use crate::{Calls, Millis, QueueState, Sale, TicketNumber, Timestamp};
 
 /// The minimum interval between admission steps. Without it, a slow queue would need a step for every buyer.

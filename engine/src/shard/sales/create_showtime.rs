@@ -1,13 +1,12 @@
 //! `CreateShowtime`: puts a showtime on sale.
 
-use crate::StateMachine;
 use crate::group_state::Events;
 use crate::protocol::validation::check_prices;
 use crate::shard::Shard;
 use crate::shard::deadlines::Due;
 use crate::shard::inventory::block_seats::SEATS_NAMED_MAX;
 use crate::shard::showtime::{Showtime, content_hash};
-use crate::{CreateShowtime, Event, Outcome, Refusal, SEAT_BLOCKED, SeatId};
+use crate::{CreateShowtime, Event, Outcome, Refusal, SEAT_BLOCKED, SeatId, StateMachine};
 
 impl Shard {
     pub(crate) fn create_showtime(&mut self, args: &CreateShowtime, events: &mut Events) -> Result<Outcome, Refusal> {

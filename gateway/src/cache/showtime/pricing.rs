@@ -1,18 +1,18 @@
 //! Caches a showtime's ticket types and tax terms.
 
 use super::Showtime;
-use crate::common::error::ServiceError;
-use crate::common::error::no_such_showtime;
+use crate::common::error::{ServiceError, no_such_showtime};
 use crate::common::single_flight::SingleFlight;
 use futures::future::BoxFuture;
 use parking_lot::Mutex;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::Instant;
-use vestibule_cluster::ClusterCalls;
-use vestibule_cluster::Consistency;
-use vestibule_engine::{CategoryPrice, HoldId, LineId, Places, PriceList, TicketTypeId};
-use vestibule_engine::{PricingOptions, ReturnTerms, ShowtimeId, ShowtimeOptions};
+use vestibule_cluster::{ClusterCalls, Consistency};
+use vestibule_engine::{
+    CategoryPrice, HoldId, LineId, Places, PriceList, PricingOptions, ReturnTerms, ShowtimeId, ShowtimeOptions,
+    TicketTypeId,
+};
 
 /// Limits the age of the options of a showtime whose events this gateway does not follow.
 const TTL: Duration = Duration::from_secs(10);

@@ -2,8 +2,7 @@
 
 use super::saved_links::SavedLinks;
 use crate::cache::{CachedEvent, DateOptions, Status};
-use crate::common::running_time;
-use crate::common::time_zones;
+use crate::common::{running_time, time_zones};
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::pages::shared::about::{event_facts, seller, venue_directions};

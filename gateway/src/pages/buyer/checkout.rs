@@ -17,8 +17,7 @@ use std::time::Duration;
 use tokio::time::timeout;
 use vestibule_api::Code;
 use vestibule_api::hex::hex;
-use vestibule_engine::PriceList;
-use vestibule_engine::{BUYER_LEN_MAX, HoldView};
+use vestibule_engine::{BUYER_LEN_MAX, HoldView, PriceList};
 use vestibule_web::views::{Checkout, FieldProblem, FormField, Notice, Pay, PaymentOptions, TestCard, WaitlistOffer};
 
 /// Maximum length of an email address (RFC 5321).

@@ -10,10 +10,9 @@ use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::timeout;
 use vestibule_engine::{
-    HoldView, LineId, Money, PromoEffect, Quote, QuotedLine, SEAT_COMPANION, SEAT_WHEELCHAIR, ShowtimeOptions,
-    TicketAudience, TicketSelection, TicketType, TicketTypeId, Timestamp,
+    HoldView, LineId, Money, PriceList, PromoEffect, Quote, QuotedLine, SEAT_COMPANION, SEAT_WHEELCHAIR,
+    ShowtimeOptions, TicketAudience, TicketSelection, TicketType, TicketTypeId, Timestamp, TypeSettings,
 };
-use vestibule_engine::{PriceList, TypeSettings};
 use vestibule_web::views::{PRICING_REFUSALS, PlaceChoice, TicketChoices, TypeOption};
 
 /// How long a page waits to find out whether it should mention reduced prices.

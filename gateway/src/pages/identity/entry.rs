@@ -8,8 +8,7 @@ use super::shared::{
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::pages::buyer::queue_forms;
-use crate::pages::shared::entry_requirements::parse_admits;
-use crate::pages::shared::entry_requirements::{entry_path_of, requirements_view};
+use crate::pages::shared::entry_requirements::{entry_path_of, parse_admits, requirements_view};
 use crate::pages::shared::form::Form;
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::sale_terms::sale_terms;

@@ -10,13 +10,13 @@ use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::showtime_context::load_event;
 use crate::pages::shared::view_models::{current_total, show};
 use crate::routes::{export_response, slug};
-use crate::services::{AppState, OrderList, OrderListFilter, OrderWithShowtime, format_places};
-use crate::services::{count_ticket_types, ticket_types_text};
+use crate::services::{
+    AppState, OrderList, OrderListFilter, OrderWithShowtime, count_ticket_types, format_places, ticket_types_text,
+};
 use crate::tokens::Caller;
 use axum::response::Response;
-use std::collections::BTreeMap;
-use std::collections::BTreeSet;
 use std::collections::btree_map::Entry;
+use std::collections::{BTreeMap, BTreeSet};
 use vestibule_api::bodies::orders::contact_email;
 use vestibule_api::time::time_text;
 use vestibule_engine::{OrderAccount, OrderId, OrderLines, ShowtimeId};

@@ -9,8 +9,7 @@ use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::pages::shared::entry_requirements::{parse_admits, requirements_view};
 use crate::pages::shared::form::Form;
-use crate::pages::shared::form_reader::FieldErrors;
-use crate::pages::shared::form_reader::FormReader;
+use crate::pages::shared::form_reader::{FieldErrors, FormReader};
 use crate::pages::shared::local_time::VenueTimeZone;
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::view_models::money;
@@ -19,9 +18,8 @@ use crate::services::{Edit, price_changes};
 use crate::tokens::Caller;
 use axum::response::Response;
 use vestibule_engine::{CategoryId, Gate, PHASES_MAX, SaleAudience, SalePhase, ShowtimeId, Timestamp};
-use vestibule_web::Page;
-use vestibule_web::minor_digits;
 use vestibule_web::views::RunPage;
+use vestibule_web::{Page, minor_digits};
 
 pub(crate) async fn show_page(
     Id(id): Id<ShowtimeId>,

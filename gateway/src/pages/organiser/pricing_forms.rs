@@ -3,15 +3,13 @@
 use super::planner::prices::{format_amount, parse_amount};
 use crate::cache::Showtime;
 use crate::pages::shared::form::Form;
-use crate::pages::shared::form_reader::FieldErrors;
-use crate::pages::shared::form_reader::FormReader;
+use crate::pages::shared::form_reader::{FieldErrors, FormReader};
 use crate::pages::shared::local_time::VenueTimeZone;
 use crate::services::TicketTypeSpec;
 use std::collections::BTreeMap;
 use vestibule_api::bodies::pricing::TaxPercent;
-use vestibule_engine::TypeSettings;
 use vestibule_engine::{
-    Currency, Money, PromoCode, PromoEffect, PromoLimits, TicketAudience, TicketTypeId, TypeLimits,
+    Currency, Money, PromoCode, PromoEffect, PromoLimits, TicketAudience, TicketTypeId, TypeLimits, TypeSettings,
     normalise_promo_code,
 };
 use vestibule_seatlist::whole_number;

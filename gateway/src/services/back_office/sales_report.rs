@@ -18,11 +18,10 @@ use std::sync::Arc;
 use vestibule_api::bodies::orders::contact_email;
 use vestibule_cluster::succession::SOLD_BEFORE;
 use vestibule_cluster::{CallError, Consistency};
-use vestibule_engine::ENDED_BLOCK_REASON;
 use vestibule_engine::{
-    BlockView, BoughtView, Calls, Money, OrderFilter, OrderId, OrderLine, OrderState, PLAN_BLOCK_REASON, PassHolder,
-    Places, PricingOptions, SEAT_WHEELCHAIR, SalesBreakdown, SalesView, ShardAnswer, ShardQuery, ShowtimeId, Timestamp,
-    plain,
+    BlockView, BoughtView, Calls, ENDED_BLOCK_REASON, Money, OrderFilter, OrderId, OrderLine, OrderState,
+    PLAN_BLOCK_REASON, PassHolder, Places, PricingOptions, SEAT_WHEELCHAIR, SalesBreakdown, SalesView, ShardAnswer,
+    ShardQuery, ShowtimeId, Timestamp, plain,
 };
 use vestibule_web::Language;
 

@@ -9,10 +9,10 @@ use futures::future::BoxFuture;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use vestibule_cluster::{Applied, CallError, Consistency};
-use vestibule_engine::TierChoices;
 use vestibule_engine::{
     ApplyChanges, BeginJob, DirectoryCommand, EventId, FinishJob, FirstCommand, Job, JobOption, OrganisationId,
-    Outcome, Refusal, RequestId, ShardCommand, ShowtimeChange, ShowtimeId, TicketType, TypeLimits, UserId, VenueId,
+    Outcome, Refusal, RequestId, ShardCommand, ShowtimeChange, ShowtimeId, TicketType, TierChoices, TypeLimits, UserId,
+    VenueId,
 };
 
 /// What a job does. It is stored as JSON, so names stay, and a new field needs a default.

@@ -10,8 +10,7 @@ use std::time::Duration;
 use tokio::time::Instant;
 use vestibule_cluster::{CallError, Consistency};
 use vestibule_engine::{AskErrand, GroupId, Millis, Outcome, RelayJob, Sequence, ShardCommand, SinkView};
-use vestibule_notifications::turn_time_left_min;
-use vestibule_notifications::{Composer, OrganisationSettings, sinks};
+use vestibule_notifications::{Composer, OrganisationSettings, sinks, turn_time_left_min};
 use vestibule_web::views::EnabledChannels;
 
 const RELAY_CAPABILITIES_TTL: Duration = Duration::from_secs(5);

@@ -5,8 +5,7 @@ use crate::common::error::ServiceError;
 use futures::{StreamExt, TryStreamExt, stream};
 use std::collections::BTreeSet;
 use vestibule_cluster::Consistency;
-use vestibule_engine::ExactAddress;
-use vestibule_engine::{OrganisationId, RequestId, StaffCommand, Suppression};
+use vestibule_engine::{ExactAddress, OrganisationId, RequestId, StaffCommand, Suppression};
 
 const LOOKUPS_AT_ONCE: usize = 64;
 

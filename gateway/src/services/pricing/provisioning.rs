@@ -2,8 +2,7 @@
 //!
 //! Below level 5 there are no jobs, so a published draft's types wait in a setting until its showtimes are active.
 
-use super::promo_codes::for_other_types;
-use super::promo_codes::limits_for_other_types;
+use super::promo_codes::{for_other_types, limits_for_other_types};
 use super::service::PricingService;
 use super::ticket_types::find_by_name;
 use crate::common::cluster_level::Feature;
@@ -13,11 +12,11 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    DirectoryAnswer, DirectoryCommand, DirectoryQuery, EventId, Millis, OrganisationId, PROMO_CODES_MAX, PromoCodeView,
-    PutSetting, RequestId, Secret, Setting, ShowtimeChange, ShowtimeId, ShowtimeRecord, ShowtimeState, TicketType,
-    Timestamp, TypeLimits, VenueId,
+    DirectoryAnswer, DirectoryCommand, DirectoryQuery, EventId, InheritedQuota, Millis, OrganisationId,
+    PROMO_CODES_MAX, PromoCodeView, PutSetting, RequestId, Secret, Setting, ShowtimeChange, ShowtimeId,
+    ShowtimeOptions, ShowtimeRecord, ShowtimeState, TicketType, TicketTypeId, Timestamp, TypeLimits, TypeSettings,
+    VenueId,
 };
-use vestibule_engine::{InheritedQuota, ShowtimeOptions, TicketTypeId, TypeSettings};
 
 /// The prefix of the settings that hold [`PendingTypes`].
 const SETTING_PREFIX: &str = "types_";

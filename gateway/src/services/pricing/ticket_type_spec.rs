@@ -8,9 +8,8 @@ use vestibule_api::bodies::pricing::{TicketAudienceName, TicketTypeInput};
 use vestibule_api::money::amounts;
 use vestibule_engine::{
     Currency, Money, PRICE_MAX, SeatMap, TICKET_TYPE_CONDITION_LEN_MAX, TICKET_TYPE_NAME_LEN_MAX, TICKET_TYPES_MAX,
-    TaxRate, TicketType, Timestamp, TypeLimits,
+    TaxRate, TicketAudience, TicketType, Timestamp, TypeLimits, TypeSettings,
 };
-use vestibule_engine::{TicketAudience, TypeSettings};
 
 /// See [`TicketType`]. Drafts store it as JSON, so no field may be renamed.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]

@@ -9,10 +9,9 @@ use crate::common::idempotency::{IdempotencyKey, step};
 use crate::services::context::write_result::WriteResult;
 use crate::tokens::Caller;
 use std::sync::Arc;
-use vestibule_engine::TypeSettings;
 use vestibule_engine::{
     Money, PricingOptions, SetTicketTypes, ShardCommand, ShowtimeChange, ShowtimeId, TicketType, TicketTypeId,
-    TypeLimits,
+    TypeLimits, TypeSettings,
 };
 
 /// The type with this name, preferring one that is on sale.

@@ -8,13 +8,11 @@ use crate::common::time_zones;
 use crate::common::validation::order_number;
 use jiff::SignedDuration;
 use jiff::tz::TimeZone;
-use std::collections::BTreeMap;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use vestibule_documents::{Receipt, isolate, receipts_pdf};
-use vestibule_engine::{CategoryId, ShowtimeOptions};
 use vestibule_engine::{
-    Currency, DocumentContent, DocumentDetails, Invoice, OrderView, ReceiptKind, ReceiptLine, Refusal, TaxRate,
-    TaxReceipt, TaxTerms, Timestamp,
+    CategoryId, Currency, DocumentContent, DocumentDetails, Invoice, OrderView, ReceiptKind, ReceiptLine, Refusal,
+    ShowtimeOptions, TaxRate, TaxReceipt, TaxTerms, Timestamp,
 };
 use vestibule_notifications::{File, seats};
 use vestibule_web::views::{Moment, Money};

@@ -13,13 +13,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use vestibule_cluster::succession::SOLD_BEFORE;
 use vestibule_cluster::{CallError, Consistency};
-use vestibule_engine::{Admission, Sale};
 use vestibule_engine::{
-    AreaSize, Currency, Gate, IdentityAnswer, IdentityQuery, OCCUPIED_BLOCK_REASON, PLAN_BLOCK_REASON, PricingDetails,
-    PricingOptions, PromoCodeView, ReturnTerms, SeatId, SeatsView, ShardAnswer, ShardQuery, ShowtimeId, ShowtimeRecord,
-    ShowtimeView, TransferTerms, WaitlistTerms,
+    Admission, AreaSize, Currency, ENDED_BLOCK_REASON, Gate, IdentityAnswer, IdentityQuery, OCCUPIED_BLOCK_REASON,
+    PLAN_BLOCK_REASON, PricingDetails, PricingOptions, PromoCodeView, ReturnTerms, Sale, SeatId, SeatsView,
+    ShardAnswer, ShardQuery, ShowtimeChange, ShowtimeId, ShowtimeRecord, ShowtimeView, TierChoices, TransferTerms,
+    TypeSettings, WaitlistTerms,
 };
-use vestibule_engine::{ENDED_BLOCK_REASON, ShowtimeChange, TierChoices, TypeSettings};
 
 pub(super) struct DateSettings {
     pub(super) record: ShowtimeRecord,

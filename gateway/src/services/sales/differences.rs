@@ -10,11 +10,11 @@ use crate::services::pricing::ticket_type_spec::TicketTypeSpec;
 use crate::services::pricing::ticket_types::find_by_name;
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_api::bodies::pricing::TaxPercent;
-use vestibule_engine::SalePhase;
 use vestibule_engine::{
     AreaId, BlockView, CategoryId, EntryWindow, Gate, Method, Millis, Money, PromoCode, PromoCodeView, PromoEffect,
-    QueueState, ReturnTerms, Sale, SaleAmendment, SaleAudience, SalePatch, SeatId, SeatState, ShowtimeChange,
-    TICKET_TYPES_MAX, TicketAudience, TicketType, TicketTypeId, Timestamp, TransferTerms, WaitlistTerms,
+    QueueState, ReturnTerms, Sale, SaleAmendment, SaleAudience, SalePatch, SalePhase, SeatId, SeatState,
+    ShowtimeChange, TICKET_TYPES_MAX, TicketAudience, TicketType, TicketTypeId, Timestamp, TransferTerms,
+    WaitlistTerms,
 };
 
 const SEATS_PER_CHANGE: usize = 10_000;

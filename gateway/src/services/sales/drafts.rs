@@ -4,20 +4,18 @@
 //! A showtime keeps its draft's id unless it gets a dedicated group, or that of a sale that it replaces. The directory stores the
 //! [`Outline`] as opaque text.
 
-use super::draft_outline::DATES_MAX;
-use super::draft_outline::{AccessibleHours, Outline, PublishBlocker};
+use super::draft_outline::{AccessibleHours, DATES_MAX, Outline, PublishBlocker};
 use super::expected_demand::ExpectedDemand;
 use super::overlap::OverlapResolution;
 use super::provisioning::{SchedulingOptions, prices_in_layout_order};
 use super::sale_settings::SaleChange;
 use super::service::SalesService;
 use crate::cache::Layout;
-use crate::common::audit_notes;
 use crate::common::cluster_level::Feature;
 use crate::common::error::{ServiceError, no_such_showtime, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::running_time::RunningTime;
-use crate::common::time_zones;
+use crate::common::{audit_notes, time_zones};
 use crate::services::catalogue::events::check_event_details;
 use crate::services::context::jobs::Publication;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
@@ -30,9 +28,8 @@ use vestibule_cluster::Consistency;
 use vestibule_engine::{
     DirectoryAnswer, DirectoryCommand, DirectoryQuery, DraftRecord, DropDraft, EventDetails, EventId, Money,
     OrganisationId, Outcome, Planned, PlannedDate, PublishDraft, PutDraft, Refusal, ShowtimeId, ShowtimeState,
-    Timestamp, TypeLimits, VenueId,
+    TicketTypeId, TierChoices, Timestamp, TypeLimits, VenueId,
 };
-use vestibule_engine::{TicketTypeId, TierChoices};
 
 /// A stored draft with its parsed outline.
 #[derive(Debug, Clone)]

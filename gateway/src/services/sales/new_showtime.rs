@@ -15,10 +15,9 @@ use crate::services::pricing::PricingService;
 use std::sync::Arc;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    ActivateShowtime, ChangeProfile, CreateShowtime, DirectoryCommand, Gate, ProfileOf, RequestId, SaleAudience,
-    ShardCommand, ShowtimeChange, ShowtimeId, ShowtimeRecord, ShowtimeState, UserId,
+    ActivateShowtime, ChangeProfile, CreateShowtime, DirectoryCommand, Gate, IdentityAnswer, IdentityQuery, ProfileOf,
+    RequestId, SaleAudience, ShardCommand, ShowtimeChange, ShowtimeId, ShowtimeRecord, ShowtimeState, UserId,
 };
-use vestibule_engine::{IdentityAnswer, IdentityQuery};
 
 /// The steps for one showtime.
 pub(super) struct Provisioner {

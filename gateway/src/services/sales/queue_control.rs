@@ -2,8 +2,7 @@
 
 use super::date_settings::DateSettings;
 use super::service::SalesService;
-use crate::cache::Showtime;
-use crate::cache::Status;
+use crate::cache::{Showtime, Status};
 use crate::common::audit_notes;
 use crate::common::cluster_level::Feature;
 use crate::common::error::{ServiceError, no_such_showtime, out_of_bounds, unexpected};
@@ -13,11 +12,10 @@ use crate::services::context::write_result::WriteResult;
 use crate::tokens::Caller;
 use vestibule_api::time::time_text;
 use vestibule_cluster::Consistency;
-use vestibule_engine::{AmendSale, SaleAmendment};
 use vestibule_engine::{
-    AwaitOpening, CloseQueue, KeepGroup, Method, OpenQueue, Outcome, PauseQueue, QueueState, RecordBeacon, Report,
-    ResumeQueue, Sale, SalePatch, SetQueueMessage, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, Timestamp,
-    UpdateSale,
+    AmendSale, AwaitOpening, CloseQueue, KeepGroup, Method, OpenQueue, Outcome, PauseQueue, QueueState, RecordBeacon,
+    Report, ResumeQueue, Sale, SaleAmendment, SalePatch, SetQueueMessage, ShardAnswer, ShardCommand, ShardQuery,
+    ShowtimeId, Timestamp, UpdateSale,
 };
 
 /// An organiser's action on a queue.

@@ -14,18 +14,16 @@ use crate::common::idempotency::{IdempotencyKey, step};
 use crate::common::running_time::RunningTime;
 use crate::common::validation::check_name;
 use crate::common::{audit_notes, effects};
-use crate::services::context::jobs::DocumentScope;
-use crate::services::context::jobs::{Fence, Task};
+use crate::services::context::jobs::{DocumentScope, Fence, Task};
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::services::sessions::api_key_auth::{SCANNER_KEY_GRACE, is_scanner_key, scanner_key_expiry};
 use crate::tokens::Caller;
 use std::sync::Arc;
 use vestibule_api::time::time_text;
 use vestibule_cluster::{Applied, CallError, Consistency};
-use vestibule_engine::{ChangeProfile, ProfileOf};
 use vestibule_engine::{
-    DirectoryCommand, FirstCommand, JobOption, Millis, MoveShowtime, MoveShowtimeFrom, OrganisationId, Refusal,
-    RequestId, ShowtimeChange, ShowtimeId, Timestamp,
+    ChangeProfile, DirectoryCommand, FirstCommand, JobOption, Millis, MoveShowtime, MoveShowtimeFrom, OrganisationId,
+    ProfileOf, Refusal, RequestId, ShowtimeChange, ShowtimeId, Timestamp,
 };
 
 /// Guests wait inside for a show that starts within this time.

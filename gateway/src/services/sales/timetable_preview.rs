@@ -12,8 +12,7 @@ use crate::services::context::Context;
 use crate::services::pricing::ticket_type_spec::TicketTypeSpec;
 use crate::tokens::Caller;
 use vestibule_api::time::time_text;
-use vestibule_engine::SaleAudience;
-use vestibule_engine::{QueueState, SalePatch, SalePhase, ShowtimeId, Timestamp};
+use vestibule_engine::{QueueState, SaleAudience, SalePatch, SalePhase, ShowtimeId, Timestamp};
 
 /// A time that changes, or that does not fit.
 #[derive(Debug, Clone)]

@@ -9,8 +9,7 @@ use std::sync::{Arc, OnceLock};
 use tokio::sync::Semaphore;
 use vestibule_auth::password::Pool;
 use vestibule_auth::provider::Provider;
-use vestibule_engine::AddressKey;
-use vestibule_engine::{AuthLevel, Credentials, OrganisationId, Team, Timestamp, UserId};
+use vestibule_engine::{AddressKey, AuthLevel, Credentials, OrganisationId, Team, Timestamp, UserId};
 
 /// The maximum number of concurrent requests for an emailed link.
 const LINK_REQUESTS_MAX: usize = 256;

@@ -13,9 +13,9 @@ use crate::pages::shared::showtime_context::{ShowtimeContext, pay_path_of};
 use crate::pages::shared::view_models::{items_at, money, secs_until, total};
 use crate::services::AppState;
 use vestibule_api::Code;
-use vestibule_engine::{CategoryId, PriceList};
 use vestibule_engine::{
-    HoldView, RowOfSeats, SEAT_GAP_AFTER, SEAT_RESTRICTED_VIEW, SEAT_WHEELCHAIR, SeatId, SeatState as State, SeatsView,
+    CategoryId, HoldView, PriceList, RowOfSeats, SEAT_GAP_AFTER, SEAT_RESTRICTED_VIEW, SEAT_WHEELCHAIR, SeatId,
+    SeatState as State, SeatsView,
 };
 use vestibule_web::views::{self, Area, Hold, OpenSection, Row, Seat, SeatState, Seats, SectionLink};
 

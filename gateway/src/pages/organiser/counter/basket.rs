@@ -1,11 +1,9 @@
 //! Prices the basket of the box office, and builds its view.
 
 use super::fields::Fields;
-use crate::cache::Layout;
-use crate::cache::Showtime;
+use crate::cache::{Layout, Showtime};
 use crate::pages::shared::view_models::{moment, money, seat_sort_key};
-use vestibule_engine::PriceList;
-use vestibule_engine::{BlockView, HoldView, LineId, Money, Quote, QuotedLine, TicketType, TicketTypeId};
+use vestibule_engine::{BlockView, HoldView, LineId, Money, PriceList, Quote, QuotedLine, TicketType, TicketTypeId};
 use vestibule_notifications::seats;
 use vestibule_web::minor_digits;
 use vestibule_web::views::{CounterBasket, CounterLine, CounterTicket};
