@@ -4,6 +4,7 @@
 use super::{Client, SaleCatalogue};
 use crate::dice::Dice;
 use futures::future::join_all;
+use std::time::Duration;
 use tokio::time::sleep;
 use vestibule_engine::{
     ActivateShowtime, ApplyChanges, CategoryId, CreateShowtime, DirectoryCommand, EntryWindow, HoldSeats,
@@ -18,6 +19,10 @@ const FIRST_BUYER: u128 = 910_000;
 const TIER_PRICE: i64 = 1_111;
 const REMOVED: SeatId = SeatId(3);
 const MOVED: SeatId = SeatId(4);
+/// The seats before this one have buyers of their own.
+const FIRST_SPARE: usize = 10;
+/// The entry window ends within this time.
+const WINDOW_MAX: Duration = Duration::from_millis(1_500);
 
 /// Returns the orders that were placed, or `None` if the group did not confirm the changes, as below level 5.
 pub(super) async fn run(client: &Client, showtime: ShowtimeId, dice: &mut Dice) -> Option<Vec<OrderId>> {
@@ -33,6 +38,9 @@ pub(super) async fn run(client: &Client, showtime: ShowtimeId, dice: &mut Dice) 
     let last = CategoryId(map.categories.len() as u16 - 1);
     map.change_seats(&[REMOVED].into(), |it| it.flags |= SEAT_REMOVED);
     map.change_seats(&[MOVED].into(), |it| it.category = last);
+    let numbered = map.seats().zip((0..).map(SeatId)).skip(FIRST_SPARE);
+    let of_window = numbered.filter(|(seat, _)| seat.category == CategoryId(0));
+    let spare: Vec<_> = of_window.map(|(_, number)| number).take(2).collect();
     let added = map.add_seat([&section, "1", "999"], CategoryId(0), 0)?;
 
     let mut changes = schedule(view.updated_at, map.categories.len(), dice);
@@ -46,10 +54,21 @@ pub(super) async fn run(client: &Client, showtime: ShowtimeId, dice: &mut Dice) 
         let payment = dice.number();
         async move {
             sleep(delay).await;
-            buy(client, showtime, seat, payment).await
+            buy(client, showtime, seat, payment, Duration::ZERO).await
         }
     });
-    Some(join_all(buyers).await.into_iter().flatten().collect())
+    // One buyer holds a seat until the entry window has ended, and another arrives after that.
+    let payments = [dice.number(), dice.number()];
+    let late_buyers = async {
+        let mut orders = Vec::new();
+        for (&seat, payment) in spare.iter().zip(payments) {
+            orders.extend(buy(client, showtime, seat, payment, WINDOW_MAX).await);
+        }
+        orders
+    };
+    let (placed, mut orders) = futures::join!(join_all(buyers), late_buyers);
+    orders.extend(placed.into_iter().flatten());
+    Some(orders)
 }
 
 /// Creates a sale that replaces `old`. `None` unless it is in the same group, as from level 6.
@@ -108,7 +127,7 @@ pub(super) async fn sell_shared_quota(
     ];
     client.shard(group, apply(showtime, changes)).await?.ok()?;
     client.shard(group, ShardCommand::OpenQueue(OpenQueue { showtime })).await?.ok()?;
-    let buyers = [7, 8, 9].map(|seat| buy(client, showtime, SeatId(seat), dice.number()));
+    let buyers = [7, 8, 9].map(|seat| buy(client, showtime, SeatId(seat), dice.number(), Duration::ZERO));
     Some(join_all(buyers).await.into_iter().flatten().collect())
 }
 
@@ -145,8 +164,8 @@ fn schedule(now: Timestamp, categories: usize, dice: &mut Dice) -> Vec<ShowtimeC
     ]
 }
 
-/// Buys a seat from the tier, or at the full price if the tier has ended.
-async fn buy(client: &Client, showtime: ShowtimeId, seat: SeatId, payment: u64) -> Option<OrderId> {
+/// Holds a seat for `pause`. Then buys it from the tier, or at the full price if the tier has ended.
+async fn buy(client: &Client, showtime: ShowtimeId, seat: SeatId, payment: u64, pause: Duration) -> Option<OrderId> {
     let send = |command| client.shard(showtime.group(), command);
     let user = UserId(FIRST_BUYER + u128::from(seat.0));
     let choice = SeatChoice::Named(vec![seat]);
@@ -155,6 +174,7 @@ async fn buy(client: &Client, showtime: ShowtimeId, seat: SeatId, payment: u64) 
     else {
         return None;
     };
+    sleep(pause).await;
     let plain = PlaceOrder { hold: hold.hold, user, email: "ann@example.org".to_owned() };
     let selection = TicketSelection { types: vec![(LineId::seat(seat), TicketTypeId(1))], promo_code: None };
     let priced = PlacePricedOrder {

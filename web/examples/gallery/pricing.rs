@@ -48,7 +48,12 @@ fn full_page() -> PricingPage {
 
 pub(super) fn add_all(samples: &mut Vec<Sample>) {
     let editor = |editor, edited: &str| PricingPage { editor, edited: edited.to_owned(), ..full_page() };
-    let type_errors = [("type-name", "type-name"), ("type-price-0", "type-prices"), ("type-tax", "type-tax")];
+    let type_errors = [
+        ("type-name", "type-name"),
+        ("type-price-0", "type-prices"),
+        ("type-tax", "type-tax"),
+        ("type-tier", "type-tier"),
+    ];
     let code_errors = [("promo-code", "promo-code"), ("promo-value", "promo-percent"), ("promo-max", "promo-max")];
     let pages: [(_, _, &[_]); 8] = [
         ("empty", PricingPage { types: Vec::new(), codes: Vec::new(), ..full_page() }, &[]),

@@ -144,6 +144,8 @@ async fn wait_estimate_uses_capacity_then_measured_rate() {
         browser.open(&path).await.expect(200, "called");
         browser.submit(&format!("{path}/claim"), &[]).await;
     }
+    // The cached status must show the last claim.
+    world.advance(Duration::from_secs(2)).await;
     last.open(&path).await;
     assert!(last.page.contains("Only 2 people can choose tickets at a time"), "{}", last.page.html);
     let (from, to) = minutes(&last);

@@ -1,9 +1,9 @@
 //! Every setting gets an unusual value, and is then copied, applied to another date, moved and replaced.
 
 use super::runs::{all_differences, open};
-use crate::support::eur;
 use crate::support::performance::Performance;
 use crate::support::shop::{lines, text};
+use crate::support::{eur, venue};
 use serde_json::json;
 use std::collections::BTreeSet;
 
@@ -14,6 +14,10 @@ const ALL: &str = "access accessible addresses admission area closing code gaps 
 async fn unusual_date() -> (Performance, String) {
     let mut it = open().await;
     it.ok("PATCH /seller", json!({"iban": "DE89370400440532013000", "accountHolder": "Theatre Royal"})).await;
+    let mut venue = venue();
+    venue["name"] = json!("Studio");
+    venue["plan"]["zones"][1]["rows"][0]["seats"][0]["x-vestibule"]["wheelchair"] = json!(true);
+    it.body["venueId"] = it.ok("POST /venues", venue).await["venueId"].take();
     it.body["sale"] = json!({"opensAt": "2026-12-01T09:00:00Z", "method": "passthrough"});
     for starts_at in ["2026-12-28T19:30:00Z", "2026-12-26T19:30:00Z"] {
         it.body["startsAt"] = json!(starts_at);
@@ -84,8 +88,11 @@ async fn every_setting_is_copied_applied_moved_and_inherited_as_declared() {
     assert_eq!(it.get("~/returns").await["until"], "2027-01-03T00:30:00Z");
 
     // The request of a replacement has its prices and the settings of its sale, and the rest has defaults.
+    assert_eq!(it.get("~/waitlist").await["offerSeconds"], 4_321);
     it.replace().await;
-    let own = "accessible addresses admission closing gaps limits message offers opening price returns timers transfers waitlist";
+    assert_ne!(it.get("~/waitlist").await["offerSeconds"], 4_321);
+    let own =
+        "accessible addresses admission closing gaps limits message opening price returns timers transfers waitlist";
     assert_eq!(differing(&it, &copy).await, own, "in a replacement");
     it.world.cluster.audit();
 }
