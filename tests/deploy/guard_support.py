@@ -87,14 +87,16 @@ class GuardTest(ProcessTest):
     def create_room(self, env, settings):
         self.token = run(vestibule(), "ctl", "token", env=env).stdout.strip()
         settings = {"name": "Summer sale", "returnUrls": [f"{self.site}/sale"]} | settings
+        # The room's id follows from the key, so it is the same in every cluster.
+        key = {"idempotency_key": "create-the-summer-sale"}
         # A new cluster needs a moment to reach the version that has rooms.
-        create = lambda: (response := self.call("POST", "/rooms", settings)).status < 500 and response
+        create = lambda: (response := self.call("POST", "/rooms", settings, **key)).status < 500 and response
         created = wait_for("the room", create)
         self.assertEqual(created.status, 201, created.text)
         return json.loads(created.text)
 
-    def call(self, method, path, body=None):
-        headers = {"authorization": f"Bearer {self.token}", "content_type": "application/json"}
+    def call(self, method, path, body=None, **headers):
+        headers |= {"authorization": f"Bearer {self.token}", "content_type": "application/json"}
         return Browser().send(f"{self.gateway}/api/v1{path}", method, body and json.dumps(body), **headers)
 
     def configuration(self, name):
