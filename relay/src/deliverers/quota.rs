@@ -13,7 +13,12 @@ const ADDRESSES_MAX: NonZeroUsize = NonZeroUsize::new(100_000).expect("the const
 /// Counts the deliveries of the last hour to each address, in this relay.
 pub(super) struct Quota {
     per_hour: usize,
-    sent: Mutex<LruCache<AddressKey, Vec<(String, Instant)>>>,
+    sent: Mutex<LruCache<AddressKey, Vec<SentEmail>>>,
+}
+
+struct SentEmail {
+    id: String,
+    at: Instant,
 }
 
 impl Quota {
@@ -26,12 +31,14 @@ impl Quota {
         let inbox = AddressKey::of_inbox(&canonical_email(address).to_lowercase());
         let mut all = self.sent.lock();
         let sent = all.get_or_insert_mut(inbox, Vec::new);
-        sent.retain(|(_, at)| at.elapsed() < HOUR);
-        let is_known = sent.iter().any(|(known, _)| known == id);
+        sent.retain(|it| it.at.elapsed() < HOUR);
+        let is_known = sent.iter().any(|it| it.id == id);
         if !is_known && sent.len() >= self.per_hour {
             return false;
         }
-        sent.extend((!is_known).then(|| (id.to_owned(), Instant::now())));
+        if !is_known {
+            sent.push(SentEmail { id: id.to_owned(), at: Instant::now() });
+        }
         true
     }
 }

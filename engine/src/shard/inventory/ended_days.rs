@@ -1,6 +1,6 @@
 //! Withholds the places of a category once its last entry day has ended.
 //!
-//! Its free seats are blocked and its free standing places are kept back, in the step that frees them. Holds, searches,
+//! Its free seats are blocked and its free standing places are withheld, in the step that frees them. Holds, searches,
 //! the waitlist and all counts therefore need no rule of their own. If the day is postponed, the places go on sale again.
 
 use super::block_seats::SEATS_NAMED_MAX;

@@ -8,7 +8,7 @@ impl ModelShowtime {
     /// An email address in lower case, without its `+tag`, and in new sales without Gmail's dots.
     fn normalise_email(&self, email: &str) -> String {
         let email = email.to_ascii_lowercase();
-        let (name, domain) = email.split_at(email.rfind('@').unwrap());
+        let (name, domain) = email.split_at(email.rfind('@').expect("an address has an at sign"));
         let is_gmail = self.created_at_level >= 6 && matches!(domain, "@gmail.com" | "@googlemail.com");
         let name: String = name.chars().filter(|&it| !is_gmail || it != '.').collect();
         let end = name.find('+').filter(|end| *end > 0).unwrap_or(name.len());

@@ -188,7 +188,8 @@ impl Model {
         if is_asked {
             self.people.claims.extend(claim.map(|claim| ((owner, claim), Some(user))));
             self.people.passed.insert((id, user.0), version);
-            self.people.gates.get_mut(&owner).unwrap().codes_used += u64::from(before == Some(None));
+            let gate = self.people.gates.get_mut(&owner).expect("a sale with codes has a gate");
+            gate.codes_used += u64::from(before == Some(None));
         }
         Ok(outcome)
     }

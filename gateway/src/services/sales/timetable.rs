@@ -326,7 +326,7 @@ mod tests {
     }
 
     fn clock(at: Timestamp, zone: &TimeZone) -> jiff::civil::DateTime {
-        time_zones::local(at, zone).unwrap()
+        time_zones::local(at, zone).expect("the time is in range")
     }
 
     /// Whether the clocks change within three hours, so that a local time may not exist, or exist twice.
@@ -376,7 +376,8 @@ mod tests {
         let mut dice = Dice(2);
         for _ in 0..20_000 {
             let before = dice.timetable();
-            let opens_at = before.opens_at.unwrap() + Millis(dice.below(12 * 96) * 15 * MINUTE);
+            let opens_at =
+                before.opens_at.expect("the sale has an opening") + Millis(dice.below(12 * 96) * 15 * MINUTE);
             let after = before.moved(Move::Opening { prequeue_at: None, opens_at: Some(opens_at) });
             assert!(after.phases.is_sorted_by(|one, next| one.starts_at < next.starts_at), "{after:?}");
             assert!(after.phases.iter().all(|it| it.starts_at > opens_at), "{before:?} became {after:?}");
