@@ -131,6 +131,9 @@ impl ApiClient {
         loop {
             self.limiter.wait(call.endpoint).await?;
             let reply = self.transport.send(call.method.clone(), url.clone(), headers.clone(), body.clone()).await;
+            if let Some(duration) = reply.as_ref().ok().and_then(retry_after) {
+                self.limiter.pause(duration);
+            }
             match pauses.next().filter(|_| reply.as_ref().map_or(true, is_retryable)) {
                 Some(pause) => tokio::time::sleep(*pause).await,
                 None => return reply.map_err(ProviderError::NoAnswer),
@@ -148,6 +151,21 @@ fn without_keys(message: &str) -> String {
 /// Logs a status that this version does not know. The caller treats it as pending.
 pub(crate) fn log_unknown_status(reference: &str, status: &str) {
     tracing::warn!(event = "provider_status_unknown", reference, status, "unknown status at the payment provider");
+}
+
+/// How long a provider that is overloaded asks for no requests (RFC 9110, section 10.2.3). A date is compared with the
+/// provider's own clock.
+fn retry_after(reply: &Reply) -> Option<Duration> {
+    if !matches!(reply.status, 429 | 503) {
+        return None;
+    }
+    let header = |name| reply.headers.get(name)?.to_str().ok();
+    let value = header(http::header::RETRY_AFTER)?.trim();
+    if let Ok(secs) = value.parse() {
+        return Some(Duration::from_secs(secs));
+    }
+    let time = |text| jiff::fmt::rfc2822::DateTimeParser::new().parse_timestamp(text).ok();
+    time(value)?.duration_since(time(header(http::header::DATE)?)?).try_into().ok()
 }
 
 /// Whether a retry may get a different response.
@@ -187,5 +205,25 @@ pub(crate) fn checkout_redirect(reference: String, url: Option<String>) -> Resul
     match url.filter(|url| is_page(url) && url.len() <= vestibule_engine::URL_LEN_MAX) {
         Some(url) if is_reference(&reference) => Ok(crate::BeginOutcome::Away { reference, url }),
         _ => Err(ProviderError::Refused("the response has no valid checkout URL or payment id".to_owned())),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn pause(status: u16, value: &'static str) -> Option<u64> {
+        let headers = [(http::header::RETRY_AFTER, value), (http::header::DATE, "Mon, 04 Jan 2027 10:00:00 GMT")];
+        let headers = headers.into_iter().map(|(name, value)| (name, HeaderValue::from_static(value))).collect();
+        retry_after(&Reply { status, headers, ..Reply::default() }).map(|it| it.as_secs())
+    }
+
+    #[test]
+    fn retry_after_is_seconds_or_a_date() {
+        assert_eq!(pause(429, "8"), Some(8));
+        assert_eq!(pause(503, "Mon, 04 Jan 2027 10:00:30 GMT"), Some(30));
+        assert_eq!(pause(429, "Mon, 04 Jan 2027 09:00:00 GMT"), None);
+        assert_eq!(pause(429, "soon"), None);
+        assert_eq!(pause(200, "8"), None);
     }
 }

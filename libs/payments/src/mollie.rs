@@ -44,6 +44,8 @@ struct Resource {
     #[serde(default)]
     metadata: Value,
     reversed_at: Option<String>,
+    /// Mollie omits this once a payment has ended.
+    is_cancelable: Option<bool>,
     #[serde(default)]
     created_at: String,
     /// The payment of a refund or chargeback.
@@ -93,6 +95,23 @@ impl Resource {
     fn begun_at(&self) -> Result<Timestamp, ProviderError> {
         let at = self.created_at.parse::<jiff::Timestamp>().ok().and_then(|at| at.as_millisecond().try_into().ok());
         at.map(Timestamp).ok_or_else(|| ProviderError::NoAnswer(format!("invalid time: {}", self.created_at)))
+    }
+
+    fn payment_status(&self) -> Result<Status, ProviderError> {
+        Ok(match &*self.status {
+            "open" => Status::Open,
+            "paid" if self.method == "paypal" => {
+                Status::Paid { amount: self.money()?, charge: format!("{PAYPAL_CHARGE_PREFIX}{}", self.id) }
+            }
+            "paid" => Status::Paid { amount: self.money()?, charge: String::new() },
+            "failed" => Status::Failed,
+            "expired" | "canceled" => Status::Expired,
+            "pending" | "authorized" => Status::Pending,
+            unknown => {
+                api_client::log_unknown_status(&self.id, unknown);
+                Status::Pending
+            }
+        })
     }
 
     fn into_taken(self) -> Result<Option<TakenPayment>, ProviderError> {
@@ -173,6 +192,10 @@ impl Mollie {
         let made: Resource =
             self.api.request(Call::post("begin", "/v2/payments".to_owned(), key, body.to_string())).await?;
         api_client::checkout_redirect(made.id, made.links["checkout"]["href"].as_str().map(str::to_owned))
+    }
+
+    async fn get_payment(&self, payment: &Payment) -> Result<Resource, ProviderError> {
+        self.api.request(Call::get("status", format!("/v2/payments/{}", payment.reference))).await
     }
 
     async fn get_taken(&self, reference: &str) -> Result<Option<TakenPayment>, ProviderError> {
@@ -259,22 +282,7 @@ impl Provider for Mollie {
             if payment.reference.is_empty() {
                 return Ok(Status::Unknown);
             }
-            let found: Resource =
-                self.api.request(Call::get("status", format!("/v2/payments/{}", payment.reference))).await?;
-            Ok(match &*found.status {
-                "open" => Status::Open,
-                "paid" if found.method == "paypal" => {
-                    Status::Paid { amount: found.money()?, charge: format!("{PAYPAL_CHARGE_PREFIX}{}", found.id) }
-                }
-                "paid" => Status::Paid { amount: found.money()?, charge: String::new() },
-                "failed" => Status::Failed,
-                "expired" | "canceled" => Status::Expired,
-                "pending" | "authorized" => Status::Pending,
-                unknown => {
-                    api_client::log_unknown_status(&found.id, unknown);
-                    Status::Pending
-                }
-            })
+            self.get_payment(payment).await?.payment_status()
         })
     }
 
@@ -289,6 +297,20 @@ impl Provider for Mollie {
                 Ok(found) if found.status == "canceled" => Ok(Cancel::Canceled),
                 Ok(_) | Err(ProviderError::Refused(_)) => Ok(Cancel::TooLate),
                 Err(error) => Err(error),
+            }
+        })
+    }
+
+    /// Reads the payment first, so that one which cannot be cancelled costs a single request.
+    fn cancel_and_get_status<'a>(&'a self, payment: &'a Payment) -> ProviderFuture<'a, Status> {
+        Box::pin(async move {
+            let found = self.get_payment(payment).await?;
+            if found.status != "open" || found.is_cancelable == Some(false) {
+                return found.payment_status();
+            }
+            match self.cancel(payment).await? {
+                Cancel::Canceled => Ok(Status::Expired),
+                Cancel::TooLate => self.status(payment).await,
             }
         })
     }

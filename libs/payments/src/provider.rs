@@ -22,6 +22,16 @@ pub trait Provider: Send + Sync + 'static {
     /// Cancels a payment, so that it can no longer be paid.
     fn cancel<'a>(&'a self, payment: &'a Payment) -> ProviderFuture<'a, Cancel>;
 
+    /// Cancels a payment if that is possible, and returns its status afterwards.
+    fn cancel_and_get_status<'a>(&'a self, payment: &'a Payment) -> ProviderFuture<'a, Status> {
+        Box::pin(async move {
+            if self.cancel(payment).await? == Cancel::Canceled {
+                return Ok(Status::Expired);
+            }
+            self.status(payment).await
+        })
+    }
+
     /// Issues a refund. Providers expire idempotency keys, so check [`returns`](Self::returns) before retrying.
     fn refund<'a>(&'a self, refund: &'a ProviderRefundRequest) -> ProviderFuture<'a, Return>;
 

@@ -8,6 +8,8 @@ use tokio::time::Instant;
 
 /// The longest wait for a slot. A request that would wait longer is rejected immediately.
 const WAIT_MAX: Duration = Duration::from_secs(5);
+/// The longest pause that a provider can ask for, so that one wrong header cannot stop payments for a day.
+const PAUSE_MAX: Duration = Duration::from_secs(10 * 60);
 /// The percentage of a limit to use. The margin covers network jitter.
 const UTILISATION_PERCENT: u32 = 90;
 
@@ -43,6 +45,8 @@ struct Schedule {
     taken: BTreeSet<Instant>,
     /// The earliest next send time for each endpoint.
     next: BTreeMap<&'static str, Instant>,
+    /// The provider has asked for no requests before this time.
+    paused_until: Option<Instant>,
 }
 
 impl RateLimiter {
@@ -52,13 +56,25 @@ impl RateLimiter {
 
     /// Waits until a request may be sent.
     pub(crate) async fn wait(&self, endpoint: &'static str) -> Result<(), ProviderError> {
-        tokio::time::sleep_until(self.reserve_slot(endpoint)?).await;
-        Ok(())
+        let latest = Instant::now() + WAIT_MAX;
+        loop {
+            tokio::time::sleep_until(self.reserve_slot(endpoint, latest)?).await;
+            // A pause that began meanwhile also applies to this request.
+            if self.schedule.lock().paused_until.is_none_or(|until| until <= Instant::now()) {
+                return Ok(());
+            }
+        }
+    }
+
+    /// Sends none of the account's requests for this long.
+    pub(crate) fn pause(&self, duration: Duration) {
+        let mut schedule = self.schedule.lock();
+        schedule.paused_until = schedule.paused_until.max(Some(Instant::now() + duration.min(PAUSE_MAX)));
     }
 
     /// Reserves the earliest slot that both limits allow. It may lie between reserved slots, so a burst on one endpoint
     /// does not delay the others.
-    fn reserve_slot(&self, endpoint: &'static str) -> Result<Instant, ProviderError> {
+    fn reserve_slot(&self, endpoint: &'static str, latest: Instant) -> Result<Instant, ProviderError> {
         let now = Instant::now();
         let gap = self.limits.gap(self.limits.total);
         let mut turns = self.schedule.lock();
@@ -66,13 +82,14 @@ impl RateLimiter {
             turns.taken.pop_first();
         }
         let mut slot = turns.next.get(endpoint).map_or(now, |&next| next.max(now));
+        slot = slot.max(turns.paused_until.unwrap_or(now));
         for &taken in turns.taken.range(slot.checked_sub(gap).unwrap_or(now)..) {
             if slot + gap <= taken {
                 break;
             }
             slot = slot.max(taken + gap);
         }
-        if slot > now + WAIT_MAX {
+        if slot > latest {
             return Err(ProviderError::Busy);
         }
         turns.taken.insert(slot);
@@ -105,6 +122,20 @@ mod tests {
         let all = send_times(1, ["a", "b", "c", "d", "e", "f"].into_iter().cycle().take(600)).await;
         assert!((85..=100).contains(&busiest_second(&all)), "{}", busiest_second(&all));
         assert_eq!(busiest_second(&send_times(4, std::iter::repeat_n("begin", 100)).await), 6);
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn pause_holds_back_every_endpoint_and_reserved_slot() {
+        let limiter = RateLimiter::new(Limits { total: 100, per_endpoint: 1, gateways: 1 });
+        let start = Instant::now();
+        assert_eq!(limiter.wait("begin").await, Ok(()));
+        let (reserved, ()) =
+            tokio::join!(biased; limiter.wait("begin"), async { limiter.pause(Duration::from_secs(4)) });
+        assert_eq!((reserved, start.elapsed().as_secs()), (Ok(()), 4));
+        limiter.pause(Duration::from_secs(8));
+        assert_eq!(limiter.wait("refund").await, Err(ProviderError::Busy));
+        tokio::time::sleep(Duration::from_secs(4)).await;
+        assert_eq!((limiter.wait("refund").await, start.elapsed().as_secs()), (Ok(()), 12));
     }
 
     #[tokio::test(start_paused = true)]

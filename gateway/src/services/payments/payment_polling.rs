@@ -15,7 +15,7 @@ use vestibule_engine::{
     Millis, MoneyView, NoteTransaction, OrderState, OrderView, PaymentHistory, PaymentId, PaymentOutcome, Refusal,
     RequestId, TransactionState,
 };
-use vestibule_payments::{Cancel, ProviderError, Status};
+use vestibule_payments::{ProviderError, Status};
 use vestibule_trace::{Span, SpanKind};
 
 /// A charge that is still unknown to the provider after this long counts as never made, because the request that
@@ -65,12 +65,8 @@ impl PaymentService {
             action == PollAction::Cancel && has_page && known.is_some_and(|it| it.state == TransactionState::Open);
         let status = match &account {
             Some(account) => {
-                let asked = Box::pin(async {
-                    if ends && account.provider.cancel(&payment).await? == Cancel::Canceled {
-                        return Ok(Status::Expired);
-                    }
-                    account.provider.status(&payment).await
-                });
+                let provider = &account.provider;
+                let asked = if ends { provider.cancel_and_get_status(&payment) } else { provider.status(&payment) };
                 self.await_provider(account, timeout, asked).await
             }
             None => Err(ProviderError::NoAnswer("the payment account is not configured on this gateway".to_owned())),

@@ -46,6 +46,12 @@ pub(super) fn next_payment_poll(
     }
 }
 
+/// When to poll a payment that is still open although its order's deadline has passed, and that the provider cannot
+/// cancel. It expires by itself, and the provider sends a webhook then. `None` before the deadline.
+pub(super) fn next_abandoned_poll(order: &OrderView, now: Timestamp) -> Option<Timestamp> {
+    (now >= order.pay_by).then(|| after_clamped(now, (now - order.pay_by).0, (MINUTE, HOUR)))
+}
+
 /// When to retry or poll a refund that became due at `since`. `is_pending` means that it waits for a provider.
 pub(super) fn next_refund_poll(since: Timestamp, is_pending: bool, now: Timestamp) -> Timestamp {
     let age = (now - since).0;

@@ -93,6 +93,14 @@ impl Reconciler<'_> {
         let is_over = page.is_some_and(|page| poll_schedule::should_cancel(&view.order, page, now));
         let action = if is_over { PollAction::Cancel } else { PollAction::Check };
         let polled = self.payments.poll_payment(view, id, action, PROVIDER_CALL_MAX).await;
+        if let Some(page) = page.filter(|page| page.state == TransactionState::Open)
+            && is_over
+            && matches!(polled, Ok(None))
+            && let Some(look_at) = poll_schedule::next_abandoned_poll(&view.order, now)
+        {
+            let note = NoteTransaction { order, id, reference: page.reference.clone(), ..Default::default() };
+            self.payments.update_transaction(NoteTransaction { look_at: Some(look_at), ..note }).await?;
+        }
         match page.filter(|page| now >= page.begun_at + POLL_AGE_MAX && !matches!(polled, Ok(Some(_)))) {
             // A webhook or a re-sync still records the payment if it succeeds after all.
             Some(page) => {

@@ -212,6 +212,18 @@ async fn cancelling_during_payment_refunds_it() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn abandoned_mollie_payment_costs_few_requests() {
+    let (shop, fake) = Shop::at(Service::Mollie).await;
+    let order = shop.order("A-1").await;
+    let reference = shop.start_hosted_payment(&order).await;
+    shop.run(TIME_TO_PAY, SECOND).await;
+    let before = fake.calls_about_payments();
+    shop.run(4 * MINUTE, SECOND).await;
+    assert!(fake.is_open(&reference));
+    assert!((1..=5).contains(&(fake.calls_about_payments() - before)), "{}", fake.calls_about_payments() - before);
+}
+
+#[tokio::test(start_paused = true)]
 async fn closed_sale_accepts_only_timely_payments() {
     for service in SERVICES {
         let (shop, fake) = Shop::at(service).await;
