@@ -180,6 +180,18 @@ pub struct Rules {
     pub keeps_replacements_together: bool,
     /// A marketing consent ends when its order gets another address.
     pub ties_consent_to_address: bool,
+    /// An access code moves to another buyer until its holder has a place, a hold, a waitlist entry or an order.
+    pub moves_unused_codes: bool,
+    /// A write-off records its time. Without this rule it is dated by the recall that caused it.
+    pub dates_write_offs: bool,
+    /// Each counter entry records its reductions, and the cash that its order had before.
+    pub details_counter_entries: bool,
+    /// The counter payment of a reservation can be voided.
+    pub voids_counter_payments: bool,
+    /// A later exchange neither charges a waived difference nor pays it out.
+    pub carries_waivers: bool,
+    /// Entries about reading entry codes can push out at most half of an audit log.
+    pub limits_logged_reads: bool,
 }
 
 impl Rules {
@@ -256,6 +268,12 @@ impl Rules {
             withholds_ended_days: is_sixth,
             keeps_replacements_together: is_sixth,
             ties_consent_to_address: is_sixth,
+            moves_unused_codes: is_sixth,
+            dates_write_offs: is_sixth,
+            details_counter_entries: is_sixth,
+            voids_counter_payments: is_sixth,
+            carries_waivers: is_sixth,
+            limits_logged_reads: is_sixth,
         }
     }
 

@@ -5,10 +5,10 @@ use super::error::CallError;
 use super::sender::ClusterCalls;
 use crate::Consistency;
 use vestibule_engine::{
-    CancellationTasks, CounterFilter, CounterPage, DocumentContent, Exchange, ExchangeQuote, GroupId, Money,
-    OrderAccount, OrderId, OrderLines, OrderReceipts, OrganisationId, PRICED_ORDERS_MAX, PricingDetails,
+    CancellationTasks, CounterAccount, CounterFilter, CounterPage, DocumentContent, Exchange, ExchangeQuote, GroupId,
+    Money, OrderAccount, OrderId, OrderLines, OrderReceipts, OrganisationId, PRICED_ORDERS_MAX, PricingDetails,
     PricingOptions, PromoCodeView, ProviderUse, Quote, QuoteRequest, ReceiptFilter, ReceiptPage, Refusal,
-    SalesBreakdown, Shard, ShardAnswer, ShardQuery, ShowtimeId, Timestamp,
+    SalesBreakdown, Shard, ShardAnswer, ShardQuery, ShowtimeId, Timestamp, WriteOff,
 };
 
 fn unexpected(what: &str) -> CallError {
@@ -182,6 +182,28 @@ impl ClusterCalls {
             all.extend(self.query_or_default(group, ShardQuery::OrderAccounts(chunk.to_vec()), pick).await?);
         }
         Ok(all)
+    }
+
+    /// The counter accounts of those orders of a group that have counter entries.
+    pub async fn counter_accounts(&self, group: GroupId, orders: &[OrderId]) -> Result<Vec<CounterAccount>, CallError> {
+        let pick = |answer| match answer {
+            ShardAnswer::CounterAccounts(found) => Ok(found),
+            _ => Err(unexpected("counter accounts")),
+        };
+        let mut all = Vec::new();
+        for chunk in orders.chunks(PRICED_ORDERS_MAX) {
+            all.extend(self.query_or_default(group, ShardQuery::CounterAccounts(chunk.to_vec()), pick).await?);
+        }
+        Ok(all)
+    }
+
+    /// The write-offs of a showtime's orders.
+    pub async fn write_offs(&self, id: ShowtimeId) -> Result<Vec<WriteOff>, CallError> {
+        let pick = |answer| match answer {
+            ShardAnswer::WriteOffs(found) => Ok(found),
+            _ => Err(unexpected("write-offs")),
+        };
+        self.query_or_default(id.group(), ShardQuery::WriteOffs(id), pick).await
     }
 
     /// The account of one order.

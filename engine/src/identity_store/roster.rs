@@ -259,15 +259,17 @@ impl Roster {
         let before = self.teams.get(&[organisation.0]);
         match change {
             TeamChange::Conclude(number, more) => {
-                return self.audit_log.conclude(organisation, *number, more.as_deref()).map(|()| Outcome::Done);
+                return self.audit_log.conclude(organisation, *number, more.as_deref(), rules).map(|()| Outcome::Done);
             }
             TeamChange::SetClosed(_) => {}
             _ if before.is_some_and(|team| team.is_closed) => return Err(Denial::Closed.into()),
             TeamChange::Begin(action, subjects) => {
                 return Ok(Outcome::Stored {
-                    version: self
-                        .audit_log
-                        .add(organisation, audit_entry(action, subjects.clone(), Vec::new(), false))?,
+                    version: self.audit_log.add(
+                        organisation,
+                        audit_entry(action, subjects.clone(), Vec::new(), false),
+                        rules,
+                    )?,
                 });
             }
             _ => {}
@@ -296,7 +298,9 @@ impl Roster {
         self.memberships.extend(team.members.keys().map(|user| (*user, organisation)));
         self.teams.insert([organisation.0], team);
         logged
-            .map(|(action, detail)| self.audit_log.add(organisation, audit_entry(action, Vec::new(), detail, true)))
+            .map(|(action, detail)| {
+                self.audit_log.add(organisation, audit_entry(action, Vec::new(), detail, true), rules)
+            })
             .transpose()?;
         Ok(Outcome::Done)
     }

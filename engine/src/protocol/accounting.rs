@@ -1,7 +1,8 @@
-//! What an order owes, what staff gave away, and the stored content of documents. All of this needs level 5.
+//! What an order owes, what staff gave away, and the stored content of documents. All of this needs level 5 or later.
 
 use crate::{
-    BillingAddress, Invoice, LineId, Money, OrderId, PaymentId, TaxRate, Tender, TicketTypeId, Timestamp, UserId,
+    BillingAddress, CounterEntry, CounterEntryKind, Invoice, LineId, Money, OrderId, PaymentId, TaxRate, Tender,
+    TicketTypeId, Timestamp, UserId,
 };
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
@@ -46,6 +47,66 @@ pub enum OrderAmendment {
     Exchange(Box<crate::ExchangeSeats>, i64),
     /// Like [`RenewLink`](crate::RenewLink), and gives the unused passes that the buyer holds new entry codes.
     RenewLinkAndCodes,
+    /// Like `Exchange`, and also unless it raises the order's [reductions](CounterAccount::reduced) above the second
+    /// limit. Needs level 6.
+    ExchangeWithReductionLimit(Box<crate::ExchangeSeats>, i64, i64),
+}
+
+impl OrderAmendment {
+    pub(crate) const fn is_level_6(&self) -> bool {
+        matches!(self, Self::ExchangeWithReductionLimit(..))
+    }
+}
+
+/// A shortfall that staff have given up on. Its order's `captured` still includes the amount.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct WriteOff {
+    /// The order.
+    pub order: OrderId,
+    /// The time.
+    pub at: Timestamp,
+    /// The amount, in minor units.
+    pub amount: i64,
+}
+
+/// What an order's counter entries record from level 6, in minor units.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct CounterAccount {
+    /// The order.
+    pub order: OrderId,
+    /// The cash that the order has brought into the drawer, before rounding. It is 0 below level 6.
+    pub cash: i64,
+    /// The details of the entries that have any, by their payment id and kind.
+    pub entries: BTreeMap<(PaymentId, CounterEntryKind), EntryDetails>,
+}
+
+/// The details of one counter entry, in minor units.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct EntryDetails {
+    /// What ticket types and a promo code took off the prices that everybody pays. Free tickets count as
+    /// [given away](OrderAccount::given_away) instead.
+    pub reduced: i64,
+    /// For a cash entry, the order's [cash](CounterAccount::cash) before it. Rounding the order's total instead of each
+    /// entry keeps the differences from adding up.
+    pub cash_before: i64,
+}
+
+impl CounterAccount {
+    /// The subject of the `AtCapacity` refusal of an exchange above the limit on reductions.
+    pub const LIMIT_NAME: &str = "reductions of the order";
+
+    /// The details of one of the order's entries.
+    pub fn details_of(&self, entry: &CounterEntry) -> EntryDetails {
+        self.entries.get(&(entry.payment, entry.kind)).copied().unwrap_or_default()
+    }
+
+    /// The reductions of all entries.
+    pub fn reduced(&self) -> i64 {
+        self.entries.values().fold(0, |sum, it| sum.saturating_add(it.reduced))
+    }
 }
 
 /// A postal address in fields.

@@ -96,7 +96,7 @@ pub enum CounterMethod {
 pub enum CounterEntryKind {
     /// A sale or, without tickets, the payment of an earlier order.
     Sale,
-    /// A voided sale.
+    /// A voided sale or, without tickets, a voided payment.
     Void,
     /// A seat exchange.
     Exchange,
@@ -138,7 +138,7 @@ pub struct CounterHistory {
     pub entries: Vec<CounterEntry>,
     /// The reason for complimentary tickets. Erasure clears it.
     pub reason: String,
-    /// The deadline for voiding the sale, if nothing else prevents that.
+    /// The deadline for voiding the sale or the last payment, if nothing else prevents that.
     pub voidable_until: Option<Timestamp>,
 }
 
@@ -215,7 +215,8 @@ pub struct SellAtCounter {
 }
 
 /// Undoes a counter sale: the money is paid back as it was taken, blocked seats are blocked again, and a promo code gets
-/// its use back. Idempotent. Returns [`Outcome::Ordered`](crate::Outcome::Ordered).
+/// its use back. From level 6, if the order's last entry is the payment of a reservation, only that payment is undone, and
+/// the order awaits its money again. Idempotent. Returns [`Outcome::Ordered`](crate::Outcome::Ordered).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct VoidSale {
     /// The order.

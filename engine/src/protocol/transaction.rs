@@ -17,6 +17,9 @@ pub use crate::compat::transaction::*;
 
 /// The payment method name for bank transfers between buyers and the organisation.
 pub const BY_TRANSFER: &str = "transfer";
+/// The payment method name of a write-off's two ledger lines: one settles the shortfall, and the other is the loss. No
+/// provider account can have this name.
+pub const BY_WRITE_OFF: &str = "write off";
 /// The maximum length of a payment method or account name, in bytes.
 pub const PAYMENT_METHOD_LEN_MAX: usize = 40;
 /// The maximum length of a reference, in bytes.

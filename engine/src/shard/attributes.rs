@@ -41,6 +41,11 @@ attributes! {
         /// The replaced sale under whose id the access codes are stored.
         code_owner: Option<ShowtimeId>,
         ended_days: EndedDays,
+        /// The replacements that use this sale's access codes.
+        code_sharers: std::collections::BTreeSet<ShowtimeId>,
+        /// Only the owner of the access codes has this and the count of its orders.
+        shared_code: Option<crate::SharedCode>,
+        shared_code_orders: u32,
     }
 }
 
@@ -71,7 +76,27 @@ attributes! {
         cancelled_places: Option<crate::Places>,
         /// The latest refunds without an idempotency key, oldest first.
         recent_refunds: Vec<RecentRefund>,
+        shared_code_use: Option<SharedCodeUse>,
+        write_offs: Vec<DatedAmount>,
+        /// By the index of the counter entry.
+        entry_details: BTreeMap<u32, crate::EntryDetails>,
+        /// What the lines of an exchange would have cost without a waiver.
+        unwaived_prices: BTreeMap<LineId, i64>,
     }
+}
+
+/// Whether an order that was placed with a shared access code counts against that code's limit.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) enum SharedCodeUse {
+    Counted,
+    GivenBack,
+}
+
+/// An amount in minor units, with its time.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct DatedAmount {
+    pub(super) at: Timestamp,
+    pub(super) amount: i64,
 }
 
 /// How often the scans of a showtime were reset.

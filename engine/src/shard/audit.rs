@@ -41,6 +41,7 @@ impl Shard {
         self.audit_waitlist_records()?;
         self.audit_passes()?;
         self.audit_pricing()?;
+        self.audit_shared_codes()?;
         self.audit_receipts()?;
         self.audit_counter()?;
         self.audit_relays()?;

@@ -81,6 +81,11 @@ impl Shard {
             ShardQuery::PricingDetails(id) => ShardAnswer::PricingDetails(Box::new(self.pricing_details(*id))),
             ShardQuery::ReturnQuote(args) => ShardAnswer::Amount(self.quote_return(args)),
             ShardQuery::GivenAwayBySale(args) => ShardAnswer::Amount(self.given_away_by_sale(args)),
+            ShardQuery::ReducedBySale(args) => ShardAnswer::Amount(self.reduced_by_sale(args)),
+            ShardQuery::WriteOffs(id) => ShardAnswer::WriteOffs(self.write_offs_of_showtime(*id)),
+            ShardQuery::CounterAccounts(ids) => ShardAnswer::CounterAccounts(
+                ids.iter().take(crate::PRICED_ORDERS_MAX).filter_map(|&id| self.counter_account(id)).collect(),
+            ),
             ShardQuery::GivenAwayByExchange(args) => ShardAnswer::Amount(self.given_away_by_exchange(args)),
             ShardQuery::RefundQuote(args) => ShardAnswer::Amount(self.quote_refund(args)),
             &ShardQuery::BusyQueues(len_min, since) => {

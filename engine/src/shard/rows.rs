@@ -73,6 +73,7 @@ const TABLES: Schema<Shard> = Schema(&[
     table!(0xb4, order_attributes),
     table!(0xb5, shortfalls),
     table!(0xb6, receipts.details),
+    table!(0xc0, identity.code_marks),
 ]);
 
 const _: UniqueIds = UniqueIds::NONE

@@ -130,6 +130,11 @@ impl Waitlist {
         self.by_user.contains_key(&user)
     }
 
+    /// The counter of a user's entry.
+    pub(super) fn entry_of(&self, user: UserId) -> Option<u64> {
+        self.by_user.get(&user).map(|it| it.counter)
+    }
+
     pub(super) fn len(&self) -> usize {
         self.ranks.len()
     }

@@ -153,7 +153,7 @@ fn oldest_audit_entries_are_evicted() {
         is_done: true,
     };
     for organisation in [other].into_iter().chain([ORGANISATION; 402]) {
-        audit_entries.add(organisation, audit_entry.clone()).unwrap();
+        audit_entries.add(organisation, audit_entry.clone(), crate::Rules::at(crate::LEVEL_MAX)).unwrap();
     }
     let numbers = |organisation, subject| {
         Vec::from_iter(audit_entries.page(organisation, 5, subject, 9).into_iter().map(|it| it.0))
@@ -162,6 +162,24 @@ fn oldest_audit_entries_are_evicted() {
         [numbers(ORGANISATION, None), numbers(ORGANISATION, Some("7")), numbers(other, None)],
         [vec![4, 3], vec![4, 3], vec![1]]
     );
+}
+
+#[test]
+fn reads_of_codes_do_not_push_changes_out_of_the_audit_log() {
+    let mut log = crate::identity_store::audit_log::AuditLog::default();
+    let entry = |action: &str| AuditEntry {
+        at: Timestamp(1),
+        by: Actor::Operator,
+        action: action.into(),
+        subjects: vec!["order_1".into()],
+        detail: vec![],
+        is_done: true,
+    };
+    let rules = crate::Rules::at(6);
+    for action in ["refund"].into_iter().chain(std::iter::repeat_n(crate::READ_CODES_ACTION, 100_001)) {
+        log.add(ORGANISATION, entry(action), rules).expect("the entry is valid");
+    }
+    assert_eq!(Vec::from_iter(log.page(ORGANISATION, 5, None, 9).into_iter().map(|it| it.0)), [4, 1]);
 }
 
 #[test]

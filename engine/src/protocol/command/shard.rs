@@ -288,6 +288,8 @@ impl ShardCommand {
             Self::SetLimits(_) => (Sender::Operator, Needs::level(1)),
             Self::PutRehearsal(_) => (Sender::Operator, Needs::level(4)),
             Self::CreateShowtime(args) => (Sender::Any, args.seat_map.needs()),
+            Self::People(args) if args.is_level_6() => (Sender::Any, Needs::level(6)),
+            Self::AmendOrder(args) if args.amendment.is_level_6() => (Sender::Any, Needs::level(6)),
             Self::People(args) if args.is_level_5() => (Sender::Any, Needs::level(5)),
             Self::People(args) if args.is_level_4() => (Sender::Any, Needs::level(4)),
             Self::Tick

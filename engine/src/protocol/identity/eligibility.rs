@@ -2,7 +2,7 @@
 
 use crate::{
     Account, AccountChange, AddressKey, AddressRecord, AddressStep, ExactAddress, Fingerprint, Growth, HoldId, OrderId,
-    OrderView, OrganisationId, Registration, ShowtimeId, TicketId, Timestamp, UserId,
+    OrderView, OrganisationId, Registration, ShowtimeId, TicketId, TicketView, Timestamp, UserId,
 };
 use serde::{Deserialize, Serialize};
 
@@ -10,6 +10,8 @@ use serde::{Deserialize, Serialize};
 pub const ERASED_ADDRESS: &str = "erased@invalid";
 /// The maximum number of invitation codes in one command.
 pub const CODES_AT_ONCE_MAX: usize = 10_000;
+/// The maximum length of a shared code, in characters.
+pub const SHARED_CODE_LEN_MAX: usize = 40;
 
 /// The buyers who are eligible for a sale.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -49,6 +51,58 @@ pub struct GateView {
     pub codes_used: u64,
     /// Incremented on every change of the gate. Buyers who passed an earlier version must qualify again.
     pub version: u64,
+}
+
+/// An access code that admits any number of buyers, such as the readers of a newsletter.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct SharedCode {
+    /// The code as the organiser typed it. It is published, so it is no secret.
+    pub text: String,
+    /// The fingerprint that [`Credentials::code`] must have.
+    pub fingerprint: Fingerprint,
+    /// How many orders its buyers may place. An order that ends unpaid gives its use back.
+    pub orders_max: Option<u32>,
+}
+
+impl SharedCode {
+    /// Creates the code.
+    pub const fn new(text: String, fingerprint: Fingerprint, orders_max: Option<u32>) -> Self {
+        Self { text, fingerprint, orders_max }
+    }
+}
+
+/// A sale's shared code and its use.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct SharedCodeView {
+    /// The code, if the sale has one.
+    pub code: Option<SharedCode>,
+    /// The orders that count against the limit, including those of earlier shared codes.
+    pub orders: u32,
+}
+
+/// What the holder of a personal access code has in a sale, and in the sales that share its codes.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct AccessCodeView {
+    /// Whether a buyer has entered the code.
+    pub is_entered: bool,
+    /// A queue ticket that is active, or keeps its position after a missed call.
+    pub ticket: Option<TicketView>,
+    /// Whether the holder has a hold without an order.
+    pub has_hold: bool,
+    /// Whether the holder is on the waitlist.
+    pub is_on_waitlist: bool,
+    /// The orders that were not cancelled, oldest first.
+    pub orders: Vec<OrderId>,
+}
+
+impl AccessCodeView {
+    /// Whether the code is tied to its holder. Otherwise it moves to the next buyer who enters it.
+    pub fn is_in_use(&self) -> bool {
+        self.ticket.is_some() || self.has_hold || self.is_on_waitlist || !self.orders.is_empty()
+    }
 }
 
 /// A buyer's credentials, as established by a gateway.
@@ -126,9 +180,21 @@ pub enum IdentityCommand {
     /// Has a relay email a notice, in the home group of the recipient's address. Ticket links count against the
     /// address's three emails an hour, even if the list is empty and nothing is sent. Requires level 4.
     Notify(AddressKey, crate::AccountNotice),
+    /// Makes an invitation code unused again. Its holder must qualify anew, and loses their place, their waitlist entry
+    /// and their holds without an order, unless the sale is open to them anyway. Orders stay. Requires level 6.
+    ReleaseCode(ShowtimeId, Fingerprint),
+    /// Like `ReleaseCode`, and removes the code. Requires level 6.
+    RevokeCode(ShowtimeId, Fingerprint),
+    /// Sets or removes the shared code. Buyers who entered an earlier one count as having entered this one, and cannot
+    /// order while the sale needs a code and has no shared one. Requires level 6.
+    SetSharedCode(ShowtimeId, Option<SharedCode>),
 }
 
 impl IdentityCommand {
+    pub(crate) fn is_level_6(&self) -> bool {
+        matches!(self, Self::ReleaseCode(..) | Self::RevokeCode(..) | Self::SetSharedCode(..))
+    }
+
     pub(crate) fn is_level_5(&self) -> bool {
         matches!(self, Self::Notify(_, crate::AccountNotice::BankAccountChanged(..)))
     }
@@ -185,6 +251,10 @@ pub enum IdentityQuery {
     UnusedCodes(ShowtimeId, Fingerprint, u32),
     /// An account's credential ids and former addresses.
     AccountDetails(UserId),
+    /// A personal invitation code of a sale.
+    AccessCode(ShowtimeId, Fingerprint),
+    /// The shared code of a sale.
+    SharedCode(ShowtimeId),
 }
 
 /// The answer to a [`IdentityQuery`].
@@ -210,4 +280,8 @@ pub enum IdentityAnswer {
     UnusedCodes(Vec<Fingerprint>, Option<Fingerprint>),
     /// The details, which are empty for an unknown account.
     AccountDetails(crate::AccountDetails),
+    /// The code's use, unless the sale has no such code.
+    AccessCode(Option<Box<AccessCodeView>>),
+    /// The shared code.
+    SharedCode(SharedCodeView),
 }

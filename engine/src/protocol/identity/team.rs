@@ -18,6 +18,8 @@ pub const API_KEY_TTL_MAX: Millis = Millis::from_secs(366 * 24 * 60 * 60);
 
 /// The maximum number of subjects in one audit entry.
 pub const SUBJECTS_MAX: usize = 500;
+/// The audit log action for staff who read an order's entry codes or its ticket link.
+pub const READ_CODES_ACTION: &str = "read-codes";
 
 /// A member's role in an organisation. No role grants cluster operator rights.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]

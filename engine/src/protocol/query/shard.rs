@@ -329,6 +329,13 @@ pub enum ShardQuery {
     BusyQueues(u64, Timestamp),
     /// Everything public about a sale, with its prices at this time: [`ShardAnswer::PublicStatus`].
     PublicStatus(ShowtimeId, Timestamp),
+    /// The write-offs of a showtime's orders: [`ShardAnswer::WriteOffs`].
+    WriteOffs(ShowtimeId),
+    /// The counter accounts of up to [`PRICED_ORDERS_MAX`](crate::PRICED_ORDERS_MAX) orders:
+    /// [`ShardAnswer::CounterAccounts`].
+    CounterAccounts(Vec<OrderId>),
+    /// What ticket types and a promo code would take off a counter sale: [`ShardAnswer::Amount`].
+    ReducedBySale(Box<crate::SellAtCounter>),
 }
 
 /// The answer of a shard. Missing entities are `None`.
@@ -531,4 +538,8 @@ pub enum ShardAnswer {
     CheckInCounts(Vec<(OrderId, u32)>, Option<u64>),
     /// The answer to [`ShardQuery::PublicStatus`].
     PublicStatus(Option<Box<crate::PublicStatus>>),
+    /// The answer to [`ShardQuery::WriteOffs`], by order.
+    WriteOffs(Vec<crate::WriteOff>),
+    /// The accounts of the orders that have counter entries.
+    CounterAccounts(Vec<crate::CounterAccount>),
 }

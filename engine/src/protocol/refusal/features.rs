@@ -44,6 +44,9 @@ pub enum Denial {
     /// The person is in this queue under another id.
     #[error("this person has a place in this line already")]
     HasPlace,
+    /// The buyer entered a shared code that has no orders left, or was removed.
+    #[error("the shared access code has been used up")]
+    SharedCodeUsedUp,
 }
 
 /// Why a sale cannot be voided, or seats cannot be exchanged.

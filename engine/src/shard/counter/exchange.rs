@@ -7,12 +7,14 @@ use crate::shard::Shard;
 use crate::shard::attributes::PromoRule;
 use crate::shard::holds::{apply_place_changes, count};
 use crate::shard::orders::{AMOUNT_MAX, CAPTURED_MAX, capture, net_captured};
+use crate::shard::passes::prices::LinePrice;
 use crate::shard::pricing::{PricedFor, apply_promo, check_selection, require_amount, set_discount};
 use crate::shard::tax::CreditedLine;
 use crate::{
-    CounterEntryKind, CounterMethod, CounterRefusal, Event, Exchange, ExchangeQuote, ExchangeSeats, LineId, Money,
-    ORDER_LINES_MAX, OrderAccount, OrderId, OrderState, OrderView, Outcome, PaymentId, PaymentOutcome, PaymentView,
-    Places, PromoEffect, PromoLimits, Quote, Refusal, SEATS_PER_HOLD_MAX, Settlement, Tender, TicketSelection,
+    CounterAccount, CounterEntryKind, CounterMethod, CounterRefusal, Event, Exchange, ExchangeQuote, ExchangeSeats,
+    LineId, Money, ORDER_LINES_MAX, OrderAccount, OrderId, OrderState, OrderView, Outcome, PaymentId, PaymentOutcome,
+    PaymentView, Places, PromoEffect, PromoLimits, Quote, QuotedLine, Refusal, SEATS_PER_HOLD_MAX, Settlement, Tender,
+    TicketSelection,
 };
 use std::collections::BTreeSet;
 
@@ -26,6 +28,23 @@ struct CheckedExchange {
     old: Vec<CreditedLine>,
     /// The value of the further free or discounted tickets that the order gets.
     given_away: i64,
+    /// How much more the new lines are reduced than the old ones.
+    reduced: i64,
+    /// The new lines as they would cost without any waiver.
+    unwaived: Vec<QuotedLine>,
+}
+
+/// Changes the discount of a quote, unless the quote already has this total.
+fn set_total(quote: &mut Quote, total: i64) {
+    if quote.total.amount != total {
+        set_discount(quote, quote.lines.iter().map(|it| it.price + it.discount).sum::<i64>() - total);
+    }
+}
+
+/// What an exchange for lines that cost `new` charges. A waiver made `paid` differ from `unwaived`, and any price
+/// between the two costs nothing, so that the waived amount is neither charged nor paid out.
+fn difference_after_waiver(new: i64, paid: i64, unwaived: i64) -> i64 {
+    new - new.clamp(paid.min(unwaived), paid.max(unwaived))
 }
 
 impl CheckedExchange {
@@ -53,6 +72,25 @@ impl Shard {
             return Err(Refusal::AtCapacity { what: OrderAccount::LIMIT_NAME.into() });
         }
         self.exchange_seats(args, events)
+    }
+
+    pub(crate) fn check_reduction_limit(&self, args: &ExchangeSeats, limit: i64) -> Result<(), Refusal> {
+        let more = self.quote_exchange(&args.exchange)?.reduced;
+        if more > 0 && self.reduced_so_far(args.exchange.order).saturating_add(more) > limit {
+            return Err(Refusal::AtCapacity { what: CounterAccount::LIMIT_NAME.into() });
+        }
+        Ok(())
+    }
+
+    /// A sold line as it would have cost without any waiver.
+    fn unwaived_line(&self, order: &OrderView, line_id: LineId, sold: LinePrice) -> QuotedLine {
+        let stored = self.attributes_of(order.order);
+        let discount = stored.and_then(|it| it.promo_shares.get(&line_id).copied()).unwrap_or(sold.discount);
+        // An exchange below level 6 stored no such price, but a waived surcharge is part of its discount.
+        let derived = sold.price + (sold.discount - discount).max(0);
+        let price = stored.and_then(|it| it.unwaived_prices.get(&line_id).copied()).unwrap_or(derived);
+        let category = self.showtimes[&order.showtime].category_of(line_id);
+        QuotedLine { spot: line_id, category, ticket_type: sold.ticket_type, price, discount }
     }
 
     /// Applies the rule by which an order was discounted to the lines that replace `old`. A waiver is no such rule.
@@ -133,17 +171,25 @@ impl Shard {
             was_free.map(|it| showtime.prices_of(args.hold)[usize::from(showtime.category_of(it.0).0)].amount).sum();
         let given_away = more_discount + (self.value_of_free_types(args.hold, &new) - counted).max(0);
         let old = Money { amount: prices.iter().map(|it| it.1.price).sum(), ..order.total };
+        let old_lines: Vec<QuotedLine> = prices.iter().map(|it| self.unwaived_line(order, it.0, it.1)).collect();
+        let reduction = |lines| self.reduction_of(order.showtime, args.hold, lines);
+        let reduced = (reduction(&new.lines) - reduction(&old_lines)).max(0);
+        let unwaived = new.lines.clone();
+        if self.state.rules().carries_waivers {
+            let charged =
+                difference_after_waiver(new.total.amount, old.amount, old_lines.iter().map(|it| it.price).sum());
+            set_total(&mut new, old.amount + charged);
+        }
         let difference = Money { amount: (new.total.amount - old.amount).max(-net_captured(order)), ..old };
         let quote = ExchangeQuote { new, old, difference };
         let old = prices.iter().map(|it| CreditedLine { id: it.0, price: it.1.price }).collect();
-        Ok(CheckedExchange { quote, given_away, old })
+        Ok(CheckedExchange { quote, old, given_away, reduced, unwaived })
     }
 
     pub(crate) fn exchange_seats(&mut self, args: &ExchangeSeats, events: &mut Events) -> Result<Outcome, Refusal> {
         let checked = self.quote_exchange(&args.exchange)?;
         let given_away = checked.given_away(args.settlement);
-        let CheckedExchange { quote, old, .. } = checked;
-        let promo_shares: Vec<i64> = quote.new.lines.iter().map(|it| it.discount).collect();
+        let CheckedExchange { quote, old, reduced, unwaived, .. } = checked;
         let ExchangeQuote { mut new, old: old_price, mut difference } = quote;
         require_amount(args.expected_difference, difference)?;
         let tender = match args.settlement {
@@ -183,13 +229,18 @@ impl Shard {
         if self.state.rules().reprices_exchanges {
             let version = self.former_types(showtime).len() as u32;
             let stored = self.attributes_mut(id);
-            stored.promo_shares.extend(added.iter().copied().zip(promo_shares));
+            stored.promo_shares.extend(added.iter().copied().zip(unwaived.iter().map(|it| it.discount)));
             stored.type_versions.extend(added.iter().map(|&line_id| (line_id, version)));
             if args.settlement == Settlement::Waive && args.expected_difference.amount < 0 {
                 *stored.retained.entry(payment).or_default() -= args.expected_difference.amount;
             }
         }
+        if self.state.rules().carries_waivers {
+            let prices = added.iter().copied().zip(unwaived.iter().map(|it| it.price));
+            self.attributes_mut(id).unwaived_prices.extend(prices);
+        }
         self.record_given_away(id, payment, given_away);
+        self.record_reduction(id, reduced);
         // Money that was taken before the showtime had tax terms gets no receipt later.
         if self.state.rules().freezes_documents {
             self.issue_exchange_receipt(id, (documented + difference.amount).max(0), &added);

@@ -1,18 +1,20 @@
-//! The counter: `sales` holds, sells and voids, and `exchange` swaps seats. This module keeps the entries of the cash-up,
-//! and pays out refunds.
+//! The counter: `sales` holds, sells and voids, `void_payment` undoes a reservation's payment, `exchange` swaps seats, and
+//! `reductions` values ticket types and promo codes. This module keeps the entries of the cash-up, and pays out refunds.
 
 mod exchange;
+mod reductions;
 mod sales;
+mod void_payment;
 
 use super::Shard;
 use crate::group_state::Events;
 use crate::incremental::{QueryBudget, cost};
 use crate::storage::table::Table;
 use crate::{
-    BlockView, COUNTER_ENTRIES_MAX, CounterCursor, CounterEntry, CounterEntryKind, CounterFilter, CounterHistory,
-    CounterMethod, CounterPage, HoldId, Money, OrderId, OrderView, OrganisationId, Outcome, PaymentId, PaymentOutcome,
-    Quote, RecordOwnRefund, RecordPayment, RefundAtCounter, Refusal, Tender, Transaction, TransactionKind,
-    TransactionState, UserId,
+    BlockView, COUNTER_ENTRIES_MAX, CounterAccount, CounterCursor, CounterEntry, CounterEntryKind, CounterFilter,
+    CounterHistory, CounterMethod, CounterPage, HoldId, Money, OrderId, OrderView, OrganisationId, Outcome, PaymentId,
+    PaymentOutcome, Quote, RecordOwnRefund, RecordPayment, RefundAtCounter, Refusal, Tender, Transaction,
+    TransactionKind, TransactionState, UserId,
 };
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
@@ -213,6 +215,10 @@ impl Shard {
         let showtime = self.order(order).expect("the caller found the order").showtime;
         let at = self.state.now;
         let cursor = CounterCursor { at, order: order.counter(), index: self.counter.entries_of(order).len() as u32 };
+        let cash_before = self.cash_of_order(order);
+        if method == CounterMethod::Tender(Tender::Cash) && cash_before != 0 {
+            self.attributes_mut(order).entry_details.entry(cursor.index).or_default().cash_before = cash_before;
+        }
         self.counter.index.insert((self.showtimes[&showtime].organisation(), cursor));
         if cursor.index == 0 {
             self.counter.records.insert(cursor.order, CounterRecord::default());
@@ -222,9 +228,34 @@ impl Shard {
         record
     }
 
+    /// See [`CounterAccount::cash`].
+    fn cash_of_order(&self, order: OrderId) -> i64 {
+        if !self.state.rules().details_counter_entries {
+            return 0;
+        }
+        let entries = self.counter.entries_of(order).iter();
+        let cash = entries.filter(|it| it.method == CounterMethod::Tender(Tender::Cash));
+        cash.fold(0, |sum, it| sum.saturating_add(it.amount.amount))
+    }
+
+    pub(super) fn counter_account(&self, id: OrderId) -> Option<CounterAccount> {
+        self.order(id).ok()?;
+        let record = self.counter.records.get(id.counter())?;
+        let details = self.attributes_of(id).into_iter().flat_map(|it| &it.entry_details);
+        let entries = details.filter_map(|(&index, &details)| {
+            let entry = record.entries.get(index as usize)?;
+            Some(((entry.payment, entry.kind), details))
+        });
+        Some(CounterAccount { order: id, cash: self.cash_of_order(id), entries: entries.collect() })
+    }
+
     pub(super) fn counter_history(&self, order: &OrderView) -> CounterHistory {
         let Some(record) = self.counter.records.get(order.order.counter()) else { return CounterHistory::default() };
-        let voidable_until = self.check_void(order).ok().map(|sale| sale.at + crate::VOID_PERIOD);
+        let voidable = match self.last_payment_entry(order.order) {
+            Some(payment) => self.check_payment_void(order, payment).map(|()| payment),
+            None => self.check_void(order),
+        };
+        let voidable_until = voidable.ok().map(|entry| entry.at + crate::VOID_PERIOD);
         CounterHistory { entries: record.entries.clone(), reason: record.reason.clone(), voidable_until }
     }
 

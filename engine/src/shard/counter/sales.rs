@@ -80,7 +80,7 @@ impl Shard {
         Ok(Outcome::Held { hold: Box::new(self.live_hold(hold).expect("the hold is live").view(hold)) })
     }
 
-    pub(crate) fn given_away_by_sale(&self, args: &SellAtCounter) -> Result<Money, Refusal> {
+    fn quote_sale(&self, args: &SellAtCounter) -> Result<Quote, Refusal> {
         self.check_sale_bounds(args)?;
         let quote = self.answer_quote(&QuoteRequest {
             hold: args.hold,
@@ -88,7 +88,18 @@ impl Shard {
             selection: args.selection.clone(),
         })?;
         require_amount(args.expected_total, quote.total)?;
+        Ok(quote)
+    }
+
+    pub(crate) fn given_away_by_sale(&self, args: &SellAtCounter) -> Result<Money, Refusal> {
+        let quote = self.quote_sale(args)?;
         Ok(Money { amount: self.value_of_free_tickets(args, &quote), ..quote.total })
+    }
+
+    pub(crate) fn reduced_by_sale(&self, args: &SellAtCounter) -> Result<Money, Refusal> {
+        let quote = self.quote_sale(args)?;
+        let showtime = self.hold_of(args.hold, args.customer)?.showtime;
+        Ok(Money { amount: self.reduction_of(showtime, args.hold, &quote.lines), ..quote.total })
     }
 
     /// The value of the tickets that a sale hands out for nothing: complimentary, of a free type, or free by a code.
@@ -109,6 +120,7 @@ impl Shard {
         self.check_type_limits(hold.showtime, &quote, &[])?;
         require_amount(args.expected_total, quote.total)?;
         let given_away = self.value_of_free_tickets(args, &quote);
+        let reduced = self.reduction_of(hold.showtime, args.hold, &quote.lines);
         let method = match args.payment {
             CounterPayment::Now(tender) => CounterMethod::Tender(tender),
             CounterPayment::Invoice { .. } => CounterMethod::Invoice,
@@ -128,6 +140,7 @@ impl Shard {
         let payment = args.payment_id;
         self.store_quote(id, &quote);
         self.record_given_away(id, payment, given_away);
+        self.record_reduction(id, reduced);
         args.name.iter().for_each(|name| self.names.insert(id.counter(), name.clone()));
         match args.payment {
             // An invoice over nothing would never be paid, so a free order is completed at once.
@@ -197,8 +210,13 @@ impl Shard {
     pub(crate) fn void_sale(&mut self, args: &VoidSale, events: &mut Events) -> Result<Outcome, Refusal> {
         let id = args.order;
         let order = self.order(args.order)?;
-        if self.counter.entries_of(id).iter().any(|entry| entry.kind == CounterEntryKind::Void) {
+        let entries = self.counter.entries_of(id);
+        let is_void = |entry: &CounterEntry| entry.kind == CounterEntryKind::Void;
+        if entries.iter().any(|entry| is_void(entry) && entry.tickets != 0) || entries.last().is_some_and(is_void) {
             return Ok(self.ordered(id));
+        }
+        if let Some(payment) = self.last_payment_entry(id).cloned() {
+            return self.void_payment(args, &payment, events);
         }
         let &CounterEntry { method, amount, tickets, .. } = self.check_void(order)?;
         let payout =
@@ -235,6 +253,7 @@ impl Shard {
         let clerk = args.clerk;
         let kind = CounterEntryKind::Void;
         let payment = args.refund_id;
+        self.record_reduction(id, -self.reduced_so_far(id));
         self.append_entry(id, NewEntry { clerk, kind, method, amount: negated(amount), tickets: -tickets, payment });
         events.push(showtime, Event::SaleVoided { order: id });
         Ok(self.ordered(id))

@@ -1,29 +1,20 @@
-//! Sale eligibility (gates) and invitation codes: `SetGate`, `AddCodes`, `WithdrawCodes` and `Qualify`.
+//! Sale eligibility (gates): `SetGate` and `Qualify`.
 
+use super::CodeMark;
 use crate::group_state::Events;
 use crate::protocol::validation::{check_capacity, check_text};
-use crate::row::{join_u128, split_u128};
+use crate::row::split_u128;
 use crate::shard::Shard;
-use crate::{
-    CODES_AT_ONCE_MAX, Credentials, Denial, Fingerprint, Gate, GateView, IdentityAnswer, JoinQueue, Outcome, Refusal,
-    SaleAudience, ShowtimeId, UserId,
-};
+use crate::{Credentials, Denial, Gate, GateView, JoinQueue, Outcome, Refusal, SaleAudience, ShowtimeId, UserId};
 
 /// The maximum number of invitation codes per sale.
 pub(crate) const CODES_MAX: usize = 200_000;
 /// The maximum number of buyer qualifications stored per group. Each is kept until `Forget` purges its showtime.
 pub(crate) const PASSED_MAX: usize = 10_000_000;
 
-fn key(showtime: ShowtimeId, id: u128) -> [u64; 3] {
+pub(super) fn key(showtime: ShowtimeId, id: u128) -> [u64; 3] {
     let [high, low] = split_u128(id);
     [showtime.0, high, low]
-}
-
-fn check_code_count(codes: &[Fingerprint]) -> Result<(), Refusal> {
-    if codes.len() > CODES_AT_ONCE_MAX {
-        return Err(Refusal::out_of_bounds("codes", format!("there are more than {CODES_AT_ONCE_MAX}")));
-    }
-    Ok(())
 }
 
 impl Shard {
@@ -51,69 +42,10 @@ impl Shard {
         self.identity.gates.get_or_default([id.0]).gate = gate;
     }
 
-    /// The sale under whose id a sale's access codes are stored and counted.
-    fn code_owner(&self, id: ShowtimeId) -> ShowtimeId {
-        self.attributes.get(&id).and_then(|it| it.code_owner).unwrap_or(id)
-    }
-
-    /// The codes stay where they are, because there can be too many to move in one step.
-    pub(crate) fn share_codes(&mut self, id: ShowtimeId, former: ShowtimeId) -> Result<(), Refusal> {
-        self.seated_showtime(former)?;
-        let owner = self.code_owner(former);
-        if owner == self.code_owner(id) {
-            return Ok(());
-        }
-        if self.gate_view(id).codes > 0 {
-            return Err(Refusal::InUse);
-        }
-        self.attributes.get_or_default(id).code_owner = Some(owner);
-        Ok(())
-    }
-
     pub(super) fn gate_view(&self, id: ShowtimeId) -> GateView {
         let stored = |id: ShowtimeId| self.identity.gates.get(&[id.0]).cloned().unwrap_or_default();
         let GateView { codes, codes_used, .. } = stored(self.code_owner(id));
         GateView { codes, codes_used, ..stored(id) }
-    }
-
-    pub(super) fn add_codes(&mut self, id: ShowtimeId, codes: &[Fingerprint]) -> Result<Outcome, Refusal> {
-        check_code_count(codes)?;
-        self.seated_showtime(id)?;
-        let id = self.code_owner(id);
-        let mut view = self.identity.gates.get(&[id.0]).cloned().unwrap_or_default();
-        check_capacity("invitation codes", (view.codes as usize).saturating_add(codes.len()), CODES_MAX + 1)?;
-
-        for &code in codes {
-            if !self.identity.claims.contains_key(&key(id, code)) {
-                self.identity.claims.insert(key(id, code), None);
-                view.codes += 1;
-            }
-        }
-        self.identity.gates.insert([id.0], view);
-        Ok(Outcome::Done)
-    }
-
-    pub(super) fn withdraw_codes(&mut self, id: ShowtimeId, codes: &[Fingerprint]) -> Result<Outcome, Refusal> {
-        check_code_count(codes)?;
-        self.showtime(id)?;
-        let id = self.code_owner(id);
-
-        for &code in codes {
-            if self.identity.claims.get(&key(id, code)) == Some(&None) {
-                self.identity.claims.remove(key(id, code));
-                self.identity.gates.get_mut([id.0]).into_iter().for_each(|view| view.codes -= 1);
-            }
-        }
-        Ok(Outcome::Done)
-    }
-
-    pub(super) fn unused_codes(&self, id: ShowtimeId, from: Fingerprint, count: u32) -> IdentityAnswer {
-        let id = self.code_owner(id);
-        let claims = self.identity.claims.range(key(id, from)..=key(id, Fingerprint::MAX));
-        let mut rest = claims.map(|(&[_, high, low], user)| (join_u128([high, low]), user.is_none()));
-        let scanned = rest.by_ref().take((count as usize).min(CODES_AT_ONCE_MAX));
-        let unused = scanned.filter_map(|(code, is_unused)| is_unused.then_some(code)).collect();
-        IdentityAnswer::UnusedCodes(unused, rest.next().map(|(code, _)| code))
     }
 
     pub(super) fn qualify(
@@ -147,20 +79,33 @@ impl Shard {
             return Err(Denial::NotEligible.into());
         }
         let claim = claim.ok_or(Denial::NotEligible)?;
-        let owner = if view.gate.admits == SaleAudience::Invited { self.code_owner(showtime) } else { showtime };
-        let claim = claim.map(|claim| key(owner, claim));
+        let is_invited = view.gate.admits == SaleAudience::Invited;
+        let is_shared = is_invited && self.is_shared_code(showtime, claim);
+        let owner = if is_invited { self.code_owner(showtime) } else { showtime };
+        let claim = if is_shared { None } else { claim.map(|claim| key(owner, claim)) };
         let before = claim.and_then(|claim| self.identity.claims.get(&claim).copied());
-        match before {
-            None if view.gate.admits == SaleAudience::Invited => return Err(Denial::NoSuchCode.into()),
-            Some(Some(other)) if self.identity.canonical_id(other) != self.identity.canonical_id(user) => {
+        let holder = before.flatten();
+        let other = holder.filter(|&other| self.identity.canonical_id(other) != self.identity.canonical_id(user));
+        if is_shared {
+            self.require_shared_code_available(showtime)?;
+        } else if is_invited && before.is_none() {
+            return Err(Denial::NoSuchCode.into());
+        }
+        if let Some(other) = other {
+            let may_move = is_invited && self.state.rules().moves_unused_codes;
+            if !may_move || self.use_by_holder(showtime, other).is_in_use() {
                 return Err(Denial::Used.into());
             }
-            _ => check_capacity("people who have passed a gate", self.identity.passed.len(), PASSED_MAX)?,
         }
+        check_capacity("people who have passed a gate", self.identity.passed.len(), PASSED_MAX)?;
 
         let outcome = join(self, events)?;
+        if let Some(other) = other {
+            self.disqualify(showtime, other);
+        }
         claim.into_iter().for_each(|claim| self.identity.claims.insert(claim, Some(user)));
         self.identity.passed.insert(key(showtime, user.0), view.version);
+        self.identity.code_marks.set(key(showtime, user.0), is_shared.then_some(CodeMark::Shared));
         if before == Some(None) {
             let counts = self.identity.gates.get_or_default([owner.0]);
             counts.codes_used = counts.codes_used.saturating_add(1);
@@ -168,12 +113,19 @@ impl Shard {
         Ok(outcome)
     }
 
-    /// Refuses a user who has not passed the sale's gate under any of their ids.
+    /// Refuses a user who has not passed the sale's gate under any of their ids, or only with a used-up shared code.
     pub(crate) fn check_gate(&self, id: ShowtimeId, user: UserId) -> Result<(), Denial> {
-        let Some(view) = self.identity.gates.get(&[id.0]).filter(|view| view.gate != Gate::default()) else {
+        if self.identity.gates.get(&[id.0]).is_none_or(|view| view.gate == Gate::default()) {
             return Ok(());
-        };
-        let has_passed = |one: UserId| self.identity.passed.get(&key(id, one.0)) == Some(&view.version);
-        if self.identity.linked_ids(user).any(has_passed) { Ok(()) } else { Err(Denial::NotEligible) }
+        }
+        let has_passed = self.identity.linked_ids(user).any(|one| self.has_passed(id, one));
+        let is_used_up = self.depends_on_shared_code(id, user) && self.require_shared_code_available(id).is_err();
+        if has_passed && !is_used_up { Ok(()) } else { Err(Denial::NotEligible) }
+    }
+
+    /// Whether this one id has passed the current version of the gate.
+    pub(super) fn has_passed(&self, id: ShowtimeId, user: UserId) -> bool {
+        let version = self.identity.gates.get(&[id.0]).map(|view| &view.version);
+        version.is_some() && self.identity.passed.get(&key(id, user.0)) == version
     }
 }

@@ -1,10 +1,12 @@
-//! Identity data in a shard: accounts, sale eligibility (`gates`), merged guests (`guest_merge`) and data erasure
-//! (`privacy`).
+//! Identity data in a shard: accounts, sale eligibility (`gates`, `access_codes`, `shared_code`), merged guests
+//! (`guest_merge`) and data erasure (`privacy`).
 
+mod access_codes;
 mod address_index;
 pub(crate) mod gates;
 pub(crate) mod guest_merge;
 mod privacy;
+mod shared_code;
 
 use super::Shard;
 use crate::group_state::Events;
@@ -26,6 +28,8 @@ pub(super) struct IdentityState {
     pub(super) claims: StoredMap<[u64; 3], Option<UserId>>,
     /// The gate version that each user has passed, keyed by showtime and user id.
     pub(super) passed: StoredMap<[u64; 3], u64>,
+    /// What an access code still says about a user, keyed like `passed`.
+    pub(super) code_marks: StoredMap<[u64; 3], CodeMark>,
     /// The guests merged into each account.
     pub(super) merged_guests: StoredMap<[u64; 2], Vec<UserId>>,
     /// The account into which each guest was merged. Derived.
@@ -35,6 +39,14 @@ pub(super) struct IdentityState {
     addresses: address_index::AddressIndex,
     /// The number of orders per showtime that still have an email address. Derived.
     orders_with_email: BTreeMap<ShowtimeId, u64>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+pub(super) enum CodeMark {
+    /// The user passed the gate with the shared code.
+    Shared,
+    /// Staff took the user's code away after a missed call, so that the kept position needs a new qualification.
+    Revoked,
 }
 
 impl IdentityState {
@@ -73,6 +85,9 @@ impl Shard {
             IdentityCommand::SetGate(showtime, ref gate) => self.set_gate(showtime, gate),
             IdentityCommand::AddCodes(showtime, ref codes) => self.add_codes(showtime, codes),
             IdentityCommand::WithdrawCodes(showtime, ref codes) => self.withdraw_codes(showtime, codes),
+            IdentityCommand::ReleaseCode(showtime, code) => self.release_code(showtime, code, events),
+            IdentityCommand::RevokeCode(showtime, code) => self.revoke_code(showtime, code, events),
+            IdentityCommand::SetSharedCode(showtime, ref code) => self.set_shared_code(showtime, code.as_ref()),
             IdentityCommand::Qualify { showtime, user, ref credentials, joins } => {
                 self.qualify(showtime, user, credentials, joins, events)
             }
@@ -97,6 +112,8 @@ impl Shard {
             IdentityQuery::AccountDetails(user) => IdentityAnswer::AccountDetails(people.register.details(user)),
             IdentityQuery::Gate(id) => IdentityAnswer::Gate(self.gate_view(id)),
             IdentityQuery::UnusedCodes(id, from, count) => self.unused_codes(id, from, count),
+            IdentityQuery::AccessCode(id, code) => IdentityAnswer::AccessCode(self.access_code(id, code).map(Box::new)),
+            IdentityQuery::SharedCode(id) => IdentityAnswer::SharedCode(self.shared_code_view(id)),
             IdentityQuery::Acting(user, thing) => IdentityAnswer::Acting(self.acting_user(user, thing)),
             IdentityQuery::Traces(user) => {
                 return self.find_user_showtimes(people.with_merged_guests(user).collect(), None, BTreeSet::new());

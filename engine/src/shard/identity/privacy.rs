@@ -159,14 +159,19 @@ impl Shard {
     pub(super) fn forget(&mut self, id: ShowtimeId, what: ErasureLevel, from: u64) -> Result<Outcome, Refusal> {
         self.showtime(id)?;
 
-        let IdentityState { claims, passed, .. } = &mut self.identity;
+        let IdentityState { claims, passed, code_marks, .. } = &mut self.identity;
         let keys: Vec<_> = claims
             .with_prefix(&[id.0])
             .map(|it| *it.0)
             .chain(passed.with_prefix(&[id.0]).map(|it| *it.0))
+            .chain(code_marks.with_prefix(&[id.0]).map(|it| *it.0))
             .take(BATCH_LEN)
             .collect();
-        keys.iter().for_each(|&key| _ = (claims.remove(key), passed.remove(key)));
+        for &key in &keys {
+            claims.remove(key);
+            passed.remove(key);
+            code_marks.remove(key);
+        }
         if keys.len() == BATCH_LEN {
             return Ok(Outcome::Mended { count: from, has_more: true });
         }

@@ -10,6 +10,9 @@ use std::collections::{BTreeMap, BTreeSet};
 #[derive(Debug, Clone, Default)]
 pub(crate) struct ModelAccounts {
     pub(super) shortfalls: BTreeMap<OrderId, i64>,
+    write_offs: Vec<WriteOff>,
+    /// What the lines of an exchange would have cost without a waiver.
+    pub(super) unwaived_prices: BTreeMap<(OrderId, LineId), i64>,
     pub(super) promo_effects: BTreeMap<OrderId, PromoEffect>,
     pub(super) promo_shares: BTreeMap<(OrderId, LineId), i64>,
     /// The name and condition of sold tickets whose type has changed since.
@@ -35,8 +38,10 @@ impl Model {
             OrderAmendment::BillingAddress(billing, _) => {
                 self.execute(&ShardCommand::SetBillingAddress(SetBillingAddress { order, billing }))
             }
-            OrderAmendment::Exchange(..) | OrderAmendment::RenewLinkAndCodes => {
-                unreachable!("random runs send neither")
+            OrderAmendment::Exchange(..)
+            | OrderAmendment::ExchangeWithReductionLimit(..)
+            | OrderAmendment::RenewLinkAndCodes => {
+                unreachable!("random runs send none of these")
             }
             OrderAmendment::WriteOff(expected) => {
                 let total = self.orders[self.order_index(order)?].total;
@@ -45,9 +50,40 @@ impl Model {
                     open if open != expected => return Err(PricingRefusal::AmountChanged(open).into()),
                     _ => self.books.shortfalls.remove(&order),
                 };
+                self.record_write_off(order, expected.amount);
                 Ok(self.ordered(order))
             }
         }
+    }
+
+    fn record_write_off(&mut self, order: OrderId, amount: i64) {
+        if self.level >= 6 {
+            return self.books.write_offs.push(WriteOff { order, at: self.now, amount });
+        }
+        let payments = self.transactions(order).into_iter().filter(|it| it.kind == TransactionKind::Payment);
+        let at = payments.filter_map(|it| it.returned_at).min().expect("only a recall leaves a shortfall");
+        match self.books.write_offs.iter_mut().find(|it| it.order == order) {
+            Some(earlier) => earlier.amount += amount,
+            None => self.books.write_offs.push(WriteOff { order, at, amount }),
+        }
+    }
+
+    pub(crate) fn write_offs(&self, order: OrderId) -> Vec<WriteOff> {
+        self.books.write_offs.iter().filter(|it| it.order == order).copied().collect()
+    }
+
+    /// The total of the new lines of an exchange, once the waivers of the old lines are taken into account.
+    pub(super) fn total_after_waivers(&self, order: OrderId, old: &[OrderLine], total: i64) -> i64 {
+        let without_waiver = |it: &OrderLine| {
+            let share = *self.books.promo_shares.get(&(order, it.spot)).unwrap_or(&it.discount.amount);
+            let stored = self.books.unwaived_prices.get(&(order, it.spot)).copied();
+            stored.unwrap_or(it.price.amount + (it.discount.amount - share).max(0))
+        };
+        let paid: i64 = old.iter().map(|it| it.price.amount).sum();
+        let worth: i64 = old.iter().map(without_waiver).sum();
+        let surcharge = (total - paid.max(worth)).max(0);
+        let refund = (paid.min(worth) - total).max(0);
+        paid + surcharge - refund
     }
 
     pub(crate) fn shortfall(&self, id: OrderId) -> i64 {

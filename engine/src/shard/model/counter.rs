@@ -53,7 +53,7 @@ impl Model {
     }
 
     pub(super) fn is_voided(&self, order: OrderId) -> bool {
-        self.counter.entries.iter().any(|it| it.order == order && it.kind == CounterEntryKind::Void)
+        self.counter.entries.iter().any(|it| it.order == order && it.kind == CounterEntryKind::Void && it.tickets < 0)
     }
 
     /// An entry without money or tickets.
@@ -264,6 +264,28 @@ impl Model {
         }
     }
 
+    /// `None` unless the order's last entry is the payment of a reservation.
+    fn voidable_payment(&self, order: &OrderView) -> Option<Result<CounterEntry, Refusal>> {
+        let paid = self.entries_of(order.order).pop()?;
+        if self.level < 6 || paid.kind != CounterEntryKind::Sale || paid.tickets != 0 {
+            return None;
+        }
+        let check = || {
+            if order.state == OrderState::Completed {
+                self.live_line_ids(order).iter().try_for_each(|&it| self.check_unused(order, it))?;
+            }
+            if (self.now - paid.at).0 >= 30 * MINUTE {
+                return Err(CounterRefusal::VoidPeriodOver.into());
+            }
+            let last = order.payments.last().map(|it| it.payment);
+            if last != Some(paid.payment) || order.refund_due.amount != 0 || !order.foreign.is_empty() {
+                return Err(CounterRefusal::OrderChanged.into());
+            }
+            if self.entries_of(order.order).len() >= 100 { Err(at_capacity("counter entries")) } else { Ok(()) }
+        };
+        Some(check().map(|()| paid))
+    }
+
     /// The entry of a sale that can be voided.
     fn voidable_sale(&self, order: &OrderView) -> Result<CounterEntry, Refusal> {
         match order.state {
@@ -291,7 +313,20 @@ impl Model {
 
     fn void_sale(&mut self, &VoidSale { order: id, clerk, refund_id: payment }: &VoidSale) -> Result<Outcome, Refusal> {
         let order = self.orders[self.order_index(id)?].clone();
-        if self.is_voided(id) {
+        if self.is_voided(id) || self.entries_of(id).pop().is_some_and(|it| it.kind == CounterEntryKind::Void) {
+            return Ok(self.ordered(id));
+        }
+        if let Some(paid) = self.voidable_payment(&order).transpose()? {
+            let reversal = ReverseEntry { order: id, id: paid.payment, memo: String::new(), pay_by: order.pay_by };
+            self.reverse_transaction(&reversal, true)?;
+            let amount = Money { amount: -paid.amount.amount, ..paid.amount };
+            self.counter.entries.push(CounterEntry {
+                at: self.now,
+                clerk,
+                kind: CounterEntryKind::Void,
+                amount,
+                ..paid
+            });
             return Ok(self.ordered(id));
         }
         let sale = self.voidable_sale(&order)?;
@@ -326,6 +361,11 @@ impl Model {
     }
 
     pub(crate) fn quote_exchange(&self, args: &Exchange) -> Result<ExchangeQuote, Refusal> {
+        self.price_exchange(args).map(|(quote, _)| quote)
+    }
+
+    /// Also returns the new lines as they would cost without any waiver.
+    fn price_exchange(&self, args: &Exchange) -> Result<(ExchangeQuote, Vec<QuotedLine>), Refusal> {
         let selection = TicketSelection { types: args.types.clone(), promo_code: None };
         check_customer(args.customer)?;
         check_selection(&selection)?;
@@ -367,14 +407,19 @@ impl Model {
         } else {
             set_total(&mut new, total);
         }
+        let unwaived = new.lines.clone();
+        let carried = self.total_after_waivers(order.order, &old, new.total.amount);
+        if self.level >= 6 && carried != new.total.amount {
+            set_total(&mut new, carried);
+        }
         let total = new.total.amount;
         let old = Money { amount: old.iter().map(|it| it.price.amount).sum(), ..order.total };
         let difference = Money { amount: (total - old.amount).max(-money_kept(order)), ..old };
-        Ok(ExchangeQuote { new, old, difference })
+        Ok((ExchangeQuote { new, old, difference }, unwaived))
     }
 
     fn exchange_seats(&mut self, args: &ExchangeSeats) -> Result<Outcome, Refusal> {
-        let ExchangeQuote { mut new, old, mut difference } = self.quote_exchange(&args.exchange)?;
+        let (ExchangeQuote { mut new, old, mut difference }, unwaived) = self.price_exchange(&args.exchange)?;
         if difference != args.expected_difference {
             return Err(PricingRefusal::AmountChanged(difference).into());
         }
@@ -383,7 +428,7 @@ impl Model {
         let index = self.order_index(args.exchange.order)?;
         let order = self.orders[index].clone();
         let mut entry = self.blank_entry(id, CounterEntryKind::Exchange, args.clerk, payment);
-        let shares: Vec<i64> = new.lines.iter().map(|it| it.discount).collect();
+        let shares: Vec<i64> = unwaived.iter().map(|it| it.discount).collect();
         match args.settlement {
             Settlement::Refund if difference.amount > 0 => return Err(CounterRefusal::DifferenceUnpaid.into()),
             Settlement::Now(tender) if difference.amount != 0 => {
@@ -437,6 +482,9 @@ impl Model {
                 self.pay_out(id, payment, amount, tender, "").unwrap();
             }
         }
+        if self.level >= 6 {
+            self.books.unwaived_prices.extend(added.iter().zip(&unwaived).map(|(&it, line)| ((id, it), line.price)));
+        }
         if self.level >= 5 {
             self.books.promo_shares.extend(added.iter().map(|&it| (id, it)).zip(shares));
             self.books.sold_types.retain(|key, _| key.0 != id || !added.contains(&key.1));
@@ -484,10 +532,11 @@ impl Model {
     }
 
     pub(super) fn counter_history(&self, order: &OrderView) -> CounterHistory {
+        let voidable = self.voidable_payment(order).unwrap_or_else(|| self.voidable_sale(order));
         CounterHistory {
             entries: self.entries_of(order.order),
             reason: self.counter.reasons.get(&order.order).cloned().unwrap_or_default(),
-            voidable_until: self.voidable_sale(order).ok().map(|sale| sale.at + Millis(30 * MINUTE)),
+            voidable_until: voidable.ok().map(|entry| entry.at + Millis(30 * MINUTE)),
         }
     }
 

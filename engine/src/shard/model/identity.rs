@@ -24,11 +24,12 @@ pub(super) struct ModelIdentity {
     register: AccountStore,
     pub(super) gates: BTreeMap<ShowtimeId, GateView>,
     /// The user who used each code, mailbox or login. `None` for an unused code.
-    claims: BTreeMap<(ShowtimeId, u128), Option<UserId>>,
+    pub(super) claims: BTreeMap<(ShowtimeId, u128), Option<UserId>>,
     /// The version of the eligibility rules that each user has met.
-    passed: BTreeMap<(ShowtimeId, u128), u64>,
+    pub(super) passed: BTreeMap<(ShowtimeId, u128), u64>,
     /// The sale whose codes each replacement uses.
-    code_owners: BTreeMap<ShowtimeId, ShowtimeId>,
+    pub(super) code_owners: BTreeMap<ShowtimeId, ShowtimeId>,
+    pub(super) codes: super::access_codes::ModelAccessCodes,
     /// Merged guests with their accounts, in merge order.
     merged_guests: Vec<(UserId, UserId)>,
     /// The latest notes of each order.
@@ -84,6 +85,11 @@ impl Model {
             IdentityCommand::SetGate(id, ref gate) => self.set_gate(id, gate),
             IdentityCommand::AddCodes(id, ref codes) => self.add_codes(id, codes),
             IdentityCommand::WithdrawCodes(id, ref codes) => self.withdraw_codes(id, codes),
+            IdentityCommand::ReleaseCode(id, code) => self.release_code(id, code),
+            IdentityCommand::RevokeCode(id, code) => {
+                self.release_code(id, code).and_then(|_| self.withdraw_codes(id, &[code]))
+            }
+            IdentityCommand::SetSharedCode(id, ref code) => self.set_shared_code(id, code),
             IdentityCommand::Qualify { showtime, user, ref credentials, joins } => {
                 self.qualify(showtime, user, credentials, joins)
             }
@@ -94,7 +100,7 @@ impl Model {
         result.map(Some)
     }
 
-    fn gate(&self, id: ShowtimeId) -> GateView {
+    pub(super) fn gate(&self, id: ShowtimeId) -> GateView {
         self.people.gates.get(&id).cloned().unwrap_or_default()
     }
 
@@ -110,14 +116,16 @@ impl Model {
         Ok(Outcome::Done)
     }
 
-    fn code_owner(&self, id: ShowtimeId) -> ShowtimeId {
+    pub(super) fn code_owner(&self, id: ShowtimeId) -> ShowtimeId {
         *self.people.code_owners.get(&id).unwrap_or(&id)
     }
 
     pub(super) fn share_codes(&mut self, id: ShowtimeId, former: ShowtimeId) -> Result<Outcome, Refusal> {
         self.seated_show(former)?;
         let owner = self.code_owner(former);
-        if owner != self.code_owner(id) && self.gate(self.code_owner(id)).codes > 0 {
+        let has_codes = self.gate(self.code_owner(id)).codes > 0 || self.shared_code(id) != SharedCodeView::default();
+        let has_sharers = self.people.code_owners.iter().any(|(&sale, &it)| it == id && sale != id);
+        if owner != self.code_owner(id) && (has_codes || has_sharers) {
             return Err(Refusal::InUse);
         }
         self.people.code_owners.insert(id, owner);
@@ -139,7 +147,7 @@ impl Model {
         Ok(Outcome::Done)
     }
 
-    fn withdraw_codes(&mut self, id: ShowtimeId, codes: &[u128]) -> Result<Outcome, Refusal> {
+    pub(super) fn withdraw_codes(&mut self, id: ShowtimeId, codes: &[u128]) -> Result<Outcome, Refusal> {
         if codes.len() > 10_000 {
             return Err(bounds("codes", "there are more than 10000"));
         }
@@ -148,14 +156,15 @@ impl Model {
         let before = self.people.claims.len();
         self.people.claims.retain(|(of, code), user| *of != id || user.is_some() || !codes.contains(code));
         let withdrawn = (before - self.people.claims.len()) as u64;
-        self.people.gates.entry(id).and_modify(|view| view.codes -= withdrawn);
+        self.people.gates.entry(id).and_modify(|view| view.codes = view.codes.saturating_sub(withdrawn));
         Ok(Outcome::Done)
     }
 
     pub(super) fn is_eligible(&self, id: ShowtimeId, user: UserId) -> bool {
         let GateView { gate, version, .. } = self.gate(id);
-        gate == Gate::default()
-            || self.linked_users(user).iter().any(|it| self.people.passed.get(&(id, it.0)) == Some(&version))
+        let has_passed = self.linked_users(user).iter().any(|it| self.people.passed.get(&(id, it.0)) == Some(&version));
+        let is_used_up = self.has_only_shared_code(id, user) && !self.is_shared_code_available(id);
+        gate == Gate::default() || has_passed && !is_used_up
     }
 
     fn qualify(&mut self, id: ShowtimeId, user: UserId, shown: &Credentials, joins: bool) -> Result<Outcome, Refusal> {
@@ -172,24 +181,36 @@ impl Model {
             }
         };
         let owner = if gate.admits == SaleAudience::Invited { self.code_owner(id) } else { id };
+        let shared = self.shared_code(id).code.map(|it| it.fingerprint);
+        let is_shared = gate.admits == SaleAudience::Invited && shared.is_some() && shared == claim;
+        let claim = if is_shared { None } else { claim };
+        let is_enough = is_enough || is_shared;
         let before = claim.and_then(|claim| self.people.claims.get(&(owner, claim)).copied());
+        let other = before.flatten().filter(|other| !self.linked_users(user).contains(other));
         if is_asked {
             if claim.is_none() && !is_enough || gate.needs_work && !shown.has_worked {
                 return Err(Denial::NotEligible.into());
             }
-            if gate.admits == SaleAudience::Invited && before.is_none() {
+            if is_shared && !self.is_shared_code_available(id) {
+                return Err(Denial::SharedCodeUsedUp.into());
+            }
+            if gate.admits == SaleAudience::Invited && before.is_none() && !is_shared {
                 return Err(Denial::NoSuchCode.into());
             }
-            if before.flatten().is_some_and(|other| !self.linked_users(user).contains(&other)) {
+            let may_move = self.level >= 6 && gate.admits == SaleAudience::Invited;
+            if other.is_some_and(|other| !may_move || self.code_use(id, other).is_in_use()) {
                 return Err(Denial::Used.into());
             }
         }
         let outcome = if joins { self.join(&JoinQueue { showtime: id, user }, true)? } else { Outcome::Done };
         if is_asked {
+            other.into_iter().for_each(|other| self.disqualify(id, other));
+            self.people.codes.mark(id, user, is_shared);
             self.people.claims.extend(claim.map(|claim| ((owner, claim), Some(user))));
             self.people.passed.insert((id, user.0), version);
-            let gate = self.people.gates.get_mut(&owner).expect("a sale with codes has a gate");
-            gate.codes_used += u64::from(before == Some(None));
+            if before == Some(None) {
+                self.people.gates.entry(owner).or_default().codes_used += 1;
+            }
         }
         Ok(outcome)
     }
@@ -385,9 +406,11 @@ impl Model {
 
     fn purge_showtime(&mut self, id: ShowtimeId, what: ErasureLevel, from: u64) -> Result<Outcome, Refusal> {
         self.show(id)?;
-        let ModelIdentity { claims, passed, .. } = &mut self.people;
-        let keys =
-            Vec::from_iter(claims.keys().chain(passed.keys()).copied().filter(|key| key.0 == id).take(BATCH_LEN_MAX));
+        let ModelIdentity { claims, passed, codes, .. } = &mut self.people;
+        let all = claims.keys().chain(passed.keys()).chain(codes.with_shared.union(&codes.revoked));
+        let keys = Vec::from_iter(all.copied().filter(|key| key.0 == id).take(BATCH_LEN_MAX));
+        codes.with_shared.retain(|key| !keys.contains(key));
+        codes.revoked.retain(|key| !keys.contains(key));
         claims.retain(|key, _| !keys.contains(key));
         passed.retain(|key, _| !keys.contains(key));
         if keys.len() == BATCH_LEN_MAX {
@@ -441,6 +464,12 @@ impl Model {
                 let next = rest.get(count as usize).map(|(key, _)| key.1);
                 IdentityAnswer::UnusedCodes(unused.map(|(key, _)| key.1).collect(), next)
             }
+            IdentityQuery::AccessCode(id, code) => {
+                let holder = self.people.claims.get(&(self.code_owner(id), code));
+                let view = holder.map(|holder| holder.map(|it| self.code_use(id, it)).unwrap_or_default());
+                IdentityAnswer::AccessCode(view.map(Box::new))
+            }
+            IdentityQuery::SharedCode(id) => IdentityAnswer::SharedCode(self.shared_code(id)),
             IdentityQuery::Acting(user, thing) => {
                 let owner = match thing {
                     ResourceId::Showtime(id) => self.shows.get(&id).map(|_| self.users_by_relevance(id, user)[0]),

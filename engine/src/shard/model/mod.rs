@@ -10,6 +10,7 @@
 #![allow(clippy::unwrap_used, reason = "a model that breaks fails whatever asked it")]
 #![cfg_attr(not(test), allow(dead_code, reason = "tests look at the rest of it"))]
 
+mod access_codes;
 mod accounting;
 mod amend;
 mod buyer_limits;

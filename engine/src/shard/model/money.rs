@@ -177,6 +177,9 @@ impl Model {
         if !args.user.is_counter_customer() {
             self.check_email_limit(hold.showtime, &args.email, &hold.places)?;
         }
+        if self.orders_with_shared_code(&hold) && !self.is_shared_code_available(hold.showtime) {
+            return Err(Denial::SharedCodeUsedUp.into());
+        }
         Ok(hold)
     }
 
@@ -189,6 +192,9 @@ impl Model {
             return Err(Refusal::AtCapacity { what: "orders of the buyer".into() });
         }
         let id = OrderId::new(self.group, self.orders_made + 1);
+        if self.orders_with_shared_code(&hold) {
+            self.people.codes.shared_orders.insert(id);
+        }
         let nothing = Money { amount: 0, currency: show.created.prices[0].currency };
         let mut pay_by = self.now + show.sale.payment_ttl;
         if self.level >= 5 && self.entries.iter().any(|it| it.hold == Some(args.hold)) {
@@ -417,8 +423,10 @@ impl Model {
         let has_room = self.is_within_buyer_limit(&order);
         let is_allowed = has_room && self.check_email_limit(showtime, &order.email, &order.places).is_ok();
         let is_allowed = is_allowed || order.user.is_counter_customer();
+        let has_access_code = !self.has_used_up_shared_code(&order);
         let has_code = !self.has_used_up_code(&order);
         let fits_quotas = self.fits_quotas(&order);
+        let is_allowed = is_allowed && has_access_code;
         let rebooks = is_lost && is_free && fits_quotas && has_code && is_allowed && !is_canceled && !is_closed;
         let completes = is_right && (order.state == OrderState::PendingPayment || rebooks);
         if is_nothing && !completes {
@@ -472,6 +480,7 @@ impl Model {
                 _ if !is_free => "the seats were gone",
                 _ if !fits_quotas => "the ticket type has sold out",
                 _ if !has_code => "the promo code has been used up",
+                _ if !has_access_code => "the access code has been used up",
                 _ if !has_room => "the buyer has as many seats as the sale allows",
                 _ => "the address has as many seats as the sale allows",
             };

@@ -47,7 +47,10 @@ impl Model {
         if kept.is_none() && show.tickets.len() as u64 >= self.tickets_max {
             return Err(Refusal::QueueFull);
         }
-        if !passes && kept.is_none() && !self.is_eligible(id, args.user) {
+        if !passes
+            && (kept.is_none() || self.people.codes.revoked.contains(&(id, args.user.0)))
+            && !self.is_eligible(id, args.user)
+        {
             return Err(Denial::NotEligible.into());
         }
         if self.linked_users(args.user).iter().any(|other| *other != args.user && show.has_queue_position(*other)) {

@@ -10,18 +10,27 @@ impl Model {
     pub(super) fn reverse_entry(&mut self, args: &ReverseEntry, is_recall: bool) -> Result<Outcome, Refusal> {
         check_text_len(self.level, "memo", &args.memo, 0, 200)?;
         let entry = self.require_transaction(args.order, args.id)?;
+        if entry.is_reversed() {
+            let order = self.orders[self.order_index(args.order)?].clone();
+            return Ok(Outcome::PaymentKnown { payment: entry.id, order: Box::new(order) });
+        }
+        if !entry.is_manual() {
+            return Err(bounds("id", "only a bank transfer or a manual refund can be reversed"));
+        }
+        self.reverse_transaction(args, is_recall)
+    }
+
+    pub(super) fn reverse_transaction(&mut self, args: &ReverseEntry, is_recall: bool) -> Result<Outcome, Refusal> {
+        let entry = self.require_transaction(args.order, args.id)?;
         let index = self.order_index(args.order)?;
         let before = self.orders[index].clone();
         let Transaction { id, kind, amount, .. } = entry.clone();
-        if entry.is_reversed() {
-            return Ok(Outcome::PaymentKnown { payment: id, order: Box::new(before) });
-        }
         let is_refund = kind == TransactionKind::Refund;
         let older = self.older_payments.iter().filter(|(of, _)| *of == args.order).map(|(_, payment)| payment);
         let recorded = before.payments.iter().chain(older).find(|it| it.payment == id);
         let fits =
             |it: &PaymentView| (it.outcome, it.refund, it.amount) == (PaymentOutcome::Succeeded, is_refund, amount);
-        if !entry.is_manual() || entry.state != TransactionState::Done || !recorded.is_some_and(fits) {
+        if entry.state != TransactionState::Done || !recorded.is_some_and(fits) {
             return Err(bounds("id", "only a bank transfer or a manual refund can be reversed"));
         }
         self.emit_for(before.showtime, Event::EntryReversed { order: args.order, id, kind, amount });

@@ -100,7 +100,10 @@ impl Model {
                 filter.seats.iter().any(|(of, seat)| *of == order.showtime && order.places.seats.contains(seat));
             let has_text = filter.text.as_ref().is_some_and(|text| {
                 let name = self.names.get(&order.order).map(|name| name.to_lowercase()).unwrap_or_default();
-                text.split([' ', ',']).all(|word| order.email.to_lowercase().contains(word) || name.contains(word))
+                let words = || text.split([' ', ',']);
+                let mut transfers = self.passes.transfers.get(&order.order).into_iter().flatten();
+                words().all(|word| order.email.to_lowercase().contains(word) || name.contains(word))
+                    || transfers.any(|it| words().all(|word| it.email.to_lowercase().contains(word)))
             });
             let reference = self.shop_data.get(&order.order).and_then(|data| data.reference.as_ref());
             let has_text = has_text || reference.is_some() && reference == filter.text.as_ref();

@@ -5,11 +5,10 @@
 
 use crate::group_state::Events;
 use crate::shard::Shard;
-use crate::shard::attributes::RefundRecord;
-
+use crate::shard::attributes::{DatedAmount, RefundRecord};
 use crate::{
     AmendOrder, LineId, Money, OrderAccount, OrderAmendment, OrderId, OrderState, OrderView, OrganisationId, Outcome,
-    PricingRefusal, Refusal, ReverseEntry,
+    PricingRefusal, Refusal, ReverseEntry, ShowtimeId, TransactionKind, WriteOff,
 };
 use serde::{Deserialize, Serialize};
 
@@ -34,6 +33,10 @@ impl Shard {
                 self.pay_at_counter(order, clerk, (payment, tender, amount), events)
             }
             OrderAmendment::Exchange(ref exchange, limit) => self.exchange_within_limit(exchange, limit, events),
+            OrderAmendment::ExchangeWithReductionLimit(ref exchange, limit, reduced_max) => {
+                self.check_reduction_limit(exchange, reduced_max)?;
+                self.exchange_within_limit(exchange, limit, events)
+            }
             OrderAmendment::RenewLinkAndCodes => self.renew_link_and_codes(order),
             OrderAmendment::WriteOff(expected) => self.write_off(order, expected),
             OrderAmendment::BillingAddress(ref billing, ref fields) => {
@@ -54,7 +57,34 @@ impl Shard {
         }
 
         self.shortfalls.insert([id.counter()], Shortfall { open: 0, written_off: written_off + open });
+        if self.state.rules().dates_write_offs {
+            let at = self.state.now;
+            self.attributes_mut(id).write_offs.push(DatedAmount { at, amount: open });
+        }
         Ok(self.ordered(id))
+    }
+
+    /// An order's write-offs, oldest first. Those without a stored time count as one, at the order's first recall.
+    pub(crate) fn write_offs(&self, order: &OrderView) -> Vec<WriteOff> {
+        let total = self.shortfall(order.order).written_off;
+        if total == 0 {
+            return Vec::new();
+        }
+        let mut all = self.attributes_of(order.order).map(|it| it.write_offs.clone()).unwrap_or_default();
+        let undated = all.iter().fold(total, |left, it| left.saturating_sub(it.amount));
+        if undated > 0 {
+            let transactions = self.transactions.of(order.order).into_iter().flat_map(|it| &it.transactions);
+            let recalls = transactions.filter(|it| it.kind == TransactionKind::Payment).filter_map(|it| it.returned_at);
+            all.insert(0, DatedAmount { at: recalls.min().unwrap_or(order.placed_at), amount: undated });
+        }
+        all.into_iter().map(|DatedAmount { at, amount }| WriteOff { order: order.order, at, amount }).collect()
+    }
+
+    /// Shortfalls are rare, so this reads all of the group's.
+    pub(crate) fn write_offs_of_showtime(&self, id: ShowtimeId) -> Vec<WriteOff> {
+        let written_off = self.shortfalls.iter().filter(|(_, it)| it.written_off > 0);
+        let orders = written_off.filter_map(|(&[counter], _)| self.orders.get(counter));
+        orders.filter(|order| order.showtime == id).flat_map(|order| self.write_offs(order)).collect()
     }
 
     pub(crate) fn shortfall(&self, id: OrderId) -> Shortfall {

@@ -3,6 +3,7 @@
 use super::closed_state;
 use crate::group_state::Events;
 use crate::shard::Shard;
+use crate::shard::attributes::SharedCodeUse;
 use crate::{CancelOrder, Event, OrderState, Outcome, Refusal};
 
 impl Shard {
@@ -17,6 +18,7 @@ impl Shard {
         let hold_id = order.hold;
         let hold = self.free_hold(hold_id);
         self.count_promo_use(args.order, false);
+        self.set_shared_code_use(args.order, SharedCodeUse::GivenBack);
         if self.state.rules().ends_are_final {
             self.transactions.change(args.order, |payment_history| payment_history.was_canceled = true);
         }

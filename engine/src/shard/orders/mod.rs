@@ -28,6 +28,7 @@ mod rename_order;
 mod renew_link;
 
 use super::Shard;
+use super::attributes::SharedCodeUse;
 use super::holds::{Hold, count};
 use crate::group_state::Events;
 use crate::{
@@ -146,6 +147,7 @@ impl Shard {
         self.deadlines.insert(pay_by, super::Due::Order(id));
         let hold = self.free_hold(hold_id);
         self.count_promo_use(id, false);
+        self.set_shared_code_use(id, SharedCodeUse::GivenBack);
         let order = self.order_mut(id);
         order.state = closed_state(order, OrderState::Expired);
         let showtime = order.showtime;
@@ -214,6 +216,9 @@ impl Shard {
         if !self.can_use_promo_code_again(order) {
             return Err("the promo code has been used up");
         }
+        if !self.can_use_shared_code_again(order) {
+            return Err("the access code has been used up");
+        }
         if order.user.is_counter_customer() {
             return Ok(());
         }
@@ -238,6 +243,7 @@ impl Shard {
         showtime.change_taken(user, |taken| taken + count(&places));
         self.update_address_count(id, |taken| taken + count(&places));
         self.count_promo_use(id, true);
+        self.set_shared_code_use(id, SharedCodeUse::Counted);
         self.mark_completed(id, events);
         if let Some(ticket) = ticket {
             self.end_bought_admission(showtime_id, user, ticket, events);

@@ -26,6 +26,7 @@ impl Shard {
         if !args.user.is_counter_customer() {
             self.check_address_limit(hold.showtime, &args.email, count(&hold.places))?;
         }
+        self.check_shared_code(hold)?;
         Ok(hold)
     }
 
@@ -42,6 +43,7 @@ impl Shard {
         if orders_len >= showtime.sale().seats_per_buyer_max as usize + self.state.bounds.spare_orders_max {
             return Err(Refusal::AtCapacity { what: "orders of the buyer".into() });
         }
+        let uses_shared_code = self.check_shared_code(hold)?;
 
         let now = self.state.now;
         let is_promised = hold.offer.is_some() && self.state.rules().keeps_offer_deadlines;
@@ -86,6 +88,9 @@ impl Shard {
         self.shops.index_buyer(&order);
         self.identity.index_order(&order, self.showtimes[&order.showtime].organisation(), true);
         self.update_address_count(id, |taken| taken + count(&order.places));
+        if uses_shared_code {
+            self.begin_shared_code_use(id);
+        }
 
         let user = order.user;
         events.push(order.showtime, Event::OrderPlaced { order: id, user, places: order.places, total, pay_by });

@@ -8,7 +8,7 @@ mod audit;
 mod check_in;
 mod generations;
 mod presence;
-mod prices;
+pub(super) mod prices;
 mod returns;
 mod scan_log;
 mod transfers;

@@ -156,6 +156,10 @@ impl Shard {
         count
     }
 
+    pub(crate) fn transfers_of_order(&self, id: OrderId) -> &[PassTransfer] {
+        self.passes.lines.get(id.counter()).map_or(&[], |all| &all.transfers)
+    }
+
     /// The transfers to an address, by ascending order number.
     pub(crate) fn transfers_to(&self, address: ExactAddress) -> impl Iterator<Item = ReceivedTransfer> {
         let counters = self.passes.recipients.range((address.0, 0)..=(address.0, u64::MAX)).map(|it| it.1);

@@ -3,9 +3,10 @@
 use crate::incremental::{QueryBudget, cost};
 use crate::shard::Shard;
 use crate::{
-    BY_CASH, BY_TERMINAL, BY_TRANSFER, CancellationTasks, ERASED_ADDRESS, LedgerFilter, LedgerLine, Money, MoneyFilter,
-    MoneyPage, MoneyView, OrderId, OrderState, OrderView, PaymentId, PaymentOutcome, ProviderUse, QueryStep,
-    REFERENCES_MAX, ShardAnswer, ShowtimeId, Timestamp, Transaction, TransactionKind as Kind, TransactionState,
+    BY_CASH, BY_TERMINAL, BY_TRANSFER, BY_WRITE_OFF, CancellationTasks, ERASED_ADDRESS, LedgerFilter, LedgerLine,
+    Money, MoneyFilter, MoneyPage, MoneyView, OrderId, OrderState, OrderView, PaymentId, PaymentOutcome, ProviderUse,
+    QueryStep, REFERENCES_MAX, ShardAnswer, ShowtimeId, Timestamp, Transaction, TransactionKind as Kind,
+    TransactionState,
 };
 use std::collections::BTreeSet;
 
@@ -133,6 +134,14 @@ impl Shard {
         for transaction in transactions {
             lines.extend(transaction.moved_at.map(|at| line(transaction, at, sign(transaction.kind))));
             lines.extend(transaction.returned_at.map(|at| line(transaction, at, -sign(transaction.kind))));
+        }
+        // A write-off moves no money, so its two lines cancel out.
+        for (write_off, number) in self.write_offs(order).into_iter().zip(1..) {
+            let amount = Money { amount: write_off.amount, ..order.total };
+            for kind in [Kind::Payment, Kind::OutsideRefund] {
+                let entry = Transaction::new(PaymentId(number), kind, BY_WRITE_OFF, amount, write_off.at);
+                lines.push(line(&entry, write_off.at, sign(kind)));
+            }
         }
         lines.retain(|line| line.amount.amount != 0);
         lines

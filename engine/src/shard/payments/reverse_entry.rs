@@ -23,6 +23,10 @@ use crate::{
 /// The reason given for released seats.
 const REASON: &str = "the payment was reversed";
 
+fn not_reversible() -> Refusal {
+    Refusal::out_of_bounds("id", "only a bank transfer or a manual refund can be reversed")
+}
+
 impl Shard {
     pub(crate) fn reverse_or_recall(
         &mut self,
@@ -31,19 +35,33 @@ impl Shard {
         events: &mut Events,
     ) -> Result<Outcome, Refusal> {
         check_memo(self.state.rules(), &args.memo)?;
+        let entry = self.transaction(args.order, args.id)?;
+        if entry.is_reversed() {
+            return Ok(Outcome::PaymentKnown { payment: args.id, order: Box::new(self.order(args.order)?.clone()) });
+        }
+        if !entry.is_manual() {
+            return Err(not_reversible());
+        }
+        self.reverse_transaction(args, is_recall, events)
+    }
+
+    /// Reverses a transaction that no provider knows.
+    pub(crate) fn reverse_transaction(
+        &mut self,
+        args: &ReverseEntry,
+        is_recall: bool,
+        events: &mut Events,
+    ) -> Result<Outcome, Refusal> {
         let id = args.order;
         let entry = self.transaction(args.order, args.id)?.clone();
         let order = self.order(id)?;
-        if entry.is_reversed() {
-            return Ok(Outcome::PaymentKnown { payment: args.id, order: Box::new(order.clone()) });
-        }
         let is_refund = entry.kind == TransactionKind::Refund;
         let recorded = self.known_payment(order, args.id).filter(|(_, it)| {
             (it.outcome, it.refund, it.amount) == (PaymentOutcome::Succeeded, is_refund, entry.amount)
         });
         let index = match recorded {
-            Some((index, _)) if entry.is_manual() && entry.state == TransactionState::Done => index,
-            _ => return Err(Refusal::out_of_bounds("id", "only a bank transfer or a manual refund can be reversed")),
+            Some((index, _)) if entry.state == TransactionState::Done => index,
+            _ => return Err(not_reversible()),
         };
         let amount = entry.amount;
         let showtime = order.showtime;

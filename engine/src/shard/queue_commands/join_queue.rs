@@ -42,7 +42,7 @@ impl Shard {
         if needs_new_ticket && showtime.queue.head.joined >= self.state.limits.tickets_max {
             return Err(Refusal::QueueFull);
         }
-        if !passes_gate && needs_new_ticket {
+        if !passes_gate && (needs_new_ticket || self.has_revoked_code(args.showtime, args.user)) {
             self.check_gate(args.showtime, args.user)?;
         }
         self.require_single_position(args.user, |other| showtime.has_active_ticket(other))?;

@@ -11,9 +11,9 @@ use crate::email_address::other_spelling;
 use crate::incremental::{QueryBudget, cost};
 use crate::text_folding::{Words, spellings};
 use crate::{
-    BlockView, BoughtView, CategoryId, Money, OrderFilter, OrderId, OrderKey, OrderState, OrderView, PaymentOutcome,
-    QueryStep, RefundProgress, Report, ReturnedOnDay, SalesBreakdown, SalesView, SeatId, ShardAnswer, ShowtimeId,
-    SoldOnDay, TaxTotal, Timestamp,
+    BlockView, BoughtView, CategoryId, Money, OrderFilter, OrderId, OrderKey, OrderState, OrderView, PassTransfer,
+    PaymentOutcome, QueryStep, RefundProgress, Report, ReturnedOnDay, SalesBreakdown, SalesView, SeatId, ShardAnswer,
+    ShowtimeId, SoldOnDay, TaxTotal, Timestamp,
 };
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -38,17 +38,20 @@ struct OrderSearch {
 }
 
 impl OrderSearch {
-    /// Whether the email address and name contain all search words, or the order has one of the seats. Every order
-    /// matches if neither words nor seats are given.
-    fn matches(&self, order: &OrderView, name: Option<&String>) -> bool {
+    /// Whether the email address and name contain all search words, or the address of a transfer's recipient does, or
+    /// the order has one of the seats. Every order matches if neither words nor seats are given.
+    fn matches(&self, order: &OrderView, name: Option<&String>, transfers: &[PassTransfer]) -> bool {
         let has_seat = || {
             let of_showtime = self.seats.get(&order.showtime);
             of_showtime.is_some_and(|seats| order.places.seats.iter().any(|seat| seats.contains(seat)))
         };
         let Some(text) = &self.text else { return self.seats.is_empty() || has_seat() };
-        let other = other_spelling(&order.email);
-        let [other, name] = [other.as_ref(), name].map(|text| text.map(|text| spellings(text)).unwrap_or_default());
-        text.are_in(&[&spellings(&order.email), &other, &name]) || has_seat()
+        let is_person = |email: &str, name: Option<&String>| {
+            let other = other_spelling(email);
+            let [other, name] = [other.as_ref(), name].map(|text| text.map(|text| spellings(text)).unwrap_or_default());
+            text.are_in(&[&spellings(email), &other, &name])
+        };
+        is_person(&order.email, name) || transfers.iter().any(|it| is_person(&it.email, None)) || has_seat()
     }
 }
 
@@ -130,11 +133,16 @@ impl Shard {
             search.scanned += 1;
             search.before = order.order.counter();
             budget.spend(self.orders.read_cost(search.before) * if search.text.is_some() { 2 } else { 1 });
+            let mut transfers: &[PassTransfer] = &[];
+            if search.text.is_some() && search.showtimes.contains(&order.showtime) {
+                transfers = self.transfers_of_order(order.order);
+                budget.spend(self.passes.lines.read_cost(search.before) + transfers.len());
+            }
             let is_reference = |text: &str| self.shops.reference_of(order.order) == Some(text);
             let is_found = search.showtimes.contains(&order.showtime)
                 && search.filter.state.is_none_or(|state| state == order.state)
                 && self.shops.has_key(order, &search.key)
-                && (search.matches(order, self.names.get(order.order.counter()))
+                && (search.matches(order, self.names.get(order.order.counter()), transfers)
                     || search.filter.text.as_deref().is_some_and(is_reference));
             if is_found {
                 budget.spend(cost::COPY);

@@ -152,3 +152,43 @@ fn refund_without_a_key_is_not_repeated_for_ten_minutes() {
         602s org return o1 700    => o1 completed: A2, 10000, captured 10000, due 7900
     "#]]);
 }
+
+#[test]
+fn waived_difference_is_not_settled_by_a_later_exchange() {
+    check(expect![[r#"
+        1s org raise 6
+        1s org sale passthrough
+        1s @1 pick B1
+        1s @1 sell h1 3000 cash
+        1s @2 pick A1
+        1s @2 exchange 2000 waive p2 o1 h2 B1
+        1s @3 pick A2
+        1s @3 ask exchange o1 h3 A1
+        1s @4 pick A5
+        1s @4 sell h4 5000 cash
+        1s @5 pick B5
+        1s @5 exchange -2000 waive p3 o2 h5 A5
+        1s org restart
+        1s @6 pick B6
+        1s @6 ask exchange o2 h6 B5
+        1s @6 exchange 0 cash p4 o2 h6 B5
+        1s @7 pick B7
+        1s @7 ask exchange o2 h7 B6
+    "#]]);
+}
+
+#[test]
+fn voided_payment_keeps_the_reservation() {
+    check(expect![[r#"
+        1s org raise 6
+        1s org sale passthrough
+        1s @1 pick A1
+        1s @1 sell h1 5000 invoice=9000s
+        2s org settle o1 cash p2 5000
+        3s org void o1 p3
+        3s org void o1 p4
+        4s org settle o1 cash p5 5000
+        4s org ask counter o1
+        1804s org void o1 p6
+    "#]]);
+}

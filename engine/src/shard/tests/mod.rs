@@ -4,6 +4,7 @@
 //! it under `UPDATE_EXPECT=1`. After every line the machine is audited and rebuilt from its rows, and its drained rows
 //! are compared with all its rows. Then all eligible data is compressed.
 
+mod access_codes;
 mod accounting;
 mod admission;
 mod amend;

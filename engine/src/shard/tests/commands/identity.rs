@@ -48,6 +48,14 @@ fn parse_identity_command(Line { words, who, user, showtime, .. }: Line<'_>) -> 
         ["withdraw", ..] => {
             IdentityCommand::WithdrawCodes(showtime, words[1..].iter().map(|it| it.parse().unwrap()).collect())
         }
+        ["release", code] => IdentityCommand::ReleaseCode(showtime, code.parse().expect("a code is a number")),
+        ["revoke", code] => IdentityCommand::RevokeCode(showtime, code.parse().expect("a code is a number")),
+        ["shared", "none"] => IdentityCommand::SetSharedCode(showtime, None),
+        ["shared", code, ..] => {
+            let orders_max = value_of(words, "orders").map(|max| max.parse().expect("a limit is a number"));
+            let code = SharedCode::new(code.into(), code.parse().expect("a code is a number"), orders_max);
+            IdentityCommand::SetSharedCode(showtime, Some(code))
+        }
         ["qualify", ..] => {
             let credentials = Credentials {
                 code: value_of(words, "code").map(|code| code.parse().unwrap()),
@@ -79,7 +87,7 @@ fn random_identity_command(
     let email = dice.pick(&["a@b.example", "A+x@b.example", "b@c.example"]);
     let number = u128::from(dice.below(4));
     let key = AddressKey::of_mail(email);
-    identity_command(match dice.below(32) {
+    identity_command(match dice.below(37) {
         0 => IdentityCommand::Register(registration(number, email)),
         1 => IdentityCommand::Address(key, dice.pick(&[AddressStep::Try, AddressStep::Mail(Purpose::Reset)])),
         2 => IdentityCommand::Change(account_id(number), dice.pick(&[AccountChange::SignOut(1), AccountChange::Close])),
@@ -119,6 +127,13 @@ fn random_identity_command(
         }
         26..29 => {
             IdentityCommand::Erase(organisation, ExactAddress::of(email), Timestamp(model.now.0 / (1 + dice.below(2))))
+        }
+        32 => IdentityCommand::ReleaseCode(showtime, number),
+        33 => IdentityCommand::RevokeCode(showtime, number),
+        34..37 => {
+            let orders_max = dice.pick(&[None, Some(0), Some(1), Some(1), Some(2)]);
+            let code = SharedCode::new(dice.pick(&["", "NEWS", "NEWS", "NEWS"]).into(), 3, orders_max);
+            IdentityCommand::SetSharedCode(showtime, (!dice.one_in(6)).then_some(code))
         }
         _ => {
             let what = dice.pick(&[ErasureLevel::Entries, ErasureLevel::Unpaid, ErasureLevel::All]);

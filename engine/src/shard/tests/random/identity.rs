@@ -34,6 +34,8 @@ impl MachineAndModel {
         }
         let showtimes = [1, 2, 9].map(|number| ShowtimeId::new(GROUP, number));
         queries.extend(showtimes.map(IdentityQuery::Gate));
+        queries.extend(showtimes.map(IdentityQuery::SharedCode));
+        queries.extend((0..3).flat_map(|code| showtimes.map(|id| IdentityQuery::AccessCode(id, code))));
         queries.extend(showtimes.map(|id| IdentityQuery::UnusedCodes(id, 1, 3)));
         for number in 1..=6 {
             let user = UserId(number.into());
@@ -64,7 +66,8 @@ fn machine_and_model_agree_on_identity() {
         run(maker, seed, 250, &mut tally);
     }
     let wanted = "Register,Change,Address,Adopt,Qualify,Qualify NotEligible,Qualify NoSuchCode,Qualify Used,Qualify HasPlace,\
-        JoinQueue NotEligible,JoinQueue HasPlace,HoldSeats NotEligible,JoinWaitlist NotEligible,Erase some,Erase later,Forget some";
+        JoinQueue NotEligible,JoinQueue HasPlace,HoldSeats NotEligible,JoinWaitlist NotEligible,Erase some,Erase later,Forget some,\
+        ReleaseCode,RevokeCode,SetSharedCode";
     let missing: Vec<_> = wanted.split(',').filter(|it| !tally.identity_outcomes.contains(*it)).collect();
     assert!(missing.is_empty() || super::command_count(20_000) < 20_000, "these outcomes never occurred: {missing:?}");
 }

@@ -196,11 +196,14 @@ impl MachineAndModel {
             require_equal(
                 "ledger",
                 &kept.get(&order.order).copied().unwrap_or(0),
-                &(order.captured.amount
-                    - order.refunded.amount
-                    - model.shortfall(order.order)
-                    - self.shard.shortfall(order.order).written_off),
-            )
+                &(order.captured.amount - order.refunded.amount - model.shortfall(order.order)),
+            )?;
+            let ShardAnswer::WriteOffs(mut write_offs) = self.shard.query(&ShardQuery::WriteOffs(order.showtime))
+            else {
+                return Err("the answer has no write-offs".into());
+            };
+            write_offs.retain(|it| it.order == order.order);
+            require_equal("write-offs", &write_offs, &model.write_offs(order.order))
         })
     }
 

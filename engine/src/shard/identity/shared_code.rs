@@ -1,0 +1,102 @@
+//! `SetSharedCode`, and the count of the orders that are placed with a sale's shared access code.
+
+use super::CodeMark;
+use super::gates::key;
+use crate::protocol::validation::check_user_text;
+use crate::shard::Shard;
+use crate::shard::attributes::SharedCodeUse;
+use crate::shard::holds::Hold;
+use crate::{
+    Denial, Fingerprint, OrderId, OrderView, Outcome, Refusal, SHARED_CODE_LEN_MAX, SaleAudience, SharedCode,
+    SharedCodeView, ShowtimeId, UserId,
+};
+use std::collections::BTreeMap;
+
+impl Shard {
+    pub(super) fn set_shared_code(&mut self, id: ShowtimeId, code: Option<&SharedCode>) -> Result<Outcome, Refusal> {
+        if let Some(code) = code {
+            check_user_text(self.state.rules(), "code", &code.text, 1, SHARED_CODE_LEN_MAX)?;
+            if code.orders_max == Some(0) {
+                return Err(Refusal::out_of_bounds("maxOrders", "it is 0"));
+            }
+        }
+        self.seated_showtime(id)?;
+
+        let owner = self.code_owner(id);
+        self.attributes.get_or_default(owner).shared_code = code.cloned();
+        Ok(Outcome::Done)
+    }
+
+    pub(super) fn shared_code_view(&self, id: ShowtimeId) -> SharedCodeView {
+        let Some(stored) = self.attributes.get(&self.code_owner(id)) else { return SharedCodeView::default() };
+        SharedCodeView { code: stored.shared_code.clone(), orders: stored.shared_code_orders }
+    }
+
+    pub(super) fn is_shared_code(&self, id: ShowtimeId, entered: Option<Fingerprint>) -> bool {
+        let shared = self.attributes.get(&self.code_owner(id)).and_then(|it| it.shared_code.as_ref());
+        shared.is_some_and(|it| Some(it.fingerprint) == entered)
+    }
+
+    pub(super) fn require_shared_code_available(&self, id: ShowtimeId) -> Result<(), Denial> {
+        let SharedCodeView { code, orders } = self.shared_code_view(id);
+        let is_available = code.is_some_and(|it| it.orders_max.is_none_or(|max| orders < max));
+        if is_available { Ok(()) } else { Err(Denial::SharedCodeUsedUp) }
+    }
+
+    /// Whether the sale needs a code now, and the user has entered only the shared one.
+    pub(super) fn depends_on_shared_code(&self, id: ShowtimeId, user: UserId) -> bool {
+        let is_marked = |one: UserId| self.identity.code_marks.get(&key(id, one.0)) == Some(&CodeMark::Shared);
+        let has_own_code = |one: UserId| self.has_passed(id, one) && !is_marked(one);
+        self.identity.gates.get(&[id.0]).is_some_and(|view| view.gate.admits == SaleAudience::Invited)
+            && self.identity.linked_ids(user).any(is_marked)
+            && !self.identity.linked_ids(user).any(has_own_code)
+    }
+
+    /// Whether an order of this hold would count against the shared code. Refuses if the code has no orders left.
+    pub(crate) fn check_shared_code(&self, hold: &Hold) -> Result<bool, Denial> {
+        // A channel's code takes the place of an access code.
+        if hold.channel.is_some() || !self.depends_on_shared_code(hold.showtime, hold.user) {
+            return Ok(false);
+        }
+        self.require_shared_code_available(hold.showtime)?;
+        Ok(true)
+    }
+
+    /// Whether an order that gave its use back can take it again.
+    pub(crate) fn can_use_shared_code_again(&self, order: &OrderView) -> bool {
+        let stored = self.attributes_of(order.order).and_then(|it| it.shared_code_use);
+        stored != Some(SharedCodeUse::GivenBack) || self.require_shared_code_available(order.showtime).is_ok()
+    }
+
+    /// Counts a new order against the shared code.
+    pub(crate) fn begin_shared_code_use(&mut self, id: OrderId) {
+        self.attributes_mut(id).shared_code_use = Some(SharedCodeUse::GivenBack);
+        self.set_shared_code_use(id, SharedCodeUse::Counted);
+    }
+
+    /// Takes or gives back an order's use of the shared code, if it was placed with one.
+    pub(in crate::shard) fn set_shared_code_use(&mut self, id: OrderId, wanted: SharedCodeUse) {
+        if self.attributes_of(id).and_then(|it| it.shared_code_use).is_none_or(|it| it == wanted) {
+            return;
+        }
+        self.attributes_mut(id).shared_code_use = Some(wanted);
+        let owner = self.code_owner(self.order(id).expect("the caller found the order").showtime);
+        let orders = &mut self.attributes.get_or_default(owner).shared_code_orders;
+        *orders = if wanted == SharedCodeUse::Counted { orders.saturating_add(1) } else { orders.saturating_sub(1) };
+    }
+
+    /// Recounts the orders of every shared code.
+    pub(crate) fn audit_shared_codes(&self) -> Result<(), String> {
+        let mut counts: BTreeMap<ShowtimeId, u32> = BTreeMap::new();
+        let counted = self.order_attributes.iter().filter(|it| it.1.shared_code_use == Some(SharedCodeUse::Counted));
+        for order in counted.filter_map(|(&[counter], _)| self.orders.get(counter)) {
+            *counts.entry(self.code_owner(order.showtime)).or_default() += 1;
+        }
+        let stored = self.attributes.iter().map(|(&id, it)| (id, it.shared_code_orders));
+        if stored.filter(|&(_, orders)| orders > 0).eq(counts) {
+            Ok(())
+        } else {
+            Err("the count of a shared code does not match its orders".into())
+        }
+    }
+}
