@@ -1,5 +1,6 @@
 //! In a sale by invitation, an account and its merged guests get no second queue position and share one seat limit.
-//! Joining requires a code, and no code admits two people.
+//! Joining requires a code, and no code admits two people: it moves only from somebody without a place or a hold, who
+//! then needs another.
 //!
 //! In the simulator, such a sale has no orders and its limit never changes.
 
@@ -27,6 +28,8 @@ struct Sale {
     merged_into: BTreeMap<UserId, UserId>,
     /// The user who redeemed each code.
     codes: BTreeMap<u128, UserId>,
+    /// The users whose qualification stands.
+    passed: Vec<UserId>,
     /// The owner of each ticket.
     owners: BTreeMap<u64, UserId>,
     /// Tickets known to be active. There is no draw, so a ticket's number is also its queue position.
@@ -46,7 +49,17 @@ impl Sale {
     }
 
     fn has_passed(&self, user: UserId) -> bool {
-        self.codes.values().any(|other| self.are_same_person(*other, user))
+        self.passed.iter().any(|other| self.are_same_person(*other, user))
+    }
+
+    /// Takes a code from its holder, who must have nothing that it was needed for.
+    fn take_code(&mut self, code: u128) -> Result<(), String> {
+        let Some(holder) = self.codes.remove(&code) else { return Ok(()) };
+        if !self.places(holder).is_empty() || self.holds.values().any(|held| self.are_same_person(held.0, holder)) {
+            return Err(format!("{holder} lost the invitation code {code}, but has a position or a hold"));
+        }
+        self.passed = self.passed.iter().copied().filter(|other| !self.are_same_person(*other, holder)).collect();
+        Ok(())
     }
 
     fn event(&mut self, event: &Event, limit: u32) -> Result<(), String> {
@@ -118,14 +131,21 @@ impl Families {
             Some(IdentityCommand::SetGate(id, _)) => _ = self.sales.entry(*id).or_default(),
             Some(IdentityCommand::Qualify { showtime, user, credentials, .. }) => {
                 if let Some(sale) = self.sales.get_mut(showtime).filter(|sale| !sale.has_passed(*user))
-                    && let Some(other) = credentials.code.and_then(|code| sale.codes.insert(code, *user))
+                    && let Some(code) = credentials.code
                 {
-                    return Err(format!("{showtime}: the same invitation code admitted both {other} and {user}"));
+                    sale.take_code(code).map_err(|what| format!("{showtime}: {what}"))?;
+                    sale.codes.insert(code, *user);
+                    sale.passed.push(*user);
                 }
             }
             _ => {}
         }
         reported.events.iter().try_for_each(|record| self.event(record))?;
+        if let Some(IdentityCommand::ReleaseCode(id, code)) = done
+            && let Some(sale) = self.sales.get_mut(id)
+        {
+            sale.take_code(*code).map_err(|what| format!("{id}: {what}"))?;
+        }
         let Some(IdentityCommand::Adopt { former, heir, showtimes }) = done else { return Ok(()) };
         for (id, sale) in self.sales.iter_mut().filter(|(id, _)| showtimes.contains(id)) {
             sale.merged_into.entry(*former).or_insert(*heir);

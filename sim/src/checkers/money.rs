@@ -12,6 +12,7 @@ use super::{Checker, Observation, accepted_command, ordered_hold, taken_back};
 use crate::history::Ask;
 use crate::player::{CommandResult, Played};
 use std::collections::{BTreeMap, BTreeSet};
+use vestibule_engine::Rules;
 use vestibule_engine::{
     CounterPayment, Currency, Event, ExchangeSeats, GroupId, LineId, LineState, Money, OrderId, PaymentId, Places,
     Settlement, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, TicketSelection,
@@ -35,6 +36,8 @@ struct Order {
     /// The lines that were sold with a selection or by an exchange. All others cost the full price.
     lines: Lines,
     rule: ExchangeRule,
+    /// What the lines of exchanges count as having cost without a waiver.
+    unwaived: BTreeMap<LineId, i64>,
     /// The order's original seats.
     places: Places,
     currency: Currency,
@@ -49,6 +52,8 @@ pub struct MoneyAtRest {
     called_off: BTreeSet<ShowtimeId>,
     /// The groups that have reached [`REPRICING_LEVEL`].
     repricing: BTreeSet<GroupId>,
+    /// The groups in which a later exchange keeps a waiver.
+    carrying_waivers: BTreeSet<GroupId>,
     orders: BTreeMap<OrderId, Order>,
     payments: BTreeSet<(OrderId, PaymentId)>,
     /// Refunds that were recorded as done: the amount, and whether it bounced since.
@@ -97,8 +102,18 @@ impl MoneyAtRest {
             false => spread(&mut new, inherited.min(listed)),
         }
         let quoted = new.clone();
+        let carries = self.carrying_waivers.contains(&id.group());
+        let paid = total_of(&old);
+        let unwaived: i64 = old.iter().map(|(id, line)| *order.unwaived.get(id).unwrap_or(&line.price)).sum();
+        // The part of a price change that a waiver has already covered moves no money.
+        let covered = total_of(&new).clamp(paid.min(unwaived), paid.max(unwaived)) - paid;
+        if carries && covered != 0 {
+            let discount = listed - total_of(&new) + covered;
+            spread(&mut new, discount);
+        }
         if request.settlement == Settlement::Waive {
-            spread(&mut new, listed - total_of(&old));
+            let listed: i64 = new.values().map(|line| line.price + line.discount).sum();
+            spread(&mut new, listed - paid);
         }
         let account = self.account(id, difference.currency)?;
         let kept = account.sold - account.spared;
@@ -112,6 +127,11 @@ impl MoneyAtRest {
             let shares = if reprices { &quoted } else { &new }.values().map(|line| line.discount);
             order.rule.shares.retain(|line, _| !old.contains_key(line));
             order.rule.shares.extend(added.iter().copied().zip(shares));
+            for ((&id, quoted), sold) in added.iter().zip(quoted.values()).zip(new.values()) {
+                // An older group knows only the waived surcharges, from the discounts.
+                let waived = if reprices { (sold.discount - quoted.discount).max(0) } else { 0 };
+                order.unwaived.insert(id, if carries { quoted.price } else { sold.price + waived });
+            }
             order.lines.extend(added.iter().copied().zip(new.into_values()));
         });
         Ok(())
@@ -168,6 +188,10 @@ impl MoneyAtRest {
         if matches!(accepted_command(reported), Some(ShardCommand::RaiseLevel(it)) if it.to >= REPRICING_LEVEL) {
             self.repricing.insert(group);
         }
+        if matches!(accepted_command(reported), Some(ShardCommand::RaiseLevel(it)) if Rules::at(it.to).carries_waivers)
+        {
+            self.carrying_waivers.insert(group);
+        }
         self.prices.begin(reported);
         for record in &reported.events {
             let showtime = record.showtime.unwrap_or_default();
@@ -208,6 +232,7 @@ impl MoneyAtRest {
                     shares: lines.iter().map(|(id, line)| (*id, line.discount)).collect(),
                 };
                 let fresh = Order {
+                    unwaived: BTreeMap::new(),
                     showtime,
                     prices,
                     lines,

@@ -1,5 +1,5 @@
 //! Account workload, in a separate sale that requires invitation codes. Guests register or sign in and are merged into
-//! accounts. They refresh sessions, reuse old tokens, sign out and try to exceed per-person limits.
+//! accounts. They refresh sessions, reuse old tokens, sign out and try to exceed per-person limits. Staff release their codes.
 
 use super::{Client, SaleCatalogue, Shop, Stage};
 use crate::clock::EPOCH;
@@ -33,7 +33,9 @@ pub async fn keep_accounts(client: Client, options: Options, shop: Shop, mut dic
         async move {
             while caller.is_running() {
                 let dice = Dice::new(dice.number(), "a person");
-                Person { caller, dice, showtime, seats, user_ids: Vec::new(), sessions: Vec::new() }.run(groups).await;
+                Person { caller, dice, showtime, seats, user_ids: Vec::new(), sessions: Vec::new(), code: 0 }
+                    .run(groups)
+                    .await;
             }
         }
     });
@@ -151,6 +153,8 @@ struct Person<'a> {
     /// Session ids with their refresh tokens. A token's predecessor is the token minus one. Ended sessions are kept and
     /// tried again.
     sessions: Vec<(u64, u128)>,
+    /// The invitation code that this person tried last.
+    code: u128,
 }
 
 impl Person<'_> {
@@ -193,6 +197,10 @@ impl Person<'_> {
                 12 if caller.is_running() => {
                     caller.client.read(home, ShardQuery::People(IdentityQuery::Account(user)), true).await;
                 }
+                13 if caller.is_running() => {
+                    let release = people(IdentityCommand::ReleaseCode(self.showtime, self.code));
+                    caller.client.shard(self.showtime.group(), release).await;
+                }
                 _ => {
                     let showtime = self.showtime;
                     let user = *self.dice.pick(&self.user_ids);
@@ -207,7 +215,8 @@ impl Person<'_> {
     async fn enter_as_guest(&mut self) -> Option<NewSession> {
         let showtime = self.showtime;
         let user = UserId(self.dice.wide());
-        let credentials = Credentials { code: Some(self.dice.within(0..=CODES).into()), ..Credentials::default() };
+        self.code = self.dice.within(0..=CODES).into();
+        let credentials = Credentials { code: Some(self.code), ..Credentials::default() };
         self.shop(user, people(IdentityCommand::Qualify { showtime, user, credentials, joins: true })).await?;
         self.user_ids.push(user);
         let secret = 2 + u128::from(self.dice.number());
