@@ -95,6 +95,7 @@ codes! {
     408 BodyTooSlow "body_too_slow" "The body did not arrive in time. Nothing was done.";
     409 AlreadyExists "already_exists" "The resource already exists with different content.";
     409 AlreadyUsed "already_used" "Somebody else has entered this sale with this code, address or sign-in.";
+    409 SharedCodeUsedUp "shared_code_used_up" "The shared access code has reached its limit of orders, or was removed.";
     409 HasPlace "has_place" "This person is already in this queue.";
     409 AddressTaken "address_taken" "Another account has this address or sign-in.";
     409 LastAdmin "last_admin" "The last admin of an organisation cannot leave.";
@@ -194,6 +195,7 @@ codes! {
     426 UpgradeRequired "upgrade_required" "This endpoint requires a WebSocket upgrade.";
     429 TooManyRequests "too_many_requests" "Rate limit exceeded for your IP address or user. Nothing was done.";
     429 TooManyTries "too_many_tries" "Too many password, code or email attempts for this address or buyer.";
+    429 ProofOfWorkRequired "proof_of_work_required" "Many wrong access codes came from this address. Send the code with a solved challenge.";
     431 HeadTooLarge "head_too_large" "The URL and headers are too long.";
     500 Internal "internal" "Something went wrong on our side.";
     503 NoGroups "no_groups" "The cluster has no group that can host the showtime.";
@@ -337,6 +339,7 @@ impl Code {
                 Denial::NoSuchCode => Self::NoSuchInvitationCode,
                 Denial::Used => Self::AlreadyUsed,
                 Denial::HasPlace => Self::HasPlace,
+                Denial::SharedCodeUsedUp => Self::SharedCodeUsedUp,
             },
         }
     }

@@ -234,6 +234,8 @@ fn page_details(old: Details) -> PageDetails {
                 are_turn_messages_late: false,
             },
             counter: None,
+            exchange_cash_before: 0,
+            refund_transfers: None,
             erasure: Default::default(),
             plan_correction: Default::default(),
             scanner: Default::default(),
@@ -267,6 +269,7 @@ fn page_details(old: Details) -> PageDetails {
                 can_exchange: false,
                 consent: None,
                 can_void: false,
+                has_ticket_link: false,
                 notes: old.office.notes,
                 sale: Default::default(),
                 bounce: old.office.bounce,
@@ -414,6 +417,8 @@ mod tests {
             details.is_sandbox_exposed = false;
             details.member_keys = Default::default();
             details.refund_warnings = Default::default();
+            details.organiser.refund_transfers = None;
+            details.organiser.order.has_ticket_link = false;
             details.organiser.planner.ticket_types.clear();
             details.performance = Default::default();
             details.organiser.change = Default::default();

@@ -68,6 +68,12 @@ pub fn round_cash(amount: i64, currency: &str) -> i64 {
     amount.saturating_add(amount.signum() * (coin / 2)) / coin * coin
 }
 
+/// The cash that changes hands for an amount, after `before` was taken for the same order. The order's total is rounded,
+/// so that the differences do not add up.
+pub fn round_cash_after(before: i64, amount: i64, currency: &str) -> i64 {
+    round_cash(before.saturating_add(amount), currency).saturating_sub(round_cash(before, currency))
+}
+
 /// Well-known currency symbols. Other currencies use their ISO code.
 fn symbol(currency: &str) -> Option<&'static str> {
     Some(match currency {

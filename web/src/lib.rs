@@ -34,7 +34,7 @@ pub mod views;
 
 pub use assets::{Asset, asset, asset_paths, assets_url};
 pub use brand::{brand_sheet, brand_sheet_path};
-pub use formats::{minor_digits, round_cash};
+pub use formats::{minor_digits, round_cash, round_cash_after};
 pub use plain_text::Words;
 pub use qr::qr_svg;
 pub use render::email::{render_email, render_email_with_images};

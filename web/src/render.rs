@@ -202,7 +202,9 @@ fn page_data(page: &Page, view: &Value, details: &OrganiserDetails) -> Value {
         Page::Waitlist(_, page) => Serde(page).into(),
         Page::Phases(_, page) | Page::EntryDays(_, page) | Page::OtherDates(_, page) => Serde(page).into(),
         Page::Pricing(_, page) => Serde(page).into(),
-        Page::CheckIn(_) | Page::Counter(_) | Page::CashUp(_) => view.clone(),
+        Page::CheckIn(_) | Page::CashUp(_) => view.clone(),
+        Page::Counter(_) => context! { cash_before => details.exchange_cash_before, ..view.clone() },
+        Page::RefundConfirmation(_) => context! { transfers => Serde(&details.refund_transfers) },
         Page::Scanner(_) => context! { scanner => Serde(&details.scanner), ..view.clone() },
         Page::Settings(_) => context! { correction => Serde(&details.plan_correction), ..view.clone() },
         Page::Console(_) => Serde(&details.console).into(),
@@ -378,7 +380,9 @@ fn add_functions(pages: &mut Environment<'static>, texts: &Arc<Texts>) {
     let words = with(texts);
     // The minor units in one unit of a currency, for scripts.
     pages.add_function("unit", |currency: &str| 10_u64.pow(formats::minor_digits(currency)));
-    pages.add_function("round_cash", |amount: i64, currency: &str| formats::round_cash(amount, currency));
+    pages.add_function("round_cash", |amount: i64, currency: &str, before: Option<i64>| {
+        formats::round_cash_after(before.unwrap_or(0), amount, currency)
+    });
     pages.add_function("money_column", move |value: Value| -> Result<String, Error> {
         let amount = value.get_attr("amount")?.as_i64().ok_or_else(|| template_error("money without an amount"))?;
         Ok(formats::money_column(amount, value.get_attr("currency")?.as_str().unwrap_or_default(), words.language))

@@ -71,6 +71,11 @@ pub struct CounterSettings {
     #[serde(deserialize_with = "Option::deserialize")]
     #[schema(required, maximum = 100_000_000)]
     pub limit: Option<u32>,
+    /// How much ticket types and a promo code may take off one order, in whole units of its currency. Tiers do not count.
+    /// `null` means no limit, and a request without this field keeps the limit.
+    #[serde(default, deserialize_with = "present")]
+    #[schema(value_type = Option<u32>, maximum = 100_000_000)]
+    pub reduction_limit: Option<Option<u32>>,
 }
 
 /// A showtime's own tax rate.
@@ -152,4 +157,9 @@ impl CancellationTasksBody {
             transfer,
         }
     }
+}
+
+/// Tells `null` from a missing field.
+fn present<'de, D: serde::Deserializer<'de>>(deserializer: D) -> Result<Option<Option<u32>>, D::Error> {
+    Option::deserialize(deserializer).map(Some)
 }

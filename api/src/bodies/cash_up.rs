@@ -39,8 +39,10 @@ pub struct CashUpSumBody {
     /// The amount paid out or voided.
     pub paid_out: MoneyBody,
     pub net: MoneyBody,
-    /// The value that was waived or given away.
+    /// The value that was waived or given away, including `reduced`.
     pub given_away: MoneyBody,
+    /// What ticket types and promo codes took off the prices that everybody pays.
+    pub reduced: MoneyBody,
     /// What cash rounding added to the drawer. The other amounts are exact.
     pub rounding: MoneyBody,
     /// The waived difference that the customer would have got back.
@@ -59,8 +61,8 @@ impl CashUpSumBody {
         let [received, paid_out, net] = amounts.map(MoneyBody::from);
         let clerk_id = clerk.map(|id| id.to_string());
         let method = method_name(method);
-        let [given_away, rounding, retained] = [Money::zero(amounts[0].currency); 3].map(MoneyBody::from);
-        Self { clerk_id, clerk_name, method, tickets, received, paid_out, net, given_away, rounding, retained }
+        let [given_away, reduced, rounding, retained] = [Money::zero(amounts[0].currency); 4].map(MoneyBody::from);
+        Self { clerk_id, clerk_name, method, tickets, received, paid_out, net, given_away, reduced, rounding, retained }
     }
 }
 
@@ -71,7 +73,8 @@ impl CashUpSumBody {
 pub struct CashUpEntryBody {
     pub at: Time,
     pub clerk_id: String,
-    /// `sale`, `void`, `exchange`, `refund` or `reversal` (of a payout that was recorded by mistake).
+    /// `sale`, `void`, `exchange`, `refund` or `reversal` (of a payout that was recorded by mistake). A `sale` or `void`
+    /// without tickets is for the payment of a reservation.
     pub kind: &'static str,
     /// The payment method, as in the sums.
     pub method: &'static str,
@@ -82,8 +85,10 @@ pub struct CashUpEntryBody {
     pub order_id: String,
     pub showtime_id: String,
     pub payment_id: String,
-    /// The value that was waived or given away.
+    /// The value that was waived or given away, including `reduced`.
     pub given_away: MoneyBody,
+    /// What ticket types and promo codes took off the prices that everybody pays.
+    pub reduced: MoneyBody,
     /// What cash rounding added to the drawer. The other amounts are exact.
     pub rounding: MoneyBody,
     /// The waived difference that the customer would have got back.
@@ -103,6 +108,7 @@ impl From<&CounterEntry> for CashUpEntryBody {
             showtime_id: entry.showtime.to_string(),
             payment_id: entry.payment.to_string(),
             given_away: Money::zero(entry.amount.currency).into(),
+            reduced: Money::zero(entry.amount.currency).into(),
             retained: Money::zero(entry.amount.currency).into(),
             rounding: Money::zero(entry.amount.currency).into(),
         }

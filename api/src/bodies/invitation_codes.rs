@@ -1,8 +1,9 @@
-//! Listing and withdrawing the invitation codes of a sale.
+//! The invitation codes of a sale, and its shared code.
 
 use super::teams::CodesBody;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use vestibule_engine::{AccessCodeView, SharedCodeView, TicketId};
 
 /// The invitation codes of a sale.
 // The released `CodesBody` cannot gain fields, so this type takes its place in the OpenAPI document.
@@ -55,4 +56,89 @@ pub struct WithdrawCodesInput {
     #[serde(default)]
     #[schema(max_items = 10_000)]
     pub code_ids: Vec<String>,
+}
+
+/// One invitation code, as a buyer would type it.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct InvitationCodeInput {
+    #[schema(max_length = 200)]
+    pub code: String,
+}
+
+/// What the holder of an invitation code has in the sale.
+#[derive(Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+pub struct InvitationCodeUseBody {
+    code_id: String,
+    /// `unused`, `entered` (it moves to the next buyer who enters it) or `inUse`.
+    state: &'static str,
+    /// The holder's queue ticket, while it has a place.
+    ticket_id: Option<String>,
+    /// That ticket's position, from 1. `null` before the queue opens.
+    position: Option<u64>,
+    /// Whether the holder has a hold without an order.
+    has_hold: bool,
+    is_on_waitlist: bool,
+    /// The holder's orders that were not cancelled.
+    order_ids: Vec<String>,
+}
+
+impl InvitationCodeUseBody {
+    pub fn new(code_id: String, view: &AccessCodeView) -> Self {
+        Self {
+            code_id,
+            state: code_state(view),
+            ticket_id: view.ticket.as_ref().map(|it| TicketId { showtime: it.showtime, number: it.number }.to_string()),
+            position: view.ticket.as_ref().and_then(|it| it.place),
+            has_hold: view.has_hold,
+            is_on_waitlist: view.is_on_waitlist,
+            order_ids: view.orders.iter().map(ToString::to_string).collect(),
+        }
+    }
+}
+
+/// A code's state, as named in the API and in translation keys.
+pub fn code_state(view: &AccessCodeView) -> &'static str {
+    if view.is_in_use() {
+        "inUse"
+    } else if view.is_entered {
+        "entered"
+    } else {
+        "unused"
+    }
+}
+
+/// The access code that admits any number of buyers.
+#[derive(Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+pub struct SharedCodeBody {
+    /// `null` if the sale has none.
+    code: Option<String>,
+    max_orders: Option<u32>,
+    /// The orders that count against the limit, including those of earlier shared codes. An order that ends unpaid does
+    /// not count.
+    orders: u32,
+}
+
+impl From<SharedCodeView> for SharedCodeBody {
+    fn from(view: SharedCodeView) -> Self {
+        let max_orders = view.code.as_ref().and_then(|it| it.orders_max);
+        Self { code: view.code.map(|it| it.text), max_orders, orders: view.orders }
+    }
+}
+
+/// The shared code and its limit.
+#[derive(Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+#[non_exhaustive]
+pub struct SharedCodeInput {
+    /// At least four letters or digits. `null` removes the code, and its buyers can no longer order.
+    #[serde(deserialize_with = "Option::deserialize")]
+    #[schema(required, max_length = 40)]
+    pub code: Option<String>,
+    /// Without this, there is no limit.
+    #[schema(minimum = 1)]
+    pub max_orders: Option<u32>,
 }

@@ -29,8 +29,9 @@ pub struct LedgerBody {
 pub struct LedgerLineBody {
     pub at: Time,
     /// `payment`, `refund`, `bounce` (a refund was returned), `dispute`, `disputeWon`, `outsideRefund`, `reversal` (a
-    /// counter-entry for a transfer or a manual refund) or `offset` (balances a refund that moves no money, because a
-    /// dispute or an external refund already returned it).
+    /// counter-entry for a transfer or a manual refund), `offset` (balances a refund that moves no money, because a
+    /// dispute or an external refund already returned it), `writeOff` (the loss of a shortfall) or `shortfall` (balances
+    /// a write-off, which moves no money).
     pub kind: &'static str,
     pub way: String,
     /// The amount, which is positive if the organisation received the money.
@@ -53,7 +54,8 @@ pub struct LedgerSums {
     /// The total refunded. For a date range that covers all sales, this equals the sum of `refunded` in the showtime
     /// reports.
     pub refunded: MoneyBody,
-    /// The amount lost to disputes and to refunds issued in the provider's dashboard. Not included in reports.
+    /// The amount lost to disputes, to refunds issued in the provider's dashboard and to write-offs. Reports include
+    /// only the write-offs.
     pub withdrawn: MoneyBody,
     pub net: MoneyBody,
 }

@@ -68,19 +68,22 @@ impl<'a> ShowtimeReport<'a> {
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct TotalsBody {
-    /// All money received. It is the sum of the other four amounts.
+    /// All money received. It is the sum of the other five amounts.
     pub gross: MoneyBody,
     pub refunded: MoneyBody,
     /// Refunds that are not paid yet.
     pub refund_due: MoneyBody,
     /// Part payments of orders that await the rest.
     pub unallocated: MoneyBody,
+    /// Shortfalls that were written off.
+    pub written_off: MoneyBody,
     pub net: MoneyBody,
 }
 
 impl From<[MoneyBody; 5]> for TotalsBody {
     fn from([gross, refunded, refund_due, unallocated, net]: [MoneyBody; 5]) -> Self {
-        Self { gross, refunded, refund_due, unallocated, net }
+        let written_off = MoneyBody { amount: 0, currency: gross.currency.clone() };
+        Self { gross, refunded, refund_due, unallocated, written_off, net }
     }
 }
 

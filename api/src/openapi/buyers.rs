@@ -276,6 +276,7 @@ fn orders() -> Vec<Call> {
                 Code::WrongQueueState,
                 Code::ShowtimeCanceled,
                 Code::AddressLimit,
+                Code::SharedCodeUsedUp,
                 Code::AmountChanged,
             ])
             .errors(PRICING_ERRORS),

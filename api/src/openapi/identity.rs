@@ -4,7 +4,10 @@ use super::call::{Call, Group, call, flag, number, text};
 use super::schemas::Schemas;
 use crate::bodies::accounts::*;
 use crate::bodies::address_records::{AccountExportBody, AddressRecordsBody, ErasureBody};
-use crate::bodies::invitation_codes::{InvitationCodesBody, WithdrawCodesInput};
+use crate::bodies::invitation_codes::{
+    InvitationCodeInput, InvitationCodeUseBody, InvitationCodesBody, SharedCodeBody, SharedCodeInput,
+    WithdrawCodesInput,
+};
 use crate::bodies::teams::*;
 use crate::code::Code;
 use serde_json::json;
@@ -336,7 +339,8 @@ fn entry_rules() -> Vec<Call> {
         )
         .takes_optional::<PassInput>(json!({"code": "7Q2M-X9AB-CDEF"}))
         .returns_empty(204, "The buyer may enter the sale")
-        .errors(&[Code::NotEligible, Code::NoSuchInvitationCode, Code::AlreadyUsed]),
+        .errors(&[Code::NotEligible, Code::NoSuchInvitationCode, Code::AlreadyUsed, Code::SharedCodeUsedUp])
+        .errors(&[Code::TooManyTries, Code::ProofOfWorkRequired]),
         call(
             "getChallenge",
             "GET /showtimes/{showtime}/challenge",
@@ -363,6 +367,45 @@ fn entry_rules() -> Vec<Call> {
         )
         .takes::<WithdrawCodesInput>(json!({"codes": ["7Q2M-X9AB-CDEF"]}))
         .returns::<InvitationCodesBody>(200, "The remaining counts")
+        .errors(&[Code::OutOfBounds]),
+        call(
+            "lookUpInvitationCode",
+            "GET /showtimes/{showtime}/invitation-codes/lookup",
+            "Returns what the holder of an invitation code has in the sale.",
+        )
+        .query("code", text(), "The code, as a buyer would type it. It is required.")
+        .returns::<InvitationCodeUseBody>(200, "The code's use")
+        .errors(&[Code::NoSuchInvitationCode]),
+        call(
+            "releaseInvitationCode",
+            "POST /showtimes/{showtime}/invitation-codes/release",
+            "Lets another buyer enter an invitation code.",
+        )
+        .about(
+            "Its holder loses their place, their waitlist entry and their holds without an order, unless the sale is \
+             open to them anyway. Orders stay.",
+        )
+        .takes::<InvitationCodeInput>(json!({"code": "7Q2M-X9AB-CDEF"}))
+        .returns_empty(204, "The code is unused")
+        .errors(&[Code::NoSuchInvitationCode]),
+        call(
+            "revokeInvitationCode",
+            "POST /showtimes/{showtime}/invitation-codes/revoke",
+            "Releases an invitation code and removes it.",
+        )
+        .takes::<InvitationCodeInput>(json!({"code": "7Q2M-X9AB-CDEF"}))
+        .returns_empty(204, "The code admits nobody")
+        .errors(&[Code::NoSuchInvitationCode]),
+        call("getSharedCode", "GET /showtimes/{showtime}/shared-code", "Returns a sale's shared access code.")
+            .returns::<SharedCodeBody>(200, "The code and its orders"),
+        call(
+            "setSharedCode",
+            "PATCH /showtimes/{showtime}/shared-code",
+            "Sets or removes a sale's shared access code.",
+        )
+        .about("Any number of buyers can enter it while the sale admits only invited buyers.")
+        .takes::<SharedCodeInput>(json!({"code": "NEWSLETTER", "maxOrders": 500}))
+        .returns::<SharedCodeBody>(200, "The code and its orders")
         .errors(&[Code::OutOfBounds]),
     ]
 }

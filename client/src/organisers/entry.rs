@@ -3,7 +3,8 @@
 use crate::client::{Call, Connector};
 use crate::path::segments;
 use crate::{
-    Client, EntryRules, EntryRulesChange, Error, IdempotencyKey, InvitationCodeId, InvitationCodes, ShowtimeId, Token,
+    Client, EntryRules, EntryRulesChange, Error, IdempotencyKey, InvitationCodeId, InvitationCodeUse, InvitationCodes,
+    SharedCode, ShowtimeId, Token,
 };
 use http::Method;
 use serde_json::json;
@@ -67,5 +68,45 @@ impl<C: Connector> Client<C> {
                 .json(&json!({"codes": codes, "codeIds": ids})),
         )
         .await
+    }
+
+    /// Returns what the holder of an invitation code has in the sale.
+    pub async fn look_up_invitation_code(
+        &self,
+        token: &Token,
+        showtime: &ShowtimeId,
+        code: &str,
+    ) -> Result<InvitationCodeUse, Error> {
+        let call = Call::get(segments!["showtimes", showtime, "invitation-codes", "lookup"]);
+        self.fetch_json(call.query("code", Some(code)).token(token)).await
+    }
+
+    /// Lets another buyer enter an invitation code. Its holder loses their place and their holds without an order.
+    pub async fn release_invitation_code(&self, token: &Token, showtime: &ShowtimeId, code: &str) -> Result<(), Error> {
+        let call = Call::post(segments!["showtimes", showtime, "invitation-codes", "release"]);
+        self.send_no_content(call.token(token).json(&json!({"code": code}))).await
+    }
+
+    /// Releases an invitation code and removes it.
+    pub async fn revoke_invitation_code(&self, token: &Token, showtime: &ShowtimeId, code: &str) -> Result<(), Error> {
+        let call = Call::post(segments!["showtimes", showtime, "invitation-codes", "revoke"]);
+        self.send_no_content(call.token(token).json(&json!({"code": code}))).await
+    }
+
+    /// Returns a sale's shared access code.
+    pub async fn shared_code(&self, token: &Token, showtime: &ShowtimeId) -> Result<SharedCode, Error> {
+        self.fetch_json(Call::get(segments!["showtimes", showtime, "shared-code"]).token(token)).await
+    }
+
+    /// Sets a sale's shared access code with its limit of orders, or removes it.
+    pub async fn set_shared_code(
+        &self,
+        token: &Token,
+        showtime: &ShowtimeId,
+        code: Option<&str>,
+        max_orders: Option<u32>,
+    ) -> Result<SharedCode, Error> {
+        let call = Call::new(Method::PATCH, segments!["showtimes", showtime, "shared-code"]);
+        self.fetch_json(call.token(token).json(&json!({"code": code, "maxOrders": max_orders}))).await
     }
 }

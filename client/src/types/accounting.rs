@@ -40,11 +40,16 @@ pub struct RefundSettings {
 
 /// The limit for staff without the scope `money`.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct CounterSettings {
     /// How much they may pay out, waive and give away for one order, in whole currency units. `None` means four
     /// times the showtime's highest full price.
     pub limit: Option<u32>,
+    /// How much ticket types and a promo code may take off one order, in whole currency units. `Some(None)` removes the
+    /// limit, and `None` keeps it. A response without a limit has `None`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub reduction_limit: Option<Option<u32>>,
 }
 
 /// A showtime's own tax rate.

@@ -60,6 +60,8 @@ pub struct CashUpSum {
     pub rounding: Option<Money>,
     /// The waived difference that the customer would have got back.
     pub retained: Option<Money>,
+    /// The part of `given_away` that ticket types and promo codes took off.
+    pub reduced: Option<Money>,
 }
 
 /// Something that a clerk did at the counter.
@@ -92,6 +94,8 @@ pub struct CashUpEntry {
     pub rounding: Option<Money>,
     /// The waived difference that the customer would have got back.
     pub retained: Option<Money>,
+    /// The part of `given_away` that ticket types and promo codes took off.
+    pub reduced: Option<Money>,
 }
 
 /// A refund that a clerk has paid out.

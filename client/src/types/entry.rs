@@ -80,3 +80,37 @@ pub struct InvitationCode {
     /// The code. Lists omit it, because only its hash is stored.
     pub code: Option<String>,
 }
+
+/// What the holder of an invitation code has in a sale.
+#[derive(Debug, Clone, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct InvitationCodeUse {
+    /// The code's id.
+    pub code_id: InvitationCodeId,
+    /// `unused`, `entered` (it moves to the next buyer who enters it) or `inUse`.
+    pub state: String,
+    /// The holder's queue ticket, while it has a place.
+    pub ticket_id: Option<crate::TicketId>,
+    /// That ticket's position, from 1, once the queue has opened.
+    pub position: Option<u64>,
+    /// Whether the holder has a hold without an order.
+    pub has_hold: bool,
+    /// Whether the holder is on the waitlist.
+    pub is_on_waitlist: bool,
+    /// The holder's orders that were not cancelled.
+    pub order_ids: Vec<crate::OrderId>,
+}
+
+/// The access code that admits any number of buyers.
+#[derive(Debug, Clone, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct SharedCode {
+    /// The code, if the sale has one.
+    pub code: Option<String>,
+    /// How many orders its buyers may place.
+    pub max_orders: Option<u32>,
+    /// The orders that count against the limit.
+    pub orders: u32,
+}

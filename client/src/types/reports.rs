@@ -37,7 +37,7 @@ pub struct Report {
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Totals {
-    /// All money received. It is the sum of the other four amounts.
+    /// All money received. It is the sum of the other amounts.
     pub gross: Money,
     /// Money that was refunded.
     pub refunded: Money,
@@ -45,6 +45,8 @@ pub struct Totals {
     pub refund_due: Money,
     /// Part payments of orders that await the rest.
     pub unallocated: Money,
+    /// Shortfalls that were written off. Older gateways omit this.
+    pub written_off: Option<Money>,
     /// Money that the organisation keeps.
     pub net: Money,
 }

@@ -43,6 +43,12 @@ pub(crate) enum Feature {
     TierChoices,
     /// One command moves an opening and its phases, and a postponed showtime can get its venue's plan.
     Timetables,
+    /// Access codes can be released and revoked, and a sale can have a shared one.
+    AccessCodes,
+    /// The counter records reductions, so that an organisation can limit them.
+    Reductions,
+    /// The audit log can take an entry for each reading of entry codes.
+    AuditedReads,
 }
 
 impl Feature {
@@ -56,7 +62,13 @@ impl Feature {
             | Self::ErasureOfMentions
             | Self::LimitOnChangedAddress => 4,
             Self::Jobs | Self::CreateOrder | Self::RoomOptions | Self::HmacCookies | Self::RefundKeys => 5,
-            Self::RefundOnce | Self::SharedReplacements | Self::TierChoices | Self::Timetables => 6,
+            Self::RefundOnce
+            | Self::SharedReplacements
+            | Self::TierChoices
+            | Self::Timetables
+            | Self::AccessCodes
+            | Self::Reductions
+            | Self::AuditedReads => 6,
         }
     }
 }
@@ -107,6 +119,9 @@ mod tests {
         for level in 1..=LEVEL_MAX {
             let rules = Rules::at(level);
             let features = [
+                (Feature::AccessCodes, rules.moves_unused_codes),
+                (Feature::Reductions, rules.details_counter_entries),
+                (Feature::AuditedReads, rules.limits_logged_reads),
                 (Feature::Ed25519Cookies, rules.signs_cookies_with_ed25519),
                 (Feature::ErasureOfMentions, rules.erases_mentions),
                 (Feature::LimitOnChangedAddress, rules.limits_changed_addresses),

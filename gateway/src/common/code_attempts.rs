@@ -1,43 +1,48 @@
-//! Limits how many different promo codes a buyer can try, so that guessing is slow. Each gateway counts separately.
+//! Limits how many different codes a buyer can try, so that guessing is slow. Each gateway counts separately.
 
-use crate::common::error::ServiceError;
 use lru::LruCache;
 use parking_lot::Mutex;
+use std::hash::Hash;
 use std::num::NonZeroUsize;
 use std::time::Duration;
 use tokio::time::Instant;
-use vestibule_engine::{UserId, fingerprint, normalise_promo_code};
+use vestibule_engine::Fingerprint;
 
 const CODES_MAX: usize = 10;
 const WINDOW: Duration = Duration::from_secs(10 * 60);
 const BUYERS_MAX: NonZeroUsize = NonZeroUsize::new(50_000).expect("the number is not zero");
 
-/// The hashes of each buyer's recent codes, oldest first.
-pub(super) struct PromoAttempts(Mutex<LruCache<UserId, Vec<(u64, Instant)>>>);
+/// Each buyer's recent codes, oldest first.
+pub(crate) struct CodeAttempts<K>(Mutex<LruCache<K, Vec<Attempt>>>);
 
-impl Default for PromoAttempts {
+struct Attempt {
+    hash: u64,
+    at: Instant,
+}
+
+impl<K: Hash + Eq> Default for CodeAttempts<K> {
     fn default() -> Self {
         Self(Mutex::new(LruCache::sparse(BUYERS_MAX)))
     }
 }
 
-impl PromoAttempts {
+impl<K: Hash + Eq> CodeAttempts<K> {
     /// Counts a code before it is looked up, so that concurrent requests cannot exceed the limit. Repeating a code is
-    /// free, because a checkout sends it with every change.
-    pub(super) fn count(&self, user: UserId, code: Option<&str>) -> Result<(), ServiceError> {
-        let Some(code) = code else { return Ok(()) };
-        let hash = fingerprint(&[normalise_promo_code(code).as_bytes()]) as u64;
+    /// free, because a checkout sends it with every change. The error is the number of seconds to wait.
+    pub(crate) fn count(&self, buyer: K, code: Fingerprint) -> Result<(), u32> {
+        let hash = code as u64;
         let mut buyers = self.0.lock();
-        let tried = buyers.get_or_insert_mut(user, Vec::new);
-        tried.retain(|(_, at)| at.elapsed() < WINDOW);
-        if tried.iter().any(|&(other, _)| other == hash) {
+        let tried = buyers.get_or_insert_mut(buyer, Vec::new);
+        tried.retain(|it| it.at.elapsed() < WINDOW);
+        if tried.iter().any(|it| it.hash == hash) {
             return Ok(());
         }
-        if let Some((_, oldest)) = tried.first().filter(|_| tried.len() >= CODES_MAX) {
-            let wait = WINDOW.saturating_sub(oldest.elapsed());
-            return Err(ServiceError::PromoCodesThrottled(wait.as_secs() as u32 + 1));
+        if let Some(oldest) = tried.first()
+            && tried.len() >= CODES_MAX
+        {
+            return Err(WINDOW.saturating_sub(oldest.at.elapsed()).as_secs() as u32 + 1);
         }
-        tried.push((hash, Instant::now()));
+        tried.push(Attempt { hash, at: Instant::now() });
         Ok(())
     }
 }

@@ -61,6 +61,11 @@ pub(crate) enum ServiceError {
     /// Holds the number of seconds until another code is allowed.
     #[error("this buyer has tried too many promo codes")]
     PromoCodesThrottled(u32),
+    /// Holds the number of seconds until another code is allowed.
+    #[error("this buyer has tried too many access codes")]
+    AccessCodesThrottled(u32),
+    #[error("many wrong access codes came from this address: send `altcha` with a solved challenge, or sign in")]
+    ProofOfWorkRequired,
     #[error("an organisation can send {max} test emails an hour: wait, or use the preview")]
     TestEmailLimit { max: usize, retry_after_secs: u32 },
     #[error("this belongs to another organisation")]
@@ -271,7 +276,8 @@ impl ServiceError {
             Self::KeySuspended => Code::KeySuspended,
             Self::OAuth(code, _) => *code,
             Self::Busy(_) => Code::Overloaded,
-            Self::Throttled(_) | Self::PromoCodesThrottled(_) => Code::TooManyTries,
+            Self::Throttled(_) | Self::PromoCodesThrottled(_) | Self::AccessCodesThrottled(_) => Code::TooManyTries,
+            Self::ProofOfWorkRequired => Code::ProofOfWorkRequired,
             Self::TransferRateLimited(_) | Self::TestEmailLimit { .. } => Code::TooManyRequests,
             Self::WrongOrganisation => Code::WrongOrganisation,
             Self::NotAdmitted(_) => Code::NotAdmitted,

@@ -4,6 +4,7 @@ pub(crate) mod audit_notes;
 pub(crate) mod blocking;
 pub(crate) mod clock;
 pub(crate) mod cluster_level;
+pub(crate) mod code_attempts;
 pub(crate) mod config;
 pub(crate) mod effects;
 pub(crate) mod erased;

@@ -264,3 +264,7 @@ pub(crate) struct PasswordsThrottled {
     /// The time until the next attempt is allowed.
     pub(crate) wait: std::time::Duration,
 }
+
+/// A request extension which says that the client's IP address has used up its failed attempts at entry gates.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct AccessCodesThrottled;

@@ -149,8 +149,10 @@ impl From<ServiceError> for Problem {
             ServiceError::OAuth(code, detail) => problem.with("error", code.as_str()).with("error_description", detail),
             ServiceError::Throttled(secs)
             | ServiceError::PromoCodesThrottled(secs)
+            | ServiceError::AccessCodesThrottled(secs)
             | ServiceError::TransferRateLimited(secs) => problem.with_retry_after(|| secs),
             ServiceError::TestEmailLimit { retry_after_secs, .. } => problem.with_retry_after(|| retry_after_secs),
+            ServiceError::ProofOfWorkRequired => problem.with_retry_after(|| 60),
             ServiceError::TooManySeats { max } => problem.with("max", max),
             ServiceError::DuplicateSeats { seats }
             | ServiceError::UnknownSeats { seats }

@@ -259,6 +259,10 @@ table! {
     POST "/showtimes/{showtime}/entry" Owner => identity::entry::pass_gate;
     GET "/organiser/showtimes/{showtime}/entry" Organisation(Sales) => identity::entry::show_gate;
     POST "/organiser/showtimes/{showtime}/entry" Organisation(Sales, "entry") => identity::entry::change_gate;
+    GET "/organiser/showtimes/{showtime}/access-codes" Organisation(Sales) => identity::access_codes::show_page;
+    POST "/organiser/showtimes/{showtime}/access-codes/release" Organisation(Sales, "release-code") => identity::access_codes::release;
+    POST "/organiser/showtimes/{showtime}/access-codes/revoke" Organisation(Sales, "revoke-code") => identity::access_codes::revoke;
+    POST "/organiser/showtimes/{showtime}/access-codes/shared" Organisation(Sales, "shared-code") => identity::access_codes::save_shared;
     GET "/organiser/team" Organisation(Team) => identity::team::show_team;
     POST "/organiser/team" Organisation(Team) => identity::team::change_team;
     GET "/organiser/keys" Organisation(Team) => identity::team::show_keys;

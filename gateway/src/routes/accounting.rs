@@ -5,8 +5,7 @@ use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::{Body, Id};
 use crate::http::problem::Problem;
 use crate::http::responses::{json, replayed};
-use crate::services::KeylessRefunds;
-use crate::services::{AppState, COUNTER_LIMIT_FIELD};
+use crate::services::{AppState, COUNTER_LIMIT_FIELD, KeylessRefunds, REDUCTION_LIMIT_FIELD};
 use crate::tokens::Caller;
 use axum::extract::State;
 use axum::response::Response;
@@ -78,9 +77,11 @@ pub(super) async fn show_counter_settings(
     State(app): State<Arc<AppState>>,
     caller: Caller,
 ) -> Result<Response, Problem> {
+    let profile = app.catalogue.get_seller_profile(caller).await?;
+    let limit = |field| profile.get(field).and_then(|it| it.parse().ok());
     let mut body = CounterSettings::default();
-    body.limit =
-        app.catalogue.get_seller_profile(caller).await?.get(COUNTER_LIMIT_FIELD).and_then(|it| it.parse().ok());
+    body.limit = limit(COUNTER_LIMIT_FIELD);
+    body.reduction_limit = Some(limit(REDUCTION_LIMIT_FIELD));
     json(StatusCode::OK, &body)
 }
 
@@ -91,10 +92,12 @@ pub(super) async fn change_counter_settings(
     key: IdempotencyKey,
     Body(input): Body<CounterSettings>,
 ) -> Result<Response, Problem> {
-    let texts = [(COUNTER_LIMIT_FIELD.to_owned(), input.limit.map(|it| it.to_string()).unwrap_or_default())].into();
+    let text = |limit: Option<u32>| limit.map(|it| it.to_string()).unwrap_or_default();
+    let mut texts = vestibule_engine::Profile::from([(COUNTER_LIMIT_FIELD.to_owned(), text(input.limit))]);
+    texts.extend(input.reduction_limit.map(|limit| (REDUCTION_LIMIT_FIELD.to_owned(), text(limit))));
     let written =
         app.catalogue.update_seller_profile(caller, caller.organiser()?.organisation()?, &key, &texts).await?;
-    Ok(replayed(json(StatusCode::OK, &input)?, written.replayed))
+    Ok(replayed(show_counter_settings(State(app), caller).await?, written.replayed))
 }
 
 /// `GET /showtimes/{showtime}/cancellation-tasks`

@@ -12,6 +12,7 @@ use axum::extract::State;
 use axum::response::Response;
 use std::sync::Arc;
 use vestibule_api::bodies::cash_up::{CashUpBody, CashUpEntryBody, CashUpSumBody};
+use vestibule_engine::Money;
 
 /// `GET /cash-up`
 pub(super) async fn show(
@@ -34,18 +35,21 @@ pub(super) async fn show(
         body.time_zone = cash_up.zone.clone();
         for it in cash_up.sums() {
             let mut sum = CashUpSumBody::new(it.clerk, it.clerk_name, it.method, it.tickets, it.amounts);
-            let [given_away, rounding, retained] = it.adjustments;
-            sum.given_away = given_away.into();
-            sum.rounding = rounding.into();
-            sum.retained = retained.into();
+            let money = |amount| Money { amount, ..it.amounts[0] }.into();
+            sum.given_away = money(it.adjustments.given_away());
+            sum.reduced = money(it.adjustments.reduced);
+            sum.rounding = money(it.adjustments.rounding);
+            sum.retained = money(it.adjustments.retained);
             body.sums.push(sum);
         }
         for entry in &cash_up.entries {
             let mut item = CashUpEntryBody::from(entry);
-            let [given_away, rounding, retained] = cash_up.adjustments(entry);
-            item.given_away = given_away.into();
-            item.rounding = rounding.into();
-            item.retained = retained.into();
+            let adjustments = cash_up.adjustments(entry);
+            let money = |amount| Money { amount, ..entry.amount }.into();
+            item.given_away = money(adjustments.given_away());
+            item.reduced = money(adjustments.reduced);
+            item.rounding = money(adjustments.rounding);
+            item.retained = money(adjustments.retained);
             body.items.push(item);
         }
         page.select(&mut body.items, |it| format!("{} {} {}", it.order_id, it.payment_id, it.kind));

@@ -10,7 +10,7 @@ use crate::http::problem::Problem;
 use crate::http::responses::{json, replayed};
 use crate::services::{
     AppState, CounterHoldChange, CounterSale, ExchangeRequest, OrderWithShowtime, parse_pass_ids, rounded_for_cash,
-    ticket_types_by_line,
+    rounded_for_cash_after, ticket_types_by_line,
 };
 use crate::tokens::Caller;
 use axum::extract::State;
@@ -161,7 +161,8 @@ pub(super) async fn quote_exchange(
     let wanted = parse_exchange(&order, &input.pass_ids, &input.hold_id, &input.tickets)?;
     let quote = app.counter.quote_exchange(caller, &order, wanted).await?;
     let mut body = ExchangeQuoteBody::new(&quote, order.showtime.seating(&[]));
-    body.cash_difference = rounded_for_cash(quote.difference).map(Into::into);
+    let cash_before = app.ctx.counter_account(id).await?.cash;
+    body.cash_difference = rounded_for_cash_after(cash_before, quote.difference).map(Into::into);
     json(StatusCode::OK, &body)
 }
 

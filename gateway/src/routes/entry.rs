@@ -3,16 +3,20 @@
 use super::pagination::Page;
 use crate::common::error::out_of_bounds;
 use crate::common::idempotency::IdempotencyKey;
-use crate::http::extract::{Body, Id, OptionalBody, Query};
+use crate::http::extract::{AccessCodesThrottled, Body, Id, OptionalBody, Query};
 use crate::http::problem::Problem;
 use crate::http::responses::json;
 use crate::services::{AppState, GateProofs, invitation_code_id};
 use crate::tokens::Caller;
+use axum::Extension;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use http::StatusCode;
 use std::sync::Arc;
-use vestibule_api::bodies::invitation_codes::{InvitationCodeBody, InvitationCodesBody, WithdrawCodesInput};
+use vestibule_api::bodies::invitation_codes::{
+    InvitationCodeBody, InvitationCodeInput, InvitationCodeUseBody, InvitationCodesBody, SharedCodeBody,
+    SharedCodeInput, WithdrawCodesInput,
+};
 use vestibule_api::bodies::teams::{AdmitsName, CodesBody, CodesInput, EntryBody, EntryInput, PassInput};
 use vestibule_engine::{Fingerprint, Gate, SaleAudience, ShowtimeId};
 
@@ -55,11 +59,15 @@ pub(super) async fn request_entry(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
+    throttled: Option<Extension<AccessCodesThrottled>>,
     OptionalBody(input): OptionalBody<PassInput>,
 ) -> HandlerResult {
-    app.queue
-        .pass_gate(caller, id, GateProofs { code: input.code.as_deref(), altcha: input.altcha.as_deref() })
-        .await?;
+    let proofs = GateProofs {
+        code: input.code.as_deref(),
+        altcha: input.altcha.as_deref(),
+        is_address_throttled: throttled.is_some(),
+    };
+    app.queue.pass_gate(caller, id, proofs).await?;
     Ok(StatusCode::NO_CONTENT.into_response())
 }
 
@@ -125,6 +133,59 @@ pub(super) async fn withdraw_codes(
     }
     app.queue.withdraw_invitation_codes(caller, id, codes).await?;
     json(StatusCode::OK, &codes_body(&app, id, Vec::new(), None).await?)
+}
+
+/// `GET /showtimes/{id}/invitation-codes/lookup`
+pub(super) async fn look_up_code(
+    State(app): State<Arc<AppState>>,
+    Id(id): Id<ShowtimeId>,
+    caller: Caller,
+    query: Query,
+) -> HandlerResult {
+    let found = app.queue.get_access_code(caller, id, query.text("code").unwrap_or_default()).await?;
+    json(StatusCode::OK, &InvitationCodeUseBody::new(id_text(found.id), &found.view))
+}
+
+/// `POST /showtimes/{id}/invitation-codes/release`
+pub(super) async fn release_code(
+    State(app): State<Arc<AppState>>,
+    Id(id): Id<ShowtimeId>,
+    caller: Caller,
+    Body(input): Body<InvitationCodeInput>,
+) -> HandlerResult {
+    app.queue.release_access_code(caller, id, &input.code).await?;
+    Ok(StatusCode::NO_CONTENT.into_response())
+}
+
+/// `POST /showtimes/{id}/invitation-codes/revoke`
+pub(super) async fn revoke_code(
+    State(app): State<Arc<AppState>>,
+    Id(id): Id<ShowtimeId>,
+    caller: Caller,
+    Body(input): Body<InvitationCodeInput>,
+) -> HandlerResult {
+    app.queue.revoke_access_code(caller, id, &input.code).await?;
+    Ok(StatusCode::NO_CONTENT.into_response())
+}
+
+/// `GET /showtimes/{id}/shared-code`
+pub(super) async fn show_shared_code(
+    State(app): State<Arc<AppState>>,
+    Id(id): Id<ShowtimeId>,
+    caller: Caller,
+) -> HandlerResult {
+    json(StatusCode::OK, &SharedCodeBody::from(app.queue.get_shared_code(caller, id).await?))
+}
+
+/// `PATCH /showtimes/{id}/shared-code`
+pub(super) async fn set_shared_code(
+    State(app): State<Arc<AppState>>,
+    Id(id): Id<ShowtimeId>,
+    caller: Caller,
+    Body(input): Body<SharedCodeInput>,
+) -> HandlerResult {
+    let view = app.queue.set_shared_code(caller, id, input.code.as_deref(), input.max_orders).await?;
+    json(StatusCode::OK, &SharedCodeBody::from(view))
 }
 
 fn id_text(code: Fingerprint) -> String {

@@ -124,6 +124,11 @@ table! {
     POST "/showtimes/{showtime}/invitation-codes" Organisation(Sales, "entry") => entry::add_codes;
     GET "/showtimes/{showtime}/invitation-codes" Organisation(Sales) => entry::list_codes;
     POST "/showtimes/{showtime}/invitation-codes/withdraw" Organisation(Sales, "entry") => entry::withdraw_codes;
+    GET "/showtimes/{showtime}/invitation-codes/lookup" Organisation(Sales) => entry::look_up_code;
+    POST "/showtimes/{showtime}/invitation-codes/release" Organisation(Sales, "release-code") => entry::release_code;
+    POST "/showtimes/{showtime}/invitation-codes/revoke" Organisation(Sales, "revoke-code") => entry::revoke_code;
+    GET "/showtimes/{showtime}/shared-code" Organisation(Sales) => entry::show_shared_code;
+    PATCH "/showtimes/{showtime}/shared-code" Organisation(Sales, "shared-code") => entry::set_shared_code;
     GET "/venues" Organisation(Sales) => venues::list;
     POST "/venues" Organisation(Sales, "venue") => venues::create;
     POST "/venues/preview" Organisation(Sales) => preview::show;

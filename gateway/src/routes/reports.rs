@@ -17,7 +17,7 @@ use http::{HeaderValue, StatusCode, header};
 use std::sync::Arc;
 use vestibule_api::bodies::reports::{
     CategoryReport, FiguresBody, FiguresList, FiguresStep, GuestList, GuestOfShow, LetInReport, LineReport, MoneyOfDay,
-    PlacesInArea, ReturnedBody, SaleReport, SalesBody, ShowtimeReport, SoldAfter, SoldBody, SoldWithin,
+    PlacesInArea, ReturnedBody, SaleReport, SalesBody, ShowtimeReport, SoldAfter, SoldBody, SoldWithin, TotalsBody,
 };
 use vestibule_api::bodies::sales_breakdown::SalesBreakdownBody;
 use vestibule_api::money::MoneyBody;
@@ -69,7 +69,9 @@ pub(super) async fn sale_report(
         queue: LineReport { joined, called, claimed, done, left, missed, expired },
     };
     let totals = [amounts.gross, amounts.refunded, amounts.refund_due, amounts.unallocated, amounts.net];
-    json(StatusCode::OK, &ShowtimeReport::new(body, totals.map(MoneyBody::from).into()))
+    let mut totals = TotalsBody::from(totals.map(MoneyBody::from));
+    totals.written_off = amounts.written_off.into();
+    json(StatusCode::OK, &ShowtimeReport::new(body, totals))
 }
 
 /// `GET /showtimes/{id}/figures`

@@ -37,7 +37,7 @@ pub(crate) use accounts::address_records::PersonalRecords;
 pub(crate) use accounts::privacy::{format_tombstone, parse_tombstones};
 pub(crate) use accounts::second_factors::{Assertion, Attestation, SecondFactorId};
 pub(crate) use back_office::box_office::{OrderSearch, parse_order_id};
-pub(crate) use back_office::cash_up::{CashUp, ClerkNames};
+pub(crate) use back_office::cash_up::{Adjustments, CashUp, ClerkNames};
 pub(crate) use back_office::debts::debt_totals;
 pub(crate) use back_office::demand_report::{COMPARED_MAX, DemandReport};
 pub(crate) use back_office::last_names::last_name;
@@ -139,7 +139,9 @@ pub(crate) use context::settings::KeylessRefunds;
 pub(crate) use context::tax_terms::OrganisationTax;
 pub(crate) use inventory::corrections::{ADDED_SEATS_MAX, Correction, SEAT_MARKS};
 pub(crate) use payments::daily_reconciliation::run_daily_checks;
-pub(crate) use payments::outflows::{COUNTER_LIMIT_FIELD, rounded_for_cash};
+pub(crate) use payments::outflows::{
+    COUNTER_LIMIT_FIELD, REDUCTION_LIMIT_FIELD, handed_over, rounded_for_cash, rounded_for_cash_after,
+};
 pub(crate) use queue::code_list::parse_code_list;
 pub(crate) use queue::entry_gate::invitation_code_ids;
 pub(crate) use sales::differences::{Fact, Facts};

@@ -89,7 +89,16 @@ impl AppState {
         let inventory = InventoryService::new(&ctx, &sales);
         let payments = PaymentService::new(&ctx);
         let bank_transfers = BankTransferService::new(&ctx, &payments);
-        let checkout = CheckoutService::new(&ctx, &notifications, &sessions, &queue, &sales, &inventory, &payments);
+        let checkout = CheckoutService::new(
+            &ctx,
+            &notifications,
+            &sessions,
+            &queue,
+            &sales,
+            &inventory,
+            &payments,
+            &organisations,
+        );
         let passes = PassService::new(&ctx, &notifications, &payments, &checkout);
         let back_office = BackOfficeService::new(&ctx, &sales, &payments);
         let counter = CounterService::new(&ctx, &notifications, &sales, &payments, &organisations);

@@ -2,8 +2,9 @@
 
 use super::details::{add_variant, copy_sample};
 use super::{Sample, euros};
+use serde_json::json;
 use vestibule_web::Page;
-use vestibule_web::views::{CounterPage, Topic};
+use vestibule_web::views::{CounterPage, SerialisedView, Topic};
 
 /// Copies the first sample that `is_wanted`.
 fn variant<'a>(samples: &'a mut Vec<Sample>, name: &str, is_wanted: fn(&Sample) -> bool) -> &'a mut Sample {
@@ -21,9 +22,13 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     }
     add_variant(samples, "money-books", "shortfalls").organiser.finance.shortfalls =
         vec![(order(), [60, 10].map(euros))];
-    variant(samples, "refund", |it| matches!(&it.page, Page::RefundConfirmation(it) if !it.keeps_seats))
-        .details
-        .refund_warnings = vec![[1, 1]; 9];
+    let is_refund = |it: &Sample| matches!(&it.page, Page::RefundConfirmation(it) if !it.keeps_seats);
+    let details = &mut variant(samples, "refund", is_refund).details;
+    details.refund_warnings = vec![[1, 1]; 9];
+    let transfers = vec![json!([{"email": "bob@example.org", "places": ["Stalls A 1"]}]); 9];
+    details.organiser.refund_transfers = Some(SerialisedView::part(&transfers));
+    add_write_off(samples);
+    add_ticket_link_and_payout(samples);
     let change = &mut variant(
         samples,
         "cancel",
@@ -38,6 +43,8 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         page.given_away = vec![(page.rows[2].clone(), euros(60))];
         page.rounding = vec![euros(1)];
         page.rows[0].kind = "payment";
+        page.rows[1].kind = "payment-void";
+        page.reduced = vec![(page.rows[2].clone(), euros(15))];
         page.retained = vec![(page.rows[2].clone(), euros(20))];
     }
     if let Page::Pricing(view, _) =
@@ -75,5 +82,36 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     .page
     {
         page.forms.values.insert("line".to_owned(), "14".to_owned());
+    }
+}
+
+fn add_write_off(samples: &mut Vec<Sample>) {
+    let report = variant(samples, "written-off", |it| !it.details.organiser.report.outstanding.is_empty());
+    report.details.organiser.report.outstanding.values_mut().flatten().for_each(|it| it.written_off = euros(50));
+    let has_rows =
+        |it: &Sample| matches!(&it.page, Page::Finance(it) if it.ledger.as_ref().is_some_and(|it| it.rows.len() > 1));
+    if let Page::Finance(page) = &mut variant(samples, "write-off-lines", has_rows).page {
+        let rows = page.ledger.iter_mut().flat_map(|ledger| &mut ledger.rows);
+        for (row, kind) in rows.zip(["writeOff", "shortfall"]) {
+            row.kind = kind;
+            row.way = "write off".to_owned();
+        }
+    }
+}
+
+fn add_ticket_link_and_payout(samples: &mut Vec<Sample>) {
+    let has_link = |it: &Sample| {
+        matches!(&it.page, Page::OrganiserOrder(order) if order.link.is_none()) && it.details.ticket.link.is_some()
+    };
+    let details = &mut variant(samples, "hidden-link", has_link).details;
+    details.ticket.link = None;
+    details.organiser.order.has_ticket_link = true;
+    let is_owed = |it: &Sample| {
+        it.details.organiser.order.finances.as_ref().and_then(|it| it.owes.as_ref()).is_some_and(|it| it.1 == "by_hand")
+    };
+    let finances = &mut variant(samples, "rounded-payout", is_owed).details.organiser.order.finances;
+    for (owed, _) in finances.iter_mut().flat_map(|it| &mut it.owes) {
+        owed.amount = 1_423;
+        owed.currency = "CHF".to_owned();
     }
 }

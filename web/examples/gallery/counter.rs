@@ -47,6 +47,8 @@ pub(super) fn add_all(samples: &mut Vec<Sample>, language: Language) {
         add(&format!("exchange-{name}"), CounterForm { basket: Some(basket(2)), exchange, ..form() });
     }
     let results = [
+        ("payment", "cash", 6_000),
+        ("payment-void", "cash", -6_000),
         ("sale", "cash", 8_500),
         ("sale", "terminal", 8_500),
         ("sale", "invoice", 8_500),
@@ -136,7 +138,7 @@ fn exchange(difference: Option<i64>) -> CounterExchange {
 }
 
 fn result(kind: &'static str, method: &'static str, amount: i64) -> CounterResult {
-    let has_tickets = kind != "void" && method != "invoice";
+    let has_tickets = !kind.ends_with("void") && method != "invoice";
     let printed = |line_id| (ticket(line_id), format!("1-0042-{}", line_id + 1), format!("VST1:SAMPLE{line_id}"));
     CounterResult {
         order: ("order_8F3K22".to_owned(), "1-0042".to_owned()),
@@ -144,12 +146,12 @@ fn result(kind: &'static str, method: &'static str, amount: i64) -> CounterResul
         method,
         amount: eur(amount),
         change: ((kind, method) == ("sale", "cash")).then(|| eur(1_500)),
-        pay_by: ((kind, method) == ("sale", "invoice")).then(|| moment(SATURDAY)),
+        pay_by: ((kind, method) == ("sale", "invoice") || kind == "payment-void").then(|| moment(SATURDAY)),
         refund_due: eur(if method == "none" { 1_500 } else { 0 }),
         name: Some("Ann Example".to_owned()),
         email: if matches!(method, "cash" | "invoice") { String::new() } else { "ann@example.org".to_owned() },
         tickets: (0..3).filter(|_| has_tickets).map(printed).collect(),
-        can_void: kind == "sale",
+        can_void: kind == "sale" || kind == "payment",
         has_receipts: method != "invoice",
     }
 }

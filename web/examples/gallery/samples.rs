@@ -2,6 +2,8 @@
 
 #[path = "about.rs"]
 mod about;
+#[path = "access_codes.rs"]
+mod access_codes;
 #[path = "accounting.rs"]
 mod accounting;
 #[path = "api.rs"]
@@ -201,6 +203,7 @@ pub(crate) fn all(language: Language) -> Vec<Sample> {
     settings::add_all(&mut samples);
     receipts::add_all(&mut samples);
     accounting::add_all(&mut samples);
+    access_codes::add_all(&mut samples);
     runs::add_all(&mut samples);
     queue_banner::add_sale_terms(&mut samples);
     // Without a number, pages would show the order's id.

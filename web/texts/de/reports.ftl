@@ -13,6 +13,7 @@ org-part-guests = Besucherliste
 report = Verkaufsbericht
 report-returned = Erstattet
 report-refund_due = Noch zu erstatten
+report-written_off = Abgeschrieben
 report-unallocated = Nicht zugeordnet
 report-unallocated-hint = Teilzahlungen offener Bestellungen
 report-categories = Nach Preiskategorie

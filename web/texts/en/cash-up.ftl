@@ -14,6 +14,8 @@ cash-up-kind-sale = Sale
 cash-up-kind-void = Void
 cash-up-kind-exchange = Exchange
 cash-up-kind-refund = Refund
+cash-up-kind-payment-void = Payment voided
+cash-up-reduced = Reduced by ticket type or promo code
 cash-up-kind-reversal = Payout reversed
 cash-up-tickets = { $count ->
     [one] { $count } ticket

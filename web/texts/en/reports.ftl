@@ -13,6 +13,7 @@ org-part-guests = Attendee list
 report = Sales report
 report-returned = Refunded
 report-refund_due = Refunds due
+report-written_off = Written off
 report-unallocated = Unallocated
 report-unallocated-hint = Part payments on unpaid orders
 report-categories = By price band

@@ -112,6 +112,11 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
         add_invitation_codes(token, showtime, codes, 1, key);
         invitation_codes(token, showtime, limit, cursor);
         withdraw_invitation_codes(token, showtime, codes, ids);
+        look_up_invitation_code(token, showtime, "7Q2M-X9AB-CDEF");
+        release_invitation_code(token, showtime, "7Q2M-X9AB-CDEF");
+        revoke_invitation_code(token, showtime, "7Q2M-X9AB-CDEF");
+        shared_code(token, showtime);
+        set_shared_code(token, showtime, Some("NEWSLETTER"), Some(500));
     }
     arguments.take().iter().for_each(|printed| comparison.argument(printed));
 }

@@ -72,6 +72,7 @@ pub(super) async fn render_form_error(
     match refused.problem.code() {
         Code::NotEligible => return visit.redirect(&entry_path_of(id), None, None),
         Code::AlreadyUsed => return visit.redirect(&format!("{}?used=1", entry_path_of(id)), None, None),
+        Code::SharedCodeUsedUp => return visit.redirect(&format!("{}?used-up=1", entry_path_of(id)), None, None),
         _ => {}
     }
     visit.path = path_of(id);

@@ -42,12 +42,13 @@ const CATEGORIES: [(&str, &str); 3] = [
     (
         "orders",
         "refund transfer reversal sync cancel-order readdress link resend statement statement-undo resolve-payment \
-         complimentary void exchange counter-payment write-off undo-scan",
+         complimentary void exchange counter-payment write-off undo-scan read-codes",
     ),
     (
         "events",
         "event draft publish move prices cancel-show sale queue message block unblock code area entry room room-secret \
-         room-run room-delete ticket-types promo-code other-dates phases entry-days correct-plan",
+         room-run room-delete ticket-types promo-code other-dates phases entry-days correct-plan release-code \
+         revoke-code shared-code",
     ),
     ("team", "invite withdraw join role remove leave sign-out reset-factors add-key confirm-key remove-key"),
 ];

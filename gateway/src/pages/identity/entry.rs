@@ -5,7 +5,7 @@ use super::shared::{
     PageResult, form_with_confirmation, form_with_error, form_with_values, providers, to_field_error, unknown_action,
     with_next_param,
 };
-use crate::http::extract::{Id, Query};
+use crate::http::extract::{AccessCodesThrottled, Id, Query};
 use crate::http::problem::Problem;
 use crate::pages::buyer::queue_forms;
 use crate::pages::shared::entry_requirements::{entry_path_of, parse_admits, requirements_view};
@@ -17,6 +17,7 @@ use crate::pages::shared::view_models::{moment, show};
 use crate::pages::shared::visit::Visit;
 use crate::services::GateProofs;
 use crate::tokens::{AuthSource, Caller};
+use axum::Extension;
 use http::StatusCode;
 use vestibule_api::Code;
 use vestibule_engine::{Gate, OrganisationId, QueueState, SaleAudience, ShowtimeId};
@@ -109,25 +110,39 @@ async fn render_gate(
 pub(crate) async fn show_entry(Id(id): Id<ShowtimeId>, visit: Visit, query: Query) -> PageResult {
     let mut forms = form_with_values(&[("invitation", query.text("invitation").unwrap_or_default())]);
     forms.wrong.extend(query.text("used").map(|_| ("page".to_owned(), "used")));
+    forms.wrong.extend(query.text("used-up").map(|_| ("page".to_owned(), "code-used-up")));
+    forms.done = query.text("accepted").map(|_| "accepted".to_owned());
     render_entry(id, visit, forms).await
 }
 
 /// `POST /showtimes/{id}/entry`: passes the gate, and joins the queue if joining has begun.
-pub(crate) async fn pass_gate(Id(id): Id<ShowtimeId>, mut visit: Visit, mut form: Form) -> PageResult {
+pub(crate) async fn pass_gate(
+    Id(id): Id<ShowtimeId>,
+    mut visit: Visit,
+    throttled: Option<Extension<AccessCodesThrottled>>,
+    mut form: Form,
+) -> PageResult {
     let app = visit.app.clone();
     let caller = visit.caller_or_new_guest(&form).await?;
     let [code, altcha] = ["invitation", "altcha"].map(|name| Some(form.text(name)).filter(|text| !text.is_empty()));
-    match with_retry(|| app.queue.pass_gate(caller, id, GateProofs { code, altcha })).await {
+    let proofs = GateProofs { code, altcha, is_address_throttled: throttled.is_some() };
+    let has_code = code.is_some();
+    match with_retry(|| app.queue.pass_gate(caller, id, proofs)).await {
         Ok(()) => visit.record_gate_passed(id).await?,
         Err(problem) if problem.code() == Code::NotEligible && form.has("invitation") && code.is_none() => {
             return render_entry(id, visit, form_with_error(&form, &[], ("invitation", "needed"))).await;
+        }
+        Err(problem) if problem.code() == Code::AlreadyUsed && has_code => {
+            return render_entry(id, visit, form_with_error(&form, &["invitation"], ("invitation", "code-in-use")))
+                .await;
         }
         Err(problem) => {
             return render_entry(id, visit, form_with_error(&form, &["invitation"], to_field_error(problem)?)).await;
         }
     }
     if app.ctx.cache.showtime(id).await?.status().await.is_ok_and(|status| status.view.state == QueueState::Scheduled) {
-        return visit.redirect_to(&path_of(id));
+        let next = if has_code { format!("{}?accepted=1", entry_path_of(id)) } else { path_of(id) };
+        return visit.redirect_to(&next);
     }
     form.set("enter", vec!["1".to_owned()]);
     queue_forms::join(Id(id), visit, form).await
@@ -178,7 +193,8 @@ async fn render_entry(id: ShowtimeId, mut visit: Visit, mut forms: Forms) -> Pag
     if let SaleAudience::Provider(name) = &gate.admits {
         forms.values.insert("url".to_owned(), with_next_param(&format!("/account/with/{name}"), &here));
     }
-    let challenge = match gate.needs_work && lacks.is_none() {
+    let is_throttled = forms.wrong.get("page") == Some(&"needs-work");
+    let challenge = match (gate.needs_work || is_throttled) && lacks.is_none() {
         true => Some(app.queue.create_proof_of_work_challenge(id, visit.expected_submitter()).await?.to_string()),
         false => None,
     };

@@ -10,6 +10,7 @@
 //! `shared` has their helpers. A form that creates a secret responds with a page instead of a redirect, so that no URL
 //! can show the secret again.
 
+pub(super) mod access_codes;
 pub(super) mod account;
 pub(super) mod audit_log;
 pub(super) mod email_links;

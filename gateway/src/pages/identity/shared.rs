@@ -1,9 +1,8 @@
 //! Helpers shared by the identity pages: form state, validation errors and redirects.
 
-use crate::http::account_cookies;
 use crate::http::extract::Query;
-use crate::http::language;
 use crate::http::problem::Problem;
+use crate::http::{account_cookies, language};
 use crate::pages::shared::form::Form;
 use crate::pages::shared::visit::{FrameSettings, Visit};
 use crate::services::{AppState, Assertion, IssuedSession, SignInContext};
@@ -20,7 +19,9 @@ pub(super) const ACCOUNT: &str = "/account";
 pub(super) const SIGN_IN: &str = "/account/sign-in";
 pub(super) const VERIFY: &str = "/account/verify";
 /// The accepted values of `?done=`.
-const DONE: [&str; 13] = [
+const DONE: [&str; 15] = [
+    "released",
+    "revoked",
     "factors-reset",
     "saved",
     "removed",
@@ -90,6 +91,8 @@ pub(super) fn to_field_error(problem: Problem) -> Result<(&'static str, &'static
         (Code::InUse, _) => ("page", "has-shows"),
         (Code::NoSuchInvitationCode, _) => ("invitation", "invitation"),
         (Code::AlreadyUsed, _) => ("page", "used"),
+        (Code::SharedCodeUsedUp, _) => ("invitation", "code-used-up"),
+        (Code::ProofOfWorkRequired, _) => ("page", "needs-work"),
         (Code::NotEligible, _) => ("page", "entry"),
         (_, "email") => ("email", "own-email"),
         (_, "name") => ("name", "name"),

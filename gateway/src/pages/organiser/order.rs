@@ -65,6 +65,7 @@ pub(super) struct Extras<'a> {
     booked: Option<&'a str>,
     /// Whether the pro forma invoice was asked for.
     shows_pro_forma: bool,
+    shows_ticket_link: bool,
 }
 
 impl<'a> Extras<'a> {
@@ -87,7 +88,9 @@ pub(crate) async fn show_one(
         ["transfer", "own", "cancel", "sync", "reverse", "deadline", "paid", "write-off"].contains(what)
     });
     let shows_pro_forma = query.text("invoice").is_some();
-    render_order(id, caller, visit, Extras { done: written, booked, shows_pro_forma, ..Extras::default() }).await
+    let shows_ticket_link = visit.details.ticket.renewed || query.text("link").is_some();
+    let extras = Extras { done: written, booked, shows_pro_forma, shows_ticket_link, ..Extras::default() };
+    render_order(id, caller, visit, extras).await
 }
 
 /// `POST /organiser/orders/{order}/refund`: refunds the selected seats and places, an amount, or everything. The first
@@ -311,6 +314,10 @@ pub(super) fn render_order(
             .await
             .ok()
             .map(|it| [it.outstanding, it.shortfall, it.written_off].map(money));
+        if order.state != OrderState::Completed || order.refund_due.amount > 0 {
+            visit.details.organiser.order.corrections.cash_before =
+                with_retry(|| app.ctx.counter_account(id)).await?.cash;
+        }
         if extras.shows_pro_forma
             && let Some(tax) = with_retry(|| app.ctx.pricing_options(&showtime)).await?.tax.clone()
         {
@@ -392,7 +399,9 @@ pub(super) fn render_order(
             visit.details.pay.priced = extras.shows_pro_forma.then(|| priced_order(&showtime.layout, &order, &lines));
         }
         visit.details.organiser.order.sale.shows_pro_forma = extras.shows_pro_forma;
-        if order.state == OrderState::Completed {
+        visit.details.organiser.order.has_ticket_link = order.state == OrderState::Completed;
+        // The link shows the entry codes, so reading it is audited.
+        if order.state == OrderState::Completed && extras.shows_ticket_link {
             let code = with_retry(|| app.checkout.get_ticket_link_code(caller, id)).await?;
             visit.details.ticket.link = Some((app.ctx.site().url(&short_link(&code)), code));
         }

@@ -9,13 +9,26 @@ use crate::services::{AppState, OrderWithShowtime, RefundPreview, format_places}
 use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
+use serde::Serialize;
 use vestibule_api::bodies::orders::contact_email;
-use vestibule_engine::{OrderLine, PassHolder, Places};
+use vestibule_engine::{LineId, OrderLine, PassHolder, PassTransferState, Places};
 use vestibule_web::Page;
-use vestibule_web::views::{Money, RefundQuestion, RefundRow};
+use vestibule_web::views::{Money, RefundQuestion, RefundRow, SerialisedView};
 
-/// How many of the refunded tickets were scanned, and how many were transferred.
-type Warnings = [usize; 2];
+/// What staff should know about the tickets that a refund takes back.
+#[derive(Default)]
+pub(super) struct Warnings {
+    scanned: usize,
+    transferred: usize,
+    sending: Vec<PendingTransfer>,
+}
+
+/// A ticket whose recipient has not accepted it yet.
+#[derive(Serialize)]
+struct PendingTransfer {
+    email: String,
+    places: Vec<String>,
+}
 
 /// Shows what would be refunded. Confirming resubmits the same form with the field `sure`.
 pub(super) async fn render_refund_confirmation(
@@ -27,7 +40,9 @@ pub(super) async fn render_refund_confirmation(
 ) -> Result<Response, Problem> {
     let heading = visit.app.ctx.organisation_name(caller.organiser()?.organisation()?).await;
     let (rows, warnings): (Vec<_>, Vec<_>) = rows.into_iter().unzip();
-    visit.details.refund_warnings = warnings;
+    visit.details.refund_warnings = warnings.iter().map(|it| [it.scanned, it.transferred]).collect();
+    visit.details.organiser.refund_transfers =
+        Some(SerialisedView::part(&Vec::from_iter(warnings.iter().map(|it| &it.sending))));
     let action = std::mem::replace(&mut visit.path, back.clone());
     let view = RefundQuestion {
         action,
@@ -75,14 +90,29 @@ pub(super) async fn refund_row(app: &AppState, caller: Caller, plan: RefundPrevi
                 .map(|&(area, count)| (count as usize).saturating_sub(others(area)))
                 .sum::<usize>()
     };
-    let warnings =
-        if all.is_some() { [count(|it| it.is_used), count(|it| it.holder != PassHolder::Buyer)] } else { [0; 2] };
+    let is_refunded = |line: LineId| {
+        let is_in_area = |(area, _)| plan.places.areas.iter().any(|it| it.0 == area);
+        let is_named = line.as_seat().is_some_and(|seat| plan.places.seats.contains(&seat));
+        lines.iter().any(|it| it.spot == line) && (is_named || line.as_standing().is_some_and(is_in_area))
+    };
+    let transfers = all.iter().flat_map(|it| &it.transfers);
+    let pending = transfers.filter(|it| it.state == PassTransferState::Pending && is_refunded(it.spot));
+    let sending = pending.map(|it| PendingTransfer {
+        email: it.email.clone(),
+        places: format_places(&Places::from_iter([it.spot]), &plan.loaded.showtime.layout),
+    });
+    let mut warnings = Warnings::default();
+    if all.is_some() {
+        warnings.scanned = count(|it| it.is_used);
+        warnings.transferred = count(|it| it.holder != PassHolder::Buyer);
+        warnings.sending = sending.collect();
+    }
     (row(app, &plan.loaded, &plan.places, Some(money(plan.amount))).await, warnings)
 }
 
 /// The row for an order with nothing to refund.
 pub(super) async fn empty_row(app: &AppState, here: &OrderWithShowtime) -> (RefundRow, Warnings) {
-    (row(app, here, &here.order.places, None).await, [0; 2])
+    (row(app, here, &here.order.places, None).await, Warnings::default())
 }
 
 async fn row(app: &AppState, here: &OrderWithShowtime, places: &Places, amount: Option<Money>) -> RefundRow {

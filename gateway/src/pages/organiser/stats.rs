@@ -10,7 +10,9 @@ use vestibule_engine::{Method, OrderState, QueueState};
 use vestibule_web::views::{Outstanding, QueueStatsView, SaleState, SaleStatsView};
 
 pub(super) fn outstanding(amounts: &Amounts) -> Outstanding {
-    Outstanding::new(money(amounts.refund_due), money(amounts.unallocated))
+    let mut outstanding = Outstanding::new(money(amounts.refund_due), money(amounts.unallocated));
+    outstanding.written_off = money(amounts.written_off);
+    outstanding
 }
 
 /// Builds a sale's statistics from its status and report.

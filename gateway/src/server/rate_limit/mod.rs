@@ -13,7 +13,7 @@ mod proxies;
 mod shops;
 mod subjects;
 
-use crate::http::extract::PasswordsThrottled;
+use crate::http::extract::{AccessCodesThrottled, PasswordsThrottled};
 use crate::http::links::SHORT_LINKS;
 use crate::http::problem::Problem;
 use crate::services::AppState;
@@ -35,6 +35,8 @@ use vestibule_api::Code;
 const WRITE_COST: u32 = 10;
 /// Invalid ticket links allowed per address and minute. Buyers mistype, and many may share an address.
 const LINK_GUESSES_PER_MINUTE: u32 = 20;
+/// Failed attempts at entry gates per address and minute, after which a guest's access code needs a proof of work.
+const WRONG_CODES_PER_MINUTE: u32 = 30;
 /// Searches for the tickets of an email address allowed per address and minute. Each asks every group.
 const TICKET_SEARCHES_PER_MINUTE: u32 = 60;
 const TICKET_SEARCH_PATHS: [&str; 2] = ["/api/v1/ticket-links", "/tickets/find"];
@@ -61,6 +63,7 @@ pub(crate) struct AddressLimits {
     proxies: TrustedProxies,
     quota: Quota,
     link_guesses: RateLimiter,
+    wrong_codes: RateLimiter,
     failed_sign_ins: Option<RateLimiter>,
     key_lookups: RateLimiter,
     ticket_searches: RateLimiter,
@@ -116,6 +119,7 @@ impl AddressLimits {
             proxies,
             quota,
             link_guesses: guessed,
+            wrong_codes: RateLimiter::new(WRONG_CODES_PER_MINUTE, salt),
             failed_sign_ins: failed,
             key_lookups,
             ticket_searches: RateLimiter::new(TICKET_SEARCHES_PER_MINUTE, salt),
@@ -176,6 +180,9 @@ impl AddressLimits {
         if path.starts_with(SHORT_LINKS) {
             return Some((&self.link_guesses, &[StatusCode::NOT_FOUND]));
         }
+        if method == Method::POST && is_entry_gate(path) {
+            return Some((&self.wrong_codes, &[StatusCode::FORBIDDEN, StatusCode::UNPROCESSABLE_ENTITY]));
+        }
         if method == Method::POST && TICKET_SEARCH_PATHS.contains(&path) {
             return Some((&self.ticket_searches, &[StatusCode::OK, StatusCode::ACCEPTED]));
         }
@@ -192,6 +199,11 @@ impl AddressLimits {
 /// The connection's peer address, if any.
 pub(super) fn peer_of(extensions: &Extensions) -> Option<SocketAddr> {
     extensions.get::<ConnectInfo<SocketAddr>>().map(|peer| peer.0)
+}
+
+/// Whether the path is that of the page or the API call where a buyer enters an access code.
+fn is_entry_gate(path: &str) -> bool {
+    path.strip_prefix("/api/v1").unwrap_or(path).starts_with("/showtimes/") && path.ends_with("/entry")
 }
 
 fn quota_header(text: String) -> HeaderValue {
@@ -247,10 +259,13 @@ impl<'a> Charges<'a> {
             let path = request.uri.path();
             let failures = limits.failure_limiter(&request.method, path);
             if let Some(Err(QuotaExceeded { wait, .. })) = failures.map(|(limiter, _)| limiter.check(key)) {
-                if path != SIGN_IN_PAGE {
+                if path == SIGN_IN_PAGE {
+                    request.extensions.insert(PasswordsThrottled { wait });
+                } else if is_entry_gate(path) {
+                    request.extensions.insert(AccessCodesThrottled);
+                } else {
                     return Some(too_many_requests(app, wait, "too many attempts from this address".to_owned()));
                 }
-                request.extensions.insert(PasswordsThrottled { wait });
             }
             if let Sender::Other(caller) = shops::identify(app, path, &request.headers, &limits.key_lookups, key).await
             {

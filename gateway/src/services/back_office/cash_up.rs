@@ -6,7 +6,7 @@ use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::spreadsheet::{Cell, Table, export_text, headers};
 use crate::common::time_zones;
 use crate::common::validation::order_number;
-use crate::services::payments::outflows::rounded_for_cash;
+use crate::services::payments::outflows::handed_over;
 use crate::services::sessions::api_key_auth::KeyId;
 use crate::tokens::Caller;
 use futures::stream::{self, StreamExt, TryStreamExt};
@@ -14,8 +14,8 @@ use jiff::civil::Date;
 use std::collections::BTreeMap;
 use vestibule_api::bodies::cash_up::{kind_name, method_name};
 use vestibule_engine::{
-    CounterEntry, CounterEntryKind, CounterFilter, CounterMethod, GroupId, Money, OrderAccount, OrderId,
-    OrganisationId, ShowtimeId, Tender, UserId,
+    CounterAccount, CounterEntry, CounterEntryKind, CounterFilter, CounterMethod, Currency, GroupId, Money,
+    OrderAccount, OrderId, OrganisationId, ShowtimeId, UserId,
 };
 use vestibule_web::Language;
 
@@ -35,6 +35,7 @@ pub(crate) struct CashUp {
     pub(crate) clerks: ClerkNames,
     titles: BTreeMap<ShowtimeId, String>,
     accounts: BTreeMap<OrderId, OrderAccount>,
+    counter_accounts: BTreeMap<OrderId, CounterAccount>,
 }
 
 /// The sums of one payment method and currency.
@@ -46,64 +47,107 @@ pub(crate) struct CashUpSum {
     pub(crate) tickets: i64,
     /// The amounts received, paid out and left.
     pub(crate) amounts: [Money; 3],
-    /// See [`CashUp::adjustments`].
-    pub(crate) adjustments: [Money; 3],
+    pub(crate) adjustments: Adjustments,
+}
+
+/// What an entry cost or earned besides its amount, in minor units.
+#[derive(Debug, Clone, Copy, Default)]
+pub(crate) struct Adjustments {
+    /// Free tickets and waived surcharges.
+    pub(crate) free: i64,
+    /// What ticket types and a promo code took off.
+    pub(crate) reduced: i64,
+    /// What cash rounding added to the drawer.
+    pub(crate) rounding: i64,
+    /// What a waiver did not pay back.
+    pub(crate) retained: i64,
+}
+
+impl Adjustments {
+    pub(crate) fn given_away(self) -> i64 {
+        self.free.saturating_add(self.reduced)
+    }
+
+    fn add(&mut self, more: Self) {
+        self.free = self.free.saturating_add(more.free);
+        self.reduced = self.reduced.saturating_add(more.reduced);
+        self.rounding = self.rounding.saturating_add(more.rounding);
+        self.retained = self.retained.saturating_add(more.retained);
+    }
+}
+
+/// The order of the sums: each clerk by name, and then all clerks.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct SumKey<'a> {
+    is_of_all: bool,
+    name: Option<&'a String>,
+    clerk: Option<UserId>,
+    method: CounterMethod,
+    currency: Currency,
+}
+
+#[derive(Default)]
+struct Sum {
+    tickets: i64,
+    received: i64,
+    paid_out: i64,
+    adjustments: Adjustments,
 }
 
 /// An entry's kind as pages and files name it. The API calls the payment of an earlier order a sale without tickets.
 pub(crate) fn entry_kind(entry: &CounterEntry) -> &'static str {
-    if (entry.kind, entry.tickets) == (CounterEntryKind::Sale, 0) { "payment" } else { kind_name(entry.kind) }
+    match entry.kind {
+        CounterEntryKind::Sale if entry.tickets == 0 => "payment",
+        CounterEntryKind::Void if entry.tickets == 0 => "payment-void",
+        kind => kind_name(kind),
+    }
 }
 
 impl CashUp {
-    /// What an entry gave away, what its cash rounding added to the drawer, and what its waiver did not pay back.
-    pub(crate) fn adjustments(&self, entry: &CounterEntry) -> [Money; 3] {
-        let [given_away, retained] = self.accounts.get(&entry.order).map_or([0; 2], |account| {
+    pub(crate) fn adjustments(&self, entry: &CounterEntry) -> Adjustments {
+        let [free, retained] = self.accounts.get(&entry.order).map_or([0; 2], |account| {
             [&account.given_away, &account.retained].map(|all| match entry.kind {
                 CounterEntryKind::Sale | CounterEntryKind::Exchange => all.get(&entry.payment).copied().unwrap_or(0),
-                CounterEntryKind::Void => -all.values().sum::<i64>(),
-                CounterEntryKind::Refund | CounterEntryKind::Reversal => 0,
+                CounterEntryKind::Void if entry.tickets != 0 => -all.values().sum::<i64>(),
+                CounterEntryKind::Void | CounterEntryKind::Refund | CounterEntryKind::Reversal => 0,
             })
         });
-        let rounded = rounded_for_cash(entry.amount).filter(|_| entry.method == CounterMethod::Tender(Tender::Cash));
-        [given_away, rounded.map_or(0, |it| it.amount - entry.amount.amount), retained]
-            .map(|amount| Money { amount, ..entry.amount })
+        let empty = CounterAccount::default();
+        let account = self.counter_accounts.get(&entry.order).unwrap_or(&empty);
+        let rounding = handed_over(entry, account).amount - entry.amount.amount;
+        Adjustments { free, reduced: account.details_of(entry).reduced, rounding, retained }
     }
 
     /// The sums of each clerk in order of name, followed by those of all clerks.
     pub(crate) fn sums(&self) -> Vec<CashUpSum> {
-        let mut sums = BTreeMap::<_, [i64; 6]>::new();
+        let mut sums = BTreeMap::<SumKey<'_>, Sum>::new();
         for entry in &self.entries {
             let Money { amount, currency } = entry.amount;
-            // A reversal cancels a payout, so it is no income.
-            let is_payout = amount < 0 || entry.kind == CounterEntryKind::Reversal;
-            let (received, paid_out) = if is_payout { (0, -amount) } else { (amount, 0) };
-            let [given_away, rounding, retained] = self.adjustments(entry).map(|it| it.amount);
+            let adjustments = self.adjustments(entry);
             for clerk in [Some(entry.clerk), None] {
                 let name = clerk.and_then(|clerk| self.clerks.get(&clerk));
-                let sum = sums.entry((clerk.is_none(), name, clerk, entry.method, currency)).or_default();
-                for (sum, more) in
-                    sum.iter_mut().zip([i64::from(entry.tickets), received, paid_out, given_away, rounding, retained])
-                {
-                    *sum = sum.saturating_add(more);
+                let key = SumKey { is_of_all: clerk.is_none(), name, clerk, method: entry.method, currency };
+                let sum = sums.entry(key).or_default();
+                sum.tickets += i64::from(entry.tickets);
+                sum.adjustments.add(adjustments);
+                // A reversal cancels a payout, so it is no income.
+                if amount < 0 || entry.kind == CounterEntryKind::Reversal {
+                    sum.paid_out = sum.paid_out.saturating_sub(amount);
+                } else {
+                    sum.received = sum.received.saturating_add(amount);
                 }
             }
         }
-        let sums = sums.into_iter().map(
-            |((_, name, clerk, method, currency), [tickets, received, paid_out, given_away, rounding, retained])| {
-                let amounts =
-                    [received, paid_out, received.saturating_sub(paid_out)].map(|amount| Money { amount, currency });
-                CashUpSum {
-                    clerk,
-                    clerk_name: name.cloned(),
-                    method,
-                    tickets,
-                    amounts,
-                    adjustments: [given_away, rounding, retained].map(|amount| Money { amount, currency }),
-                }
-            },
-        );
-        sums.collect()
+        let view = |(key, sum): (SumKey<'_>, Sum)| CashUpSum {
+            clerk: key.clerk,
+            clerk_name: key.name.cloned(),
+            method: key.method,
+            tickets: sum.tickets,
+            amounts: [sum.received, sum.paid_out, sum.received.saturating_sub(sum.paid_out)]
+                .map(|amount| Money { amount, currency: key.currency }),
+            adjustments: sum.adjustments,
+        };
+        sums.into_iter().map(view).collect()
     }
 
     /// Builds an export table with one row for each entry.
@@ -114,7 +158,8 @@ impl CashUp {
             Cell::Text(words.entry(key).or_insert_with_key(|key| export_text("cash-up", key, language)).clone())
         };
         let rows = self.entries.iter().map(|entry| {
-            let [given_away, rounding, retained] = self.adjustments(entry);
+            let adjustments = self.adjustments(entry);
+            let money = |amount| Cell::Money(Money { amount, ..entry.amount });
             let local = time_zones::local(entry.at, &zone).unwrap_or_default();
             vec![
                 Cell::Day(local.date()),
@@ -127,14 +172,15 @@ impl CashUp {
                 Cell::Text(entry.amount.currency.to_string()),
                 Cell::Text(order_number(entry.order)),
                 Cell::Text(self.titles.get(&entry.showtime).cloned().unwrap_or_else(|| entry.showtime.to_string())),
-                Cell::Money(given_away),
-                Cell::Money(rounding),
-                Cell::Money(retained),
+                money(adjustments.given_away()),
+                money(adjustments.rounding),
+                money(adjustments.retained),
+                money(adjustments.reduced),
             ]
         });
         let mut heads = headers(
             "cash-up",
-            "day time clerk kind method tickets amount currency order show given-away rounding retained",
+            "day time clerk kind method tickets amount currency order show given-away rounding retained reduced",
             language,
         );
         heads[1] += &format!(" ({})", self.zone);
@@ -175,10 +221,20 @@ impl BackOfficeService {
             }
         }
         entries.sort_by_key(|entry| entry.at);
-        let accounts = self.ctx.order_accounts(entries.iter().map(|it| it.order).collect()).await?;
+        let orders: Vec<OrderId> = entries.iter().map(|it| it.order).collect();
+        let accounts = self.ctx.order_accounts(orders.clone()).await?;
+        let counter_accounts = self.ctx.counter_accounts(orders).await?;
         let showtimes = entries.iter().map(|entry| entry.showtime).collect();
         let titles = self.showtime_titles(showtimes).await;
-        Ok(CashUp { day, zone: name, entries, clerks: self.get_clerk_names(organisation).await?, titles, accounts })
+        Ok(CashUp {
+            day,
+            zone: name,
+            entries,
+            clerks: self.get_clerk_names(organisation).await?,
+            titles,
+            accounts,
+            counter_accounts,
+        })
     }
 
     async fn counter_entries_in_group(

@@ -14,8 +14,8 @@ use futures::stream::{self, StreamExt, TryStreamExt};
 use jiff::civil::Date;
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{
-    BY_TRANSFER, Currency, LedgerFilter, LedgerLine, Millis, Money, OrganisationId, ShowtimeId, Timestamp,
-    TransactionKind,
+    BY_TRANSFER, BY_WRITE_OFF, Currency, LedgerFilter, LedgerLine, Millis, Money, OrganisationId, ShowtimeId,
+    Timestamp, TransactionKind,
 };
 use vestibule_payments::bank::payout::{self, Comparison, Row, Verdict};
 use vestibule_payments::bank::reference;
@@ -77,6 +77,8 @@ pub(crate) fn ledger_line_method(line: &LedgerLine) -> &str {
 /// A line's kind, as named in the API and in translation keys.
 pub(crate) fn ledger_line_kind(line: &LedgerLine) -> &'static str {
     match (line.kind, line.amount.amount > 0) {
+        (_, true) if line.way == BY_WRITE_OFF => "shortfall",
+        (_, false) if line.way == BY_WRITE_OFF => "writeOff",
         (TransactionKind::Payment, true) => "payment",
         (TransactionKind::Payment, false) => "reversal",
         (TransactionKind::Refund, true) if is_staff_method(&line.way) => "reversal",
@@ -272,8 +274,8 @@ impl BackOfficeService {
         let from = days().min().map_or(Timestamp(0), |first| Timestamp(first.0.saturating_sub(PAYOUT_MARGIN.0)));
         let until = days().max().map_or(Timestamp(u64::MAX), |last| last + PAYOUT_MARGIN);
         let mut ledger = self.ledger_lines(organisation, from, until).await?;
-        // Rows can match by order, and a provider never sees the money that an order moved at the counter.
-        ledger.retain(|line| tender_of(&line.way).is_none());
+        // Rows can match by order, and a provider never sees the money that an order moved at the counter, or a write-off.
+        ledger.retain(|line| tender_of(&line.way).is_none() && line.way != BY_WRITE_OFF);
         self.ctx
             .file_pool
             .run(move || PayoutReconciliation { comparison: payout::compare(&rows, &ledger), rows, ledger })

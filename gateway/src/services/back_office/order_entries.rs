@@ -21,6 +21,7 @@ pub(super) enum EntryKind {
     Refund,
     /// Listed under today's date until the refund is paid.
     RefundDue,
+    WriteOff,
 }
 
 #[derive(Debug, Clone, Copy)]

@@ -63,6 +63,7 @@ impl BackOfficeService {
         let mut filter = OrderFilter { organisation, showtime: Some(id), limit: PAGE_LEN, ..OrderFilter::default() };
         let mut report = RevenueReport { showtime, entries: Vec::new() };
         let now = self.ctx.clock.now();
+        let write_offs = self.ctx.cluster.write_offs(id).await?;
         for _ in 0..PAGES_MAX {
             let (orders, next) = self.ctx.cluster.orders(id.group(), filter.clone()).await?;
             // Read the prices after the orders, so that they cover every order.
@@ -109,6 +110,24 @@ impl BackOfficeService {
                     sums: RevenueTotals { seats, totals },
                 };
                 report.entries.extend(entries.into_iter().map(entry));
+            }
+            for write_off in &write_offs {
+                let Some(BoughtView { order, .. }) = orders.iter().find(|it| it.order.order == write_off.order) else {
+                    continue;
+                };
+                report.entries.push(RevenueEntry {
+                    day: time_zones::day(write_off.at, &zone),
+                    channel: order.channel.clone(),
+                    category: None,
+                    order: order.order,
+                    kind: EntryKind::WriteOff,
+                    sums: RevenueTotals {
+                        seats: 0,
+                        totals: Totals { written_off: write_off.amount, ..Totals::default() },
+                    },
+                    ticket_type: String::new(),
+                    promo_code: String::new(),
+                });
             }
             if next.is_none() {
                 report.entries.sort_by_key(|entry| (entry.day, entry.order));
@@ -206,6 +225,7 @@ impl RevenueReport {
         let [everybody, sale, payment, exchange, refund, due] =
             ["general-sale", "kind-sale", "kind-payment", "kind-exchange", "kind-refund", "kind-refund-pending"]
                 .map(|key| export_text("sales", key, language));
+        let write_off = export_text("sales", "kind-write-off", language);
         let rows = self.entries.iter().map(|entry| {
             let amounts = self.amounts(entry.sums);
             let kind = match entry.kind {
@@ -214,6 +234,7 @@ impl RevenueReport {
                 EntryKind::Exchange => &exchange,
                 EntryKind::Refund => &refund,
                 EntryKind::RefundDue => &due,
+                EntryKind::WriteOff => &write_off,
             };
             vec![
                 Cell::Day(entry.day),
@@ -231,10 +252,11 @@ impl RevenueReport {
                 Cell::Text(order_number(entry.order)),
                 Cell::Text(entry.ticket_type.clone()),
                 Cell::Text(entry.promo_code.clone()),
+                Cell::Money(amounts.written_off),
             ]
         });
         let columns = "day allocation price-band seats gross refunded currency net order kind refund-due unallocated \
-                       order-number ticket-type promo-code";
+                       order-number ticket-type promo-code written-off";
         Table { heads: headers("sales", columns, language), rows: rows.collect(), language }
     }
 }

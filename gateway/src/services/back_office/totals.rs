@@ -19,6 +19,8 @@ pub(crate) struct Totals {
     pub(crate) unallocated: i64,
     /// Lost to disputes and external refunds. Only the ledger knows these.
     pub(crate) withdrawn: i64,
+    /// Shortfalls that were written off. The ledger counts these as withdrawn.
+    pub(crate) written_off: i64,
 }
 
 /// [`Totals`] in their currency, with the amount that the organisation keeps.
@@ -29,6 +31,7 @@ pub(crate) struct Amounts {
     pub(crate) refund_due: Money,
     pub(crate) unallocated: Money,
     pub(crate) withdrawn: Money,
+    pub(crate) written_off: Money,
     pub(crate) net: Money,
 }
 
@@ -40,15 +43,23 @@ impl Totals {
         let unallocated = if order.state == OrderState::PendingPayment { owed } else { 0 };
         let gross = order.captured.amount;
         let refunded = order.refunded.amount;
-        Self { gross, refunded, refund_due: owed - unallocated, unallocated, withdrawn: 0 }
+        Self { gross, refunded, refund_due: owed - unallocated, unallocated, ..Self::default() }
     }
 
     pub(crate) fn amounts(self, currency: Currency) -> Amounts {
-        let Self { gross, refunded, refund_due, unallocated, withdrawn } = self;
-        let net = [refunded, refund_due, unallocated, withdrawn].into_iter().fold(gross, i64::saturating_sub);
-        let [gross, refunded, refund_due, unallocated, withdrawn, net] =
-            [gross, refunded, refund_due, unallocated, withdrawn, net].map(|amount| Money { amount, currency });
-        Amounts { gross, refunded, refund_due, unallocated, withdrawn, net }
+        let Self { gross, refunded, refund_due, unallocated, withdrawn, written_off } = self;
+        let net =
+            [refunded, refund_due, unallocated, withdrawn, written_off].into_iter().fold(gross, i64::saturating_sub);
+        let money = |amount| Money { amount, currency };
+        Amounts {
+            gross: money(gross),
+            refunded: money(refunded),
+            refund_due: money(refund_due),
+            unallocated: money(unallocated),
+            withdrawn: money(withdrawn),
+            written_off: money(written_off),
+            net: money(net),
+        }
     }
 }
 
@@ -69,6 +80,7 @@ impl Add for Totals {
             refund_due: self.refund_due.saturating_add(more.refund_due),
             unallocated: self.unallocated.saturating_add(more.unallocated),
             withdrawn: self.withdrawn.saturating_add(more.withdrawn),
+            written_off: self.written_off.saturating_add(more.written_off),
         }
     }
 }
@@ -100,7 +112,10 @@ impl BackOfficeService {
         let unallocated = unallocated.min(owed);
         let gross = report.captured.amount;
         let refunded = report.refunded.amount;
-        let totals = Totals { gross, refunded, refund_due: owed - unallocated, unallocated, withdrawn: 0 };
+        // Only money that was refunded can leave a shortfall.
+        let write_offs = if refunded > 0 { self.ctx.cluster.write_offs(id).await? } else { Vec::new() };
+        let written_off = write_offs.iter().fold(0, |sum: i64, it| sum.saturating_add(it.amount));
+        let totals = Totals { gross, refunded, refund_due: owed - unallocated, unallocated, withdrawn: 0, written_off };
         let amounts = totals.amounts(report.captured.currency);
         Ok((report, amounts))
     }

@@ -85,6 +85,7 @@ pub(crate) const ACCOUNTING_FIELDS: &[(&str, ProfileFieldKind)] = &[
     ("timeZone", ProfileFieldKind::TimeZone),
     ("currency", ProfileFieldKind::Currency),
     ("counterLimit", ProfileFieldKind::Number(100_000_000)),
+    ("reductionLimit", ProfileFieldKind::Number(100_000_000)),
 ];
 
 impl ProfileFieldKind {
@@ -254,12 +255,13 @@ impl CatalogueService {
         }
         let by = organiser.user;
         let of = ProfileOf::Organisation(organisation);
-        if let Some(limit) = texts.get("counterLimit") {
-            audit_notes::change(
-                "counter-limit",
-                &self.read_profile(of).await?.remove("counterLimit").unwrap_or_default(),
-                limit,
-            );
+        if texts.get("reductionLimit").is_some_and(|limit| !limit.is_empty()) {
+            self.ctx.level.require(Feature::Reductions).await?;
+        }
+        for (field, note) in [("counterLimit", "counter-limit"), ("reductionLimit", "reduction-limit")] {
+            if let Some(limit) = texts.get(field) {
+                audit_notes::change(note, &self.read_profile(of).await?.remove(field).unwrap_or_default(), limit);
+            }
         }
         if !texts.contains_key("timeZone") {
             return self.update_profile(by, key, of, texts).await;

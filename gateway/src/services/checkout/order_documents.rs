@@ -24,7 +24,10 @@ impl CheckoutService {
         kind: OrderDocumentKind,
         language: Language,
     ) -> Result<File, ServiceError> {
-        self.get_order(caller, id).await?;
+        let loaded = self.get_order(caller, id).await?;
+        if !matches!(kind, OrderDocumentKind::Calendar) && loaded.order.state == OrderState::Completed {
+            self.audit_code_read(caller, &loaded).await?;
+        }
         self.render_order_document(&*self.ctx.cluster.bought(id).await?.ok_or_else(no_such_order)?, kind, language)
             .await
     }

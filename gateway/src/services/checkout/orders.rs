@@ -28,6 +28,19 @@ impl CheckoutService {
         caller: Caller,
         id: OrderId,
     ) -> Result<(OrderWithShowtime, OrderPasses), ServiceError> {
+        let (loaded, passes) = self.get_order_passes_unaudited(caller, id).await?;
+        if passes.passes.iter().any(|it| it.pass.code.is_some()) {
+            self.audit_code_read(caller, &loaded).await?;
+        }
+        Ok((loaded, passes))
+    }
+
+    /// Like [`Self::get_order_passes`], for a reading that another record already accounts for.
+    pub(crate) async fn get_order_passes_unaudited(
+        &self,
+        caller: Caller,
+        id: OrderId,
+    ) -> Result<(OrderWithShowtime, OrderPasses), ServiceError> {
         let mut bought = match self.ctx.get_own_order(caller, id).await {
             // An API key is no buyer, so it has no orders of its own.
             Err(error) if (error.is_not_found() || caller.buyer().is_err()) && caller.organiser().is_ok() => {

@@ -76,7 +76,7 @@ impl CheckoutService {
         self.payments.require_payable(hold, new.priced.map(|(_, total)| *total)).await?;
         let request = key.request_id(&*self.ctx.ids, user);
         if let Some((selection, _)) = new.priced {
-            self.promo_attempts.count(user, selection.promo_code.as_deref())?;
+            self.count_promo_attempt(user, selection.promo_code.as_deref())?;
         }
         validation::check_line("marketingConsent", new.consent.unwrap_or_default())?;
 

@@ -38,7 +38,7 @@ impl CheckoutService {
     ) -> Result<Quote, ServiceError> {
         let caller = self.sessions.resolve_acting_user(caller, ResourceId::Hold(hold)).await?;
         let user = self.require_hold_owner(caller, hold).await?;
-        self.promo_attempts.count(user, selection.promo_code.as_deref())?;
+        self.count_promo_attempt(user, selection.promo_code.as_deref())?;
         Ok(self.ctx.cluster.quote(QuoteRequest { hold, user, selection }).await?)
     }
 }

@@ -1,14 +1,18 @@
 //! The state and dependencies of [`CheckoutService`].
 
-use super::promo_attempts::PromoAttempts;
+use super::code_reads::LoggedReads;
+use crate::common::code_attempts::CodeAttempts;
+use crate::common::error::ServiceError;
 use crate::services::context::Context;
 use crate::services::inventory::InventoryService;
 use crate::services::notifications::NotificationService;
+use crate::services::organisations::OrganisationService;
 use crate::services::payments::PaymentService;
 use crate::services::queue::QueueService;
 use crate::services::sales::SalesService;
 use crate::services::sessions::SessionService;
 use std::sync::Arc;
+use vestibule_engine::{UserId, fingerprint, normalise_promo_code};
 
 /// Holds, orders and tickets.
 pub(crate) struct CheckoutService {
@@ -19,10 +23,13 @@ pub(crate) struct CheckoutService {
     pub(super) sales: Arc<SalesService>,
     pub(super) inventory: Arc<InventoryService>,
     pub(super) payments: Arc<PaymentService>,
-    pub(super) promo_attempts: PromoAttempts,
+    pub(super) organisations: Arc<OrganisationService>,
+    pub(super) logged_reads: LoggedReads,
+    promo_attempts: CodeAttempts<UserId>,
 }
 
 impl CheckoutService {
+    #[allow(clippy::too_many_arguments, reason = "each is a service that checkout uses")]
     pub(in crate::services) fn new(
         ctx: &Arc<Context>,
         notifications: &Arc<NotificationService>,
@@ -31,6 +38,7 @@ impl CheckoutService {
         sales: &Arc<SalesService>,
         inventory: &Arc<InventoryService>,
         payments: &Arc<PaymentService>,
+        organisations: &Arc<OrganisationService>,
     ) -> Arc<Self> {
         Arc::new(Self {
             ctx: Arc::clone(ctx),
@@ -40,7 +48,15 @@ impl CheckoutService {
             sales: Arc::clone(sales),
             inventory: Arc::clone(inventory),
             payments: Arc::clone(payments),
-            promo_attempts: PromoAttempts::default(),
+            organisations: Arc::clone(organisations),
+            logged_reads: LoggedReads::default(),
+            promo_attempts: CodeAttempts::default(),
         })
+    }
+
+    pub(super) fn count_promo_attempt(&self, user: UserId, code: Option<&str>) -> Result<(), ServiceError> {
+        let Some(code) = code else { return Ok(()) };
+        let code = fingerprint(&[normalise_promo_code(code).as_bytes()]);
+        self.promo_attempts.count(user, code).map_err(ServiceError::PromoCodesThrottled)
     }
 }

@@ -11,7 +11,8 @@ use vestibule_engine::{AmendOrder, BoughtView, OrderAmendment, OrderId, Outcome,
 impl CheckoutService {
     /// The link code for an order of the caller or the caller's organisation.
     pub(crate) async fn get_ticket_link_code(&self, caller: Caller, id: OrderId) -> Result<String, ServiceError> {
-        self.get_order(caller, id).await?;
+        let loaded = self.get_order(caller, id).await?;
+        self.audit_code_read(caller, &loaded).await?;
         self.current_ticket_link_code(id).await
     }
 

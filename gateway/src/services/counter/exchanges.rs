@@ -6,14 +6,14 @@ use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::services::context::orders::{OrderWithShowtime, extract_order};
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
-use crate::services::payments::outflows::{OVER_LIMIT, Outflow, counter_limit};
+use crate::services::payments::outflows::{OVER_LIMIT, OVER_REDUCTION_LIMIT, Outflow, counter_limit, reduction_limit};
 use crate::services::payments::refund_routing::has_withdrawals;
 use crate::tokens::Caller;
 use vestibule_api::rights::Scope;
 use vestibule_cluster::CallError;
 use vestibule_engine::{
-    AmendOrder, Exchange, ExchangeQuote, ExchangeSeats, HoldId, LineId, Money, OrderAccount, OrderAmendment, Refusal,
-    Settlement, ShardCommand, ShardQuery, TicketTypeId,
+    AmendOrder, CounterAccount, Exchange, ExchangeQuote, ExchangeSeats, HoldId, LineId, Money, OrderAccount,
+    OrderAmendment, Refusal, Settlement, ShardCommand, ShardQuery, TicketTypeId,
 };
 
 /// The lines of an order to void, and the counter hold whose places replace them.
@@ -64,7 +64,7 @@ impl CounterService {
         });
         let waived = if settlement == Settlement::Waive { difference.amount.max(0) } else { 0 };
         if let Some(given_away) = self
-            .given_away((order.showtime.group(), request), ShardQuery::GivenAwayByExchange(command.clone()), waived)
+            .quoted_amount((order.showtime.group(), request), ShardQuery::GivenAwayByExchange(command.clone()), waived)
             .await?
         {
             let refunded = (settlement != Settlement::Waive)
@@ -86,8 +86,11 @@ impl CounterService {
         let mut limited = None;
         if caller.require_scope(Scope::Money).is_err() {
             // The shard checks the limit again, because concurrent exchanges each pass the check above.
-            let amendment =
-                OrderAmendment::Exchange(command.clone(), counter_limit(&self.payments, &order.showtime).await?);
+            let limit = counter_limit(&self.payments, &order.showtime).await?;
+            let amendment = match reduction_limit(&self.payments, caller, &order.showtime).await? {
+                Some(reduced_max) => OrderAmendment::ExchangeWithReductionLimit(command.clone(), limit, reduced_max),
+                None => OrderAmendment::Exchange(command.clone(), limit),
+            };
             limited =
                 Some(send(ShardCommand::AmendOrder(Box::new(AmendOrder::new(order.order.order, amendment)))).await);
         }
@@ -95,8 +98,12 @@ impl CounterService {
             None | Some(Err(CallError::Upgrading)) => send(ShardCommand::ExchangeSeats(command)).await?,
             Some(applied) => applied?,
         };
-        if matches!(&applied.result, Err(Refusal::AtCapacity { what }) if what == OrderAccount::LIMIT_NAME) {
-            return Err(ServiceError::NeedsMoneyScope(OVER_LIMIT));
+        if let Err(Refusal::AtCapacity { what }) = &applied.result {
+            match what.as_str() {
+                OrderAccount::LIMIT_NAME => return Err(ServiceError::NeedsMoneyScope(OVER_LIMIT)),
+                CounterAccount::LIMIT_NAME => return Err(ServiceError::NeedsMoneyScope(OVER_REDUCTION_LIMIT)),
+                _ => {}
+            }
         }
         let WriteResult { value, replayed, index } = applied.into_write_result(None, extract_order)?;
         match (settlement, difference.amount) {

@@ -7,12 +7,13 @@ use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation;
 use crate::services::context::orders::{OrderWithShowtime, extract_order};
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
-use crate::services::payments::outflows::Outflow;
+use crate::services::payments::outflows::{OVER_REDUCTION_LIMIT, Outflow, reduction_limit};
 use crate::tokens::Caller;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    CounterMethod, CounterPayment, HoldId, Money, OrderId, OrderLines, OrderState, OrderView, Quote, QuoteRequest,
-    SellAtCounter, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, TicketSelection, Timestamp, VoidSale,
+    CounterEntryKind, CounterMethod, CounterPayment, HoldId, Money, OrderId, OrderLines, OrderState, OrderView, Quote,
+    QuoteRequest, SellAtCounter, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, TicketSelection, Timestamp,
+    VoidSale,
 };
 use vestibule_web::Language;
 
@@ -102,9 +103,16 @@ impl CounterService {
             email,
             name: name.clone(),
         });
+        if let Some(limit) = reduction_limit(&self.payments, caller, &showtime).await? {
+            // The command is refused unless its total is the quoted one, so the answer cannot be outdated.
+            let query = ShardQuery::ReducedBySale(command.clone());
+            if self.quoted_amount((hold.group(), request), query, 0).await?.is_some_and(|reduced| reduced > limit) {
+                return Err(ServiceError::NeedsMoneyScope(OVER_REDUCTION_LIMIT));
+            }
+        }
         let query = ShardQuery::GivenAwayBySale(command.clone());
         let estimate = expected_total.amount * i64::from(is_complimentary);
-        let given_away = self.given_away((hold.group(), request), query, estimate).await?.unwrap_or(0);
+        let given_away = self.quoted_amount((hold.group(), request), query, estimate).await?.unwrap_or(0);
         let sale = Box::pin(async {
             // The order stores the reason, where an erasure reaches it.
             Outflow { given_away, ..Outflow::default() }.authorise(&self.payments, caller, &showtime).await?;
@@ -138,7 +146,7 @@ impl CounterService {
         }
     }
 
-    /// Undoes a counter sale.
+    /// Undoes a counter sale, or the counter payment of a reservation.
     pub(crate) async fn void_sale(
         &self,
         caller: Caller,
@@ -148,8 +156,8 @@ impl CounterService {
         let (before, _) = self.ctx.get_organisation_order(caller, id).await?;
         let request = key.request_id(&*self.ctx.ids, caller.user);
         let entries = self.ctx.cluster.order_lines(id).await?.map(|it| it.counter.entries).unwrap_or_default();
-        // With any other entries, the command pays nothing out.
-        if let [sale] = &entries[..]
+        // After any other entry, the command pays nothing out.
+        if let Some(sale) = entries.last().filter(|it| it.kind == CounterEntryKind::Sale)
             && let CounterMethod::Tender(tender) = sale.method
         {
             let outflow =

@@ -35,9 +35,9 @@ impl CounterService {
         })
     }
 
-    /// Asks what a command would give away. `None` for a retry, which changes nothing. `estimate` stands in for the answer
+    /// Asks what a command would give away or take off. `None` for a retry, which changes nothing. `estimate` stands in for the answer
     /// of an older node.
-    pub(super) async fn given_away(
+    pub(super) async fn quoted_amount(
         &self,
         (group, request): (GroupId, RequestId),
         query: ShardQuery,

@@ -7,11 +7,18 @@ use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::validation::check_line;
 use crate::tokens::Caller;
 use vestibule_api::rights::Scope;
-use vestibule_engine::{MEMO_LEN_MAX, Money, OrderId, Tender, TransactionKind, TransactionState};
-use vestibule_web::{minor_digits, round_cash};
+use vestibule_engine::{
+    CounterAccount, CounterEntry, CounterMethod, MEMO_LEN_MAX, Money, OrderId, Tender, TransactionKind,
+    TransactionState,
+};
+use vestibule_web::{minor_digits, round_cash_after};
 
 /// The profile field with an organisation's limit for clerks, in whole currency units.
 pub(crate) const COUNTER_LIMIT_FIELD: &str = "counterLimit";
+/// The profile field with an organisation's limit on the reductions that clerks give, in whole currency units.
+pub(crate) const REDUCTION_LIMIT_FIELD: &str = "reductionLimit";
+pub(in crate::services) const OVER_REDUCTION_LIMIT: &str =
+    "the order's reductions by ticket types and promo codes would exceed the limit for the box office";
 /// The default limit, in tickets at the showtime's highest price.
 const DEFAULT_LIMIT_TICKETS: i64 = 4;
 pub(in crate::services) const OVER_LIMIT: &str =
@@ -33,9 +40,46 @@ pub(in crate::services) struct Outflow<'a> {
     pub(in crate::services) reason: &'a str,
 }
 
-/// The amount that changes hands in cash, if the currency's smallest coin makes it differ.
+/// The amount that changes hands in cash for a new order, if the currency's smallest coin makes it differ.
 pub(crate) fn rounded_for_cash(money: Money) -> Option<Money> {
-    Some(Money { amount: round_cash(money.amount, &money.currency.to_string()), ..money }).filter(|it| *it != money)
+    rounded_for_cash_after(0, money)
+}
+
+/// Like [`rounded_for_cash`], for an order that has brought in the cash `before`.
+pub(crate) fn rounded_for_cash_after(before: i64, money: Money) -> Option<Money> {
+    let amount = round_cash_after(before, money.amount, &money.currency.to_string());
+    (amount != money.amount).then_some(Money { amount, ..money })
+}
+
+/// The money that changed hands for a counter entry.
+pub(crate) fn handed_over(entry: &CounterEntry, account: &CounterAccount) -> Money {
+    if entry.method != CounterMethod::Tender(Tender::Cash) {
+        return entry.amount;
+    }
+    rounded_for_cash_after(account.details_of(entry).cash_before, entry.amount).unwrap_or(entry.amount)
+}
+
+/// One of an organisation's limits for clerks, in minor units of the showtime's currency.
+async fn stored_limit(
+    payments: &PaymentService,
+    showtime: &Showtime,
+    field: &str,
+) -> Result<Option<i64>, ServiceError> {
+    let stored = payments.ctx.organisation_profile_field(showtime.info.organisation, field).await?;
+    let unit = 10_i64.pow(minor_digits(&showtime.info.currency.to_string()));
+    Ok(stored.and_then(|it| it.parse::<u32>().ok()).map(|units| i64::from(units) * unit))
+}
+
+/// The most that ticket types and a promo code may take off one order of this caller, if there is a limit.
+pub(in crate::services) async fn reduction_limit(
+    payments: &PaymentService,
+    caller: Caller,
+    showtime: &Showtime,
+) -> Result<Option<i64>, ServiceError> {
+    if caller.require_scope(Scope::Money).is_ok() {
+        return Ok(None);
+    }
+    stored_limit(payments, showtime, REDUCTION_LIMIT_FIELD).await
 }
 
 /// The most that a clerk may pay out, waive or give away for one order, in minor units.
@@ -43,11 +87,9 @@ pub(in crate::services) async fn counter_limit(
     payments: &PaymentService,
     showtime: &Showtime,
 ) -> Result<i64, ServiceError> {
-    let stored = payments.ctx.organisation_profile_field(showtime.info.organisation, COUNTER_LIMIT_FIELD).await?;
-    Ok(match stored.and_then(|it| it.parse::<u32>().ok()) {
-        Some(units) => i64::from(units) * 10_i64.pow(minor_digits(&showtime.info.currency.to_string())),
-        None => DEFAULT_LIMIT_TICKETS * showtime.terms().prices.iter().map(|it| it.amount).max().unwrap_or(0),
-    })
+    let stored = stored_limit(payments, showtime, COUNTER_LIMIT_FIELD).await?;
+    let highest_price = showtime.terms().prices.iter().map(|it| it.amount).max().unwrap_or(0);
+    Ok(stored.unwrap_or(DEFAULT_LIMIT_TICKETS * highest_price))
 }
 
 impl Outflow<'_> {

@@ -29,6 +29,8 @@ pub(crate) struct GateProofs<'a> {
     pub(crate) code: Option<&'a str>,
     /// The solution to the buyer's ALTCHA challenge.
     pub(crate) altcha: Option<&'a str>,
+    /// Whether many wrong codes came from the buyer's IP address.
+    pub(crate) is_address_throttled: bool,
 }
 
 /// The fingerprint under which a sale stores an invitation code. `showtime` is the sale's [salt](QueueService::code_salt).
@@ -217,6 +219,13 @@ impl QueueService {
             Some(code) => invitation_code_ids(self.code_salt(showtime).await?, code),
             None => Vec::new(),
         };
+        if let Some(&code) = codes.last() {
+            // Guests cost nothing, so only work slows down somebody who keeps making new ones. It locks nobody out.
+            if proofs.is_address_throttled && !has_worked && !caller.has_credentials() {
+                return Err(ServiceError::ProofOfWorkRequired);
+            }
+            self.code_attempts.count((user, showtime), code).map_err(ServiceError::AccessCodesThrottled)?;
+        }
         let attempt = GateAttempt { showtime, user, has_worked, codes: &codes, join_key };
         let (account, session) = match caller.via {
             AuthSource::Session(account, session) => (account, session),

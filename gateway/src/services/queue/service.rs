@@ -1,13 +1,14 @@
 //! The state and dependencies of [`QueueService`].
 
 use super::join_batching::JoinBatching;
+use crate::common::code_attempts::CodeAttempts;
 use crate::common::ttl_cache::TtlCache;
 use crate::presence::Presence;
 use crate::services::context::Context;
 use crate::services::notifications::NotificationService;
 use crate::services::sessions::SessionService;
 use std::sync::Arc;
-use vestibule_engine::{GateView, ShowtimeId, WaitlistTerms};
+use vestibule_engine::{GateView, ShowtimeId, UserId, WaitlistTerms};
 
 /// The waiting room: entry gates, joining, draws, admission and the waitlist.
 pub(crate) struct QueueService {
@@ -17,6 +18,7 @@ pub(crate) struct QueueService {
     pub(crate) presence: Arc<Presence>,
     pub(super) joins: JoinBatching,
     pub(super) gates: TtlCache<ShowtimeId, GateView>,
+    pub(super) code_attempts: CodeAttempts<(UserId, ShowtimeId)>,
     pub(super) waitlists: TtlCache<ShowtimeId, WaitlistAvailability>,
 }
 
@@ -40,6 +42,7 @@ impl QueueService {
             presence: Arc::default(),
             joins: JoinBatching::default(),
             gates: TtlCache::new(1_024),
+            code_attempts: CodeAttempts::default(),
             waitlists: TtlCache::new(1_024),
         })
     }

@@ -183,8 +183,11 @@ impl Wording {
         }
         receipt.items = self.items(stored, invoice.is_some(), layout);
         receipt.totals = self.totals(stored);
-        let exempt = stored.taxes.iter().filter(|it| it.rate.0 == 0 && !self.exemption_note.is_empty()).count();
-        receipt.notes.extend((exempt > 0).then(|| self.say("exempt", "note", &isolate(self.exemption_note.clone()))));
+        let exempt = stored.taxes.iter().filter(|it| it.rate.0 == 0).count();
+        if exempt > 0 {
+            let note = if self.exemption_note.is_empty() { self.text("no-vat") } else { self.exemption_note.clone() };
+            receipt.notes.push(self.say("exempt", "note", &isolate(note)));
+        }
         receipt.notes.push(self.text(match (is_sale, exempt == stored.taxes.len()) {
             (true, false) => "note-sale",
             (false, false) => "note-credit",

@@ -13,7 +13,8 @@ const SEATS: [&str; 8] =
     ["Stalls-A-1", "Stalls-A-2", "Stalls-B-1", "Stalls-B-2", "Circle-A-1", "Circle-A-2", "Circle-A-3", "Circle-A-4"];
 /// Each code with its percentage and its amount.
 const CODES: [(&str, i64, i64); 3] = [("", 0, 0), ("FORTY", 40, 0), ("THIRTY", 0, 3_000)];
-const OPERATIONS: [&str; 8] = ["exchange", "waive", "return", "goodwill", "pay out", "reverse", "pay", "readdress"];
+const OPERATIONS: [&str; 10] =
+    ["exchange", "waive", "return", "goodwill", "pay out", "reverse", "pay", "readdress", "write off", "void"];
 
 fn amount(money: &Value) -> i64 {
     money["amount"].as_i64().unwrap()
@@ -33,6 +34,7 @@ struct Books {
     bank: i64,
     waived: i64,
     goodwill: i64,
+    written_off: i64,
     documents: Vec<Value>,
 }
 
@@ -57,7 +59,18 @@ impl Books {
         let body = json!({"holdId": hold["holdId"], "email": "a@b.example", "promoCode": Some(code.0).filter(|it| !it.is_empty()), "expectedTotal": eur(bank)});
         order.id = text(&world.ok(&order.token, "POST /orders", body).await["orderId"]);
         world.ok(&staff, &format!("POST /orders/{}/transfers", order.id), json!({"amount": eur(bank)})).await;
-        Self { shop, order, dice: Dice(seed), code, cash: 0, bank, waived: 0, goodwill: 0, documents: Vec::new() }
+        Self {
+            shop,
+            order,
+            dice: Dice(seed),
+            code,
+            cash: 0,
+            bank,
+            waived: 0,
+            goodwill: 0,
+            written_off: 0,
+            documents: Vec::new(),
+        }
     }
 
     async fn read(&self, what: &str) -> Value {
@@ -141,6 +154,17 @@ impl Books {
                 let moved = amount(&entry["amount"]).abs();
                 if entry["kind"] == "refund" { self.cash += moved } else { self.bank -= moved }
             }
+            "write off" => {
+                let shortfall = amount(&self.read("/balance").await["shortfall"]);
+                self.book("write-offs", json!({"amount": eur(shortfall), "reason": "Untraceable"})).await?;
+                self.written_off += shortfall;
+            }
+            "void" => {
+                let owed = amount(&self.read("/balance").await["outstanding"]);
+                self.book("counter-payments", json!({"amount": eur(owed), "method": "cash"})).await?;
+                self.book("void", Null).await.expect("a payment can be voided at once");
+                assert_eq!(amount(&self.read("/balance").await["outstanding"]), owed, "a void restores the debt");
+            }
             "pay" => {
                 let owed = amount(&self.read("/balance").await["outstanding"]);
                 if self.dice.below(2) == 0 {
@@ -166,11 +190,17 @@ impl Books {
         let sum = |list: &Value, field: &str| items(list).iter().map(|it| amount(&it[field])).sum::<i64>();
         let due = amount(&self.read("").await["refundDue"]);
         let shortfall = amount(&self.read("/balance").await["shortfall"]);
-        let kept = self.cash + self.bank + shortfall - due;
+        let kept = self.cash + self.bank + shortfall + self.written_off - due;
         let documents = self.read("/receipts").await["receipts"].take();
         let cash_up = self.shop.read("/cash-up").await;
         let sales = self.shop.read(&format!("/showtimes/{}/sales", self.shop.showtime)).await;
-        assert_eq!([self.kept().await, sum(&documents, "gross"), sum(&sales["days"], "net")], [kept; 3], "{story}");
+        let report = self.shop.read(&format!("/showtimes/{}/report", self.shop.showtime)).await;
+        assert_eq!([self.kept().await, sum(&documents, "gross")], [kept; 2], "{story}");
+        assert_eq!(
+            [amount(&report["totals"]["net"]), sum(&sales["days"], "net")],
+            [kept - self.written_off; 2],
+            "{story}"
+        );
         assert_eq!(sum(&self.shop.read("/ledger").await["items"], "amount"), self.cash + self.bank, "{story}");
         assert_eq!(sum(&cash_up["items"], "amount"), self.cash, "{story}");
         assert!(sum(&cash_up["items"], "givenAway") >= self.waived, "the cash-up hides a waiver: {story}");

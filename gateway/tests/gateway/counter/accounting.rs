@@ -7,7 +7,7 @@ use crate::support::{TestResponse, eur};
 use http::StatusCode;
 use serde_json::{Value, Value::Null, json};
 
-async fn hold(it: &RelayFixture, seats: &[&str]) -> Value {
+pub(super) async fn hold(it: &RelayFixture, seats: &[&str]) -> Value {
     it.staff("POST", &format!("/showtimes/{}/counter-holds", it.showtime), json!({"seats": seats}))
         .await
         .expect(StatusCode::CREATED)["holdId"]
@@ -15,7 +15,7 @@ async fn hold(it: &RelayFixture, seats: &[&str]) -> Value {
 }
 
 /// Exchanges an order's first valid ticket.
-async fn exchange(
+pub(super) async fn exchange(
     it: &RelayFixture,
     token: &str,
     order: &Order,
@@ -27,11 +27,11 @@ async fn exchange(
     it.world.api(token, &format!("POST /orders/{}/exchanges", order.id), body).await
 }
 
-async fn clerk(it: &RelayFixture) -> String {
+pub(super) async fn clerk(it: &RelayFixture) -> String {
     it.api_key(json!({"scopes": ["counter", "orders", "scan"]})).await.1
 }
 
-async fn pdf(it: &RelayFixture, order: &Order) -> Vec<u8> {
+pub(super) async fn pdf(it: &RelayFixture, order: &Order) -> Vec<u8> {
     let response = it.staff("GET", &format!("/orders/{}/receipts.pdf", order.id), Null).await;
     assert_eq!(response.status, 200);
     response.body.to_vec()

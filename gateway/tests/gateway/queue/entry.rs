@@ -69,8 +69,8 @@ async fn invitation_code_admits_one_buyer() {
         let bob = world.guest().await;
         pass(&ann, "FRIENDS 2027").await.expect_problem(403, "no_such_invitation_code");
         assert_eq!([pass(&ann, &code).await.status, pass(&ann, &code).await.status], [204, 204]);
-        pass(&bob, &code).await.expect_problem(409, "already_used");
         assert_eq!([world.result(&ann, &join).await, world.result(&bob, &join).await], ["201", "not_eligible"]);
+        pass(&bob, &code).await.expect_problem(409, "already_used");
     }
     assert_eq!(world.ok(&staff, &format!("GET {codes}"), Null).await, json!({"codes": [], "total": 3, "used": 2}));
 }

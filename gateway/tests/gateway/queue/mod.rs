@@ -1,5 +1,6 @@
 //! Tests of `services/queue`, through the API and the pages.
 
+mod access_codes;
 mod arrivals;
 mod draws;
 mod entry;

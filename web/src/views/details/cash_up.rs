@@ -22,6 +22,8 @@ pub struct CashUpPage {
     pub count: u64,
     /// The entries that waived or gave away something, with its value.
     pub given_away: Vec<(CashUpRow, Money)>,
+    /// The entries whose ticket types or promo code took something off, with that amount.
+    pub reduced: Vec<(CashUpRow, Money)>,
     /// The waived differences that customers would have got back.
     pub retained: Vec<(CashUpRow, Money)>,
     /// What cash rounding added to the drawer, by currency.

@@ -194,7 +194,7 @@ pub struct CounterExchange {
 pub struct CounterResult {
     /// The order's id and number.
     pub order: (String, String),
-    /// `sale`, `void` or `exchange`.
+    /// `sale`, `void`, `exchange`, `payment` (of a reservation) or `payment-void`.
     pub kind: &'static str,
     /// `cash`, `terminal`, `invoice`, `complimentary` or `none`.
     pub method: &'static str,

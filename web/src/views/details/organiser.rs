@@ -22,6 +22,10 @@ pub struct OrganiserDetails {
     pub order_list: OrderListDetails,
     /// For the organiser's view of one order.
     pub order: OrderDetails,
+    /// For an exchange at the box office: like [`OrderCorrections::cash_before`].
+    pub exchange_cash_before: i64,
+    /// For each row of a refund confirmation, the tickets that are on their way to somebody else.
+    pub refund_transfers: Option<crate::views::SerialisedView>,
     /// For the bank statement page.
     pub statement: StatementDetails,
     /// For the audit log.
@@ -191,6 +195,8 @@ pub struct OrderDetails {
     pub can_exchange: bool,
     /// Whether the order is a counter sale that can still be voided.
     pub can_void: bool,
+    /// Whether the order has a ticket link, which the page shows only on request.
+    pub has_ticket_link: bool,
     /// Whether the tickets were just sent again.
     pub is_resent: bool,
     /// Whether a new email address was refused because it has too many tickets.
@@ -229,6 +235,8 @@ pub struct OrderCorrections {
     pub has_provider: bool,
     /// The outstanding amount, the shortfall, and what was written off.
     pub balance: Option<[Money; 3]>,
+    /// The cash that the order has brought in so far, in minor units, from which further cash is rounded.
+    pub cash_before: i64,
 }
 
 /// Optional data for the guest list.

@@ -206,12 +206,15 @@ pub struct Outstanding {
     pub refund_due: Money,
     /// Part payments of orders that await the rest.
     pub unallocated: Money,
+    /// Shortfalls that were written off.
+    pub written_off: Money,
 }
 
 impl Outstanding {
-    /// Creates the pair of amounts.
+    /// Creates the amounts, with nothing written off.
     pub fn new(refund_due: Money, unallocated: Money) -> Self {
-        Self { refund_due, unallocated }
+        let written_off = Money { amount: 0, currency: refund_due.currency.clone() };
+        Self { refund_due, unallocated, written_off }
     }
 }
 

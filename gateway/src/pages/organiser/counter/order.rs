@@ -6,12 +6,12 @@ use crate::cache::Layout;
 use crate::common::error::ServiceError;
 use crate::pages::shared::pass_rows::{can_exchange, sort_passes};
 use crate::pages::shared::view_models::{moment, money, order_number};
-use crate::services::rounded_for_cash;
-use crate::services::{AppState, OrderWithShowtime};
+use crate::services::{AppState, OrderWithShowtime, handed_over};
 use crate::tokens::Caller;
 use vestibule_api::bodies::orders::contact_email;
 use vestibule_engine::{
     CounterEntryKind, CounterMethod, LineId, Money, OrderId, OrderLine, OrderLines, OrderState, ShowtimeId, Tender,
+    VOID_PERIOD,
 };
 use vestibule_notifications::passes::OrderPass;
 use vestibule_web::views::{CounterExchange, CounterResult, CounterTicket};
@@ -55,20 +55,24 @@ pub(super) async fn load_result(
 ) -> Result<Option<CounterResult>, ServiceError> {
     let (OrderWithShowtime { order, name, showtime, .. }, lines) = app.counter.get_order(caller, showtime, id).await?;
     let latest = lines.counter.entries.iter().rev().find_map(|entry| match entry.kind {
+        CounterEntryKind::Sale if entry.tickets == 0 => Some(("payment", entry)),
         CounterEntryKind::Sale => Some(("sale", entry)),
+        CounterEntryKind::Void if entry.tickets == 0 => Some(("payment-void", entry)),
         CounterEntryKind::Void => Some(("void", entry)),
         CounterEntryKind::Exchange => Some(("exchange", entry)),
         CounterEntryKind::Refund | CounterEntryKind::Reversal => None,
     });
     let Some((kind, entry)) = latest else { return Ok(None) };
     let passes = match order.state {
+        // The clerk who has just served the customer prints the tickets, and the cash-up records that.
+        OrderState::Completed if entry.clerk == caller.user && app.ctx.clock.now() < entry.at + VOID_PERIOD => {
+            app.checkout.get_order_passes_unaudited(caller, id).await?.1.passes
+        }
         OrderState::Completed => app.checkout.get_order_passes(caller, id).await?.1.passes,
         _ => Vec::new(),
     };
     let has_receipts = app.counter.has_receipts(&order).await?;
-    let amount = rounded_for_cash(entry.amount)
-        .filter(|_| entry.method == CounterMethod::Tender(Tender::Cash))
-        .unwrap_or(entry.amount);
+    let amount = handed_over(entry, &app.ctx.counter_account(id).await?);
     let is_cash_sale = kind == "sale" && entry.method == CounterMethod::Tender(Tender::Cash);
     let paid = fields.parsed::<i64>("paid").filter(|&paid| is_cash_sale && paid > amount.amount);
     Ok(Some(CounterResult {

@@ -47,6 +47,11 @@ pub(super) fn render(
         }
         let (basket, exchange) =
             load_basket(&app, caller, &showtime, &pricing.types, &mut fields, &mut refused).await?;
+        if let Some(order) = fields.parsed::<OrderId>("order")
+            && exchange.is_some()
+        {
+            visit.details.organiser.exchange_cash_before = with_retry(|| app.ctx.counter_account(order)).await?.cash;
+        }
         let result = match fields.parsed::<OrderId>("sold") {
             Some(order) => with_retry(|| load_result(&app, caller, (id, order), &fields, zone.as_deref())).await?,
             None => None,

@@ -6,11 +6,12 @@ use crate::pages::organiser::order_sale::{counter_row, name_operator};
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::view_models::money;
 use crate::pages::shared::visit::{FrameSettings, Visit};
-use crate::services::CashUp;
+use crate::services::{Adjustments, CashUp};
 use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
 use vestibule_api::bodies::cash_up::method_name;
+use vestibule_engine::Money;
 use vestibule_web::Page;
 use vestibule_web::views::{CashUpPage, CashUpSumRow};
 
@@ -37,21 +38,23 @@ fn page_view(cash_up: &CashUp) -> CashUpPage {
     page.zone = cash_up.zone.clone();
     page.count = cash_up.entries.len() as u64;
     for sum in cash_up.sums() {
-        if sum.clerk.is_none() && sum.adjustments[1].amount != 0 {
-            page.rounding.push(money(sum.adjustments[1]));
+        if sum.clerk.is_none() && sum.adjustments.rounding != 0 {
+            page.rounding.push(money(Money { amount: sum.adjustments.rounding, ..sum.amounts[0] }));
         }
         let rows = if sum.clerk.is_some() { &mut page.by_clerk } else { &mut page.totals };
         let method = method_name(sum.method);
         let amounts = sum.amounts.map(money);
         rows.push(CashUpSumRow { clerk: sum.clerk_name, method, tickets: sum.tickets, amounts });
     }
-    let adjusted_entries = |index: usize| {
-        let values = cash_up.entries.iter().rev().map(|it| (it, cash_up.adjustments(it)[index]));
+    let adjusted_entries = |part: fn(Adjustments) -> i64| {
+        let values =
+            cash_up.entries.iter().rev().map(|it| (it, Money { amount: part(cash_up.adjustments(it)), ..it.amount }));
         let shown = values.filter(|it| it.1.amount != 0).take(ROWS_MAX);
         shown.map(|(entry, value)| (counter_row(entry, &cash_up.clerks, Some(&cash_up.zone)), money(value))).collect()
     };
-    page.given_away = adjusted_entries(0);
-    page.retained = adjusted_entries(2);
+    page.given_away = adjusted_entries(|it| it.free);
+    page.reduced = adjusted_entries(|it| it.reduced);
+    page.retained = adjusted_entries(|it| it.retained);
     let latest = cash_up.entries.iter().rev().take(ROWS_MAX);
     page.rows = latest.map(|entry| counter_row(entry, &cash_up.clerks, Some(&cash_up.zone))).collect();
     page

@@ -206,6 +206,13 @@ fn body_of(right: &Right, event: &str, venue: &str, hook: &str, hold: &str) -> V
         ("PATCH", "/showtimes/{showtime}/transfer") => json!({"days": 7}),
         ("PATCH", "/refund-settings") => json!({"requireIdempotencyKey": true}),
         ("POST", "/refunds") => json!({"orderIds": ["order_1"], "reason": "ill"}),
+        (
+            "POST",
+            "/showtimes/{showtime}/invitation-codes/release" | "/showtimes/{showtime}/invitation-codes/revoke",
+        ) => {
+            json!({"code": "Friends-2026"})
+        }
+        ("PATCH", "/showtimes/{showtime}/shared-code") => json!({"code": "NEWSLETTER"}),
         ("POST", "/showtimes/{showtime}/invitation-codes/withdraw") => json!({"codes": ["Friends-2026"]}),
         ("POST", "/showtimes/{showtime}/messages/preview") => json!({"subject": "Hi", "text": "Hello"}),
         ("PATCH", "/mails/{kind}/{language}" | "/retention") => json!({}),

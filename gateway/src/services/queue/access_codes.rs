@@ -1,0 +1,144 @@
+//! What staff do with a sale's access codes: look one up, release or revoke it, and set the shared code.
+
+use super::entry_gate::{invitation_code_id, invitation_code_ids};
+use super::service::QueueService;
+use crate::common::audit_notes;
+use crate::common::cluster_level::Feature;
+use crate::common::error::{ServiceError, out_of_bounds};
+use crate::common::validation::check_line;
+use crate::tokens::Caller;
+use vestibule_cluster::Consistency;
+use vestibule_engine::{
+    AccessCodeView, Denial, Fingerprint, IdentityAnswer, IdentityCommand, IdentityQuery, SHARED_CODE_LEN_MAX,
+    SharedCode, SharedCodeView, ShowtimeId,
+};
+
+/// The minimum number of letters and digits of a shared code.
+const SHARED_CODE_LEN_MIN: usize = 4;
+
+/// A personal access code as a sale stores it.
+pub(crate) struct FoundCode {
+    pub(crate) id: Fingerprint,
+    pub(crate) view: Box<AccessCodeView>,
+}
+
+impl QueueService {
+    async fn ask_about_codes(&self, id: ShowtimeId, query: IdentityQuery) -> Result<IdentityAnswer, ServiceError> {
+        Ok(self.ctx.cluster.ask_people(id.group(), query, Consistency::Linearizable).await?)
+    }
+
+    /// Access to the sale must already have been checked.
+    async fn find_code(&self, id: ShowtimeId, typed: &str) -> Result<Option<FoundCode>, ServiceError> {
+        for code in invitation_code_ids(self.code_salt(id).await?, typed) {
+            match self.ask_about_codes(id, IdentityQuery::AccessCode(id, code)).await? {
+                IdentityAnswer::AccessCode(Some(view)) => return Ok(Some(FoundCode { id: code, view })),
+                IdentityAnswer::AccessCode(None) => {}
+                _ => return Err(ServiceError::internal("unexpected response to the query for an access code")),
+            }
+        }
+        Ok(None)
+    }
+
+    pub(crate) async fn get_access_code(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+        typed: &str,
+    ) -> Result<FoundCode, ServiceError> {
+        self.ctx.get_own_showtime(caller, id).await?;
+        self.find_code(id, typed).await?.ok_or_else(|| Denial::NoSuchCode.into())
+    }
+
+    /// Lets another buyer enter the code.
+    pub(crate) async fn release_access_code(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+        typed: &str,
+    ) -> Result<(), ServiceError> {
+        let found = self.get_access_code(caller, id, typed).await?;
+        self.change_code(id, &found, IdentityCommand::ReleaseCode(id, found.id)).await
+    }
+
+    /// Lets nobody enter the code.
+    pub(crate) async fn revoke_access_code(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+        typed: &str,
+    ) -> Result<(), ServiceError> {
+        let found = self.get_access_code(caller, id, typed).await?;
+        self.change_code(id, &found, IdentityCommand::RevokeCode(id, found.id)).await
+    }
+
+    async fn change_code(
+        &self,
+        id: ShowtimeId,
+        found: &FoundCode,
+        command: IdentityCommand,
+    ) -> Result<(), ServiceError> {
+        // The audit log must not reveal a code that still works.
+        audit_notes::created(format_args!("code_{:032x}", found.id));
+        self.sessions.send_identity_command(id.group(), command).await?;
+        self.gates.evict(&id);
+        Ok(())
+    }
+
+    pub(crate) async fn get_shared_code(&self, caller: Caller, id: ShowtimeId) -> Result<SharedCodeView, ServiceError> {
+        self.ctx.get_own_showtime(caller, id).await?;
+        if !self.ctx.level.supports(Feature::AccessCodes).await? {
+            return Ok(SharedCodeView::default());
+        }
+        match self.ask_about_codes(id, IdentityQuery::SharedCode(id)).await? {
+            IdentityAnswer::SharedCode(view) => Ok(view),
+            _ => Err(ServiceError::internal("unexpected response to the query for the shared code")),
+        }
+    }
+
+    /// Sets the shared code, or removes it if `text` is `None`.
+    pub(crate) async fn set_shared_code(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+        text: Option<&str>,
+        orders_max: Option<u32>,
+    ) -> Result<SharedCodeView, ServiceError> {
+        let before = self.get_shared_code(caller, id).await?;
+        self.ctx.level.require(Feature::AccessCodes).await?;
+        let code = match text {
+            Some(text) => Some(self.parse_shared_code(id, text.trim(), orders_max).await?),
+            None if orders_max.is_some() => return Err(out_of_bounds("code", "a limit needs a code")),
+            None => None,
+        };
+        let text_of = |it: &Option<SharedCode>| it.as_ref().map(|it| it.text.clone()).unwrap_or_default();
+        let limit_of = |it: &Option<SharedCode>| it.as_ref().and_then(|it| it.orders_max).map(|max| max.to_string());
+        audit_notes::change("shared-code", text_of(&before.code), text_of(&code));
+        audit_notes::change(
+            "shared-code-orders",
+            limit_of(&before.code).unwrap_or_default(),
+            limit_of(&code).unwrap_or_default(),
+        );
+        self.sessions.send_identity_command(id.group(), IdentityCommand::SetSharedCode(id, code)).await?;
+        self.get_shared_code(caller, id).await
+    }
+
+    async fn parse_shared_code(
+        &self,
+        id: ShowtimeId,
+        text: &str,
+        orders_max: Option<u32>,
+    ) -> Result<SharedCode, ServiceError> {
+        check_line("code", text)?;
+        let letters = text.chars().filter(|it| it.is_alphanumeric()).count();
+        if letters < SHARED_CODE_LEN_MIN || text.chars().count() > SHARED_CODE_LEN_MAX {
+            let reason = format!(
+                "expected at least {SHARED_CODE_LEN_MIN} letters or digits, and at most {SHARED_CODE_LEN_MAX} characters"
+            );
+            return Err(out_of_bounds("code", reason));
+        }
+        if self.find_code(id, text).await?.is_some() {
+            return Err(out_of_bounds("code", "the sale has this code as a personal one"));
+        }
+        Ok(SharedCode::new(text.to_owned(), invitation_code_id(self.code_salt(id).await?, text), orders_max))
+    }
+}
