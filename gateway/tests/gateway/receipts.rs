@@ -25,6 +25,17 @@ async fn get(fixture: &RelayFixture, order: &Order, file: &str) -> TestResponse 
 }
 
 #[tokio::test(start_paused = true)]
+async fn ledger_and_receipt_files_have_the_order_id() {
+    let fixture = RelayFixture::open().await;
+    let order = taxed_order(&fixture).await;
+    for path in ["/ledger?format=csv", "/receipts?format=csv"] {
+        let file = fixture.staff("GET", path, Value::Null).await.body;
+        let file = String::from_utf8_lossy(&file);
+        assert!(file.contains("\"Order id\"") && file.contains(&format!("\"{}\"", order.id)), "{file}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
 async fn sale_and_refund_are_numbered_and_add_up_in_the_ledger() {
     let fixture = RelayFixture::open().await;
     let earlier = fixture.paid_order(json!({"seats": ["Stalls-A-3"]})).await;

@@ -130,11 +130,12 @@ impl CashUp {
                 Cell::Money(given_away),
                 Cell::Money(rounding),
                 Cell::Money(retained),
+                Cell::Text(entry.order.to_string()),
             ]
         });
         let mut heads = headers(
             "cash-up",
-            "day time clerk kind method tickets amount currency order show given-away rounding retained",
+            "day time clerk kind method tickets amount currency order show given-away rounding retained order-id",
             language,
         );
         heads[1] += &format!(" ({})", self.zone);

@@ -159,11 +159,12 @@ impl Ledger {
                 title,
                 ledger_line_reference(line),
                 line.id.to_string(),
+                line.order.to_string(),
             ];
             let cells = std::iter::once(Cell::Day(local.date())).chain(texts.map(Cell::Text));
             cells.chain(sums.map(Cell::Money)).chain(ids.map(Cell::Text)).collect()
         });
-        let columns = "day time method kind paid refunded withdrawn net currency order show reference id";
+        let columns = "day time method kind paid refunded withdrawn net currency order show reference id order-id";
         let mut heads = headers("ledger", columns, language);
         heads[1] += &format!(" ({})", self.zone);
         Table { rows: rows.collect(), heads, language }

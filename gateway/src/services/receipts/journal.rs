@@ -64,14 +64,15 @@ impl ReceiptJournal {
                     order_number(receipt.order),
                     titles.get(&receipt.showtime).cloned().unwrap_or_else(|| receipt.showtime.to_string()),
                     receipt.corrects.join(" "),
+                    receipt.order.to_string(),
                 ];
                 let cells = std::iter::once(Cell::Day(local.date())).chain(before.map(Cell::Text));
                 let cells = cells.chain(tax_columns(receipt.currency, total).map(Cell::Money));
                 rows.push(cells.chain(after.map(Cell::Text)).collect());
             }
         }
-        let mut heads =
-            headers("receipts", "day time number kind rate net tax gross currency order show corrects", language);
+        let columns = "day time number kind rate net tax gross currency order show corrects order-id";
+        let mut heads = headers("receipts", columns, language);
         heads[1] += &format!(" ({})", self.period.zone);
         Table { heads, rows, language }
     }

@@ -55,6 +55,15 @@ async fn totals(shop: &Shop, query: &str) -> Vec<String> {
 }
 
 #[tokio::test(start_paused = true)]
+async fn cash_up_file_has_the_order_id() {
+    let (shop, _) = Shop::at(Service::Stripe).await;
+    let order = sell(&shop, &["Stalls-A-1"], 5_000, json!({"method": "cash"})).await;
+    let file = shop.staff("GET", "/cash-up?format=csv", Value::Null).await.body;
+    let file = String::from_utf8_lossy(&file);
+    assert!(file.contains("\"Order id\"") && file.contains(&format!("\"{order}\"")), "{file}");
+}
+
+#[tokio::test(start_paused = true)]
 async fn cash_up_agrees_with_the_ledger() {
     let (shop, fake) = Shop::at(Service::Stripe).await;
     let cash = sell(&shop, &["Stalls-A-1", "Stalls-A-2"], 10_000, json!({"method": "cash"})).await;
