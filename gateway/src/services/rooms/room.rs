@@ -1,5 +1,6 @@
 //! A room as the gateway uses it.
 
+use std::borrow::Cow;
 use url::Url;
 use vestibule_api::bodies::rooms::RoomOptions;
 use vestibule_api::hex::hex;
@@ -61,10 +62,27 @@ impl Room {
 
     /// Whether a visitor may be sent to this URL: it has the origin of an allowed URL, and is at or below its path.
     pub(crate) fn allows_return_to(&self, url: &Url) -> bool {
+        let path = normalise_escapes(url.path());
         let is_below = |allowed: &Url| {
-            let rest = url.path().strip_prefix(allowed.path().trim_end_matches('/'));
+            let rest = path.strip_prefix(normalise_escapes(allowed.path()).trim_end_matches('/'));
             allowed.origin() == url.origin() && rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
         };
         url.username().is_empty() && url.password().is_none() && self.return_urls.iter().any(is_below)
     }
+}
+
+/// Writes percent-escapes in upper case, because `%c3` and `%C3` are the same URL (RFC 3986, section 6.2.2.1).
+fn normalise_escapes(path: &str) -> Cow<'_, str> {
+    if !path.contains('%') {
+        return Cow::Borrowed(path);
+    }
+    let mut normalised = path.to_owned();
+    for (at, _) in path.match_indices('%') {
+        if let Some(digits) = normalised.get_mut(at + 1..at + 3)
+            && digits.bytes().all(|digit| digit.is_ascii_hexdigit())
+        {
+            digits.make_ascii_uppercase();
+        }
+    }
+    Cow::Owned(normalised)
 }

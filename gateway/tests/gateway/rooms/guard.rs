@@ -128,6 +128,15 @@ async fn misconfigured_proxy_gets_a_clear_error() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn case_matters_in_a_return_url_only_outside_percent_escapes() {
+    let site = GuardedSite::new(json!({"returnUrls": [format!("{SITE}/bühne/")]})).await;
+    for (path, is_allowed) in [("/b%C3%BChne/", true), ("/b%c3%bchne/a", true), ("/b%C3%BCHne/", false)] {
+        let response = site.visitor().request(path, "", &[("accept", "text/html")]).await;
+        assert_eq!(response.status.is_redirection(), is_allowed, "{path}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
 async fn return_urls_outside_the_list_are_refused() {
     let site = GuardedSite::new(json!({})).await;
     let mut ann = site.admitted().await;
