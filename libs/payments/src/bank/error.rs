@@ -9,7 +9,7 @@ pub enum BadFile {
     /// The file is empty or has an unsupported format.
     #[error("the file format is not supported")]
     Format,
-    /// A required column is missing: `date`, `amount`, `text` or `currency`.
+    /// A required column is missing: `date`, `amount`, `text`, `currency` or `id`.
     #[error("the file has no column for the {0}")]
     Column(&'static str),
     /// This line, counted from 1, cannot be parsed.
@@ -20,7 +20,7 @@ pub enum BadFile {
     TooLong,
 }
 
-/// Why a statement cannot be parsed. Unlike [`BadFile`], it names the cell and says what would resolve the error.
+/// Why a statement or payout report cannot be parsed. Unlike [`BadFile`], it names the cell and says what would resolve the error.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum StatementError {
@@ -63,6 +63,21 @@ pub enum Expected {
     /// The currency of the amount.
     #[error("the amount's currency as a code such as EUR, or a currency column in the mapping")]
     Currency,
+    /// Nothing, because the header has no such column.
+    #[error("no more cells than the header has: put a text that contains the delimiter in quotation marks")]
+    EndOfLine,
+    /// Any cell, because the line ends before this column.
+    #[error("a cell, but the line ends before this column")]
+    Cell,
+    /// No debit, because the line has a credit.
+    #[error("either a credit or a debit in one line, not both")]
+    NoDebit,
+    /// An amount in a payout report, which has no mapping.
+    #[error("an amount in the line's currency such as 1234.50")]
+    PayoutAmount,
+    /// A currency in a payout report.
+    #[error("a currency code such as EUR")]
+    PayoutCurrency,
 }
 
 impl From<StatementError> for BadFile {

@@ -118,9 +118,12 @@ impl Table {
         names.iter().filter_map(|name| self.headings.iter().position(|heading| heading.name == *name)).collect()
     }
 
-    /// Whether a record has more cells than the header, which means that an unquoted delimiter shifted them.
-    pub(super) fn is_shifted(&self, record: &Record) -> bool {
-        record.cells().skip(self.headings.len()).any(|cell| !cell.is_empty())
+    /// Refuses a record with more cells than the header, which means that an unquoted delimiter shifted them.
+    pub(super) fn require_unshifted(&self, record: &Record) -> Result<(), StatementError> {
+        match record.cells().enumerate().skip(self.headings.len()).find(|(_, cell)| !cell.is_empty()) {
+            Some((column, _)) => Err(self.cell_error(record, column, Expected::EndOfLine)),
+            None => Ok(()),
+        }
     }
 }
 

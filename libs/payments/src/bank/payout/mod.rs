@@ -5,7 +5,7 @@ mod report;
 #[cfg(test)]
 mod tests;
 
-use super::statement::BadFile;
+use super::statement::{BadFile, StatementError};
 use jiff::civil::Date;
 use vestibule_engine::{LedgerLine, Money};
 
@@ -56,8 +56,13 @@ pub struct Comparison {
 }
 
 /// Parses a Stripe or Mollie payout report in CSV format. An export of payments is refused.
+pub fn parse(file: &[u8]) -> Result<Vec<Row>, StatementError> {
+    report::parse(file)
+}
+
+/// Like [`parse`], but an error names only the line.
 pub fn read(file: &[u8]) -> Result<Vec<Row>, BadFile> {
-    report::read(file)
+    Ok(parse(file)?)
 }
 
 /// Matches rows to ledger lines, using each line at most once.

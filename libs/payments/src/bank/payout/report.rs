@@ -1,7 +1,7 @@
 //! Parses a payout report: a Stripe itemised report, a Stripe single-payout export, or a Mollie settlement.
 
 use super::Row;
-use crate::bank::statement::{BadFile, dates::parse_date, numbers::Notation};
+use crate::bank::statement::{BadFile, Expected, StatementError, dates::parse_date, numbers::Notation};
 use crate::bank::table::{self, Record, Table, normalise, one_line};
 use std::collections::BTreeSet;
 use vestibule_engine::Money;
@@ -33,7 +33,17 @@ const UNPAID: &[&str] =
     &["failed", "canceled", "cancelled", "expired", "open", "incomplete", "uncaptured", "blocked", "authorized"];
 
 /// The columns of an amount and of its currency.
-type MoneyColumns = (Option<usize>, Option<usize>);
+#[derive(Clone, Copy)]
+struct MoneyColumns {
+    amount: usize,
+    currency: usize,
+}
+
+impl MoneyColumns {
+    fn find(table: &Table, amount: &[&str], currency: &[&str]) -> Option<Self> {
+        Some(Self { amount: table.column(amount)?, currency: table.column(currency)? })
+    }
+}
 
 /// The report's column indexes.
 struct Columns {
@@ -43,24 +53,23 @@ struct Columns {
     description: Option<usize>,
     gross: MoneyColumns,
     /// The amount that the buyer paid, in reports whose gross amount is already converted.
-    paid: MoneyColumns,
+    paid: Option<MoneyColumns>,
     /// The gross amount in the payout currency.
-    settled: MoneyColumns,
+    settled: Option<MoneyColumns>,
     fee: Option<usize>,
     is_mollie: bool,
 }
 
-pub(super) fn read(file: &[u8]) -> Result<Vec<Row>, BadFile> {
+pub(super) fn parse(file: &[u8]) -> Result<Vec<Row>, StatementError> {
     let known = [DATE, ID, KIND, METHOD, DESCRIPTION, GROSS, CURRENCY, FEE, SETTLED];
     let table = Table::read(&table::decode(file)?, &known)?;
     let columns = Columns::detect(&table)?;
     if is_payment_export(&table, &columns) {
-        return Err(BadFile::Format);
+        return Err(BadFile::Format.into());
     }
-    let amounts = [columns.gross.0, columns.fee, columns.settled.0];
+    let amounts = [Some(columns.gross.amount), columns.fee, table.column(SETTLED)];
     let notation = Notation::infer(table.records.iter().flat_map(|record| amounts.map(|at| record.cell(at))));
-    let row = |record| columns.parse_row(record, notation).filter(|_| !table.is_shifted(record));
-    table.records.iter().map(|record| row(record).ok_or(BadFile::Line(record.line))).collect()
+    table.records.iter().map(|record| columns.parse_row(&table, record, notation)).collect()
 }
 
 /// Whether the file lists payment attempts. Such an export includes declined payments and has no rows for refunds, so
@@ -82,6 +91,9 @@ impl Columns {
         let fee = table.column(FEE);
         let is_mollie = fee.is_none() && table.column(METHOD).or(table.column(SETTLED)).is_some();
         let kind = table.column(if is_mollie { METHOD } else { KIND });
+        if ids.is_empty() && fee.is_some() {
+            return Err(BadFile::Column("id"));
+        }
         if ids.is_empty() || !(is_mollie || fee.is_some() || kind.is_some()) {
             return Err(BadFile::Format);
         }
@@ -92,40 +104,51 @@ impl Columns {
             ids,
             kind,
             description: table.column(DESCRIPTION),
-            gross: (Some(gross), Some(currency)),
-            paid: (table.column(&["customerfacingamount"]), table.column(&["customerfacingcurrency"])),
-            settled: (table.column(SETTLED), table.column(SETTLED_CURRENCY)),
+            gross: MoneyColumns { amount: gross, currency },
+            paid: MoneyColumns::find(table, &["customerfacingamount"], &["customerfacingcurrency"]),
+            settled: MoneyColumns::find(table, SETTLED, SETTLED_CURRENCY),
             fee,
             is_mollie,
         })
     }
 
-    fn parse_row(&self, record: &Record, notation: Notation) -> Option<Row> {
-        let is_filled =
-            |&(amount, currency): &MoneyColumns| !record.cell(amount).is_empty() && !record.cell(currency).is_empty();
-        let money = |(amount, currency): MoneyColumns| {
-            notation.parse(record.cell(amount), table::currency(&record.cell(currency).to_uppercase())?)
+    fn parse_row(&self, table: &Table, record: &Record, notation: Notation) -> Result<Row, StatementError> {
+        table.require_unshifted(record)?;
+        let bad_amount = |column| table.cell_error(record, column, Expected::PayoutAmount);
+        let is_filled = |it: &MoneyColumns| !record.cell(it.amount).is_empty() && !record.cell(it.currency).is_empty();
+        let money = |columns: MoneyColumns| {
+            if record.cell(columns.amount).is_empty() {
+                return Err(bad_amount(columns.amount));
+            }
+            let currency = table::currency(&record.cell(columns.currency).to_uppercase())
+                .ok_or_else(|| table.cell_error(record, columns.currency, Expected::PayoutCurrency))?;
+            notation.parse(record.cell(columns.amount), currency).ok_or_else(|| bad_amount(columns.amount))
         };
-        let settled = money([self.settled, self.gross].into_iter().find(is_filled)?)?;
-        let mut gross = money([self.paid, self.gross, self.settled].into_iter().find(is_filled)?)?;
+        let settled_columns = self.settled.filter(is_filled).unwrap_or(self.gross);
+        let settled = money(settled_columns)?;
+        let gross_columns = [self.paid, Some(self.gross)].into_iter().flatten().find(is_filled);
+        let mut gross = money(gross_columns.unwrap_or(settled_columns))?;
         if settled.amount != 0 {
             gross.amount = gross.amount.abs() * settled.amount.signum();
         }
-        let mut fee = notation.parse(record.cell(self.fee), settled.currency)?;
+        let mut fee = match self.fee {
+            Some(column) => notation.parse(record.cell(column), settled.currency).ok_or_else(|| bad_amount(column))?,
+            None => Money::zero(settled.currency),
+        };
 
         let id = self.ids.iter().map(|&at| record.cell(at)).find(|id| !id.is_empty());
         let kind = normalise(record.cell(self.kind));
         let is_among = |words: &[&str]| !self.is_mollie && words.iter().any(|word| kind.contains(word));
         let is_fee = is_among(FEE_KINDS) || (self.is_mollie && id.is_none());
         if is_fee {
-            fee.amount = fee.amount.checked_sub(settled.amount)?;
+            fee.amount = fee.amount.checked_sub(settled.amount).ok_or_else(|| bad_amount(settled_columns.amount))?;
             gross = Money::zero(fee.currency);
         }
         let is_of_account = is_fee || is_among(ACCOUNT_KINDS);
         let detail = id.filter(|_| !is_of_account).unwrap_or(record.cell(self.description));
         let label = one_line(&format!("{} {detail}", record.cell(self.kind)), LABEL_LEN_MAX);
         let day = parse_date(record.cell(self.date));
-        Some(Row { line: record.line, day, label, names: extract_ids(record), gross, fee, is_of_account })
+        Ok(Row { line: record.line, day, label, names: extract_ids(record), gross, fee, is_of_account })
     }
 }
 

@@ -96,6 +96,7 @@ fn row_does_not_match_another_line_of_its_order() {
 fn other_files_are_refused_and_garbled_ones_never_panic() {
     assert_eq!(read(b"Date,Amount,Description\n2027-01-02,5,a"), Err(BadFile::Format));
     assert_eq!(read(b"Type,ID,Amount\n"), Err(BadFile::Column("currency")));
+    assert_eq!(read(b"Amount,Currency,Fee\n"), Err(BadFile::Column("id")));
     assert_eq!(read(b"Type,ID,Amount,Currency\nCharge,ch_1,five,eur"), Err(BadFile::Line(2)));
     for at in 0..REPORT.len() {
         let _ = read(&REPORT.as_bytes()[..at]);
@@ -104,6 +105,19 @@ fn other_files_are_refused_and_garbled_ones_never_panic() {
             garbled[at] = byte;
             let _ = read(&garbled);
         }
+    }
+}
+
+#[test]
+fn error_names_the_line_the_column_and_its_text() {
+    for (row, start) in [
+        ("ch_1,45.50,eur,n/a", "line 2, column 4 (Fee) has \"n/a\": expected an amount"),
+        ("ch_1,,eur,0.93", "line 2, column 2 (Amount) has \"\": expected an amount"),
+        ("ch_1,45.50,euros,0.93", "line 2, column 3 (Currency) has \"euros\": expected a currency"),
+        ("ch_1,45.50,eur,0,93", "line 2, column 5 has \"93\": expected no more cells"),
+    ] {
+        let error = super::parse(format!("ID,Amount,Currency,Fee\n{row}").as_bytes()).unwrap_err().to_string();
+        assert!(error.starts_with(start), "{error}");
     }
 }
 

@@ -6,7 +6,7 @@ use super::entries::{Entries, Line};
 use super::headings::{BALANCE_PARTS, BALANCES, CURRENCY, NOT_BOOKED};
 use super::numbers::{Notation, currency_in};
 use super::signs::{is_certain_reversal, is_debit, mentions_reversal};
-use super::{BadFile, DateFormat, Expected, Mapping, StatementError};
+use super::{DateFormat, Expected, Mapping, StatementError};
 use crate::bank::reference::{self, orders_in};
 use crate::bank::table::{self, Record, Table, normalise};
 use jiff::civil::Date;
@@ -33,9 +33,9 @@ pub(super) fn read(text: &str, mapping: &Mapping, default_currency: Currency) ->
     if let Some(last) = dated.last()
         && !text.ends_with('\n')
         && table.records.last().is_some_and(|record| record.line == last.line)
-        && columns.texts.iter().any(|&at| at >= last.cells().count())
+        && let Some(&missing) = columns.texts.iter().find(|&&at| at >= last.cells().count())
     {
-        return Err(BadFile::Line(last.line).into());
+        return Err(table.cell_error(last, missing, Expected::Cell));
     }
     let reader = Reader {
         table: &table,
@@ -158,9 +158,9 @@ impl Reader<'_> {
 
     fn line(&self, record: &Record, text: String) -> Result<Line, StatementError> {
         let columns = &self.columns;
-        // A row with extra cells is shifted, and a row without the amount is truncated.
-        if self.table.is_shifted(record) || record.cells().nth(columns.amount).is_none() {
-            return Err(BadFile::Line(record.line).into());
+        self.table.require_unshifted(record)?;
+        if record.cells().nth(columns.amount).is_none() {
+            return Err(self.table.cell_error(record, columns.amount, Expected::Cell));
         }
         let day = day(record, columns.date, self.mapping);
         let day = day.ok_or_else(|| self.table.cell_error(record, columns.date, Expected::Date))?;
@@ -224,7 +224,7 @@ impl Reader<'_> {
                 true => -amount,
                 false => amount,
             },
-            _ => return Err(BadFile::Line(record.line).into()),
+            _ => return Err(bad(debit.unwrap_or(columns.amount), Expected::NoDebit)),
         };
         Ok(Money { amount, currency })
     }

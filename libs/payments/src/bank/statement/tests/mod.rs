@@ -267,3 +267,15 @@ fn truncated_or_corrupt_file_never_panics() {
         }
     }
 }
+
+#[test]
+fn error_names_the_cell_of_a_line_with_another_shape() {
+    for (file, start) in [
+        ("Date;Amount;Text\n2.1.27;12;a;35373;\n", "line 2, column 4 has \"35373\": expected no more cells"),
+        ("Date;Amount;Text\n2.1.27;12", "line 2, column 3 (Text) has \"\": expected a cell"),
+        ("Date;Credit;Debit;Text\n2.1.27;12;5;a\n", "line 2, column 3 (Debit) has \"5\": expected either"),
+    ] {
+        let error = parse_with(file, &Mapping::default()).unwrap_err().to_string();
+        assert!(error.starts_with(start), "{error}");
+    }
+}
