@@ -3,6 +3,7 @@
 use crate::columns::Columns;
 use crate::line::{COLUMNS_MAX, Cell, Line};
 use crate::parser::{HEADER_SEARCH_LINES, SeatList, SeatListParser};
+use crate::table::Table;
 use csv::{ReaderBuilder, StringRecord};
 use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
 
@@ -13,9 +14,7 @@ const CELL_LEN_MAX: usize = 10_000;
 
 pub(crate) fn read(file: &[u8], mut parser: SeatListParser) -> Result<SeatList, String> {
     let encoding = encoding(file);
-    let (text, _, _) = encoding.decode(file);
-    // Normalise line endings, so that line numbers are correct.
-    let text = text.replace("\r\n", "\n").replace('\r', "\n");
+    let text = decode(file, encoding);
     let header = |delimiter| {
         let lines = lines(&text, delimiter).take(HEADER_SEARCH_LINES).filter_map(Result::ok);
         lines
@@ -34,6 +33,24 @@ pub(crate) fn read(file: &[u8], mut parser: SeatListParser) -> Result<SeatList, 
         ));
     }
     parser.read(lines(&text, delimiter))
+}
+
+/// Reads the first `rows_max` rows of a file with any header. The delimiter is the one that splits the most lines.
+pub(crate) fn read_table(file: &[u8], rows_max: usize) -> Result<Table, String> {
+    let text = decode(file, encoding(file));
+    let split_count = |&delimiter: &u8| {
+        let lines = lines(&text, delimiter).take(HEADER_SEARCH_LINES).filter_map(Result::ok);
+        lines.filter(|line| line.cells.len() > 1).count()
+    };
+    // On a tie, the last one wins. Names often contain a comma, but never a tab.
+    let delimiter = b"|,;\t".iter().copied().max_by_key(split_count).unwrap_or(b'\t');
+    Table::of_lines(lines(&text, delimiter), rows_max)
+}
+
+/// The file's text with `\n` for each line ending, so that line numbers are correct.
+fn decode(file: &[u8], encoding: &'static Encoding) -> String {
+    let (text, _, _) = encoding.decode(file);
+    text.replace("\r\n", "\n").replace('\r', "\n")
 }
 
 /// Detects the encoding from the byte-order mark or the positions of zero bytes. Otherwise uses UTF-8 if valid, or else

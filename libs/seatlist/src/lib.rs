@@ -9,6 +9,8 @@
 //! [`read`] takes a file's bytes. Notations vary widely, so each kind of cell has a module that defines the accepted
 //! forms. Ambiguous input is never guessed: it is reported with its line and column. The guide for organisers is
 //! `docs/organise/seats.md`.
+//!
+//! Other lists share these readers: [`Table`] has the cells of any such file, and [`seat_numbers`] parses the notation.
 
 mod columns;
 mod compat;
@@ -17,11 +19,14 @@ mod line;
 mod parser;
 mod prices;
 mod seat_names;
+mod table;
 mod ticket_types;
 mod workbook;
 
 pub use parser::{CategoryPrice, SEATS_MAX, SeatList};
 pub use prices::{Price, PriceError, whole_number};
+pub use seat_names::{is_plausible_seat_number, seat_numbers};
+pub use table::{SeatColumns, Table, TableRow};
 pub use ticket_types::ListedTicketType;
 
 #[doc(hidden)]

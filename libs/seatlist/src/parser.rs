@@ -198,25 +198,25 @@ impl SeatListParser {
         self.columns.titled(at).map_or_else(|| (at + 1).to_string(), |column| column.title.clone())
     }
 
-    /// Warns about rows with a single number under a plural header such as “Plätze”. The number may be a seat count.
+    /// Warns about rows with a single number that may be a count: a high one, one without a row, or one under a plural
+    /// header such as “Plätze”.
     fn warn_possible_counts(&mut self) {
-        if !self.columns.at(Field::Seat).is_some_and(|column| is_plural(&column.title)) {
-            return;
-        }
+        let has_plural_title = self.columns.at(Field::Seat).is_some_and(|column| is_plural(&column.title));
         let seats: Vec<(&[String; 3], &u64)> = self.lines.iter().collect();
         let mut alone = Vec::new();
-        for row in seats.chunk_by(|(one, _), (next, _)| one[..2] == next[..2]) {
-            if let [([_, _, number], line)] = row
-                && number.parse::<u64>().is_ok_and(|number| number > 1)
-            {
-                alone.push(**line);
+        for seats in seats.chunk_by(|(one, _), (next, _)| one[..2] == next[..2]) {
+            let [([_, row, number], line)] = seats else { continue };
+            let count_min = if has_plural_title || row.is_empty() { 2 } else { seat_names::COUNT_MIN };
+            if seat_names::leading_number(number).is_some_and(|count| count >= count_min) {
+                alone.push((**line, number.clone()));
             }
         }
         alone.sort_unstable();
-        for number in alone {
-            let message =
-                "this is read as the number of one seat: where it says how many there are, write them like “1-12”";
-            self.warn(&Line { number, ..Line::default() }, Field::Seat, message);
+        for (line, number) in alone {
+            let message = format!(
+                "“{number}” is read as the number of one seat: where it says how many there are, write them like “1-12” or “300 standing”"
+            );
+            self.warn(&Line { number: line, ..Line::default() }, Field::Seat, message);
         }
     }
 

@@ -5,6 +5,8 @@ use vestibule_engine::plan::is_mark;
 
 /// The maximum number of seats in a range.
 const RANGE_MAX: u64 = 1_000;
+/// A seat number from this one on may be a count of places, unless its row has other high numbers.
+pub(crate) const COUNT_MIN: u64 = 100;
 /// Redundant prefixes, as in "Row 5".
 const PREFIXES: [&str; 8] = ["reihe ", "row ", "platz ", "plätze ", "seat ", "seats ", "sitz ", "sitze "];
 /// Placeholders that software writes for a missing value.
@@ -107,6 +109,29 @@ pub(crate) fn seats(text: &str) -> Result<Seats, String> {
     Ok(seats)
 }
 
+/// The seat numbers that a text names: `12`, `1-12`, `A1-A4`, `A-F`, `1-9 odd`, `1, 3, …, 9` or `1-5, 8-12`. `None` if
+/// the text is empty, a date, or an unclear or very long range.
+///
+/// ```
+/// assert_eq!(vestibule_seatlist::seat_numbers("1-5 odd, 8").unwrap(), ["1", "3", "5", "8"]);
+/// ```
+pub fn seat_numbers(text: &str) -> Option<Vec<String>> {
+    seats(text).ok().map(|seats| seats.numbers)
+}
+
+/// Whether a text looks like the number of one seat, and not like several seats, a remark or a count.
+/// `row` has the other seat numbers of its row.
+pub fn is_plausible_seat_number(number: &str, row: &[&str]) -> bool {
+    let is_count = leading_number(number).is_some_and(|count| count >= COUNT_MIN)
+        && row.iter().all(|other| leading_number(other).is_none_or(|other| other < COUNT_MIN / 2));
+    !may_be_several(number) && !may_be_a_remark(number) && !is_count
+}
+
+/// The number with which a text begins.
+pub(crate) fn leading_number(text: &str) -> Option<u64> {
+    text.split(|letter: char| !letter.is_ascii_digit()).next()?.parse().ok()
+}
+
 /// Splits `4-6 gesperrt` and `12*` into seats and a remark. `12 left` is a name.
 pub(crate) fn split_remark(text: &str) -> (&str, &str) {
     let end = text.rfind(|letter: char| letter.is_ascii_digit()).map_or(text.len(), |last| last + 1);
@@ -132,7 +157,7 @@ pub(crate) fn is_standing(text: &str) -> bool {
     STANDING.split_whitespace().any(|known| known == word)
 }
 
-/// Extracts the standing capacity from a cell such as `3000 Stehplätze` or `Standing: 1,200`.
+/// Extracts the standing capacity from a cell such as `3000 Stehplätze`, `3000 GA` or `Standing: 1,200`.
 pub(crate) fn standing_capacity(text: &str) -> Option<&str> {
     let is_digit = |letter: char| letter.is_ascii_digit();
     let first = text.find(is_digit)?;
@@ -140,7 +165,9 @@ pub(crate) fn standing_capacity(text: &str) -> Option<&str> {
     let words = format!("{} {}", &text[..first], &text[last + 1..]);
     // “Stehplatz 12” is one place with a number.
     let is_one = first > 0 && normalise(&words).trim() == "stehplatz";
-    (is_standing(&words) && !is_one).then(|| &text[first..=last])
+    // “GA” is general admission only after the number. Before it, it may be a row.
+    let is_general_admission = first == 0 && text[last + 1..].eq_ignore_ascii_case(" GA");
+    (is_general_admission || is_standing(&words) && !is_one).then(|| &text[first..=last])
 }
 
 /// Expands an ellipsis into the numbers between `before` and `last`.

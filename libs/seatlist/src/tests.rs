@@ -185,7 +185,7 @@ fn expands_seat_ranges_and_lists() {
             P | 2 | 1=P 2=P
             P | 3 | 1=P 2=P
             P | 4 | 1=P
-            warning line 2, column Plätze: this is read as the number of one seat: where it says how many there are, write them like “1-12”
+            warning line 2, column Plätze: “12” is read as the number of one seat: where it says how many there are, write them like “1-12” or “300 standing”
         "#]],
     );
 }
@@ -379,4 +379,22 @@ fn seats_are_laid_out() {
         Q-1 y=380: 5@-130 3@-78 1@-26 2@26 4@78 6@130
     "#]]
     .assert_eq(&rows.collect::<String>());
+}
+
+#[test]
+fn lone_number_that_may_be_a_count_is_questioned() {
+    for list in ["Section,Seat,Price\nWeekend,30,150", "Section,Row,Seat,Price\nWeekend,A,3000,150"] {
+        assert!(transcript(&read(list.as_bytes())).contains("is read as the number of one seat"), "{list}");
+    }
+    assert!(read(b"Section,Row,Seat\nStalls,A,3001\nStalls,A,3002\nStalls,B,7").warnings.is_empty());
+}
+
+#[test]
+fn ga_after_a_number_means_standing() {
+    assert!(transcript(&read(b"Section,Seat,Price\nWeekend,3000 GA,150")).contains("3000 stand in Weekend"));
+}
+
+#[test]
+fn table_that_begins_like_an_archive_is_text() {
+    assert_eq!(Table::read(b"PK7K2M9XQ\n", 5).unwrap().rows[0].cells, ["PK7K2M9XQ"]);
 }

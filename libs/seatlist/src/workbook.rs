@@ -3,6 +3,7 @@
 use crate::columns::Columns;
 use crate::line::{COLUMNS_MAX, Cell, Line};
 use crate::parser::{HEADER_SEARCH_LINES, SeatList, SeatListParser};
+use crate::table::Table;
 use calamine::{DataRef, Reader, SheetType, SheetVisible, Xlsx};
 use std::collections::BTreeMap;
 use std::io::{Cursor, Read, copy, sink};
@@ -22,10 +23,29 @@ const NO_WORKBOOK: &str = "is not a readable XLSX workbook: save it as XLSX or C
 type Workbook<'a> = Xlsx<Cursor<&'a [u8]>>;
 
 pub(crate) fn read(file: &[u8], parser: SeatListParser) -> Result<SeatList, String> {
+    with_workbook(file, |workbook| read_sheets(workbook, parser))
+}
+
+/// Reads the first `rows_max` rows of the first sheet that is not empty.
+pub(crate) fn read_table(file: &[u8], rows_max: usize) -> Result<Table, String> {
+    with_workbook(file, |workbook| {
+        let mut table = Table::default();
+        for name in visible_sheets(workbook) {
+            if table.rows.is_empty() {
+                table = Table::of_lines(lines(workbook, &name)?, rows_max)?;
+            } else if !Table::of_lines(lines(workbook, &name)?, 1)?.rows.is_empty() {
+                table.unread_sheets.push(name);
+            }
+        }
+        Ok(table)
+    })
+}
+
+fn with_workbook<T>(file: &[u8], read: impl FnOnce(&mut Workbook<'_>) -> Result<T, String>) -> Result<T, String> {
     check_size(file)?;
+    let open_and_read = || read(&mut Xlsx::new(Cursor::new(file)).map_err(|_| NO_WORKBOOK.to_owned())?);
     // The library may panic on a broken file, which must not end the program.
-    catch_unwind(AssertUnwindSafe(|| read_sheets(file, parser)))
-        .unwrap_or_else(|_| Err("the workbook is broken".to_owned()))
+    catch_unwind(AssertUnwindSafe(open_and_read)).unwrap_or_else(|_| Err("the workbook is broken".to_owned()))
 }
 
 /// Guards against ZIP bombs by decompressing and discarding everything, because declared sizes may be false.
@@ -48,15 +68,17 @@ fn check_size(file: &[u8]) -> Result<(), String> {
     Ok(())
 }
 
-fn read_sheets(file: &[u8], mut parser: SeatListParser) -> Result<SeatList, String> {
-    let mut workbook: Workbook<'_> = Xlsx::new(Cursor::new(file)).map_err(|_| NO_WORKBOOK.to_owned())?;
+fn visible_sheets(workbook: &Workbook<'_>) -> Vec<String> {
     let is_read =
         |sheet: &&calamine::Sheet| sheet.typ == SheetType::WorkSheet && sheet.visible == SheetVisible::Visible;
-    let names = workbook.sheets_metadata().iter().filter(is_read).take(SHEETS_MAX).map(|sheet| sheet.name.clone());
-    let names: Vec<String> = names.collect();
+    workbook.sheets_metadata().iter().filter(is_read).take(SHEETS_MAX).map(|sheet| sheet.name.clone()).collect()
+}
+
+fn read_sheets(workbook: &mut Workbook<'_>, mut parser: SeatListParser) -> Result<SeatList, String> {
+    let names = visible_sheets(workbook);
     let mut with_header = Vec::new();
     for name in &names {
-        let lines = lines(&mut workbook, name)?.take(HEADER_SEARCH_LINES).filter_map(Result::ok);
+        let lines = lines(workbook, name)?.take(HEADER_SEARCH_LINES).filter_map(Result::ok);
         if lines.filter_map(|line| Columns::find(&line, &[])).any(|columns| columns.recognised_count() > 1) {
             with_header.push(name);
         }
@@ -70,7 +92,7 @@ fn read_sheets(file: &[u8], mut parser: SeatListParser) -> Result<SeatList, Stri
     let Some(name) = with_header.first().copied().or(names.first()) else {
         return Err("the workbook has no sheet".to_owned());
     };
-    parser.read(lines(&mut workbook, name)?)
+    parser.read(lines(workbook, name)?)
 }
 
 /// The lines of a sheet that are not empty. The value of merged cells is repeated in each of their lines.
