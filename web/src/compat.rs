@@ -224,7 +224,7 @@ fn page_details(old: Details) -> PageDetails {
         areas: old.areas,
         site_url: old.office.site,
         session: SessionDetails { ticket: old.session, extension_seconds: old.session_seconds },
-        form: FormState { version: old.seen, conflicts: old.theirs },
+        form: FormState { version: old.seen, conflicts: old.theirs, list_error: None },
         jobs: Vec::new(),
         organiser: OrganiserDetails {
             console: ConsoleDetails {
@@ -232,6 +232,7 @@ fn page_details(old: Details) -> PageDetails {
                 successor: old.successor,
                 payments_max: old.office.payments_max,
                 are_turn_messages_late: false,
+                is_message_rejected: false,
             },
             counter: None,
             erasure: Default::default(),

@@ -386,6 +386,15 @@ fn add_functions(pages: &mut Environment<'static>, texts: &Arc<Texts>) {
 
     pages.add_filter("code", |text: &str| Value::from_safe_string(render_inline_code(text)));
 
+    // The attributes that limit an input's length. Unlike `maxlength`, they refuse pasted text instead of cutting it.
+    let words = with(texts);
+    pages.add_function("length_limit", move |max: Value| -> Result<Value, Error> {
+        let mut filled = FluentArgs::new();
+        filled.set("max", words.argument(&max));
+        let title = words.format_with("length-limit", &filled)?;
+        Ok(Value::from_safe_string(format!(r#"pattern=".{{0,{max}}}" title="{title}""#)))
+    });
+
     // Whether the member viewing an organiser page has this scope.
     pages.add_function("may", |state: &State<'_, '_>, scope: &str| -> Result<bool, Error> {
         let member = state.lookup("details").unwrap_or_default().get_attr("member")?;

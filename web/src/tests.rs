@@ -93,6 +93,13 @@ fn pages_comply_with_csp() {
 }
 
 #[test]
+fn no_field_cuts_pasted_text() {
+    for sample in samples::all(Language::English) {
+        assert!(!page(&sample).contains("maxlength"), "{}: use `length_limit`", sample.name);
+    }
+}
+
+#[test]
 fn waiting_page_has_one_number_and_a_full_bar_for_the_next_buyer() {
     let place = crate::views::Place { place: 842, ahead: 0, called: 841, number: None };
     let page = waiting(Language::English, QueueViewState::Waiting { place, eta_seconds: None, claim_seconds: 120 });

@@ -87,9 +87,6 @@ pub(crate) enum ServiceError {
     DuplicateSeats { seats: Vec<String> },
     #[error("{} of the seats do not exist here", .seats.len())]
     UnknownSeats { seats: Vec<String> },
-    /// A line of a seat list cannot be parsed.
-    #[error("{line}: {reason}")]
-    InvalidSeatList { line: String, reason: String },
     #[error("there is no area called {area:?}")]
     UnknownArea { area: String },
     #[error("these seats are reserved for wheelchair users and their companions: set accessible to confirm the need")]
@@ -112,8 +109,6 @@ pub(crate) enum ServiceError {
     NoSuchAccount,
     #[error("invalid provider webhook: {0}")]
     InvalidWebhook(vestibule_payments::InvalidWebhook),
-    #[error("the file cannot be used: {0}")]
-    BadFile(vestibule_payments::bank::statement::BadFile),
     #[error("the file cannot be used: {0}")]
     BadStatement(vestibule_payments::bank::statement::StatementError),
     #[error("invalid image: {0}")]
@@ -284,7 +279,7 @@ impl ServiceError {
             Self::Malformed(_) => Code::MalformedRequest,
             Self::TooManySeats { .. } => Code::TooManySeats,
             Self::DuplicateSeats { .. } => Code::SeatNamedTwice,
-            Self::UnknownSeats { .. } | Self::InvalidSeatList { .. } => Code::NoSuchSeat,
+            Self::UnknownSeats { .. } => Code::NoSuchSeat,
             Self::UnknownArea { .. } => Code::NoSuchArea,
             Self::NeedNotStated { .. } => Code::NeedNotStated,
             Self::UnknownTimeZone { .. } => Code::UnknownTimeZone,
@@ -296,7 +291,7 @@ impl ServiceError {
             Self::PaymentRefused => Code::PaymentRefused,
             Self::NoSuchAccount => Code::NotFound,
             Self::InvalidWebhook(_) => Code::InvalidNotice,
-            Self::BadFile(_) | Self::BadStatement(_) => Code::UnreadableFile,
+            Self::BadStatement(_) => Code::UnreadableFile,
             Self::ProviderUnavailable => Code::ProviderUnavailable,
             Self::NoReceipt => Code::NoReceipt,
             Self::OnlyAccessible { .. } => Code::NoSeatsFit,

@@ -10,6 +10,7 @@ pub(crate) mod erased;
 pub(crate) mod error;
 pub(crate) mod idempotency;
 pub(crate) mod limits;
+pub(crate) mod list_error;
 pub(crate) mod metrics;
 pub(crate) mod node_control;
 pub(crate) mod retry_after;

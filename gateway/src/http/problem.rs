@@ -157,7 +157,6 @@ impl From<ServiceError> for Problem {
             | ServiceError::NeedNotStated { seats }
             | ServiceError::Occupied { seats }
             | ServiceError::SoldBefore { seats, .. } => problem.with("seats", seats),
-            ServiceError::InvalidSeatList { line, .. } => problem.with("field", "words").with("line", line),
             ServiceError::UnknownArea { area } => problem.with("area", area),
             ServiceError::UnknownTimeZone { .. } => problem.with("field", "timeZone"),
             ServiceError::PriceMissing { category } | ServiceError::UnknownCategory { category } => {

@@ -86,7 +86,9 @@ pub(crate) use counter::sales::CounterSale;
 pub(crate) use inventory::areas::StandingAreaStatus;
 pub(crate) use inventory::blocked_seats::BlocksChanged;
 pub(crate) use inventory::channels::{Channel, IssuedChannelCode};
-pub(crate) use inventory::seat_notation::{find as find_seats, format_places, format_seats, parse_seats};
+pub(crate) use inventory::seat_notation::{
+    find as find_seats, format_places, format_seats, parse_new_numbers, parse_seats,
+};
 pub(crate) use inventory::seat_request::{SeatRequest, seat_ids};
 pub(crate) use inventory::ticket_choices::ticket_types_by_line;
 pub(crate) use notifications::dead_letters::{DeadLetterLane, DeadLetterLaneId, DeadLetters};
@@ -137,10 +139,10 @@ pub(crate) use back_office::sales_report::ticket_types_text;
 pub(crate) use context::calendar::Period;
 pub(crate) use context::settings::KeylessRefunds;
 pub(crate) use context::tax_terms::OrganisationTax;
-pub(crate) use inventory::corrections::{ADDED_SEATS_MAX, Correction, SEAT_MARKS};
+pub(crate) use inventory::corrections::{Correction, SEAT_MARKS};
 pub(crate) use payments::daily_reconciliation::run_daily_checks;
 pub(crate) use payments::outflows::{COUNTER_LIMIT_FIELD, rounded_for_cash};
-pub(crate) use queue::code_list::parse_code_list;
+pub(crate) use queue::code_list::{CodeList, CodeListError, ListedCode, parse_code_list};
 pub(crate) use queue::entry_gate::invitation_code_ids;
 pub(crate) use sales::differences::{Fact, Facts};
 pub(crate) use sales::other_dates::DifferingSetting;

@@ -67,13 +67,4 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
             .map(|it| (it.id.clone(), vec!["Web shop".to_owned(), "North door".to_owned()]))
             .collect();
     }
-    if let Page::Identity(page) = &mut variant(
-        samples,
-        "codes",
-        |it| matches!(&it.page, Page::Identity(it) if matches!(it.topic, Topic::Gate { codes: 1.., .. })),
-    )
-    .page
-    {
-        page.forms.values.insert("line".to_owned(), "14".to_owned());
-    }
 }

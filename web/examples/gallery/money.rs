@@ -197,7 +197,7 @@ fn add_ledger_pages(samples: &mut Vec<Sample>) {
     let empty = MoneyPage { forms: Forms::default(), ledger, owing: Vec::new(), account: None, ..full.clone() };
     let wrong = forms(&values, &[("from", "span"), ("to", "day"), ("iban", "iban"), ("bic", "bic")], None);
     let mut all = vec![("books", full), ("wrong", MoneyPage { forms: wrong, ledger: None, ..empty.clone() })];
-    for why in ["format", "date", "amount", "text", "currency", "line", "long"] {
+    for why in ["format", "date", "amount", "text", "currency", "id", "line", "long"] {
         let unreadable = Some(Unreadable { of: "statement", why: why.to_owned(), line: 14 });
         all.push((why, MoneyPage { unreadable, ..empty.clone() }));
     }

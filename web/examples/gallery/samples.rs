@@ -20,6 +20,8 @@ mod counter;
 mod details;
 #[path = "identity.rs"]
 mod identity;
+#[path = "lists.rs"]
+mod lists;
 #[path = "money.rs"]
 mod money;
 #[path = "notifications.rs"]
@@ -201,6 +203,7 @@ pub(crate) fn all(language: Language) -> Vec<Sample> {
     settings::add_all(&mut samples);
     receipts::add_all(&mut samples);
     accounting::add_all(&mut samples);
+    lists::add_all(&mut samples);
     runs::add_all(&mut samples);
     queue_banner::add_sale_terms(&mut samples);
     // Without a number, pages would show the order's id.

@@ -92,6 +92,7 @@ finance-file-date = Die Datei hat keine Datumsspalte. Es wurde nichts importiert
 finance-file-amount = Die Datei hat keine Betragsspalte. Es wurde nichts importiert.
 finance-file-text = Die Datei hat keine Spalte für den Verwendungszweck. Es wurde nichts importiert.
 finance-file-currency = Die Datei hat keine Währungsspalte. Es wurde nichts importiert.
+finance-file-id = Die Datei hat keine Spalte mit den IDs der Transaktionen. Es wurde nichts importiert.
 finance-file-line = Wir konnten Zeile { $line } der Datei nicht lesen. Es wurde nichts importiert.
 finance-file-long = Die Datei hat mehr als { $line } Zeilen. Bitte exportieren Sie einen kürzeren Zeitraum.
 

@@ -443,7 +443,34 @@ eligibility-made = Kopieren Sie die Codes jetzt. Sie werden nicht noch einmal an
 eligibility-own = Eigene Codes importieren
 form-codes = Ihre Codes
 form-codes-hint = Einer pro Zeile, oder eine Tabelle mit der Spalte „Code“. Sie sollten schwer zu erraten sein.
-eligibility-add = Codes hinzufügen
+eligibility-file = Oder wählen Sie eine CSV- oder XLSX-Datei
+form-error-codes-twice = Bitte fügen Sie entweder Codes ein oder wählen Sie eine Datei.
+form-error-codes-unreadable = Wir konnten diese Liste nicht lesen. Bitte speichern Sie sie ohne Passwort als CSV oder XLSX.
+codes-ask = { $count ->
+    [one] { $count } Zugangscode importieren?
+   *[other] { $count } Zugangscodes importieren?
+}
+codes-check = Bitte prüfen Sie, ob das Ihre Codes sind. Nach dem Import lassen sie sich nicht mehr anzeigen.
+codes-unusual = In Zeile { $line } steht „{ $code }“. Die meisten anderen Codes haben eine andere Länge. Bitte prüfen Sie, ob der Code vollständig ist.
+codes-sheets = Wir haben nur das erste Tabellenblatt gelesen, nicht aber: { $names }.
+codes-header = { $line ->
+    [1] Zeile 1 ist die Kopfzeile und wird nicht importiert.
+   *[other] Zeile { $line } ist die Kopfzeile. Sie und die Zeilen darüber werden nicht importiert.
+}
+codes-duplicates = { $count ->
+    [one] { $count } Zeile wiederholt einen Code und wird nicht mitgezählt.
+   *[other] { $count } Zeilen wiederholen einen Code und werden nicht mitgezählt.
+}
+codes-all-dates = Jeder Code gilt einmal an jedem kommenden Termin dieser Veranstaltung.
+codes-import = { $count ->
+    [one] { $count } Code importieren
+   *[other] { $count } Codes importieren
+}
+codes-imported = { $count ->
+    [one] Wir haben { $count } Code importiert.
+   *[other] Wir haben { $count } Codes importiert.
+}
+eligibility-add = Codes prüfen
 eligibility-link = Dieser Link trägt einen Code für den Kunden ein:
 requires-confirmed = Für den Kauf brauchen Sie ein Konto mit bestätigter E-Mail-Adresse.
 requires-invited = Für den Kauf brauchen Sie einen Zugangscode.
@@ -479,7 +506,6 @@ organisations-new = Neue Organisation
 organisations-make = Organisation erstellen
 organisations-name = Name der Organisation
 team-revoke-keys = Beim Entfernen auch die von dieser Person angelegten API-Schlüssel und Scanner widerrufen
-eligibility-unclear-line = Es wurden keine Codes hinzugefügt, weil Zeile { $line } nicht genau einen gültigen Code enthält. Hat Ihre Liste mehrere Spalten, überschreiben Sie die richtige mit „Code“.
 audit-counter-payment = Zahlung an der Kasse angenommen
 audit-write-off = Fehlbetrag abgeschrieben
 audit-undo-scan = Scan rückgängig gemacht

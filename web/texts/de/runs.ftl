@@ -155,13 +155,13 @@ fix-lead = Eine Korrektur gilt für alle laufenden und künftigen Termine an die
 fix-existing = Plätze ändern
 fix-missing = Fehlende Plätze ergänzen
 form-fix-seats = Plätze
-form-fix-seats-hint = Geben Sie Bereich, Reihe und Plätze ein, etwa „Parkett A 1-4“, oder „Parkett I“ für eine ganze Reihe. Jede Reihe steht in einer eigenen Zeile.
+form-fix-seats-hint = Geben Sie Bereich, Reihe und Plätze ein, etwa „Parkett A 1-4“, oder „Parkett I“ für eine ganze Reihe. Jede Reihe steht in einer eigenen Zeile. Sie können auch Zeilen aus einer Tabelle einfügen.
 form-fix-band = Neue Preiskategorie
 form-fix-new-band = Preiskategorie
 form-fix-section = Bereich
 form-fix-row = Reihe
 form-fix-numbers = Platznummern
-form-fix-numbers-hint = Zum Beispiel „13, 14“ oder „1-12“. So stellen Sie auch entfernte Plätze wieder her.
+form-fix-numbers-hint = Zum Beispiel „13, 14“, „1-12“ oder „1-9 ungerade“. So stellen Sie auch entfernte Plätze wieder her.
 form-error-fix-seats = Diese Plätze gibt es im Saalplan nicht.
 form-error-fix-numbers = Geben Sie bis zu 100 Nummern ein, die es in dieser Reihe noch nicht gibt.
 form-done-fix = Der Saalplan ist korrigiert.
@@ -178,6 +178,7 @@ fix-ask-remove = { $seats } entfernen?
 fix-ask-band = { $seats } nach { $band } verschieben?
 fix-ask-mark = Merkmale für { $seats } ersetzen?
 fix-ask-add = { $seats } in { $band } hinzufügen? Der Verkauf beginnt sofort.
+fix-implausible = Ist „{ $number }“ wirklich die Nummer eines einzelnen Platzes? Für mehrere Plätze brechen Sie ab und schreiben etwa „1-12“ oder „1-9 ungerade“.
 fix-dates = { $count ->
     [one] Das ändert 1 veröffentlichten Termin und alle späteren.
    *[other] Das ändert { $count } veröffentlichte Termine und alle späteren.

@@ -92,6 +92,7 @@ finance-file-date = This file has no date column. Nothing was imported.
 finance-file-amount = This file has no amount column. Nothing was imported.
 finance-file-text = This file has no reference column. Nothing was imported.
 finance-file-currency = This file has no currency column. Nothing was imported.
+finance-file-id = This file has no column with the transactions’ ids. Nothing was imported.
 finance-file-line = We couldn’t read line { $line } of this file. Nothing was imported.
 finance-file-long = This file has more than { $line } lines. Please export a shorter period.
 

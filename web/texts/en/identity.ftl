@@ -443,7 +443,34 @@ eligibility-made = Copy the codes now. They won’t be shown again.
 eligibility-own = Import your own codes
 form-codes = Your codes
 form-codes-hint = One per line, or paste a spreadsheet with a column titled “Code”. Use codes that are hard to guess.
-eligibility-add = Add codes
+eligibility-file = Or choose a CSV or XLSX file
+form-error-codes-twice = Please paste codes or choose a file, not both.
+form-error-codes-unreadable = We couldn’t read this list. Please save it as CSV or XLSX, without a password.
+codes-ask = { $count ->
+    [one] Import { $count } access code?
+   *[other] Import { $count } access codes?
+}
+codes-check = Please check that these are your codes. You won’t be able to view them after the import.
+codes-unusual = Line { $line } has “{ $code }”, which differs in length from most other codes. Please check that it’s complete.
+codes-sheets = We read only the first sheet, and not these: { $names }.
+codes-header = { $line ->
+    [1] Line 1 is the header, so it won’t be imported.
+   *[other] Line { $line } is the header, so it and the lines above it won’t be imported.
+}
+codes-duplicates = { $count ->
+    [one] { $count } line repeats an earlier code and isn’t counted.
+   *[other] { $count } lines repeat an earlier code and aren’t counted.
+}
+codes-all-dates = Each code will be valid once on each upcoming date of this event.
+codes-import = { $count ->
+    [one] Import { $count } code
+   *[other] Import { $count } codes
+}
+codes-imported = { $count ->
+    [one] We’ve imported { $count } code.
+   *[other] We’ve imported { $count } codes.
+}
+eligibility-add = Check codes
 eligibility-link = This link fills in a code for the customer:
 requires-confirmed = You’ll need an account with a verified email to buy tickets.
 requires-invited = You’ll need an access code to buy tickets.
@@ -479,7 +506,6 @@ organisations-new = New organisation
 organisations-make = Create organisation
 organisations-name = Organisation name
 team-revoke-keys = When removing this member, also revoke the API keys and scanners they created
-eligibility-unclear-line = No codes were added, because line { $line } doesn’t contain exactly one valid code. If your list has several columns, title the right one “Code”.
 audit-counter-payment = Took a payment at the box office
 audit-write-off = Wrote off a shortfall
 audit-undo-scan = Undid a scan

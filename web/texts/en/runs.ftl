@@ -155,13 +155,13 @@ fix-lead = A correction applies to all current and future performances at this v
 fix-existing = Change seats
 fix-missing = Add missing seats
 form-fix-seats = Seats
-form-fix-seats-hint = Enter section, row and seats, such as “Stalls A 1-4”, or “Stalls I” for a whole row. Use one line for each row.
+form-fix-seats-hint = Enter section, row and seats, such as “Stalls A 1-4”, or “Stalls I” for a whole row. Use one line for each row, or paste rows from a spreadsheet.
 form-fix-band = New price band
 form-fix-new-band = Price band
 form-fix-section = Section
 form-fix-row = Row
 form-fix-numbers = Seat numbers
-form-fix-numbers-hint = For example “13, 14” or “1-12”. This also restores removed seats.
+form-fix-numbers-hint = For example “13, 14”, “1-12” or “1-9 odd”. This also restores removed seats.
 form-error-fix-seats = We can’t find these seats in the plan.
 form-error-fix-numbers = Enter up to 100 numbers that this row doesn’t have yet.
 form-done-fix = We’ve corrected the seating plan.
@@ -178,6 +178,7 @@ fix-ask-remove = Remove { $seats }?
 fix-ask-band = Move { $seats } to { $band }?
 fix-ask-mark = Replace the marks of { $seats }?
 fix-ask-add = Add { $seats } in { $band }? They go on sale at once.
+fix-implausible = Is “{ $number }” really the number of one seat? To add several seats, cancel and write them like “1-12” or “1-9 odd”.
 fix-dates = { $count ->
     [one] This changes 1 published date and all that you add later.
    *[other] This changes { $count } published dates and all that you add later.

@@ -1,6 +1,7 @@
 //! Entry gates: the page where organisers restrict who may take part in a sale, and the page where buyers prove their
 //! eligibility.
 
+use super::confirm_codes;
 use super::shared::{
     PageResult, form_with_confirmation, form_with_error, form_with_values, providers, to_field_error, unknown_action,
     with_next_param,
@@ -15,8 +16,10 @@ use crate::pages::shared::sale_terms::sale_terms;
 use crate::pages::shared::showtime_context::{load_event, path_of};
 use crate::pages::shared::view_models::{moment, show};
 use crate::pages::shared::visit::Visit;
-use crate::services::GateProofs;
+use crate::services::{CodeListError, GateProofs, parse_code_list};
 use crate::tokens::{AuthSource, Caller};
+use axum::extract::Request;
+use bytes::Bytes;
 use http::StatusCode;
 use vestibule_api::Code;
 use vestibule_engine::{Gate, OrganisationId, QueueState, SaleAudience, ShowtimeId};
@@ -24,22 +27,19 @@ use vestibule_web::views::{Forms, Topic};
 
 /// `GET /organiser/showtimes/{id}/entry`
 pub(crate) async fn show_gate(Id(id): Id<ShowtimeId>, caller: Caller, visit: Visit, query: Query) -> PageResult {
-    render_gate(id, caller, visit, form_with_confirmation(&query), Vec::new()).await
+    let mut forms = form_with_confirmation(&query);
+    if let Some(count) = query.text("imported").and_then(|count| count.parse::<u32>().ok()) {
+        forms.values.insert("imported".to_owned(), count.to_string());
+    }
+    render_gate(id, caller, visit, forms, Vec::new()).await
 }
 
 /// `POST /organiser/showtimes/{id}/entry`
-pub(crate) async fn change_gate(Id(id): Id<ShowtimeId>, caller: Caller, visit: Visit, form: Form) -> PageResult {
+pub(crate) async fn change_gate(Id(id): Id<ShowtimeId>, caller: Caller, visit: Visit, request: Request) -> PageResult {
     let app = visit.app.clone();
     with_retry(|| app.ctx.get_own_showtime(caller, id)).await?;
-    let own = match crate::services::parse_code_list(form.text("codes")) {
-        Ok(own) => own,
-        Err(line) => {
-            let mut forms = form_with_error(&form, &["codes"], ("codes", "codes"));
-            forms.values.insert("line".to_owned(), line.to_string());
-            return render_gate(id, caller, visit, forms, Vec::new()).await;
-        }
-    };
-    let own: Vec<&str> = own.iter().map(String::as_str).collect();
+    let (form, file) = Form::with_file(request, &app).await?;
+    let own: Vec<&str> = form.text("confirmed-codes").lines().collect();
     let made = match form.text("do") {
         "gate" => {
             let gate = Gate {
@@ -52,7 +52,8 @@ pub(crate) async fn change_gate(Id(id): Id<ShowtimeId>, caller: Caller, visit: V
             let count = form.parsed("count").filter(|count| *count > 0).unwrap_or(usize::MAX);
             with_retry(|| app.queue.add_invitation_codes(caller, id, &[], count, &form.key)).await
         }
-        "add" => with_retry(|| app.queue.add_invitation_codes(caller, id, &own, 0, &form.key)).await,
+        "add" => return preview_codes(id, caller, visit, &form, file).await,
+        "import" => with_retry(|| app.queue.add_invitation_codes(caller, id, &own, 0, &form.key)).await,
         _ => return Err(unknown_action()),
     };
     if let (Ok(made), true) = (&made, form.has("all")) {
@@ -63,6 +64,9 @@ pub(crate) async fn change_gate(Id(id): Id<ShowtimeId>, caller: Caller, visit: V
         }
     }
     match made {
+        Ok(_) if !own.is_empty() => {
+            visit.redirect_to(&format!("/organiser{}?imported={}", entry_path_of(id), own.len()))
+        }
         Ok(made) if made.is_empty() => visit.redirect_to(&format!("/organiser{}?done=saved", entry_path_of(id))),
         Ok(made) => render_gate(id, caller, visit, Forms::default(), made).await,
         Err(problem) => {
@@ -76,6 +80,35 @@ pub(crate) async fn change_gate(Id(id): Id<ShowtimeId>, caller: Caller, visit: V
             .await
         }
     }
+}
+
+/// Reads the pasted or uploaded codes, and asks whether to import them.
+async fn preview_codes(id: ShowtimeId, caller: Caller, mut visit: Visit, form: &Form, file: Bytes) -> PageResult {
+    let pasted = form.untrimmed("codes");
+    let field = if file.is_empty() { "codes" } else { "file" };
+    let rejected = |why| {
+        let mut forms = form_with_error(form, &["all"], (field, why));
+        forms.values.insert("codes".to_owned(), pasted.to_owned());
+        forms
+    };
+    if !file.is_empty() && !pasted.trim().is_empty() {
+        return render_gate(id, caller, visit, rejected("codes-twice"), Vec::new()).await;
+    }
+    let input = if file.is_empty() { Bytes::from(pasted.to_owned()) } else { file };
+    let forms = match visit.app.ctx.file_pool.run(move || parse_code_list(&input)).await? {
+        Ok(list) => return confirm_codes::render(id, caller, visit, &list, form.has("all")).await,
+        Err(CodeListError::Empty) => rejected("codes"),
+        Err(CodeListError::Line(error)) => {
+            visit.show_list_error(&error);
+            rejected("codes")
+        }
+        Err(CodeListError::Unreadable(reason)) => {
+            let mut forms = rejected("codes-unreadable");
+            forms.values.insert("reason".to_owned(), reason);
+            forms
+        }
+    };
+    render_gate(id, caller, visit, forms, Vec::new()).await
 }
 
 async fn render_gate(

@@ -4,7 +4,7 @@
 //! |---|---|
 //! | buyers | `sign_in`, `email_links`, `two_factor`, `account`, `sso`, `find_tickets`, `unsubscribe` |
 //! | staff | `staff_access`, `team` (with API keys and privacy), `audit_log` |
-//! | both | `entry`: who may take part in a sale |
+//! | both | `entry`: who may take part in a sale, with `confirm_codes` |
 //! | operators | `organisations` |
 //!
 //! `shared` has their helpers. A form that creates a secret responds with a page instead of a redirect, so that no URL
@@ -12,6 +12,7 @@
 
 pub(super) mod account;
 pub(super) mod audit_log;
+mod confirm_codes;
 pub(super) mod email_links;
 pub(super) mod entry;
 pub(super) mod find_tickets;

@@ -15,6 +15,7 @@ use crate::services::QueueControl;
 use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
+use vestibule_api::Code;
 use vestibule_api::bodies::rooms::RoomInput;
 use vestibule_api::bodies::sale::AdmissionInput;
 use vestibule_engine::{Method, QueueState, SalePatch, ShowtimeId, ShowtimeView, Timestamp};
@@ -30,6 +31,8 @@ struct Extras<'a> {
     undo: Option<Undo>,
     is_new: bool,
     refused: Option<Problem>,
+    /// The text of a refused message to the queue.
+    rejected_message: Option<&'a str>,
     /// Changes that another user saved after the page was loaded, and the form that conflicts with them.
     conflicts: Option<(Vec<SavedField>, &'a Form)>,
 }
@@ -86,7 +89,7 @@ async fn render_page(
     id: ShowtimeId,
     caller: Caller,
     mut visit: Visit,
-    Extras { undo, is_new, refused, conflicts }: Extras<'_>,
+    Extras { undo, is_new, refused, rejected_message, conflicts }: Extras<'_>,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
     visit.path = path_of(id);
@@ -110,6 +113,7 @@ async fn render_page(
     let seen = field_fingerprints(&pace.into_iter().chain(message).collect::<Vec<_>>());
     let (conflicts, form) = conflicts.unzip();
     let typed = |name: &str| form.filter(|form| form.has(name)).map(|form| form.text(name).to_owned());
+    let message = rejected_message.map(str::to_owned).or_else(|| typed("text"));
     let successor = app.sales.get_showtime_replacements(id).await.ok().and_then(|(_, successor)| successor);
     let page = Page::Console(Console {
         show: show(&showtime, cached_event.as_deref()),
@@ -118,7 +122,7 @@ async fn render_page(
         figures,
         course,
         venue,
-        message: typed("text").unwrap_or_else(|| status.view.message.clone().unwrap_or_default()),
+        message: message.unwrap_or_else(|| status.view.message.clone().unwrap_or_default()),
         opens_for_good: status.view.sale.method == Method::Draw,
         early: restorable_opening(&status.view, app.ctx.clock.now()).flatten().map(|at| moment(at, zone)),
         undo,
@@ -137,6 +141,7 @@ async fn render_page(
     let late = app.notifications.are_turn_messages_late(id.group(), status.view.sale.admission.claim_ttl).await;
     visit.details.organiser.console.are_turn_messages_late = late.unwrap_or(false);
     visit.details.organiser.console.successor = successor.map(|successor| successor.to_string());
+    visit.details.organiser.console.is_message_rejected = rejected_message.is_some();
     visit.details.form.version = seen;
     visit.details.form.conflicts = conflicts;
     let status = match (&refused, form) {
@@ -146,7 +151,7 @@ async fn render_page(
     };
     let settings = FrameSettings {
         heading: app.ctx.organisation_name(showtime.info.organisation).await,
-        notice: refused.as_ref().and_then(error_notice),
+        notice: if rejected_message.is_some() { None } else { refused.as_ref().and_then(error_notice) },
         ..FrameSettings::default()
     };
     visit.render(status, &page, settings).await
@@ -295,9 +300,12 @@ pub(crate) async fn set_queue_message(
         return render_page(id, caller, visit, Extras { conflicts: Some((conflicts, &form)), ..Extras::default() })
             .await;
     }
-    let message = QueueControl::Message(Some(text).filter(|text| !text.is_empty()));
+    let message = QueueControl::Message(Some(text.clone()).filter(|text| !text.is_empty()));
     match with_retry(|| app.sales.control_queue(caller, id, &form.key, message.clone())).await {
         Ok(status) => redirect_with_undo(visit, &form, id, status.index, &[("did", "message"), ("text", &before)]),
+        Err(problem) if problem.code() == Code::OutOfBounds => {
+            render_page(id, caller, visit, Extras { rejected_message: Some(&text), ..Extras::refused(problem) }).await
+        }
         Err(problem) => render_page(id, caller, visit, Extras::refused(problem)).await,
     }
 }

@@ -5,6 +5,7 @@ use super::form_state::RejectedForm;
 use super::venues::render_venue;
 use crate::cache::Layout;
 use crate::common::error::out_of_bounds;
+use crate::common::list_error::ListError;
 use crate::http::extract::Id;
 use crate::http::problem::Problem;
 use crate::pages::shared::form::Form;
@@ -12,32 +13,27 @@ use crate::pages::shared::form_reader::FieldErrors;
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::view_models::moment;
 use crate::pages::shared::visit::Visit;
-use crate::services::{ADDED_SEATS_MAX, Correction, SEAT_MARKS, format_seats, parse_seats};
+use crate::services::{Correction, SEAT_MARKS, format_seats, parse_new_numbers, parse_seats};
 use crate::tokens::Caller;
 use axum::response::Response;
 use std::time::Duration;
 use vestibule_engine::VenueId;
-use vestibule_web::views::{PlanConflict, VenueStep};
+use vestibule_seatlist::is_plausible_seat_number;
+use vestibule_web::views::{PlanConflict, PlanCorrectionDetails, VenueStep};
 
-/// Reads seat numbers such as `13, 15` or `1-12`.
-fn parse_numbers(text: &str) -> Vec<String> {
-    let parts = text.split(',').map(str::trim).filter(|it| !it.is_empty()).flat_map(|part| {
-        let range = part
-            .split_once(['-', '–'])
-            .and_then(|(from, to)| Some(from.trim().parse::<u32>().ok()?..=to.trim().parse().ok()?));
-        range.map_or(vec![part.to_owned()], |range| range.take(ADDED_SEATS_MAX + 1).map(|it| it.to_string()).collect())
-    });
-    parts.take(ADDED_SEATS_MAX + 1).collect()
-}
-
-fn parse(form: &Form, layout: &Layout) -> Option<Correction> {
+/// Reads the form. `None` if it names no action or price band of this venue.
+fn parse(form: &Form, layout: &Layout) -> Result<Option<Correction>, ListError> {
     let category = |name| layout.map.category_id(form.text(name));
-    let seats = || parse_seats(form.text("fix-seats"), layout).ok();
-    Some(match form.text("fix") {
-        "remove" => Correction::Remove(seats()?),
-        "band" => Correction::Change(seats()?, Some(category("fix-band")?), None),
+    let seats = || parse_seats(form.untrimmed("fix-seats"), layout);
+    Ok(match form.text("fix") {
+        "remove" => Some(Correction::Remove(seats()?)),
+        "band" => {
+            let seats = seats()?;
+            category("fix-band").map(|category| Correction::Change(seats, Some(category), None))
+        }
         "mark" => {
-            Correction::Change(seats()?, None, Some(SEAT_MARKS.iter().filter(|it| form.has(it.0)).map(|it| it.1).sum()))
+            let marks = SEAT_MARKS.iter().filter(|it| form.has(it.0)).map(|it| it.1).sum();
+            Some(Correction::Change(seats()?, None, Some(marks)))
         }
         "add" => {
             let section = form.text("fix-section").to_owned();
@@ -48,16 +44,29 @@ fn parse(form: &Form, layout: &Layout) -> Option<Correction> {
                 .min_by_key(|it| *it != typed)
                 .unwrap_or(typed)
                 .to_owned();
-            Correction::Add {
-                section,
-                row,
-                numbers: parse_numbers(form.text("fix-numbers")),
-                category: category("fix-new-band")?,
-                marks: 0,
-            }
+            let numbers = parse_new_numbers(form.untrimmed("fix-numbers"), &section, &row, layout)?;
+            category("fix-new-band").map(|category| Correction::Add { section, row, numbers, category, marks: 0 })
         }
-        _ => return None,
+        _ => None,
     })
+}
+
+/// Gives the confirmation the seats as they were read, and the first new number that is implausible.
+fn describe_seats(correction: &Correction, layout: &Layout, page: &mut PlanCorrectionDetails) {
+    match correction {
+        Correction::Remove(seats) | Correction::Change(seats, ..) => page.seats = format_seats(seats, layout),
+        Correction::Add { section, row, numbers, .. } => {
+            let rows = layout.map.rows().filter(|it| it.section.name == *section && it.row.name == *row);
+            let existing = rows.flat_map(|it| &it.row.seats).map(|seat| &seat.number);
+            let all: Vec<&str> = existing.chain(numbers).map(String::as_str).collect();
+            let is_implausible = |number: &&String| {
+                let others = all.iter().copied().filter(|other| other != number);
+                !is_plausible_seat_number(number, &Vec::from_iter(others))
+            };
+            page.implausible_number = numbers.iter().find(is_implausible).cloned();
+            page.seats = vec![format!("{section} {row} {}", numbers.join(", "))];
+        }
+    }
 }
 
 pub(crate) async fn save(
@@ -70,7 +79,14 @@ pub(crate) async fn save(
     let mut errors = FieldErrors::new();
     let (venue, _) = with_retry(|| app.catalogue.get_own_venue(caller, id)).await?;
     let layout = with_retry(|| app.ctx.cache.latest_layout(id, Duration::ZERO)).await?;
-    let checked = match parse(&form, &layout) {
+    let correction = parse(&form, &layout).unwrap_or_else(|error| {
+        visit.show_list_error(&error);
+        None
+    });
+    if let Some(correction) = &correction {
+        describe_seats(correction, &layout, &mut visit.details.organiser.plan_correction);
+    }
+    let checked = match correction {
         Some(correction) => with_retry(|| app.inventory.check_correction(caller, id, correction.clone())).await,
         None => Err(out_of_bounds("seats", "the plan has no such seats").into()),
     };

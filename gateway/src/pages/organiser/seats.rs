@@ -2,6 +2,7 @@
 
 use super::edit_conflicts::short_hash;
 use crate::common::error::out_of_bounds;
+use crate::common::list_error::ListError;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::pages::shared::form::Form;
@@ -44,6 +45,8 @@ struct Extras {
     /// Whether a code was requested without a usable channel name.
     lacks_name: bool,
     typed: SeatsTyped,
+    /// Why the typed seats cannot be read.
+    list_error: Option<ListError>,
     refused: Option<Problem>,
     changed: BlocksChanged,
     /// Blocks that somebody else has changed since the page was opened.
@@ -113,15 +116,23 @@ pub(crate) async fn change(
     let wants_code = written == SeatsDone::Kept && !form.text("code").is_empty();
     let named = if wants_code { channel_for(form.text("reason")) } else { text("channel") };
     let channel = Some(named.clone()).filter(|channel| !channel.is_empty());
-    let typed = |wrong| SeatsTyped { words: text("words"), reason: text("reason"), channel: named.clone(), wrong };
+    let typed = |wrong| SeatsTyped {
+        words: form.untrimmed("words").to_owned(),
+        reason: text("reason"),
+        channel: named.clone(),
+        wrong,
+    };
     if wants_code && channel.is_none() {
         return render_page(id, caller, visit, Extras { typed: typed(None), lacks_name: true, ..Extras::default() })
             .await;
     }
     let change = async || {
         let (_, showtime) = app.ctx.get_own_showtime(caller, id).await?;
-        let words = form.text("words").to_owned();
-        let mut seats = app.ctx.file_pool.run(move || parse_seats(&words, &showtime.layout)).await??;
+        let words = form.untrimmed("words").to_owned();
+        let mut seats = match app.ctx.file_pool.run(move || parse_seats(&words, &showtime.layout)).await? {
+            Ok(seats) => seats,
+            Err(error) => return Ok(Err(Extras { list_error: Some(error), ..Extras::default() })),
+        };
         if seats.is_empty() {
             return Err(Problem::new(Code::NothingChosen, "no seats were entered").with("field", "words"));
         }
@@ -166,10 +177,12 @@ pub(crate) async fn change(
             render_page(id, caller, visit, extras).await
         }
         Ok(Ok(changed)) => render_result(id, caller, visit, (written, changed)).await,
-        Ok(Err(extras)) => render_page(id, caller, visit, Extras { typed: typed(None), ..extras }).await,
+        Ok(Err(extras)) => {
+            let wrong = extras.list_error.as_ref().map(|error| error.text.clone());
+            render_page(id, caller, visit, Extras { typed: typed(wrong), ..extras }).await
+        }
         Err(problem) => {
-            let wrong = problem.member("line").and_then(|line| line.as_str()).map(str::to_owned);
-            render_page(id, caller, visit, Extras { typed: typed(wrong), refused: Some(problem), ..Extras::default() })
+            render_page(id, caller, visit, Extras { typed: typed(None), refused: Some(problem), ..Extras::default() })
                 .await
         }
     }
@@ -372,21 +385,20 @@ async fn render_page(id: ShowtimeId, caller: Caller, mut visit: Visit, extras: E
     visit.details.organiser.blocked_seats.undo = undo.collect();
     visit.details.form.version = seen;
     visit.details.form.conflicts = extras.conflicts;
+    if let Some(error) = &extras.list_error {
+        visit.show_list_error(error);
+    }
     let status = match &extras.refused {
         Some(problem) => problem.status(),
         None if visit.details.form.conflicts.is_some() => StatusCode::PRECONDITION_FAILED,
         None if !visit.details.organiser.blocked_seats.overlaps.is_empty() => StatusCode::CONFLICT,
-        None if extras.lacks_name => StatusCode::UNPROCESSABLE_ENTITY,
+        None if extras.lacks_name || extras.list_error.is_some() => StatusCode::UNPROCESSABLE_ENTITY,
         None => StatusCode::OK,
     };
     let notice = extras
         .refused
         .as_ref()
-        .filter(|_| {
-            view.typed.wrong.is_none()
-                && view.taken.is_empty()
-                && visit.details.organiser.blocked_seats.rejected_area.is_none()
-        })
+        .filter(|_| view.taken.is_empty() && visit.details.organiser.blocked_seats.rejected_area.is_none())
         .and_then(error_notice);
     let settings = FrameSettings {
         heading: app.ctx.organisation_name(showtime.info.organisation).await,

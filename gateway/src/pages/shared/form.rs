@@ -5,6 +5,7 @@ use super::upload::parse_multipart;
 use super::visit::Visit;
 use crate::common::error::{ServiceError, TokenError};
 use crate::common::idempotency::{IdempotencyKey, digest};
+use crate::common::list_error::ListError;
 use crate::common::validation;
 use crate::http::extract::read_body;
 use crate::http::problem::Problem;
@@ -19,6 +20,7 @@ use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_api::hex::hex;
 use vestibule_engine::{LineId, PROMO_CODE_LEN_MAX, Role, SEATS_PER_HOLD_MAX, TicketSelection, TicketTypeId, UserId};
+use vestibule_web::views::SerialisedView;
 
 /// Maximum form size in bytes; enough for a thousand seats with long names.
 const LEN_MAX: usize = 256 << 10;
@@ -100,7 +102,12 @@ impl Form {
 
     /// The value of a field, trimmed; empty if the field is missing.
     pub(crate) fn text(&self, name: &str) -> &str {
-        self.fields.iter().find(|(other, _)| other == name).map(|(_, value)| value.trim()).unwrap_or_default()
+        self.untrimmed(name).trim()
+    }
+
+    /// The value of a field as it was sent, so that the lines and columns of a list keep their numbers.
+    pub(crate) fn untrimmed(&self, name: &str) -> &str {
+        self.fields.iter().find(|(other, _)| other == name).map_or("", |(_, value)| value)
     }
 
     /// Whether the form has this field.
@@ -158,6 +165,11 @@ impl Form {
 }
 
 impl Visit {
+    /// Makes the rejected field of the page say where its list cannot be read.
+    pub(crate) fn show_list_error(&mut self, error: &ListError) {
+        self.details.form.list_error = Some(SerialisedView::part(error));
+    }
+
     /// Saves the checkout's fields in a cookie, to prefill the next checkout.
     pub(crate) fn save_buyer_details(&mut self, form: &Form) -> Result<(), Problem> {
         let selection = Some(form.ticket_choices()).filter(|it| *it != TicketSelection::default());

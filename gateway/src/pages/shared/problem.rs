@@ -8,14 +8,26 @@ use crate::http::session::{JoinedQueues, Session};
 use crate::services::AppState;
 use axum::response::Response;
 use http::{HeaderMap, HeaderValue, StatusCode, Uri, header};
+use serde::Serialize;
 use serde_json::Value;
 use vestibule_api::Code;
 use vestibule_api::hex::hex;
 use vestibule_web::views::{Forms, IdentityPage, PageDetails, Problem as Shown, RefusalInfo, SignIn, Topic};
-use vestibule_web::{Frame, Page};
+use vestibule_web::{Frame, Page, PageView};
 
 /// Path prefixes that always return JSON errors, regardless of the `Accept` header.
 const MACHINE_PATHS: [&str; 5] = ["/api", "/guard", "/health", "/metrics", "/.well-known"];
+
+/// The error page for a form or file that exceeds its size limit.
+#[derive(Serialize)]
+struct TooLarge<'a> {
+    problem: &'static str,
+    detail: &'a str,
+}
+
+impl PageView for TooLarge<'_> {
+    const TEMPLATE: &'static str = "problem.html";
+}
 
 /// Content negotiation: whether the client should get HTML.
 pub(crate) fn wants_html(uri: &Uri, headers: &HeaderMap) -> bool {
@@ -49,6 +61,7 @@ pub(crate) async fn render_error_page(
         StatusCode::FORBIDDEN if is_for_organisers && problem.code() == Code::WrongRole => {
             Page::SignIn(SignIn { code: None, over: false })
         }
+        StatusCode::PAYLOAD_TOO_LARGE => Page::from_view(&TooLarge { problem: "too_large", detail: problem.detail() }),
         _ => Page::Problem(problem_view(problem, request_id)),
     };
     let query = uri.query().unwrap_or_default();

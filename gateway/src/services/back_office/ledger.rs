@@ -267,7 +267,7 @@ impl BackOfficeService {
         file: Bytes,
     ) -> Result<PayoutReconciliation, ServiceError> {
         let organisation = caller.organiser()?.organisation()?;
-        let rows = self.ctx.file_pool.run(move || payout::read(&file)).await?.map_err(ServiceError::BadFile)?;
+        let rows = self.ctx.file_pool.run(move || payout::parse(&file)).await?.map_err(ServiceError::BadStatement)?;
         let days =
             || rows.iter().filter_map(|row| time_zones::instant(row.day?.at(0, 0, 0, 0), &time_zones::named(None)));
         let from = days().min().map_or(Timestamp(0), |first| Timestamp(first.0.saturating_sub(PAYOUT_MARGIN.0)));

@@ -16,7 +16,7 @@ use vestibule_engine::{
     ShardQuery, ShowtimeId, ShowtimeState, UpdateVenue, VenueId,
 };
 
-pub(crate) const ADDED_SEATS_MAX: usize = 100;
+pub(super) const ADDED_SEATS_MAX: usize = 100;
 /// A job names at most this many showtimes.
 const DATES_MAX: usize = 1_000;
 /// The API's names of the marks that a correction can set.

@@ -1,41 +1,190 @@
 //! Parsing and formatting of human-readable seat notation: `Stalls H 7–9, 12`.
 
+use super::corrections::ADDED_SEATS_MAX;
 use crate::cache::Layout;
-use crate::common::error::ServiceError;
+use crate::common::list_error::ListError;
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{Places, RowSpan, SeatId, SeatRow, Section};
+use vestibule_seatlist::{SeatColumns, Table, TableRow, seat_numbers};
 
 /// The maximum number of input lines.
 const LINES_MAX: usize = 2_000;
+/// The number of rows searched for a header.
+const HEADER_SEARCH_ROWS: usize = 10;
 /// The maximum number of seats across all lines, including duplicates: five times the largest venue.
 const SEATS_NAMED_MAX: usize = 1_000_000;
 
 /// Parses one selection per line: `Stalls`, `Stalls H`, `Stalls H–K`, `Stalls H 7–9, 12`, or an API seat label such as
-/// `Stalls-H-7`.
-pub(crate) fn parse_seats(text: &str, layout: &Layout) -> Result<Vec<SeatId>, ServiceError> {
-    let refused =
-        |line: &str, reason: &str| ServiceError::InvalidSeatList { line: line.to_owned(), reason: reason.to_owned() };
+/// `Stalls-H-7`. It also takes rows of a spreadsheet: section, row and seats, or any columns below a seat list's header.
+pub(crate) fn parse_seats(text: &str, layout: &Layout) -> Result<Vec<SeatId>, ListError> {
+    if let Some((number, line)) = filled_lines(text).nth(LINES_MAX) {
+        return Err(ListError::new(number, None, line.trim(), "seat-lines"));
+    }
     let mut seats = BTreeSet::new();
     let mut named = 0;
-    for (index, line) in text.lines().map(str::trim).filter(|line| !line.is_empty()).enumerate() {
-        if index == LINES_MAX {
-            return Err(refused(line, &format!("there are more than {LINES_MAX} lines")));
-        }
-        let mut meanings = interpretations(line, layout);
-        if meanings.is_empty() {
-            meanings = self::interpretations(&strip_row_and_seat_words(line), layout);
-        }
-        let meant = meanings.pop_first().ok_or_else(|| refused(line, "there are no such seats"))?;
-        if !meanings.is_empty() {
-            return Err(refused(line, "this can mean different seats"));
-        }
+    let mut add = |number: u64, meant: Vec<SeatId>| {
         named += meant.len();
         if named > SEATS_NAMED_MAX {
-            return Err(refused(line, "the same seats are named again and again"));
+            return Err(ListError::new(number, None, &format_seats(&meant, layout).join("; "), "repeated-seats"));
         }
         seats.extend(meant);
+        Ok(())
+    };
+    // Typed lines need not be valid CSV.
+    let table = Table::read(text.as_bytes(), usize::MAX).unwrap_or_default();
+    let mut first_rows = table.rows.iter().enumerate().take(HEADER_SEARCH_ROWS);
+    if let Some((header, columns)) = first_rows.find_map(|(at, row)| Some((at, row.seat_columns()?))) {
+        // A line above the header may be a title, but also seats.
+        if let Some(above) = table.rows[..header].first() {
+            return Err(ListError::new(above.line, None, above.cells.join(" ").trim(), "seat-title"));
+        }
+        let mut cells = SeatCells::default();
+        for row in &table.rows[1..] {
+            cells = cells.next(row, columns);
+            if cells.seats.text.is_empty() {
+                return Err(cells.error(cells.seats, "no-seats"));
+            }
+            add(row.line, cells.resolve(layout)?)?;
+        }
+    } else {
+        for (number, line) in filled_lines(text) {
+            add(number, parse_line(number, line, layout)?)?;
+        }
     }
     Ok(seats.into_iter().collect())
+}
+
+/// Parses the numbers of new seats in a row. Each line has numbers as a seat list writes them, and may be a row of a
+/// spreadsheet that begins with that section and row.
+pub(crate) fn parse_new_numbers(
+    text: &str,
+    section: &str,
+    row: &str,
+    layout: &Layout,
+) -> Result<Vec<String>, ListError> {
+    let rows = layout.map.rows().filter(|it| it.section.name == section && it.row.name == row);
+    let existing = rows.flat_map(|it| &it.row.seats).filter(|seat| !seat.is_removed());
+    let mut taken: BTreeSet<String> = existing.map(|seat| seat.number.clone()).collect();
+    let mut numbers = Vec::new();
+    for (number, line) in filled_lines(text) {
+        let cells = split_cells(line, '\t');
+        let Some((seats, before)) = cells.split_last() else { continue };
+        let refuse = |cell: &Cell<'_>| ListError::new(number, cell.column, cell.text, "seat-numbers");
+        let is_elsewhere = |cell: &&Cell<'_>| {
+            !cell.text.is_empty() && ![section, row].iter().any(|name| name_matches(name, &cell.text.to_lowercase()))
+        };
+        if let Some(cell) = before.iter().find(is_elsewhere) {
+            return Err(refuse(cell));
+        }
+        let listed = seat_numbers(seats.text).ok_or_else(|| refuse(seats))?;
+        if numbers.len() + listed.len() > ADDED_SEATS_MAX {
+            return Err(ListError::new(number, seats.column, seats.text, "seat-count"));
+        }
+        for seat in listed {
+            if !taken.insert(seat.clone()) {
+                return Err(ListError::new(number, seats.column, &seat, "seat-exists"));
+            }
+            numbers.push(seat);
+        }
+    }
+    Ok(numbers)
+}
+
+/// The lines that are not blank, with their numbers.
+fn filled_lines(text: &str) -> impl Iterator<Item = (u64, &str)> {
+    (1..).zip(text.lines()).filter(|(_, line)| !line.trim().is_empty())
+}
+
+/// The cells of a line, up to the last one that is not empty.
+fn split_cells(line: &str, delimiter: char) -> Vec<Cell<'_>> {
+    let has_columns = line.contains(delimiter);
+    let texts = line.trim_end_matches([delimiter, ' ']).split(delimiter).map(|text| text.trim().trim_matches('"'));
+    (1..).zip(texts).map(|(column, text)| Cell { column: has_columns.then_some(column), text }).collect()
+}
+
+fn parse_line(number: u64, line: &str, layout: &Layout) -> Result<Vec<SeatId>, ListError> {
+    let as_text = |text: &str| resolve_text(text, layout).map_err(|reason| ListError::new(number, None, text, reason));
+    // A semicolon separates either seats or cells.
+    let delimiter = if line.contains('\t') { '\t' } else { ';' };
+    if delimiter == ';'
+        && line.contains(';')
+        && let Ok(seats) = as_text(line.trim())
+    {
+        return Ok(seats);
+    }
+    match split_cells(line, delimiter)[..] {
+        [] | [_] => as_text(line.trim().trim_end_matches(';')),
+        [section, row] => SeatCells { line: number, section, row, seats: Cell::default() }.resolve(layout),
+        [section, row, seats] => SeatCells { line: number, section, row, seats }.resolve(layout),
+        [_, _, _, extra, ..] => Err(ListError::new(number, extra.column, extra.text, "seat-columns")),
+    }
+}
+
+/// The seats of a text with exactly one interpretation. The error is the reason of a [`ListError`].
+fn resolve_text(text: &str, layout: &Layout) -> Result<Vec<SeatId>, &'static str> {
+    let mut meanings = interpretations(text, layout);
+    if meanings.is_empty() {
+        meanings = interpretations(&strip_row_and_seat_words(text), layout);
+    }
+    let meant = meanings.pop_first().ok_or("no-seats")?;
+    if meanings.is_empty() { Ok(meant) } else { Err("ambiguous-seats") }
+}
+
+#[derive(Clone, Copy, Default)]
+struct Cell<'a> {
+    /// Counted from 1.
+    column: Option<usize>,
+    text: &'a str,
+}
+
+/// The cells that name the seats of a spreadsheet's row.
+#[derive(Clone, Copy, Default)]
+struct SeatCells<'a> {
+    line: u64,
+    section: Cell<'a>,
+    row: Cell<'a>,
+    seats: Cell<'a>,
+}
+
+impl<'a> SeatCells<'a> {
+    /// The cells of the following line. As in a seat list, an empty section or row repeats the one above.
+    fn next(self, line: &'a TableRow, columns: SeatColumns) -> Self {
+        let cell = |at: usize| Cell { column: Some(at + 1), text: line.cell(at) };
+        let mut section = columns.section.map(cell).unwrap_or_default();
+        let mut row = columns.row.map(cell).unwrap_or_default();
+        if section.text.is_empty() {
+            section.text = self.section.text;
+        }
+        if row.text.is_empty() && section.text == self.section.text {
+            row.text = self.row.text;
+        }
+        Self { line: line.line, section, row, seats: cell(columns.seats) }
+    }
+
+    fn error(&self, cell: Cell<'_>, reason: &'static str) -> ListError {
+        ListError::new(self.line, cell.column, cell.text, reason)
+    }
+
+    /// The seats, or an error that names the first cell that the plan lacks.
+    fn resolve(&self, layout: &Layout) -> Result<Vec<SeatId>, ListError> {
+        let is_section = |name: &str| name_matches(name, &self.section.text.to_lowercase());
+        if !layout.map.sections.iter().any(|section| is_section(&section.name)) {
+            return Err(self.error(self.section, "no-section"));
+        }
+        // Without this check, a seat's number would be read as the name of a whole row.
+        let has_named_rows = || layout.map.rows().any(|it| is_section(&it.section.name) && !it.row.name.is_empty());
+        if self.row.text.is_empty() && has_named_rows() {
+            return Err(self.error(self.row, "no-row"));
+        }
+        let resolve = |cells: &[Cell<'_>]| {
+            let texts = cells.iter().map(|cell| cell.text).filter(|text| !text.is_empty());
+            resolve_text(&Vec::from_iter(texts).join(", "), layout)
+        };
+        resolve(&[self.section, self.row, self.seats]).map_err(|reason| match resolve(&[self.section, self.row]) {
+            Ok(_) => self.error(self.seats, reason),
+            Err(_) => self.error(self.row, "no-row"),
+        })
+    }
 }
 
 /// Finds the seats that match a search text. If the text has no section, all sections are searched.
@@ -123,16 +272,28 @@ fn parse_in_section(text: &str, section: &Section, spans: &[RowSpan]) -> BTreeSe
     found
 }
 
-/// Parses seats within a row: `7–9, 12`. A numeric range includes every number in between, even if odd and even seats
-/// are on opposite sides.
+/// Parses seats within a row, as a seat list writes them: `7–9, 12` or `1-9 odd`. A range may also span numbers that
+/// the row lacks. It includes every number in between, even if odd and even seats are on opposite sides.
 fn parse_in_row(text: &str, row: &SeatRow, first: SeatId) -> Option<Vec<SeatId>> {
     let exactly = |number: &str| row.seats.iter().position(|seat| seat.number == number);
     let position =
         |number: &str| exactly(number).or_else(|| row.seats.iter().position(|seat| name_matches(&seat.number, number)));
+    let listed = |text: &str| -> Option<Vec<usize>> {
+        if let Some(one) = position(text) {
+            return Some(vec![one]);
+        }
+        let numbers = seat_numbers(text).filter(|numbers| numbers.len() <= row.seats.len())?;
+        numbers.iter().map(|number| position(number)).collect()
+    };
+    let seats_at =
+        |positions: BTreeSet<usize>| positions.into_iter().map(|position| SeatId(first.0 + position as u32)).collect();
+    if let Some(positions) = listed(text) {
+        return Some(seats_at(positions.into_iter().collect()));
+    }
     let mut positions = BTreeSet::new();
     for part in text.split(',').map(str::trim) {
-        if let Some(one) = position(part) {
-            positions.insert(one);
+        if let Some(named) = listed(part) {
+            positions.extend(named);
             continue;
         }
         let (from, to) = part.split_once('-')?;
@@ -148,7 +309,7 @@ fn parse_in_row(text: &str, row: &SeatRow, first: SeatId) -> Option<Vec<SeatId>>
             _ => positions.extend(from_position.min(to_position)..=from_position.max(to_position)),
         }
     }
-    Some(positions.into_iter().map(|position| SeatId(first.0 + position as u32)).collect())
+    Some(seats_at(positions))
 }
 
 fn seats_of(rows: &[RowSpan]) -> Vec<SeatId> {
@@ -275,8 +436,7 @@ mod tests {
     fn normalise(text: &str, layout: &Layout) -> String {
         match parse_seats(text, layout) {
             Ok(seats) => format_seats(&seats, layout).join("; "),
-            Err(ServiceError::InvalidSeatList { line, .. }) => line + "?",
-            Err(other) => panic!("{other}"),
+            Err(error) => error.text + "?",
         }
     }
 
@@ -309,6 +469,59 @@ mod tests {
         }
         let long = "Stalls\n".repeat(LINES_MAX + 1);
         assert!(parse_seats(&long, &venue).is_err());
+    }
+
+    #[test]
+    fn parses_the_notation_of_seat_lists() {
+        let venue = venue();
+        for text in ["Stalls H 1-5 odd", "Stalls H 1; 3 & 5", "Stalls H 1 bis 5 ungerade"] {
+            assert_eq!(normalise(text, &venue), "Stalls H 1, 3, 5", "{text}");
+        }
+    }
+
+    #[test]
+    fn parses_rows_of_a_spreadsheet() {
+        let venue = venue();
+        for (text, meant) in [
+            ("Stalls\tH\t1\r\nStalls\tH\t3\t\r\n\t\t", "Stalls H 1, 3"),
+            ("Stalls;H;1-3", "Stalls H 1–3"),
+            ("Stalls\tJ", "Stalls J 1, 2"),
+            ("Box 3\tA\t7", "Box 3 A 7"),
+            ("Name\tSeat\tRow\tSection\nAnn\t1\tH\tStalls\nBen\t3", "Stalls H 1, 3"),
+        ] {
+            assert_eq!(normalise(text, &venue), meant, "{text:?}");
+        }
+    }
+
+    #[test]
+    fn refusal_names_the_line_the_column_and_its_text() {
+        let venue = venue();
+        for (text, error) in [
+            ("Stalls H 1\n\nStalls Z", ListError::new(3, None, "Stalls Z", "no-seats")),
+            ("Stall\tH\t1", ListError::new(1, Some(1), "Stall", "no-section")),
+            ("Stalls\tZ\t1", ListError::new(1, Some(2), "Z", "no-row")),
+            ("Box\t\t7", ListError::new(1, Some(2), "", "no-row")),
+            ("Stalls\tH\t9", ListError::new(1, Some(3), "9", "no-seats")),
+            ("Stalls\tH\t1\t2", ListError::new(1, Some(4), "2", "seat-columns")),
+            ("Press\nSection,Row,Seat\nStalls,H,1", ListError::new(1, None, "Press", "seat-title")),
+            ("Section,Row,Seat\nStalls,H,", ListError::new(2, Some(3), "", "no-seats")),
+        ] {
+            assert_eq!(parse_seats(text, &venue), Err(error), "{text:?}");
+        }
+    }
+
+    #[test]
+    fn new_numbers_must_be_in_the_chosen_row() {
+        let parse = |text| parse_new_numbers(text, "Stalls", "H", &venue());
+        assert_eq!(parse("7-9 odd\nStalls\tH\t12").unwrap(), ["7", "9", "12"]);
+        assert_eq!(parse("Stalls\tJ\t12"), Err(ListError::new(1, Some(2), "J", "seat-numbers")));
+    }
+
+    #[test]
+    fn new_numbers_must_be_few_and_missing() {
+        let parse = |text| parse_new_numbers(text, "Stalls", "H", &venue());
+        assert_eq!(parse("9\n6-8"), Err(ListError::new(2, None, "6", "seat-exists")));
+        assert_eq!(parse("10-110"), Err(ListError::new(1, None, "10-110", "seat-count")));
     }
 
     #[test]

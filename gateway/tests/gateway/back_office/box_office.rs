@@ -451,7 +451,7 @@ async fn seats_are_blocked_from_text_input() {
     assert_eq!(state(), "Circle-A-2 Circle-A-3 Stalls-A-1 Stalls-A-2 Stalls-A-3");
 
     office.submit(&path, &[("words", "Stalls Z"), ("reason", "typo"), ("do", "keep")]).await;
-    assert!(office.page.status == 422 && office.page.contains("in the seating plan: Stalls Z"), "{}", office.page.html);
+    assert!(office.page.status == 422 && office.page.contains("<bdi>Stalls Z</bdi>"), "{}", office.page.html);
     assert!(office.page.contains("value=\"typo\""), "what was typed stays");
     office.submit(&path, &[("words", "Stalls A 1"), ("do", "release")]).await;
     assert_eq!(state(), "Circle-A-2 Circle-A-3 Stalls-A-2 Stalls-A-3");

@@ -96,6 +96,28 @@ async fn page_confirms_a_removal_and_restores_seats() {
     assert!(page.contains("Stalls-B-5") && page.contains("Stalls-B-2") && !page.contains("Stalls-B-1"));
 }
 
+/// The page that asks whether to add these seats to a new row.
+async fn ask_to_add(numbers: &str) -> String {
+    let it = open().await;
+    let mut staff = signed_in(&it.world, "Theatre Royal").await;
+    let form = format!("/organiser/settings/venues/{}/seats", text(&it.body["venueId"]));
+    let body = format!("key=1&fix=add&fix-section=Stalls&fix-row=X&fix-new-band=Circle&fix-numbers={numbers}");
+    staff.send("POST", &form, body).await.html.clone()
+}
+
+#[tokio::test(start_paused = true)]
+async fn page_shows_added_seats_as_they_were_read() {
+    let page = ask_to_add("21-29+odd").await;
+    assert!(page.contains("Stalls X 21, 23, 25, 27, 29") && !page.contains("really the number"), "{page}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn page_questions_an_implausible_seat_number() {
+    for numbers in ["3000", "13+14+15", "12+seats"] {
+        assert!(ask_to_add(numbers).await.contains("really the number of one seat"), "{numbers}");
+    }
+}
+
 #[tokio::test(start_paused = true)]
 async fn best_seats_of_a_section_include_added_ones() {
     let it = open().await;

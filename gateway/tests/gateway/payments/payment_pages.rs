@@ -367,6 +367,13 @@ async fn a_payout_list_shows_what_the_ledger_lacks() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn refused_payout_report_names_the_cell() {
+    let (shop, _) = Shop::at(Service::Stripe).await;
+    let page = upload(&shop, "payout", "ID,Amount,Currency,Fee\nch_1,45.50,eur,unknown").await;
+    assert!(page.contains("Line 2, column 4:") && page.contains("<bdi>unknown</bdi>"), "{}", page.html);
+}
+
+#[tokio::test(start_paused = true)]
 async fn the_organiser_is_told_when_the_queue_is_faster_than_the_provider() {
     let (shop, _) = Shop::at(Service::Stripe).await;
     let showtime = shop.world.showtime(json!({"opensAt": "2026-11-20T09:00:00Z"})).await;

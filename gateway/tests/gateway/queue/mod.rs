@@ -1,6 +1,7 @@
 //! Tests of `services/queue`, through the API and the pages.
 
 mod arrivals;
+mod code_import;
 mod draws;
 mod entry;
 mod presence;

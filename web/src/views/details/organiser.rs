@@ -92,6 +92,8 @@ pub struct ConsoleDetails {
     pub payments_max: Option<u32>,
     /// Whether the queue calls people faster than their "your turn" messages can be sent.
     pub are_turn_messages_late: bool,
+    /// Whether the submitted message to the queue was refused.
+    pub is_message_rejected: bool,
 }
 
 /// Optional data for the sale settings page.

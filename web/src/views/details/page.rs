@@ -106,7 +106,7 @@ pub struct SessionDetails {
     pub extension_seconds: u64,
 }
 
-/// The state that forms use to detect concurrent edits.
+/// The state that forms use to detect concurrent edits, and to explain a refused list.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct FormState {
@@ -114,4 +114,6 @@ pub struct FormState {
     pub version: String,
     /// Fields that another user has changed since the page was loaded.
     pub conflicts: Option<Vec<SavedField>>,
+    /// The line, column and text at which a submitted list was refused, and the reason.
+    pub list_error: Option<crate::views::SerialisedView>,
 }

@@ -12,6 +12,10 @@ pub struct PlanCorrectionDetails {
     pub bands: Vec<String>,
     /// The submitted values, by field name.
     pub submitted: BTreeMap<String, String>,
+    /// The seats as they were read, by row.
+    pub seats: Vec<String>,
+    /// The number of a new seat that may be meant as a count or as several seats.
+    pub implausible_number: Option<String>,
     /// How many seats the correction changes. It is set once the correction was checked and awaits confirmation.
     pub seat_count: Option<usize>,
     /// How many dates it changes.

@@ -1,6 +1,7 @@
 //! The finance page: an organisation's ledger, outstanding refunds and payment accounts.
 
 use crate::common::error::ServiceError;
+use crate::common::list_error::ListError;
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use crate::pages::organiser::form_state::{RejectedForm, form_state};
@@ -24,7 +25,7 @@ use std::collections::BTreeSet;
 use vestibule_api::Code;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{BY_TRANSFER, LedgerLine};
-use vestibule_payments::bank::statement::{BadFile, LINES_MAX};
+use vestibule_payments::bank::statement::{BadFile, Expected, LINES_MAX, StatementError};
 use vestibule_web::Page;
 use vestibule_web::views::{LedgerPart, MoneyPage, MoneyRow, OwingRow, UnmatchedPaymentRow, Unreadable};
 
@@ -76,12 +77,20 @@ pub(crate) async fn resolve_unmatched(caller: Caller, visit: Visit, form: Form) 
 /// Renders the page after a rejected upload. `of` names the form that submitted the file.
 pub(super) async fn render_upload_error(
     caller: Caller,
-    visit: Visit,
+    mut visit: Visit,
     of: &'static str,
     error: ServiceError,
 ) -> Result<Response, Problem> {
-    let ServiceError::BadFile(bad) = error else { return Err(error.into()) };
-    let (why, line) = match bad {
+    let ServiceError::BadStatement(error) = error else { return Err(error.into()) };
+    if let StatementError::Cell { line, column, cell, expected, .. } = &error {
+        let reason = match expected {
+            Expected::EndOfLine => "extra-cell",
+            Expected::PayoutCurrency => "currency",
+            _ => "amount",
+        };
+        visit.show_list_error(&ListError::new(*line as u64, Some(*column), cell, reason));
+    }
+    let (why, line) = match BadFile::from(error) {
         BadFile::Format => ("format", 0),
         BadFile::Column(name) => (name, 0),
         BadFile::Line(line) => ("line", line),

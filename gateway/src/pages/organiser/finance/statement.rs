@@ -60,7 +60,7 @@ pub(crate) async fn load(caller: Caller, mut visit: Visit, request: Request) -> 
         Ok(parsed) => parsed,
         Err(error) => {
             let Some(question) = question(&error).filter(|_| sample.is_some()) else {
-                return render_upload_error(caller, visit, "statement", ServiceError::BadFile(error.into())).await;
+                return render_upload_error(caller, visit, "statement", ServiceError::BadStatement(error)).await;
             };
             preview.question = Some(question);
             visit.details.organiser.statement.preview = Some(preview);
@@ -99,10 +99,6 @@ fn question(error: &StatementError) -> Option<StatementQuestion> {
     let mut question = StatementQuestion::default();
     question.about = match error {
         StatementError::File(BadFile::Column(_)) => "columns",
-        StatementError::File(BadFile::Line(line)) => {
-            question.line = *line as u64;
-            "line"
-        }
         StatementError::Cell { line, column, cell, expected, .. } => {
             question.line = *line as u64;
             question.column = *column as u64;
@@ -111,6 +107,7 @@ fn question(error: &StatementError) -> Option<StatementQuestion> {
                 Expected::Date => "date",
                 Expected::Sign => "sign",
                 Expected::Currency => "currency",
+                Expected::EndOfLine | Expected::Cell | Expected::NoDebit => "line",
                 _ => "amount",
             }
         }
