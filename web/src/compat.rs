@@ -224,7 +224,7 @@ fn page_details(old: Details) -> PageDetails {
         areas: old.areas,
         site_url: old.office.site,
         session: SessionDetails { ticket: old.session, extension_seconds: old.session_seconds },
-        form: FormState { version: old.seen, conflicts: old.theirs, list_error: None },
+        form: FormState { version: old.seen, conflicts: old.theirs, ..FormState::default() },
         jobs: Vec::new(),
         organiser: OrganiserDetails {
             console: ConsoleDetails {
@@ -409,6 +409,9 @@ mod tests {
             details.organiser.planner.venue_dates.clear();
             details.jobs.clear();
             details.organiser.console.are_turn_messages_late = false;
+            details.organiser.console.is_message_rejected = false;
+            details.form.list_error = None;
+            details.form.imported_count = None;
             details.organiser.order.consent = None;
             details.organiser.erasure = Default::default();
             details.organiser.plan_correction = Default::default();

@@ -36,7 +36,7 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     for why in ["codes-twice", "codes-unreadable"] {
         forms(copy_sample(samples, "identity-gate", &format!("list-{why}"))).wrong.insert("file".to_owned(), why);
     }
-    forms(copy_sample(samples, "identity-gate", "list-imported")).values.insert("imported".to_owned(), "8".to_owned());
+    add_variant(samples, "identity-gate", "imported").form.imported_count = Some(8);
     if let Page::Settings(SettingsPage::Venue { forms, .. }) =
         &mut copy_sample(samples, "settings-venue", "list-too-long").page
     {

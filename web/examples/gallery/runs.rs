@@ -99,7 +99,6 @@ fn add_corrections(samples: &mut Vec<Sample>) {
     for action in ["remove", "band", "mark", "add"] {
         let correction = &mut copy_sample(samples, "settings-venue", action).details.organiser.plan_correction;
         correction.seat_count = Some(2);
-        correction.seats = vec!["Stalls A 1, 2".to_owned()];
         correction.implausible_number = (action == "add").then(|| "3000".to_owned());
         correction.date_count = 12;
         correction.submitted = fields(&[

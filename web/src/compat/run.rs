@@ -118,6 +118,8 @@ mod tests {
         let mut compared = 0;
         for mut sample in samples::all(Language::English) {
             add_values(&mut sample);
+            // No release has this value.
+            sample.details.organiser.plan_correction.implausible_number = None;
             let html = sample.page.render(&sample.frame, &sample.details).expect("a page");
             to_released(&mut sample);
             if without_deprecated_values(&sample.page, &sample.details).is_some() {

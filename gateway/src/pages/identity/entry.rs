@@ -26,12 +26,9 @@ use vestibule_engine::{Gate, OrganisationId, QueueState, SaleAudience, ShowtimeI
 use vestibule_web::views::{Forms, Topic};
 
 /// `GET /organiser/showtimes/{id}/entry`
-pub(crate) async fn show_gate(Id(id): Id<ShowtimeId>, caller: Caller, visit: Visit, query: Query) -> PageResult {
-    let mut forms = form_with_confirmation(&query);
-    if let Some(count) = query.text("imported").and_then(|count| count.parse::<u32>().ok()) {
-        forms.values.insert("imported".to_owned(), count.to_string());
-    }
-    render_gate(id, caller, visit, forms, Vec::new()).await
+pub(crate) async fn show_gate(Id(id): Id<ShowtimeId>, caller: Caller, mut visit: Visit, query: Query) -> PageResult {
+    visit.details.form.imported_count = query.text("imported").and_then(|count| count.parse().ok());
+    render_gate(id, caller, visit, form_with_confirmation(&query), Vec::new()).await
 }
 
 /// `POST /organiser/showtimes/{id}/entry`

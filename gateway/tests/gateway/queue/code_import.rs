@@ -118,7 +118,7 @@ async fn refused_queue_message_is_shown_again() {
     let mut staff = sale.staff().await;
     let console = format!("/organiser{}", sale.path);
     staff.open(&console).await;
-    let message = "a".repeat(281);
+    let message = "a".repeat(501);
     let page = staff.submit(&format!("{console}/message"), &[("text", &message)]).await;
     assert!(page.contains("This is too long") && page.contains(&message), "{}", page.html);
 }

@@ -106,7 +106,7 @@ pub struct SessionDetails {
     pub extension_seconds: u64,
 }
 
-/// The state that forms use to detect concurrent edits, and to explain a refused list.
+/// The state that forms use to detect concurrent edits, and to report on a submitted list.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct FormState {
@@ -116,4 +116,6 @@ pub struct FormState {
     pub conflicts: Option<Vec<SavedField>>,
     /// The line, column and text at which a submitted list was refused, and the reason.
     pub list_error: Option<crate::views::SerialisedView>,
+    /// How many entries of a list were just imported.
+    pub imported_count: Option<u32>,
 }

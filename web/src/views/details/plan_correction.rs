@@ -12,7 +12,7 @@ pub struct PlanCorrectionDetails {
     pub bands: Vec<String>,
     /// The submitted values, by field name.
     pub submitted: BTreeMap<String, String>,
-    /// The seats as they were read, by row.
+    /// The seats as they were read, by row. Without them, the confirmation repeats the submitted text.
     pub seats: Vec<String>,
     /// The number of a new seat that may be meant as a count or as several seats.
     pub implausible_number: Option<String>,
