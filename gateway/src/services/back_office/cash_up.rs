@@ -176,11 +176,12 @@ impl CashUp {
                 money(adjustments.rounding),
                 money(adjustments.retained),
                 money(adjustments.reduced),
+                Cell::Text(entry.order.to_string()),
             ]
         });
         let mut heads = headers(
             "cash-up",
-            "day time clerk kind method tickets amount currency order show given-away rounding retained reduced",
+            "day time clerk kind method tickets amount currency order show given-away rounding retained reduced order-id",
             language,
         );
         heads[1] += &format!(" ({})", self.zone);

@@ -161,11 +161,12 @@ impl Ledger {
                 title,
                 ledger_line_reference(line),
                 line.id.to_string(),
+                line.order.to_string(),
             ];
             let cells = std::iter::once(Cell::Day(local.date())).chain(texts.map(Cell::Text));
             cells.chain(sums.map(Cell::Money)).chain(ids.map(Cell::Text)).collect()
         });
-        let columns = "day time method kind paid refunded withdrawn net currency order show reference id";
+        let columns = "day time method kind paid refunded withdrawn net currency order show reference id order-id";
         let mut heads = headers("ledger", columns, language);
         heads[1] += &format!(" ({})", self.zone);
         Table { rows: rows.collect(), heads, language }
@@ -268,7 +269,7 @@ impl BackOfficeService {
         file: Bytes,
     ) -> Result<PayoutReconciliation, ServiceError> {
         let organisation = caller.organiser()?.organisation()?;
-        let rows = self.ctx.file_pool.run(move || payout::read(&file)).await?.map_err(ServiceError::BadFile)?;
+        let rows = self.ctx.file_pool.run(move || payout::parse(&file)).await?.map_err(ServiceError::BadStatement)?;
         let days =
             || rows.iter().filter_map(|row| time_zones::instant(row.day?.at(0, 0, 0, 0), &time_zones::named(None)));
         let from = days().min().map_or(Timestamp(0), |first| Timestamp(first.0.saturating_sub(PAYOUT_MARGIN.0)));

@@ -2,6 +2,7 @@
 
 mod access_codes;
 mod arrivals;
+mod code_import;
 mod draws;
 mod entry;
 mod presence;
