@@ -6,132 +6,132 @@ use expect_test::expect;
 #[test]
 fn code_moves_until_it_has_a_place() {
     check(expect![[r#"
-        0s org raise 6
-        0s org sale fifo prequeue=0s opens=99s
-        0s org people gate invited
-        0s org people codes 1
-        1s ann people qualify code=1 only
-        1s bob people qualify code=1 only
-        1s org restart
-        2s ann join
-        2s bob join
-        3s ann people qualify code=1 only
-        4s bob leave
-        4s ann people qualify code=1
-        5s bob join
+        0s org raise 6                         => done
+        0s org sale fifo prequeue=0s opens=99s => created 1
+        0s org people gate invited             => done
+        0s org people codes 1                  => done
+        1s ann people qualify code=1 only      => done
+        1s bob people qualify code=1 only      => done
+        1s org restart                         => restarted
+        2s ann join                            => refused: this sale is not open to everybody
+        2s bob join                            => #1 prequeue
+        3s ann people qualify code=1 only      => refused: somebody else has used this for this sale
+        4s bob leave                           => done
+        4s ann people qualify code=1           => #2 prequeue
+        5s bob join                            => refused: this sale is not open to everybody
     "#]]);
 }
 
 #[test]
 fn code_stays_with_its_first_buyer_below_level_6() {
     check(expect![[r#"
-        0s org raise 5
-        0s org sale passthrough
-        0s org people gate invited
-        0s org people codes 1
-        1s ann people qualify code=1 only
-        1s bob people qualify code=1 only
+        0s org raise 5                    => done
+        0s org sale passthrough           => created 1
+        0s org people gate invited        => done
+        0s org people codes 1             => done
+        1s ann people qualify code=1 only => done
+        1s bob people qualify code=1 only => refused: somebody else has used this for this sale
     "#]]);
 }
 
 #[test]
 fn hold_or_order_ties_a_code_to_its_buyer() {
     check(expect![[r#"
-        0s org raise 6
-        0s org sale passthrough
-        0s org people gate invited
-        0s org people codes 1
-        1s ann people qualify code=1 only
-        1s ann hold A1
-        1s bob people qualify code=1 only
-        2s ann order h1
-        2s ann pay o1 p1 ok 5000
-        3s bob people qualify code=1 only
+        0s org raise 6                    => done
+        0s org sale passthrough           => created 1
+        0s org people gate invited        => done
+        0s org people codes 1             => done
+        1s ann people qualify code=1 only => done
+        1s ann hold A1                    => h1 of ann: A1, 5000 until 301s
+        1s bob people qualify code=1 only => refused: somebody else has used this for this sale
+        2s ann order h1                   => o1 pendingPayment until 602s: A1, 5000
+        2s ann pay o1 p1 ok 5000          => o1 completed: A1, 5000, captured 5000
+        3s bob people qualify code=1 only => refused: somebody else has used this for this sale
     "#]]);
 }
 
 #[test]
 fn released_code_ends_the_place_of_its_holder() {
     check(expect![[r#"
-        0s org raise 6
-        0s org sale fifo prequeue=0s opens=99s
-        0s org people gate invited
-        0s org people codes 1
-        1s ann people qualify code=1
-        2s org people release 1
-        2s ann join
-        3s bob people qualify code=1
+        0s org raise 6                         => done
+        0s org sale fifo prequeue=0s opens=99s => created 1
+        0s org people gate invited             => done
+        0s org people codes 1                  => done
+        1s ann people qualify code=1           => #1 prequeue
+        2s org people release 1                => done
+        2s ann join                            => refused: this sale is not open to everybody
+        3s bob people qualify code=1           => #2 prequeue
     "#]]);
 }
 
 #[test]
 fn revoked_code_admits_nobody_and_ends_its_hold() {
     check(expect![[r#"
-        0s org raise 6
-        0s org sale passthrough
-        0s org people gate invited
-        0s org people codes 1
-        1s ann people qualify code=1 only
-        1s ann hold A1
-        2s org people revoke 1
-        2s ann order h1
-        2s ann hold A1
-        3s bob people qualify code=1 only
-        3s org people revoke 1
+        0s org raise 6                    => done
+        0s org sale passthrough           => created 1
+        0s org people gate invited        => done
+        0s org people codes 1             => done
+        1s ann people qualify code=1 only => done
+        1s ann hold A1                    => h1 of ann: A1, 5000 until 301s
+        2s org people revoke 1            => done
+        2s ann order h1                   => refused: the hold is no longer active
+        2s ann hold A1                    => refused: this sale is not open to everybody
+        3s bob people qualify code=1 only => refused: there is no such invitation code
+        3s org people revoke 1            => refused: there is no such invitation code
     "#]]);
 }
 
 #[test]
 fn revoked_code_does_not_return_after_a_missed_call() {
     check(expect![[r#"
-        0s org raise 6
-        0s org sale fifo
-        0s org people gate invited
-        0s org people codes 1 2
-        100s ann people qualify code=1
-        400s org people revoke 1
-        400s org restart
-        401s ann join
-        402s ann people qualify code=2
+        0s org raise 6                 => done
+        0s org sale fifo               => created 1
+        0s org people gate invited     => done
+        0s org people codes 1 2        => done
+        100s ann people qualify code=1 => #1 called, place 1, 0 ahead, claim by 220s
+        400s org people revoke 1       => done
+        400s org restart               => restarted
+        401s ann join                  => refused: this sale is not open to everybody
+        402s ann people qualify code=2 => #2 called, place 2, 0 ahead, claim by 522s
     "#]]);
 }
 
 #[test]
 fn shared_code_limits_its_orders() {
     check(expect![[r#"
-        0s org raise 6
-        0s org sale passthrough
-        0s org people gate invited
-        0s org people codes 1
-        0s org people shared 7 orders=1
-        1s ann people qualify code=7 only
-        1s bob people qualify code=7 only
-        2s ann hold A1
-        2s bob hold A2
-        3s ann order h1
-        3s org restart
-        3s bob order h2
-        3s cat people qualify code=7 only
-        4s bob people qualify code=1 only
-        4s bob order h2
-        5s ann cancel o1
-        5s cat people qualify code=7 only
+        0s org raise 6                    => done
+        0s org sale passthrough           => created 1
+        0s org people gate invited        => done
+        0s org people codes 1             => done
+        0s org people shared 7 orders=1   => done
+        1s ann people qualify code=7 only => done
+        1s bob people qualify code=7 only => done
+        2s ann hold A1                    => h1 of ann: A1, 5000 until 302s
+        2s bob hold A2                    => h2 of bob: A2, 5000 until 302s
+        3s ann order h1                   => o1 pendingPayment until 603s: A1, 5000
+        3s org restart                    => restarted
+        3s bob order h2                   => refused: the shared access code has been used up
+        3s cat people qualify code=7 only => refused: the shared access code has been used up
+        4s bob people qualify code=1 only => done
+        4s bob order h2                   => o2 pendingPayment until 604s: A2, 5000
+        5s ann cancel o1                  => o1 canceled: A1, 5000
+        5s cat people qualify code=7 only => done
     "#]]);
 }
 
 #[test]
 fn late_payment_needs_a_free_use_of_the_shared_code() {
     check(expect![[r#"
-        0s org raise 6
-        0s org sale passthrough
-        0s org people gate invited
-        0s org people shared 7 orders=1
-        1s ann people qualify code=7 only
-        1s ann hold A1
-        1s ann order h1
-        2000s bob people qualify code=7 only
-        2000s bob hold A2
-        2000s bob order h2
-        2001s ann pay o1 p1 ok 5000
+        0s org raise 6                       => done
+        0s org sale passthrough              => created 1
+        0s org people gate invited           => done
+        0s org people shared 7 orders=1      => done
+        1s ann people qualify code=7 only    => done
+        1s ann hold A1                       => h1 of ann: A1, 5000 until 301s
+        1s ann order h1                      => o1 pendingPayment until 601s: A1, 5000
+        2000s bob people qualify code=7 only => refused: the shared access code has been used up
+        2000s bob hold A2                    => refused: this sale is not open to everybody
+        2000s bob order h2                   => refused: there is no such hold
+        2001s ann pay o1 p1 ok 5000          => o1 completed: A1, 5000, captured 5000
     "#]]);
 }

@@ -96,7 +96,7 @@ fn recall_after_a_payout_leaves_a_shortfall() {
         1s org settle o1 writeoff 2000        => refused: the amount has changed to 1500 EUR
         1s org settle o1 writeoff 1500        => o1 completed: B1, 3000, captured 5000, refunded 2000
         1s org settle o1 cash p4 1500         => refused: the order is completed
-        1s org show ledger                    => 1s transfer Payment 5000, 1s transfer Payment -5000, 1s cash Refund -2000, 1s transfer Payment 3500
+        1s org show ledger                    => 1s transfer Payment 5000, 1s transfer Payment -5000, 1s cash Refund -2000, 1s transfer Payment 3500, 1s write off Payment 1500, 1s write off OutsideRefund -1500
     "#]]);
 }
 
@@ -156,39 +156,39 @@ fn refund_without_a_key_is_not_repeated_for_ten_minutes() {
 #[test]
 fn waived_difference_is_not_settled_by_a_later_exchange() {
     check(expect![[r#"
-        1s org raise 6
-        1s org sale passthrough
-        1s @1 pick B1
-        1s @1 sell h1 3000 cash
-        1s @2 pick A1
-        1s @2 exchange 2000 waive p2 o1 h2 B1
-        1s @3 pick A2
-        1s @3 ask exchange o1 h3 A1
-        1s @4 pick A5
-        1s @4 sell h4 5000 cash
-        1s @5 pick B5
-        1s @5 exchange -2000 waive p3 o2 h5 A5
-        1s org restart
-        1s @6 pick B6
-        1s @6 ask exchange o2 h6 B5
-        1s @6 exchange 0 cash p4 o2 h6 B5
-        1s @7 pick B7
-        1s @7 ask exchange o2 h7 B6
+        1s org raise 6                         => done
+        1s org sale passthrough                => created 1
+        1s @1 pick B1                          => h1 of @1: B1, 3000 until 901s
+        1s @1 sell h1 3000 cash                => o1 completed: B1, 3000, captured 3000
+        1s @2 pick A1                          => h2 of @2: A1, 5000 until 901s
+        1s @2 exchange 2000 waive p2 o1 h2 B1  => o1 completed: A1, 3000, captured 3000
+        1s @3 pick A2                          => h3 of @3: A2, 5000 until 901s
+        1s @3 ask exchange o1 h3 A1            => A2 3000 (2000 off); total 3000, difference 0
+        1s @4 pick A5                          => h4 of @4: A5, 5000 until 901s
+        1s @4 sell h4 5000 cash                => o2 completed: A5, 5000, captured 5000
+        1s @5 pick B5                          => h5 of @5: B5, 3000 until 901s
+        1s @5 exchange -2000 waive p3 o2 h5 A5 => o2 completed: B5, 5000, captured 5000
+        1s org restart                         => restarted
+        1s @6 pick B6                          => h6 of @6: B6, 3000 until 901s
+        1s @6 ask exchange o2 h6 B5            => B6 5000; total 5000, difference 0
+        1s @6 exchange 0 cash p4 o2 h6 B5      => o2 completed: B6, 5000, captured 5000
+        1s @7 pick B7                          => h7 of @7: B7, 3000 until 901s
+        1s @7 ask exchange o2 h7 B6            => B7 5000; total 5000, difference 0
     "#]]);
 }
 
 #[test]
 fn voided_payment_keeps_the_reservation() {
     check(expect![[r#"
-        1s org raise 6
-        1s org sale passthrough
-        1s @1 pick A1
-        1s @1 sell h1 5000 invoice=9000s
-        2s org settle o1 cash p2 5000
-        3s org void o1 p3
-        3s org void o1 p4
-        4s org settle o1 cash p5 5000
-        4s org ask counter o1
-        1804s org void o1 p6
+        1s org raise 6                   => done
+        1s org sale passthrough          => created 1
+        1s @1 pick A1                    => h1 of @1: A1, 5000 until 901s
+        1s @1 sell h1 5000 invoice=9000s => o1 pendingPayment until 9000s: A1, 5000
+        2s org settle o1 cash p2 5000    => o1 completed: A1, 5000, captured 5000
+        3s org void o1 p3                => refused: the order has no such ticket or transfer
+        3s org void o1 p4                => refused: the order has no such ticket or transfer
+        4s org settle o1 cash p5 5000    => refused: the order is completed
+        4s org ask counter o1            => Sale Invoice 5000 x1, Sale Tender(Cash) 5000 x0, voidable until 1802s
+        1804s org void o1 p6             => refused: the order has no such ticket or transfer
     "#]]);
 }
