@@ -6,6 +6,8 @@ use crate::admin::AdminError;
 use crate::succession::{Inheritance, inherit};
 use crate::{Cluster, Consistency, NodeReach, Position, ProposeError, QueryError, WatchError};
 use futures::future::BoxFuture;
+use parking_lot::Mutex;
+use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU32, AtomicU64, Ordering};
 use std::time::Duration;
@@ -30,6 +32,8 @@ pub struct ClusterCalls {
     directory_index: Arc<AtomicU64>,
     /// See [`account_groups`](Self::account_groups).
     pub(super) account_groups: Arc<AtomicU32>,
+    /// See [`with_read_barrier`](Self::with_read_barrier): the log index of each group's first linearizable read.
+    barriers: Option<Arc<Mutex<BTreeMap<GroupId, u64>>>>,
 }
 
 /// A metrics hook for every call. `()` records nothing.
@@ -79,7 +83,17 @@ impl ClusterCalls {
             read_timeout,
             directory_index: Default::default(),
             account_groups: Default::default(),
+            barriers: None,
         }
+    }
+
+    /// A client for many reads that need to reflect only the writes that were acknowledged before this call.
+    ///
+    /// Only a group's first linearizable read asks the leader to confirm its leadership. Any replica that has applied as
+    /// much answers the others.
+    #[must_use]
+    pub fn with_read_barrier(&self) -> Self {
+        Self { barriers: Some(Arc::default()), ..self.clone() }
     }
 
     /// The reachability of each node from this client.
@@ -237,6 +251,11 @@ impl ClusterCalls {
         consistency: Consistency,
     ) -> BoxFuture<'a, Result<QueryResult<M>, CallError>> {
         Box::pin(async move {
+            let barrier = self.barriers.as_ref().and_then(|all| all.lock().get(&group).copied());
+            let consistency = match (consistency, barrier) {
+                (Consistency::Linearizable, Some(index)) => Consistency::AppliedMin(index),
+                _ => consistency,
+            };
             let (asked, index) = match consistency {
                 Consistency::Linearizable => (Responder::Leader, 0),
                 Consistency::AppliedMin(index) => (Responder::Replica, index),
@@ -248,6 +267,11 @@ impl ClusterCalls {
             let answer =
                 self.cluster.query::<M>(group, query, consistency, self.scale_timeout(self.read_timeout)).await;
             self.counter.queried(answer.is_ok());
+            if let (Some(barriers), Consistency::Linearizable, Ok((_, position))) =
+                (&self.barriers, consistency, &answer)
+            {
+                barriers.lock().insert(group, position.index);
+            }
             match &answer {
                 Ok((_, position)) => self.breaker.record_response(key, position.index),
                 Err(QueryError::Malformed(_)) => self.breaker.record_response(key, 0),
