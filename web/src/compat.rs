@@ -226,6 +226,7 @@ fn page_details(old: Details) -> PageDetails {
         session: SessionDetails { ticket: old.session, extension_seconds: old.session_seconds },
         form: FormState { version: old.seen, conflicts: old.theirs },
         jobs: Vec::new(),
+        pager: None,
         organiser: OrganiserDetails {
             console: ConsoleDetails {
                 admission_input: old.pace,
@@ -407,6 +408,7 @@ mod tests {
             details.organiser.guest_list.ticket_types = Default::default();
             details.organiser.planner.venue_dates.clear();
             details.jobs.clear();
+            details.pager = None;
             details.organiser.console.are_turn_messages_late = false;
             details.organiser.order.consent = None;
             details.organiser.erasure = Default::default();

@@ -125,11 +125,22 @@ pub struct JobList {
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 struct JobBody {
-    /// `publish`, `reschedule`, `cancel`, `relocate`, `tax`, `statement`, `erase` or `other`.
+    /// `publish`, `reschedule`, `cancel`, `relocate`, `tax`, `statement`, `settings`, `plan`, `erase` or `other`.
     kind: &'static str,
     created_at: Time,
-    /// Empty if the job concerns the whole organisation.
+    /// Empty if the job concerns the whole organisation. With `progress`, these are the dates that remain.
     showtime_ids: Vec<String>,
+    /// Only a change of many dates has it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    progress: Option<JobProgressBody>,
+}
+
+/// How many dates a job has changed.
+#[derive(Debug, Serialize, ToSchema)]
+struct JobProgressBody {
+    done: usize,
+    total: usize,
 }
 
 impl JobList {
@@ -139,6 +150,14 @@ impl JobList {
             kind,
             created_at: Time(created_at),
             showtime_ids: showtimes.iter().map(ToString::to_string).collect(),
+            progress: None,
         });
+    }
+
+    /// Sets the progress of the job that was appended last.
+    pub fn set_progress(&mut self, done: usize, total: usize) {
+        if let Some(job) = self.items.last_mut() {
+            job.progress = Some(JobProgressBody { done, total });
+        }
     }
 }

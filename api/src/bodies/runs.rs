@@ -18,12 +18,29 @@ use vestibule_engine::{
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 #[non_exhaustive]
 pub struct RepeatInput {
-    /// The days of the week, from 1 for Monday to 7 for Sunday.
-    #[schema(min_items = 1, max_items = 7)]
+    /// The days of the week, from 1 for Monday to 7 for Sunday, for all times of day that `times` lacks. It is required
+    /// without `times`. If it is omitted, those dates repeat on their own weekday.
+    #[serde(default)]
+    #[schema(max_items = 7)]
     pub weekdays: Vec<u8>,
+    /// The times of day that have their own weekdays.
+    #[serde(default)]
+    pub times: Vec<WeeklyTimeInput>,
     /// The last day, in the venue's time zone.
     #[schema(format = Date)]
     pub last_day: String,
+}
+
+/// The weekdays of one time of day.
+#[derive(Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+#[non_exhaustive]
+pub struct WeeklyTimeInput {
+    /// The local time of one of the draft's dates, such as `19:30`.
+    pub time: String,
+    /// From 1 for Monday to 7 for Sunday.
+    #[schema(min_items = 1, max_items = 7)]
+    pub weekdays: Vec<u8>,
 }
 
 /// The settings in which other dates differ.
@@ -31,11 +48,30 @@ pub struct RepeatInput {
 #[serde(rename_all = "camelCase")]
 pub struct DifferenceList {
     items: Vec<DifferenceBody>,
+    /// Whether settings are still being applied to dates of this event. `GET /jobs` has the progress.
+    running: bool,
+    /// How many dates did not get all settings of the event's latest change of many dates.
+    omitted_count: usize,
+    /// Up to 50 of them.
+    omitted_showtime_ids: Vec<String>,
+}
+
+impl DifferenceList {
+    /// Says that settings are still being applied.
+    pub fn set_running(&mut self, is_running: bool) {
+        self.running = is_running;
+    }
+
+    /// Sets the number of omitted dates, and some of them.
+    pub fn set_omitted(&mut self, count: usize, examples: impl IntoIterator<Item = ShowtimeId>) {
+        self.omitted_count = count;
+        self.omitted_showtime_ids = examples.into_iter().map(|id| id.to_string()).collect();
+    }
 }
 
 impl FromIterator<DifferenceBody> for DifferenceList {
     fn from_iter<I: IntoIterator<Item = DifferenceBody>>(items: I) -> Self {
-        Self { items: items.into_iter().collect() }
+        Self { items: items.into_iter().collect(), running: false, omitted_count: 0, omitted_showtime_ids: Vec::new() }
     }
 }
 
@@ -46,7 +82,7 @@ impl FromIterator<DifferenceBody> for DifferenceList {
 pub struct DifferenceBody {
     /// Such as `returns`, `price:Stalls` or `code:FRIENDS`.
     pub setting: String,
-    /// The version of the setting across all dates.
+    /// The version of the setting across all dates of this page.
     pub version: String,
     pub showtime_id: String,
     /// The value on that date, for people to read. It is empty if the date lacks the setting.
@@ -67,8 +103,12 @@ pub struct DifferenceBody {
 pub struct CopySettingsInput {
     /// The `version` of each `setting`, from the list of differences.
     pub settings: BTreeMap<String, String>,
+    /// Dates from that page of differences. It must be empty with `allDates`.
     #[schema(max_items = 999)]
     pub showtime_ids: Vec<String>,
+    /// Applies the settings to all other current dates of the event, including those on other pages.
+    #[serde(default)]
+    pub all_dates: bool,
 }
 
 /// The phases of a sale. The current phase has the sale's own settings.

@@ -1,6 +1,6 @@
 //! The operations for runs, presales and festivals.
 
-use super::call::{Call, Group, call};
+use super::call::{Call, Group, call, number, text};
 use crate::bodies::drafts::DraftBody;
 use crate::bodies::runs::{
     CopySettingsInput, CorrectionInput, DifferenceList, EntryWindowList, EntryWindowsInput, PhasesBody, PhasesInput,
@@ -31,6 +31,7 @@ fn runs() -> Vec<Call> {
             "Compares a showtime with its event's other dates.",
         )
         .about("This is the preview of `copySettings`. Past and cancelled dates are left out.")
+        .paged_as("How many dates are compared. The default and the maximum are 999.")
         .returns::<DifferenceList>(200, "The settings that differ"),
         call(
             "copySettings",
@@ -38,9 +39,15 @@ fn runs() -> Vec<Call> {
             "Applies settings to other dates of the event.",
         )
         .about("It is refused if a value has changed since the preview. Repeating it changes nothing.")
+        .query("limit", number(0, u32::MAX), "The `limit` of the preview.")
+        .query("cursor", text(), "The `cursor` of the preview.")
         .takes::<CopySettingsInput>(json!({"settings": {"price:Stalls": "5f0c6e1d2b7a9c34"}, "showtimeIds": []}))
         .returns::<DifferenceList>(200, "The chosen settings that still differ on one of these dates")
-        .errors(&[Code::OutOfBounds, Code::VersionMismatch, Code::AtCapacity]),
+        .returns::<DifferenceList>(
+            202,
+            "The change is stored, and `items` is empty. While `running` is true, a job is applying it",
+        )
+        .errors(&[Code::OutOfBounds, Code::VersionMismatch, Code::AtCapacity, Code::InUse]),
         call("getPhases", "GET /showtimes/{showtime}/phases", "Returns the current and upcoming phases of a sale.")
             .returns::<PhasesBody>(200, "The phases"),
         call("setPhases", "POST /showtimes/{showtime}/phases", "Replaces the upcoming phases of a sale.")
@@ -69,6 +76,7 @@ fn runs() -> Vec<Call> {
         .about("A seat that is held or sold on one of those dates can be marked, but not removed or recategorised.")
         .takes::<CorrectionInput>(json!({"seats": ["Stalls-A-1"], "accessibility": ["wheelchair"]}))
         .returns_empty(204, "The plan is corrected")
+        .returns_empty(202, "A job is correcting the remaining dates")
         .errors(&[
             Code::OutOfBounds,
             Code::NoSuchSeat,
@@ -81,7 +89,10 @@ fn runs() -> Vec<Call> {
             "POST /venues/{venue}/time-zone",
             "Changes a venue's time zone, and keeps local times.",
         )
-        .about("Starts and deadlines move to other instants, whereas `PATCH /venues/{venue}` keeps the instants.")
+        .about(
+            "Starts and deadlines move to other instants, whereas `PATCH /venues/{venue}` keeps the instants. \
+             It is refused if the venue has more than 1,000 current showtimes.",
+        )
         .takes::<TimeZoneInput>(json!({"timeZone": "Europe/London"}))
         .returns_empty(204, "The time zone is corrected")
         .errors(&[Code::OutOfBounds, Code::UnknownTimeZone, Code::VersionMismatch, Code::AtCapacity]),

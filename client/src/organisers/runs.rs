@@ -3,8 +3,8 @@
 use crate::client::{Call, Connector};
 use crate::path::segments;
 use crate::{
-    Client, Draft, EntryWindow, EntryWindows, Error, IdempotencyKey, List, NewPhase, PlanCorrection, SalePhases,
-    SettingDifference, ShowtimeId, Token, VenueId,
+    Client, Differences, Draft, EntryWindow, EntryWindows, Error, IdempotencyKey, List, NewPhase, PlanCorrection,
+    SalePhases, SettingDifference, ShowtimeId, Token, VenueId,
 };
 use serde_json::json;
 use std::collections::BTreeMap;
@@ -24,7 +24,21 @@ impl<C: Connector> Client<C> {
         self.fetch_json(call.json(&json!({"weekdays": weekdays, "lastDay": last_day}))).await
     }
 
-    /// The settings in which the event's other dates differ.
+    /// Like [`repeat_dates`](Self::repeat_dates), with the weekdays of each local time, such as `19:30`.
+    pub async fn repeat_times(
+        &self,
+        token: &Token,
+        showtime: &ShowtimeId,
+        weekdays: &BTreeMap<String, Vec<u8>>,
+        last_day: &str,
+        key: &IdempotencyKey,
+    ) -> Result<Draft, Error> {
+        let times: Vec<_> = weekdays.iter().map(|(time, days)| json!({"time": time, "weekdays": days})).collect();
+        let call = Call::post(segments!["showtimes", showtime, "repeat"]).token(token).key(key);
+        self.fetch_json(call.json(&json!({"times": times, "lastDay": last_day}))).await
+    }
+
+    /// The settings in which the event's next 999 other dates differ. [`differences_page`](Self::differences_page) reaches all.
     pub async fn differences(&self, token: &Token, showtime: &ShowtimeId) -> Result<Vec<SettingDifference>, Error> {
         let list: List<_> =
             self.fetch_json(Call::get(segments!["showtimes", showtime, "differences"]).token(token)).await?;
@@ -42,6 +56,34 @@ impl<C: Connector> Client<C> {
         let call = Call::post(segments!["showtimes", showtime, "copy-settings"]).token(token);
         let list: List<_> = self.fetch_json(call.json(&json!({"settings": settings, "showtimeIds": dates}))).await?;
         Ok(list.items)
+    }
+
+    /// The differences on up to `limit` dates.
+    pub async fn differences_page(
+        &self,
+        token: &Token,
+        showtime: &ShowtimeId,
+        limit: Option<u32>,
+        cursor: Option<&str>,
+    ) -> Result<Differences, Error> {
+        self.fetch_json(Call::get(segments!["showtimes", showtime, "differences"]).token(token).page(limit, cursor))
+            .await
+    }
+
+    /// Applies settings from the page of differences with this `limit` and `cursor`. Without `dates`, all other dates of
+    /// the event get them.
+    pub async fn copy_settings_from_page(
+        &self,
+        token: &Token,
+        showtime: &ShowtimeId,
+        settings: &BTreeMap<String, String>,
+        dates: Option<&[ShowtimeId]>,
+        limit: Option<u32>,
+        cursor: Option<&str>,
+    ) -> Result<Differences, Error> {
+        let call = Call::post(segments!["showtimes", showtime, "copy-settings"]).token(token).page(limit, cursor);
+        let body = json!({"settings": settings, "showtimeIds": dates.unwrap_or_default(), "allDates": dates.is_none()});
+        self.fetch_json(call.json(&body)).await
     }
 
     /// The phases of a sale.

@@ -287,4 +287,16 @@ pub struct Job {
     pub created_at: OffsetDateTime,
     /// Empty if it concerns the whole organisation.
     pub showtime_ids: Vec<ShowtimeId>,
+    /// Only a change of many dates has it.
+    pub progress: Option<JobProgress>,
+}
+
+/// How many dates a job has changed.
+#[derive(Debug, Clone, Deserialize)]
+#[non_exhaustive]
+pub struct JobProgress {
+    /// The dates that are finished.
+    pub done: u64,
+    /// All of its dates.
+    pub total: u64,
 }

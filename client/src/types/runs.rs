@@ -6,6 +6,23 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use time::OffsetDateTime;
 
+/// The differences on some of an event's dates, and what has become of its latest change of many dates.
+#[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct Differences {
+    /// The settings that differ.
+    pub items: Vec<SettingDifference>,
+    /// The cursor of the next dates, if there are more.
+    pub next_cursor: Option<String>,
+    /// Whether settings are still being applied.
+    pub running: bool,
+    /// How many dates did not get all settings.
+    pub omitted_count: u64,
+    /// Up to 50 of them.
+    pub omitted_showtime_ids: Vec<ShowtimeId>,
+}
+
 /// A setting in which another date differs.
 #[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "camelCase")]

@@ -14,6 +14,7 @@ use crate::common::running_time::RunningTime;
 use crate::common::shared_body::SharedBody;
 use crate::common::{running_time, time_zones};
 use jiff::civil::Date;
+use jiff::tz::TimeZone;
 use lru::LruCache;
 use parking_lot::{Mutex, RwLock};
 use std::collections::{BTreeMap, BTreeSet};
@@ -126,15 +127,35 @@ struct IndexedEvent {
     event: CatalogueEvent,
     text: EventText,
     /// One for each of the event's starts.
-    dates: Vec<IndexedDate>,
+    dates: Vec<CalendarDate>,
 }
 
-/// When a showtime takes place.
-struct IndexedDate {
-    time: Range<Timestamp>,
+/// When and where a showtime takes place.
+#[derive(Clone)]
+pub(crate) struct CalendarDate {
+    pub(crate) event: EventId,
+    pub(crate) venue: VenueId,
+    pub(crate) time: Range<Timestamp>,
     /// In the venue's time zone.
-    first_day: Date,
-    last_day: Date,
+    pub(crate) first_day: Date,
+    pub(crate) last_day: Date,
+    /// The midnight after its start.
+    pub(crate) first_day_ends_at: Timestamp,
+}
+
+impl CalendarDate {
+    pub(crate) fn new(event: EventId, venue: VenueId, time: Range<Timestamp>, zone: &TimeZone) -> Self {
+        let first_day = time_zones::day(time.start, zone);
+        let midnight = first_day.tomorrow().ok().and_then(|day| time_zones::instant(day.into(), zone));
+        Self {
+            event,
+            venue,
+            first_day,
+            last_day: running_time::last_day(time.start, time.end, zone),
+            first_day_ends_at: midnight.unwrap_or(time.end),
+            time,
+        }
+    }
 }
 
 /// Search options that only the cache supports. The directory ignores time zones and sorts only by id.
@@ -229,13 +250,13 @@ impl CatalogueCache {
         }
     }
 
-    /// The starts and ends of an organisation's showtimes, in any order. `None` if there is no current copy.
-    pub(crate) async fn dates_of(&self, organisation: OrganisationId) -> Option<Vec<(Range<Timestamp>, EventId)>> {
+    /// The dates of an organisation's showtimes, in any order. `None` if there is no current copy.
+    pub(crate) async fn dates_of(&self, organisation: OrganisationId) -> Option<Vec<CalendarDate>> {
         self.refresh_if_stale().await;
         let copy = self.0.copy.read();
         let events = &copy.as_ref().filter(|copy| copy.index >= self.0.cluster.directory_index())?.events;
-        let own = events.iter().filter(|(_, it)| it.event.entry.organisation == organisation);
-        Some(own.flat_map(|(&id, it)| it.dates.iter().map(move |date| (date.time.clone(), id))).collect())
+        let own = events.values().filter(|it| it.event.entry.organisation == organisation);
+        Some(own.flat_map(|it| it.dates.iter().cloned()).collect())
     }
 
     async fn refresh_if_stale(&self) {
@@ -318,15 +339,11 @@ impl IndexedEvent {
     fn new(event: CatalogueEvent, running_time: Option<RunningTime>) -> Self {
         let zones: BTreeMap<_, _> =
             event.venues.iter().map(|venue| (venue.venue, time_zones::named(venue.time_zone.as_deref()))).collect();
-        let utc = jiff::tz::TimeZone::UTC;
+        let utc = TimeZone::UTC;
         let date = |&(starts_at, venue): &(Timestamp, VenueId)| {
             let zone = zones.get(&venue).unwrap_or(&utc);
             let ends_at = running_time::end_of(starts_at, running_time, zone);
-            IndexedDate {
-                time: starts_at..ends_at,
-                first_day: time_zones::day(starts_at, zone),
-                last_day: running_time::last_day(starts_at, ends_at, zone),
-            }
+            CalendarDate::new(event.entry.event, venue, starts_at..ends_at, zone)
         };
         let dates = event.starts.iter().map(date).collect();
         Self { text: EventText::in_venues(&event.entry.details, &event.venues), dates, event }
@@ -349,7 +366,7 @@ impl IndexedEvent {
         let EventFilter { organisation, from, to, .. } = search.filter;
         let entry = &self.event.entry;
         let DateOptions { days: [first, last], next_after } = search.calendar;
-        let is_then = |date: &&IndexedDate| {
+        let is_then = |date: &&CalendarDate| {
             first.map_or(from.is_none_or(|from| date.time.start >= from), |first| date.last_day >= first)
                 && last.map_or(to.is_none_or(|to| date.time.start < to), |last| date.first_day <= last)
         };

@@ -1,11 +1,13 @@
 //! Loads events with their showtimes, and caches them for pages.
 
 use super::brands::load_brand;
+use super::catalogue::CalendarDate;
 use super::forwards::relocated_from;
 use crate::common::error::{ServiceError, no_such_event};
 use crate::common::running_time::RunningTime;
 use crate::common::single_flight::SingleFlight;
 use crate::common::{running_time, time_zones};
+use jiff::civil::Date;
 use jiff::tz::TimeZone;
 use lru::LruCache;
 use parking_lot::Mutex;
@@ -71,6 +73,16 @@ impl CachedEvent {
     pub(crate) fn end_of(&self, starts_at: Timestamp, venue: VenueId) -> Timestamp {
         // Without a running time the zone does not matter, and looking it up takes time.
         self.stated_end(starts_at, venue).unwrap_or_else(|| running_time::end_of(starts_at, None, &TimeZone::UTC))
+    }
+
+    pub(crate) fn date_of(&self, record: &ShowtimeRecord) -> CalendarDate {
+        let time = record.starts_at..self.end_of(record.starts_at, record.venue);
+        CalendarDate::new(record.event, record.venue, time, &time_zones::named(self.zone(record.venue)))
+    }
+
+    /// The position of the first of these performances that takes place on this local day or later.
+    pub(crate) fn position_of_day(&self, by_start: &[&ShowtimeRecord], day: Date) -> usize {
+        by_start.partition_point(|it| self.date_of(it).last_day < day)
     }
 
     /// Whether a performance is upcoming or running.

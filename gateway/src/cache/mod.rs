@@ -26,7 +26,7 @@ mod temporary;
 
 pub(crate) use brands::{SiteBrandCache, logo_name};
 pub(crate) use broadcast::StatusEvent;
-pub(crate) use catalogue::{CatalogueCache, DateOptions, EventsFound};
+pub(crate) use catalogue::{CalendarDate, CatalogueCache, DateOptions, EventsFound};
 pub(crate) use event_cache::{CachedEvent, EventCache, read_event};
 pub(crate) use forwards::{ForwardCache, mark_as_relocated, relocated_from};
 pub(crate) use layout::Layout;

@@ -43,6 +43,8 @@ pub(crate) enum Feature {
     TierChoices,
     /// One command moves an opening and its phases, and a postponed showtime can get its venue's plan.
     Timetables,
+    /// All gateways can run a change that is split into batches.
+    Batches,
 }
 
 impl Feature {
@@ -56,7 +58,7 @@ impl Feature {
             | Self::ErasureOfMentions
             | Self::LimitOnChangedAddress => 4,
             Self::Jobs | Self::CreateOrder | Self::RoomOptions | Self::HmacCookies | Self::RefundKeys => 5,
-            Self::RefundOnce | Self::SharedReplacements | Self::TierChoices | Self::Timetables => 6,
+            Self::RefundOnce | Self::SharedReplacements | Self::TierChoices | Self::Timetables | Self::Batches => 6,
         }
     }
 }

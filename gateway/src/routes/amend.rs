@@ -78,6 +78,9 @@ pub(super) async fn list_jobs(State(app): State<Arc<AppState>>, caller: Caller) 
     let mut body = JobList::default();
     for job in app.jobs.list_jobs(caller).await? {
         body.add(job.kind, job.begun_at, &job.showtimes);
+        if let Some(progress) = job.progress {
+            body.set_progress(progress.done, progress.total);
+        }
     }
     json(StatusCode::OK, &body)
 }

@@ -8,14 +8,17 @@ use crate::http::extract::{Body, Id, NoBody, Query};
 use crate::http::problem::Problem;
 use crate::http::responses::{json, replayed};
 use crate::services::{
-    AppState, Draft, DraftChange, ExpectedDemand, Outline, OverlapResolution, PublishBlocker, SaleChange, WriteResult,
+    AppState, Draft, DraftChange, ExpectedDemand, Outline, OverlapResolution, PublishBlocker, SaleChange, WeeklyRule,
+    WriteResult,
 };
 use crate::tokens::Caller;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use http::{HeaderMap, StatusCode};
+use jiff::civil::Weekday;
 use serde::Deserialize;
 use std::cmp::Reverse;
+use std::collections::BTreeMap;
 use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_api::bodies::drafts::{CopyInput, DraftBody, DraftInput, DraftList, MissingBody, Times};
@@ -92,8 +95,22 @@ pub(super) async fn repeat(
 ) -> Result<Response, Problem> {
     let last_day =
         input.last_day.parse().map_err(|_| out_of_bounds("lastDay", "expected a date such as 2027-04-03"))?;
-    app.runs.repeat_dates(caller, id, &key, &input.weekdays, last_day).await?;
+    let mut rule = WeeklyRule { by_time: BTreeMap::new(), otherwise: None, last_day };
+    if !input.weekdays.is_empty() || input.times.is_empty() {
+        rule.otherwise = Some(parse_weekdays("weekdays", &input.weekdays)?);
+    }
+    for it in &input.times {
+        let time = it.time.parse().map_err(|_| out_of_bounds("times", "expected a time such as 19:30"))?;
+        rule.by_time.entry(time).or_default().extend(parse_weekdays("times", &it.weekdays)?);
+    }
+    app.runs.repeat_dates(caller, id, &key, &rule).await?;
     draft_response(&app, &app.sales.get_own_draft(caller, id).await?).await
+}
+
+fn parse_weekdays(field: &'static str, numbers: &[u8]) -> Result<Vec<Weekday>, Problem> {
+    let parse = |&number: &u8| Weekday::from_monday_one_offset(i8::try_from(number).ok()?).ok();
+    let days = numbers.iter().map(parse).collect::<Option<Vec<_>>>().filter(|days| !days.is_empty());
+    days.ok_or_else(|| out_of_bounds(field, "expected days from 1 for Monday to 7 for Sunday").into())
 }
 
 /// Saves changes. If the draft was changed by somebody else meanwhile, the response shows it as it is now.

@@ -9,7 +9,7 @@ use crate::http::extract::{Id, Query};
 use crate::http::language::ReaderLanguage;
 use crate::http::problem::Problem;
 use crate::http::responses::json;
-use crate::services::{Amounts, AppState, COMPARED_MAX, DemandReport, ShowtimeBreakdown, ShowtimeGuestList};
+use crate::services::{Amounts, AppState, COMPARED_MAX, DemandReport, Period, ShowtimeBreakdown, ShowtimeGuestList};
 use crate::tokens::Caller;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
@@ -100,14 +100,11 @@ pub(super) async fn compare(
         Some(ids) => ids.split(',').map(|id| id.trim().parse()).collect::<Result<_, _>>().map_err(|_| {
             Problem::malformed("showtimeIds: expected comma-separated showtime ids").with("field", "showtimeIds")
         })?,
-        None => app
-            .back_office
-            .list_upcoming_showtimes(organisation)
-            .await?
-            .into_iter()
-            .take(COMPARED_MAX)
-            .map(|(id, _)| id)
-            .collect(),
+        None => {
+            let mut dates = app.ctx.calendar(organisation, Period::Current(app.ctx.clock.now())).await?;
+            dates.truncate(COMPARED_MAX);
+            app.ctx.performances_on(&dates).await?.iter().take(COMPARED_MAX).map(|it| it.record.showtime).collect()
+        }
     };
     for id in ids.iter_mut().take(COMPARED_MAX) {
         *id = app.ctx.forwards.resolve(*id).await;

@@ -1,21 +1,25 @@
 //! API handlers for settings across dates, sale phases, entry windows and corrections of a venue.
 
 use super::entry::parse_gate;
+use super::pagination::Page;
 use super::showtimes::with_timetable_warnings;
 use crate::cache::Layout;
 use crate::common::error::{ServiceError, out_of_bounds};
-use crate::http::extract::{Body, Id};
+use crate::http::extract::{Body, Id, Query};
 use crate::http::problem::Problem;
 use crate::http::responses::json;
 use crate::services::{
-    AppState, Correction, DifferingSetting, Fact, Facts, SEAT_MARKS, VenueChange, format_seats, seat_ids,
+    AppState, Completion, CopyRequest, CopyResult, Correction, DifferingSetting, Fact, Facts, PREVIEWED_MAX,
+    SEAT_MARKS, Targets, VenueChange, format_seats, seat_ids,
 };
 use crate::tokens::Caller;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use http::StatusCode;
+use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
+use tokio::time::Instant;
 use vestibule_api::bodies::runs::{
     CopySettingsInput, CorrectionInput, DifferenceBody, DifferenceList, EntryWindowList, EntryWindowsInput, PhasesBody,
     PhasesInput, TimeZoneInput,
@@ -44,7 +48,12 @@ fn describe(facts: &Facts, layout: &Layout) -> String {
     Vec::from_iter(parts).join(", ")
 }
 
-async fn respond_with(app: &AppState, id: ShowtimeId, settings: Vec<DifferingSetting>) -> HandlerResult {
+async fn difference_list(
+    app: &AppState,
+    caller: Caller,
+    id: ShowtimeId,
+    settings: Vec<DifferingSetting>,
+) -> Result<DifferenceList, Problem> {
     let layout = &app.ctx.cache.showtime(id).await?.layout;
     let bodies = settings.iter().flat_map(|setting| {
         let version = setting.version();
@@ -60,7 +69,31 @@ async fn respond_with(app: &AppState, id: ShowtimeId, settings: Vec<DifferingSet
             body
         })
     });
-    json(StatusCode::OK, &DifferenceList::from_iter(bodies))
+    let mut list = DifferenceList::from_iter(bodies);
+    let status = app.runs.get_copy_status(caller, id).await?;
+    list.set_running(status.is_running);
+    list.set_omitted(status.omitted.count(), status.omitted.examples);
+    Ok(list)
+}
+
+/// The page of the other dates that a request previews.
+async fn previewed_dates(
+    app: &AppState,
+    caller: Caller,
+    id: ShowtimeId,
+    page: &mut Page,
+) -> Result<Vec<ShowtimeId>, Problem> {
+    let mut dates = app.runs.other_dates(caller, id).await?;
+    if dates.len() > PREVIEWED_MAX {
+        page.limit = Some(page.limit.map_or(PREVIEWED_MAX, |limit| limit.min(PREVIEWED_MAX)));
+    }
+    page.select(&mut dates, ToString::to_string);
+    Ok(dates)
+}
+
+/// When a change of many dates is answered with 202.
+fn deadline(app: &AppState) -> Instant {
+    Instant::now() + app.ctx.config.request_timeout * 3 / 4
 }
 
 fn category(layout: &Layout, category: String) -> Result<CategoryId, ServiceError> {
@@ -71,19 +104,34 @@ pub(super) async fn list_differences(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
+    query: Query,
 ) -> HandlerResult {
-    respond_with(&app, id, app.runs.list_differences(caller, id).await?).await
+    let mut page = Page::of(&query);
+    let previewed = previewed_dates(&app, caller, id, &mut page).await?;
+    let settings = app.runs.list_differences(caller, id, &previewed).await?;
+    page.respond(&difference_list(&app, caller, id, settings).await?)
 }
 
 pub(super) async fn copy_settings(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
+    query: Query,
     Body(input): Body<CopySettingsInput>,
 ) -> HandlerResult {
-    let dates = input.showtime_ids.iter().map(|it| it.parse()).collect::<Result<_, _>>();
+    let deadline = deadline(&app);
+    let dates = input.showtime_ids.iter().map(|it| it.parse()).collect::<Result<BTreeSet<_>, _>>();
     let dates = dates.map_err(|_| out_of_bounds("showtimeIds", "expected showtime ids"))?;
-    respond_with(&app, id, app.runs.apply_to_dates(caller, id, &input.settings, &dates).await?).await
+    if input.all_dates && !dates.is_empty() {
+        return Err(out_of_bounds("showtimeIds", "must be empty with allDates").into());
+    }
+    let targets = if input.all_dates { Targets::All } else { Targets::Chosen(dates) };
+    let previewed = previewed_dates(&app, caller, id, &mut Page::of(&query)).await?;
+    let request = CopyRequest { versions: input.settings, previewed, targets, deadline };
+    match app.runs.apply_to_dates(caller, id, &request).await? {
+        CopyResult::Finished(left) => json(StatusCode::OK, &difference_list(&app, caller, id, left).await?),
+        CopyResult::Running => json(StatusCode::ACCEPTED, &difference_list(&app, caller, id, Vec::new()).await?),
+    }
 }
 
 pub(super) async fn show_phases(State(app): State<Arc<AppState>>, Id(id): Id<ShowtimeId>) -> HandlerResult {
@@ -155,6 +203,7 @@ pub(super) async fn correct_plan(
     caller: Caller,
     Body(input): Body<CorrectionInput>,
 ) -> HandlerResult {
+    let deadline = deadline(&app);
     app.catalogue.get_own_venue(caller, id).await?;
     let layout = app.ctx.cache.latest_layout(id, Duration::ZERO).await?;
     let seats = seat_ids(&input.seats, &layout)?;
@@ -180,8 +229,11 @@ pub(super) async fn correct_plan(
             return Err(out_of_bounds("seats", reason).into());
         }
     };
-    app.inventory.correct_plan(caller, app.inventory.check_correction(caller, id, correction).await?).await?;
-    Ok(StatusCode::NO_CONTENT.into_response())
+    let checked = app.inventory.check_correction(caller, id, correction).await?;
+    Ok(match app.inventory.correct_plan(caller, checked, deadline).await? {
+        Completion::Finished => StatusCode::NO_CONTENT.into_response(),
+        Completion::Running => StatusCode::ACCEPTED.into_response(),
+    })
 }
 
 pub(super) async fn correct_time_zone(

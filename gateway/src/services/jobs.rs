@@ -3,9 +3,10 @@
 use super::accounts::AccountService;
 use super::bank_transfers::BankTransferService;
 use super::context::Context;
-use super::context::jobs::Task;
+use super::context::jobs::{Batch, LongChange, Task};
 use super::receipts::ReceiptService;
 use super::sales::SalesService;
+use super::sales::batches::{Change, DateProgress};
 use crate::common::error::ServiceError;
 use crate::tokens::Caller;
 use futures::future::{BoxFuture, FutureExt};
@@ -45,6 +46,8 @@ pub(crate) struct UnfinishedJob {
     pub(crate) kind: &'static str,
     pub(crate) begun_at: Timestamp,
     pub(crate) showtimes: Vec<ShowtimeId>,
+    /// For a change of many dates.
+    pub(crate) progress: Option<DateProgress>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -85,6 +88,10 @@ fn kind_of(job: &Job) -> &'static str {
         Ok(Task::BookStatement) => "statement",
         Ok(Task::CopySettings(..) | Task::CorrectTimeZone(..)) => "settings",
         Ok(Task::CorrectPlan) => "plan",
+        Ok(Task::Split(change) | Task::Batch(Batch { change, .. })) => match change {
+            LongChange::Settings(_) => "settings",
+            LongChange::Plan { .. } => "plan",
+        },
         Err(_) => "other",
     }
 }
@@ -95,15 +102,21 @@ impl JobService {
         let organisation = caller.organiser()?.organisation()?;
         let jobs = self.ctx.jobs_of(organisation).await?;
         let erasures = self.pending_erasures(Consistency::Linearizable).await?;
-        let jobs = jobs.into_iter().map(|job| UnfinishedJob {
-            kind: kind_of(&job),
-            begun_at: job.begun_at,
-            showtimes: job.showtimes,
+        let jobs = Change::group(jobs).into_iter().map(|change| UnfinishedJob {
+            kind: change.jobs.first().map_or("other", kind_of),
+            begun_at: change.begun_at,
+            showtimes: change.jobs.into_iter().flat_map(|job| job.showtimes).collect(),
+            progress: change.progress,
         });
         let erasures =
             erasures.into_iter().filter(|(_, it)| matches!(it, Erasure::Orders(of, _) if *of == organisation));
         let mut all: Vec<_> = jobs
-            .chain(erasures.map(|(begun_at, _)| UnfinishedJob { kind: "erase", begun_at, showtimes: Vec::new() }))
+            .chain(erasures.map(|(begun_at, _)| UnfinishedJob {
+                kind: "erase",
+                begun_at,
+                showtimes: Vec::new(),
+                progress: None,
+            }))
             .collect();
         all.sort_by_key(|job| job.begun_at);
         Ok(all)
@@ -158,9 +171,12 @@ impl JobService {
         while let Some(from) = next.filter(|_| found.len() < JOBS_PER_ROUND_MAX) {
             let jobs = self.ctx.cluster.jobs_from(OrganisationId(from), Consistency::AppliedMin(0)).await?;
             next = jobs.last().and_then(|job| job.organisation.0.checked_add(1));
-            // Finishing an exclusive job stops its request, which therefore gets its full time.
-            let delay = |job: &Job| if job.is_exclusive { self.ctx.config.request_timeout } else { ROUND_INTERVAL };
-            found.extend(jobs.iter().map(|job| ((job.begun_at, Work::Job(job.organisation, job.number)), delay(job))));
+            for change in Change::group(jobs) {
+                let Some(job) = change.jobs.first() else { continue };
+                // Finishing an exclusive job stops its request, which therefore gets its full time.
+                let delay = if job.is_exclusive { self.ctx.config.request_timeout } else { ROUND_INTERVAL };
+                found.push(((change.begun_at, Work::Job(job.organisation, change.number)), delay));
+            }
         }
         let now = Instant::now();
         let schedule = |(key, delay)| {
@@ -227,7 +243,8 @@ impl JobService {
             }
         };
         // The replica may have lagged, or another gateway may have been faster.
-        let Some(job) = self.ctx.jobs_of(organisation).await?.into_iter().find(|job| job.number == number) else {
+        let change = Change::group(self.ctx.jobs_of(organisation).await?).into_iter().find(|it| it.number == number);
+        let Some(job) = change.and_then(|it| it.jobs.into_iter().next()) else {
             return Ok(());
         };
         match Task::of(&job)? {
@@ -243,6 +260,8 @@ impl JobService {
             | Task::Relocate(_)
             | Task::CopySettings(..)
             | Task::CorrectPlan
+            | Task::Split(_)
+            | Task::Batch(_)
             | Task::CorrectTimeZone(..) => self.sales.run_job(&job).await,
         }
     }

@@ -31,6 +31,10 @@ one("button[name=add]")?.addEventListener("click", (event) => {
   event.preventDefault();
   label.htmlFor = input.id = `date-${fields.length + 1}`;
   input.value = "";
+  for (const box of /** @type {NodeListOf<HTMLInputElement>} */ (field.querySelectorAll(".weekdays input"))) {
+    box.name = box.name.replace(/^(weekday-\d).*/, `$1-${fields.length}`);
+    box.checked = false;
+  }
   (fields.length === 1 && one("#ends")?.parentElement || last).after(field);
   input.focus();
 });

@@ -67,6 +67,7 @@ fn add_settings(samples: &mut Vec<Sample>) {
         ("dates", "this-date", "dates", "dates-none"),
         ("dates", "dates", "dates", "dates-left"),
         ("dates", "", "dates", "dates-changed"),
+        ("dates", "", "dates", "dates-busy"),
     ] {
         let sample = copy_sample(samples, "pricing-empty", error);
         let mut page = RunPage::default();
@@ -117,6 +118,7 @@ fn add_corrections(samples: &mut Vec<Sample>) {
     sample.details.organiser.plan_correction.conflicts = vec![conflict];
     if let Page::Settings(vestibule_web::views::SettingsPage::Venue { forms, .. }) = &mut sample.page {
         forms.wrong.extend(["fix-seats", "fix-numbers"].map(|field| (field.to_owned(), field)));
+        forms.wrong.insert("timeZone".to_owned(), "zone-dates");
         forms.done = Some("fix".to_owned());
     }
 }
@@ -151,10 +153,52 @@ fn add_timetables(samples: &mut Vec<Sample>) {
     details.organiser.planner.replacements.insert(show().showtime, SerialisedView::part(&inherited));
 }
 
+#[derive(Serialize)]
+struct PerformanceChoices(Value);
+
+impl PageView for PerformanceChoices {
+    const TEMPLATE: &'static str = "organiser/choose-performance.html";
+}
+
+fn pager(is_beyond_end: bool) -> Option<SerialisedView> {
+    let form = json!({"filters": [], "day": "", "is_beyond_end": is_beyond_end});
+    Some(SerialisedView::part(&json!({
+        "first": 51, "last": 100, "total": 3_000, "previous": "/?cursor=0", "next": "/?cursor=100", "date_form": form,
+    })))
+}
+
+fn add_long_runs(samples: &mut Vec<Sample>) {
+    copy_sample(samples, "event", "paged").details.pager = pager(true);
+    for base in ["organiser-evenings", "counter-performances", "office-report-compared"] {
+        copy_sample(samples, base, "paged").details.pager = pager(false);
+    }
+    let sample = copy_sample(samples, "office-orders", "choose");
+    let choices = json!([{"show": show(), "path": "/organiser/orders"}]);
+    sample.page = Page::from_view(&PerformanceChoices(json!({"choices": choices, "all_path": "/organiser/orders"})));
+    sample.details.pager = pager(false);
+    for (base, suffix) in [("run-dates-left", "paged"), ("run-dates-changed", "omitted"), ("run-dates-busy", "running")]
+    {
+        let sample = copy_sample(samples, base, suffix);
+        let is_running = suffix == "running";
+        if suffix == "paged" {
+            sample.details.pager = pager(false);
+        }
+        if is_running {
+            sample.details.jobs = vec![("settings", Some(show().title), day(0))];
+            sample.details.run.job_progress = Some(SerialisedView::part(&json!([{"done": 450, "total": 2_999}])));
+        }
+        let scope = json!({"total": 2_999, "omitted_count": 12, "is_running": is_running, "shows_omitted": suffix == "omitted"});
+        if let Page::OtherDates(_, page) = &mut sample.page {
+            page.scope = Some(SerialisedView::part(&scope));
+        }
+    }
+}
+
 pub(super) fn add_all(samples: &mut Vec<Sample>) {
     add_settings(samples);
     add_corrections(samples);
     add_timetables(samples);
+    add_long_runs(samples);
     let run = &mut copy_sample(samples, "seats-standing", "ended").details.run;
     run.schedules = schedules();
     run.schedules.values_mut().for_each(|it| it.ended.push("Friday".to_owned()));

@@ -40,6 +40,13 @@ places = { $quantity ->
 choose-seats = Plätze wählen
 other-showtimes = Weitere Termine
 other-showtimes-see = Weitere Termine ansehen
+pager = Seiten
+pager-range = { $first }–{ $last } von { $total }
+pager-previous = Zurück
+pager-next = Weiter
+pager-date = Zum Datum springen
+pager-go = Anzeigen
+pager-beyond-end = Die Liste endet vor diesem Datum. Dies sind ihre letzten Termine.
 home-see = Veranstaltungen ansehen
 
 ## Zeiten

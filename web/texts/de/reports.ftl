@@ -126,6 +126,7 @@ stats-compare = Vergleich aktualisieren
 stats-compare-dates = Alle Termine vergleichen
 stats-compare-others = Termine vergleichen
 stats-choose = Termine auswählen
+stats-choose-pages = Vergleichen Sie sie vor dem Blättern, damit sie ausgewählt bleiben.
 stats-choose-max = Wählen Sie bis zu { $max } Termine aus.
 stats-cut = Sie können bis zu { $max } Termine auf einmal vergleichen. Die übrigen wurden ausgelassen.
 stats-incomplete = Einige Termine sind gerade nicht verfügbar. Laden Sie die Seite gleich noch einmal.

@@ -40,6 +40,13 @@ places = { $quantity ->
 choose-seats = Choose seats
 other-showtimes = Other dates
 other-showtimes-see = See other dates
+pager = Pages
+pager-range = { $first }–{ $last } of { $total }
+pager-previous = Previous
+pager-next = Next
+pager-date = Go to date
+pager-go = Show
+pager-beyond-end = The list ends before that date. These are its last dates.
 home-see = Browse events
 
 ## Times

@@ -126,6 +126,7 @@ stats-compare = Update comparison
 stats-compare-dates = Compare all dates
 stats-compare-others = Compare performances
 stats-choose = Select performances
+stats-choose-pages = Compare them before you go to another page, so that they stay selected.
 stats-choose-max = Select up to { $max } performances.
 stats-cut = You can compare up to { $max } performances at once. The others have been left out.
 stats-incomplete = Some performances are unavailable right now. Reload the page in a moment.

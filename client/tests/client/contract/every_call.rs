@@ -255,6 +255,9 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
     calls! {
         repeat_dates(token, showtime, &[2], "2027-04-03", key);
         differences(token, showtime);
+        repeat_times(token, showtime, &BTreeMap::from([("19:30".to_owned(), vec![2])]), "2027-04-03", key);
+        differences_page(token, showtime, Some(50), Some("cursor"));
+        copy_settings_from_page(token, showtime, &BTreeMap::from([(text(), text())]), None, Some(50), Some("cursor"));
         copy_settings(token, showtime, &BTreeMap::from([(text(), text())]), std::slice::from_ref(showtime));
         phases(showtime);
         set_phases(token, showtime, "Presale", &[bare_phase.clone(), phase.clone()]);

@@ -2,10 +2,10 @@
 
 use super::saved_links::SavedLinks;
 use crate::cache::{CachedEvent, DateOptions, Status};
-use crate::common::{running_time, time_zones};
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::pages::shared::about::{event_facts, seller, venue_directions};
+use crate::pages::shared::pager::Pager;
 use crate::pages::shared::showtime_context::{available_count, is_sold_out, stale_notice};
 use crate::pages::shared::view_models::{moment, money, show};
 use crate::pages::shared::visit::{FrameSettings, Visit};
@@ -24,8 +24,6 @@ use vestibule_web::{Language, Page, word};
 const PAGE_LEN: u32 = 24;
 /// How many upcoming showtimes of each event are read to find its lowest price and whether it is sold out.
 const SUMMARIES_MAX: usize = 8;
-/// How many showtimes of an event are listed.
-const SHOWTIMES_MAX: usize = 100;
 
 /// `GET /`
 pub(crate) async fn home(mut visit: Visit, query: Query) -> Result<Response, Problem> {
@@ -145,15 +143,10 @@ async fn card(
     now: Timestamp,
     DateOptions { days: [first, _], .. }: DateOptions,
 ) -> (Card, CardDetails, EventAvailability) {
-    let last_day = |showtime: &ShowtimeRecord| {
-        let ends_at = cached_event.end_of(showtime.starts_at, showtime.venue);
-        running_time::last_day(showtime.starts_at, ends_at, &time_zones::named(cached_event.zone(showtime.venue)))
-    };
-    let is_later = |showtime: &&ShowtimeRecord| {
-        cached_event.is_current(showtime, now) && first.is_none_or(|first| last_day(showtime) >= first)
-    };
     let details = &cached_event.event.details;
-    let later: Vec<&ShowtimeRecord> = cached_event.on_offer().filter(is_later).collect();
+    let current: Vec<&ShowtimeRecord> = cached_event.on_offer().filter(|it| cached_event.is_current(it, now)).collect();
+    let skipped = first.map_or(0, |day| cached_event.position_of_day(&current, day));
+    let later = &current[skipped..];
     let summaries =
         join_all(later.iter().take(SUMMARIES_MAX).map(|showtime| app.catalogue.showtime_summary(showtime))).await;
     let is_on = |at: &usize| summaries.get(*at).is_none_or(|summary| summary.terms.cancellation.is_none());
@@ -173,6 +166,9 @@ async fn card(
     let venue = later.first().and_then(|next| cached_event.venues().find(|venue| venue.venue == next.venue));
     card_details.venue = venue.map(|venue| venue.name.clone());
     card_details.performers.clone_from(&details.performers);
+    if skipped > 0 {
+        card_details.searched_day = first.map(|day| day.to_string());
+    }
     let card = Card {
         event: cached_event.event.event.to_string(),
         title: details.title.clone(),
@@ -202,7 +198,13 @@ pub(crate) async fn event(Id(id): Id<EventId>, mut visit: Visit, headers: Header
     // Past showtimes come last.
     let (later, earlier): (Vec<_>, Vec<_>) =
         cached_event.on_offer().partition(|showtime| cached_event.is_current(showtime, now));
-    for record in later.into_iter().chain(earlier).take(SHOWTIMES_MAX) {
+    let all = [&later[..], &earlier[..]].concat();
+    let page = Pager::of(&visit.path).by_date(&all, |day| match cached_event.position_of_day(&later, day) {
+        position if position < later.len() => position,
+        _ => all.len(),
+    });
+    visit.details.pager = page.pager;
+    for &record in page.items {
         let Some((row, status)) = row(&app, &cached_event, record).await else { continue };
         let Ok(showtime) = app.ctx.cache.showtime(record.showtime).await else { continue };
         visit.add_schedule_change(&showtime, Some(&cached_event));

@@ -2,20 +2,20 @@
 
 use crate::http::extract::Id;
 use crate::http::problem::Problem;
+use crate::pages::shared::pager::Pager;
 use crate::pages::shared::retry::with_retry;
-use crate::pages::shared::view_models::{moment, money, show};
+use crate::pages::shared::view_models::{moment, money, show, show_of_record};
 use crate::pages::shared::visit::{FrameSettings, Visit};
-use crate::services::{AppState, COMPARED_MAX, DemandReport, Period};
+use crate::services::{COMPARED_MAX, DemandReport, Performance, Period};
 use crate::tokens::Caller;
 use axum::extract::RawQuery;
 use axum::response::Response;
 use futures::stream::{self, StreamExt};
 use http::StatusCode;
-use vestibule_engine::{Demand, OrganisationId, QueueState, ShowtimeId, ShowtimeRecord, Timestamp};
+use vestibule_engine::{Demand, OrganisationId, QueueState, ShowtimeId, Timestamp};
 use vestibule_web::Page;
-use vestibule_web::views::{Comparison, FunnelStep, ShowChoice, ShowtimeStatsView};
+use vestibule_web::views::{Comparison, FunnelStep, Show, ShowChoice, ShowtimeStatsView};
 
-const CHOICES_MAX: usize = 5_000;
 /// How many showtimes are compared by default.
 const DEFAULT_COMPARED: usize = 5;
 /// How many showtimes are queried concurrently.
@@ -38,14 +38,16 @@ pub(crate) async fn show_one(Id(id): Id<ShowtimeId>, caller: Caller, mut visit: 
 pub(crate) async fn compare(caller: Caller, mut visit: Visit, RawQuery(query): RawQuery) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let organisation = caller.organiser()?.organisation()?;
-    let mut choices = with_retry(|| choices(&app, organisation)).await?;
+    let now = app.ctx.clock.now();
     let pairs = form_urlencoded::parse(query.as_deref().unwrap_or_default().as_bytes());
     let mut ids: Vec<ShowtimeId> =
         pairs.filter(|(name, _)| name == "show").filter_map(|(_, id)| id.parse().ok()).collect();
     ids.sort_unstable();
     ids.dedup();
     if ids.is_empty() {
-        ids = choices.iter().take(DEFAULT_COMPARED).map(|(id, _)| *id).collect();
+        let mut nearest = with_retry(|| app.ctx.calendar(organisation, Period::Around(now))).await?;
+        nearest.truncate(DEFAULT_COMPARED);
+        ids = with_retry(|| app.ctx.offered_on(&nearest)).await?.iter().map(|it| it.record.showtime).collect();
     }
     let is_cut = ids.len() > COMPARED_MAX;
     ids.truncate(COMPARED_MAX);
@@ -60,10 +62,15 @@ pub(crate) async fn compare(caller: Caller, mut visit: Visit, RawQuery(query): R
     let held = found.iter().map(|found| (found.showtime.id().to_string(), super::stats::outstanding(&found.amounts)));
     visit.details.organiser.statistics.outstanding = held.collect();
     shows.sort_by_key(|figures| figures.show.starts_at.millis);
-    choices.sort_by_key(|(_, choice)| choice.starts_at.millis);
-    let choices = choices.into_iter().map(|(id, choice)| ShowChoice { is_chosen: ids.contains(&id), ..choice });
+    let dates = with_retry(|| app.ctx.calendar(organisation, Period::All)).await?;
+    let pager = Pager::of(&visit.path);
+    visit.details.organiser.statistics.is_choosing = pager.is_requested();
+    let page = pager.or_start_near(&dates, now).by_calendar(&dates);
+    visit.details.pager = page.pager;
+    let listed = with_retry(|| app.ctx.offered_on(page.items)).await?;
+    let choices = choices(&listed, &shows, &ids);
     let max = COMPARED_MAX as u64;
-    let page = Page::Comparison(Comparison { shows, choices: choices.collect(), max, is_cut, is_incomplete });
+    let page = Page::Comparison(Comparison { shows, choices, max, is_cut, is_incomplete });
     render_page(visit, organisation, &page).await
 }
 
@@ -73,16 +80,22 @@ async fn render_page(visit: Visit, organisation: OrganisationId, page: &Page) ->
     visit.render(StatusCode::OK, page, settings).await
 }
 
-/// Lists an organisation's past and upcoming showtimes, nearest to today first.
-async fn choices(app: &AppState, organisation: OrganisationId) -> Result<Vec<(ShowtimeId, ShowChoice)>, Problem> {
-    let all = app.ctx.performances_by_date(organisation, Period::Around(app.ctx.clock.now()), CHOICES_MAX).await?;
-    let offered = all.into_iter().filter(|it| it.0.state != vestibule_engine::ShowtimeState::Archived);
-    let choices = offered.map(|(ShowtimeRecord { starts_at: at, showtime: id, venue, .. }, cached_event)| {
-        let title = cached_event.event.details.title.clone();
-        let starts_at = moment(at, cached_event.zone(venue));
-        (id, ShowChoice { showtime: id.to_string(), title, starts_at, is_chosen: false })
-    });
-    Ok(choices.collect())
+/// The performances of one page, after those of other pages that are being compared.
+fn choices(listed: &[Performance], compared: &[ShowtimeStatsView], chosen: &[ShowtimeId]) -> Vec<ShowChoice> {
+    let choice = |show: Show, is_chosen| ShowChoice {
+        showtime: show.showtime,
+        title: show.title,
+        starts_at: show.starts_at,
+        is_chosen,
+    };
+    let on_page: Vec<_> = listed
+        .iter()
+        .map(|it| choice(show_of_record(&it.record, &it.event), chosen.contains(&it.record.showtime)))
+        .collect();
+    let elsewhere = compared.iter().filter(|it| on_page.iter().all(|other| other.showtime != it.show.showtime));
+    let mut all: Vec<_> = elsewhere.map(|it| choice(it.show.clone(), true)).collect();
+    all.extend(on_page);
+    all
 }
 
 async fn demand_stats(found: &DemandReport) -> ShowtimeStatsView {

@@ -7,6 +7,7 @@ use crate::cache::CachedEvent;
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use crate::pages::shared::form::Form;
+use crate::pages::shared::pager::Pager;
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::showtime_context::load_event;
 use crate::pages::shared::view_models::{current_total, moment, money, show, show_of_record};
@@ -20,18 +21,20 @@ use axum::response::Response;
 use futures::stream::{self, StreamExt, TryStreamExt};
 use http::StatusCode;
 use jiff::civil::Date;
+use serde::Serialize;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_api::bodies::orders::contact_email;
 use vestibule_api::words::order_state;
 use vestibule_engine::{OrderId, OrderLines};
-use vestibule_web::Page;
-use vestibule_web::views::{FoundOrder, FoundOrders, OrderSelection, OrderStatusView, Outcome, Search};
+use vestibule_web::views::{FoundOrder, FoundOrders, OrderSelection, OrderStatusView, Outcome, Search, Show};
+use vestibule_web::{Page, PageView};
 
 /// The number of orders on a page.
 const PAGE_LEN: usize = 50;
-const CHOICES_MAX: usize = 5_000;
+/// How many upcoming dates the filter offers. A page of its own lists all performances.
+const CHOICES_MAX: usize = 50;
 /// Maximum number of orders that the list counts and sorts.
 const LISTED_MAX: usize = 10_000;
 /// Maximum number of orders in one bulk refund.
@@ -94,15 +97,53 @@ struct Extras {
     refused: Option<Problem>,
 }
 
-/// `GET /organiser/orders`: the page, or with `format` a file of all matching orders.
+/// `GET /organiser/orders`: the page, with `format` a file of all matching orders, or with `choose` the list of performances.
 pub(crate) async fn list(caller: Caller, visit: Visit, query: Query) -> Result<Response, Problem> {
     let typed = |name: &str| query.text(name).unwrap_or_default().to_owned();
     let filters = Filters::read(typed);
+    if query.text("choose").is_some() {
+        return choose_performance(caller, visit, filters).await;
+    }
     let cursor = typed("cursor");
     match parse_format(&query)? {
         Some(format) => export_orders(caller, &visit.app, &filters.parse(), format, visit.language).await,
         None => render_page(caller, visit, filters, Extras { cursor, ..Extras::default() }).await,
     }
+}
+
+/// The list from which staff choose any performance as a filter.
+#[derive(Serialize)]
+struct PerformanceChoices {
+    choices: Vec<PerformanceChoice>,
+    /// The orders of all performances.
+    all_path: String,
+}
+
+#[derive(Serialize)]
+struct PerformanceChoice {
+    show: Show,
+    path: String,
+}
+
+impl PageView for PerformanceChoices {
+    const TEMPLATE: &'static str = "organiser/choose-performance.html";
+}
+
+async fn choose_performance(caller: Caller, mut visit: Visit, mut filters: Filters) -> Result<Response, Problem> {
+    let app = visit.app.clone();
+    let organisation = caller.organiser()?.organisation()?;
+    let dates = with_retry(|| app.ctx.calendar(organisation, Period::All)).await?;
+    let page = Pager::of(&visit.path).or_start_near(&dates, app.ctx.clock.now()).by_calendar(&dates);
+    visit.details.pager = page.pager;
+    let mut choices = Vec::new();
+    for it in with_retry(|| app.ctx.performances_on(page.items)).await? {
+        filters.search.showtime = it.record.showtime.to_string();
+        choices.push(PerformanceChoice { show: show_of_record(&it.record, &it.event), path: filters.path("") });
+    }
+    filters.search.showtime.clear();
+    let view = PerformanceChoices { choices, all_path: filters.path("") };
+    let settings = FrameSettings { heading: app.ctx.organisation_name(organisation).await, ..FrameSettings::default() };
+    visit.render(StatusCode::OK, &Page::from_view(&view), settings).await
 }
 
 /// `POST /organiser/orders/refunds`: asks for confirmation, then refunds each order separately and reports each result.
@@ -167,14 +208,14 @@ async fn render_page(
     let app = visit.app.clone();
     let organisation = caller.organiser()?.organisation()?;
     let wanted = filters.parse();
-    let coming =
-        with_retry(|| app.ctx.performances_by_date(organisation, Period::Current(app.ctx.clock.now()), CHOICES_MAX))
-            .await?;
+    let mut dates = with_retry(|| app.ctx.calendar(organisation, Period::Current(app.ctx.clock.now()))).await?;
+    dates.truncate(CHOICES_MAX);
+    let coming = with_retry(|| app.ctx.performances_on(&dates)).await?;
     let found = with_retry(|| app.back_office.list_orders(caller, &wanted, LISTED_MAX)).await?;
     let (orders, next) = found.page(&cursor, PAGE_LEN);
-    let mut shows: Vec<_> = coming.iter().map(|(record, event)| show_of_record(record, event)).collect();
-    // A past showtime can be chosen as well.
-    if let Some(id) = wanted.showtime.filter(|id| coming.iter().all(|(other, _)| other.showtime != *id))
+    let mut shows: Vec<_> = coming.iter().map(|it| show_of_record(&it.record, &it.event)).collect();
+    // Any other showtime can be chosen as well.
+    if let Some(id) = wanted.showtime.filter(|id| coming.iter().all(|it| it.record.showtime != *id))
         && let Ok(showtime) = app.ctx.cache.showtime(id).await
     {
         shows.push(show(&showtime, load_event(&app, &showtime).await.as_deref()));

@@ -1,58 +1,93 @@
 //! The preview from which staff apply a performance's settings to other dates.
 
 use super::change::field_of;
+use super::jobs;
 use super::run_page::{form_values, render_run_page};
 use crate::cache::Layout;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::pages::shared::form::Form;
+use crate::pages::shared::pager::Pager;
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::view_models::{moment, money};
 use crate::pages::shared::visit::Visit;
-use crate::services::{Fact, Facts, format_seats};
+use crate::services::{CopyRequest, CopyResult, Fact, Facts, Targets, format_seats};
 use crate::tokens::Caller;
 use axum::response::Response;
+use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_api::Code;
 use vestibule_engine::ShowtimeId;
 use vestibule_web::Page;
-use vestibule_web::views::{Forms, RunPage, SettingChange, SettingPart, SettingPreview};
+use vestibule_web::views::{Forms, RunPage, SerialisedView, SettingChange, SettingPart, SettingPreview};
 
 /// A form has at most 2,000 fields. Chosen settings come first.
 const SETTINGS_MAX: usize = 200;
 
+/// What the page knows about the dates beyond its preview.
+#[derive(Serialize)]
+struct PreviewScope {
+    /// The form returns these.
+    previewed: Vec<String>,
+    /// The number of all other dates.
+    total: usize,
+    is_running: bool,
+    omitted_count: usize,
+    /// Whether the preview shows omitted dates.
+    shows_omitted: bool,
+}
+
+/// The ticked settings and dates. Without `dates`, all are ticked.
+struct Ticked {
+    settings: BTreeSet<String>,
+    dates: Option<BTreeSet<ShowtimeId>>,
+}
+
+/// With `omitted`, the page previews the dates that the last change has omitted.
 pub(crate) async fn show_page(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     visit: Visit,
     query: Query,
 ) -> Result<Response, Problem> {
-    let chosen = query.text("settings").unwrap_or_default().lines().map(str::to_owned).collect();
-    render(id, caller, visit, (chosen, None), form_values(Vec::new(), None, query.text("done"))).await
+    let settings = query.text("settings").unwrap_or_default().lines().map(str::to_owned).collect();
+    let forms = form_values(Vec::new(), None, query.text("done"));
+    render(id, caller, visit, &query, Ticked { settings, dates: None }, forms).await
 }
 
+/// The form's action has the query of the previewed page.
 pub(crate) async fn save(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     visit: Visit,
+    query: Query,
     form: Form,
 ) -> Result<Response, Problem> {
     let versions: BTreeMap<_, _> =
         form.fields_with_prefix("setting-").map(|(name, version)| (name.to_owned(), version.to_owned())).collect();
     let dates: BTreeSet<ShowtimeId> = form.all("date").iter().filter_map(|it| it.parse().ok()).collect();
-    let error = match with_retry(|| visit.app.runs.apply_to_dates(caller, id, &versions, &dates)).await {
-        Ok(_) if versions.is_empty() || dates.is_empty() => "dates-none",
-        Ok(left) if left.is_empty() => {
-            return visit.redirect(&format!("/organiser/showtimes/{id}/dates?done=dates"), None, None);
-        }
-        Ok(_) => "dates-left",
+    let is_for_all_dates = form.has("all");
+    let is_empty = versions.is_empty() || dates.is_empty() && !is_for_all_dates;
+    let request = CopyRequest {
+        versions,
+        previewed: form.text("previewed").split(' ').filter_map(|it| it.parse().ok()).collect(),
+        targets: if is_for_all_dates { Targets::All } else { Targets::Chosen(dates.clone()) },
+        deadline: jobs::deadline(),
+    };
+    let done = format!("/organiser/showtimes/{id}/dates?done=dates");
+    let error = match with_retry(|| visit.app.runs.apply_to_dates(caller, id, &request)).await {
+        Ok(_) if is_empty => "dates-none",
+        Ok(CopyResult::Finished(left)) if !left.is_empty() && !is_for_all_dates => "dates-left",
+        Ok(_) => return visit.redirect(&done, None, None),
+        Err(problem) if problem.code() == Code::InUse => "dates-busy",
         Err(problem) if problem.code() == Code::VersionMismatch || field_of(&problem) == "showtimeIds" => {
             "dates-changed"
         }
         Err(problem) => return Err(problem),
     };
     let forms = form_values(Vec::new(), Some((&form, [("dates".to_owned(), error)].into())), None);
-    render(id, caller, visit, (versions.into_keys().collect(), Some(dates)), forms).await
+    let ticked = Ticked { settings: request.versions.into_keys().collect(), dates: Some(dates) };
+    render(id, caller, visit, &query, ticked, forms).await
 }
 
 fn parts(facts: Facts, layout: &Layout, zone: Option<&str>) -> Vec<(&'static str, SettingPart)> {
@@ -72,15 +107,38 @@ fn parts(facts: Facts, layout: &Layout, zone: Option<&str>) -> Vec<(&'static str
 async fn render(
     id: ShowtimeId,
     caller: Caller,
-    visit: Visit,
-    (chosen, dates): (BTreeSet<String>, Option<BTreeSet<ShowtimeId>>),
+    mut visit: Visit,
+    query: &Query,
+    Ticked { settings: chosen, dates }: Ticked,
     forms: Forms,
 ) -> Result<Response, Problem> {
-    let mut settings = with_retry(|| visit.app.runs.list_differences(caller, id)).await?;
-    let (showtime, event) = with_retry(|| visit.app.sales.reload_own_showtime(caller, id)).await?;
+    let app = visit.app.clone();
+    let (showtime, event) = with_retry(|| app.sales.reload_own_showtime(caller, id)).await?;
+    let status = with_retry(|| app.runs.get_copy_status(caller, id)).await?;
+    let mut others: Vec<_> = event.other_dates(id, app.ctx.clock.now()).collect();
+    let total = others.len();
+    let shows_omitted = query.text("omitted").is_some() && status.omitted.count() > 0;
+    if shows_omitted {
+        others.retain(|it| status.omitted.examples.contains(&it.showtime));
+    }
+    if status.is_running {
+        others.clear();
+        jobs::add_unfinished_jobs(&mut visit, caller).await;
+    }
+    let listed = Pager::of(&visit.path).by_date(&others, |day| event.position_of_day(&others, day));
+    visit.details.pager = listed.pager;
+    let previewed: Vec<_> = listed.items.iter().map(|it| it.showtime).collect();
     let starts: BTreeMap<_, _> =
-        event.on_offer().map(|it| (it.showtime, moment(it.starts_at, event.zone(it.venue)))).collect();
+        listed.items.iter().map(|it| (it.showtime, moment(it.starts_at, event.zone(it.venue)))).collect();
+    let mut settings = with_retry(|| app.runs.list_differences(caller, id, &previewed)).await?;
     let mut page = RunPage::default();
+    page.scope = Some(SerialisedView::part(&PreviewScope {
+        previewed: previewed.iter().map(ToString::to_string).collect(),
+        total,
+        is_running: status.is_running,
+        omitted_count: status.omitted.count(),
+        shows_omitted,
+    }));
     let mut differing = BTreeSet::new();
     settings.sort_by_key(|it| !chosen.contains(&it.name));
     for setting in settings.into_iter().take(SETTINGS_MAX) {

@@ -87,7 +87,7 @@ pub(crate) async fn save(
             }
         }
         Ok(it) if form.has("sure") => {
-            app.inventory.correct_plan(caller, it).await?;
+            app.inventory.correct_plan(caller, it, super::jobs::deadline()).await?;
             return visit.redirect(&format!("/organiser/settings/venues/{id}?done=fix"), None, None);
         }
         Ok(it) => {

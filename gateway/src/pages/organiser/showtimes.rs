@@ -5,6 +5,7 @@ use crate::cache::{CachedEvent, Showtime};
 use crate::common::error::ServiceError;
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
+use crate::pages::shared::pager::Pager;
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::view_models::{moment, show};
 use crate::pages::shared::visit::{FrameSettings, Visit};
@@ -14,17 +15,15 @@ use axum::response::Response;
 use futures::future::join_all;
 use futures::stream::{self, StreamExt};
 use http::StatusCode;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use vestibule_api::rights::Scope;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{EventId, ShowtimeId, ShowtimeRecord, ShowtimeState};
 use vestibule_web::Page;
-use vestibule_web::views::{DraftRow, SaleStatsView, ShowtimeListPage, ShowtimeListRow};
+use vestibule_web::views::{DraftRow, SaleStatsView, SerialisedView, ShowtimeListPage, ShowtimeListRow};
 
-/// How many events are on a page of the list.
-const EVENTS_MAX: usize = 50;
-/// How many showtimes are on a page of the list.
+/// How many dates a row sums up. A page also ends once its events have so many.
 const SHOWTIMES_MAX: usize = 200;
 /// How many showtimes are queried for statistics concurrently.
 const CONCURRENCY: usize = 8;
@@ -50,12 +49,13 @@ pub(crate) async fn list(caller: Caller, mut visit: Visit, query: Query) -> Resu
             .await;
     }
     let past = query.text("past").is_some();
-    let offset = query.parsed::<usize>("cursor").ok().flatten().unwrap_or(0);
+    let pager = Pager::of(&visit.path);
     let now = app.ctx.clock.now();
     let app = &app;
     let only = query.parsed::<EventId>("event")?;
     let period = if past { Period::Past(now) } else { Period::Current(now) };
-    let (listed, next) = with_retry(|| select_rows(app, caller, period, only, offset)).await?;
+    let (listed, links) = with_retry(|| select_rows(app, caller, period, only, &pager)).await?;
+    visit.details.pager = links;
     let mut rows = Vec::new();
     let mut shown = Vec::new();
     for (event, dates) in listed {
@@ -93,15 +93,12 @@ pub(crate) async fn list(caller: Caller, mut visit: Visit, query: Query) -> Resu
     let groups: BTreeSet<_> = shown.iter().map(|(showtime, _)| showtime.group()).collect();
     let channels = join_all(groups.into_iter().map(|group| app.notifications.cached_relay_capabilities(group))).await;
     visit.details.channels.is_mail_stalled = channels.iter().any(|channels| channels.is_mail_stalled);
-    let more = if past { "past=1&" } else { "" };
-    let event = only.map(|id| format!("event={id}&")).unwrap_or_default();
-    let next = next.map(|next| format!("/organiser?{event}{more}cursor={next}"));
     let name = app.ctx.organisation_name(organisation).await;
     let settings = FrameSettings { heading: name, ..FrameSettings::default() };
     visit
         .render(
             StatusCode::OK,
-            &Page::ShowtimeList(ShowtimeListPage { rows, past, next, draft_count, drafts: None }),
+            &Page::ShowtimeList(ShowtimeListPage { rows, past, next: None, draft_count, drafts: None }),
             settings,
         )
         .await
@@ -110,37 +107,45 @@ pub(crate) async fn list(caller: Caller, mut visit: Visit, query: Query) -> Resu
 /// An event, and those of its dates that one row sums up.
 type Row = (Arc<CachedEvent>, Vec<ShowtimeRecord>);
 
-/// One row per event or, with `only`, per date of that event. Also returns the offset of the next page.
+/// One row per event or, with `only`, per date of that event. Also returns the links to other pages.
 async fn select_rows(
     app: &AppState,
     caller: Caller,
     period: Period,
     only: Option<EventId>,
-    offset: usize,
-) -> Result<(Vec<Row>, Option<usize>), ServiceError> {
+    pager: &Pager,
+) -> Result<(Vec<Row>, Option<SerialisedView>), ServiceError> {
     if let Some(id) = only {
         let event = app.ctx.cached_event(id).await?;
         caller.organiser()?.require_owner(event.event.organisation)?;
         let dates = period.select(&event);
-        let rows = dates.iter().skip(offset).take(EVENTS_MAX).map(|&it| (Arc::clone(&event), vec![it.clone()]));
-        return Ok((rows.collect(), Some(offset.saturating_add(EVENTS_MAX)).filter(|next| *next < dates.len())));
+        let page = pager.by_date(&dates, |day| match period {
+            Period::Past(_) => dates.partition_point(|it| event.date_of(it).first_day > day),
+            _ => event.position_of_day(&dates, day),
+        });
+        let rows = page.items.iter().map(|&it| (Arc::clone(&event), vec![it.clone()]));
+        return Ok((rows.collect(), page.pager));
     }
-    let ids = app.ctx.events_by_date(caller.organiser()?.organisation()?, period, usize::MAX).await?;
+    let mut ids = Vec::new();
+    let mut date_counts = BTreeMap::new();
+    for date in app.ctx.calendar(caller.organiser()?.organisation()?, period).await? {
+        let count = date_counts.entry(date.event).or_insert(0);
+        if *count == 0 {
+            ids.push(date.event);
+        }
+        *count += 1;
+    }
+    let page = pager.by_weight(&ids, SHOWTIMES_MAX, |id| date_counts[id]);
     let mut rows = Vec::new();
-    let mut count = 0;
-    for (position, &id) in ids.iter().enumerate().skip(offset) {
-        if rows.len() == EVENTS_MAX || count >= SHOWTIMES_MAX {
-            return Ok((rows, Some(position)));
-        }
-        let found =
-            Some(app.ctx.cached_event(id).await).filter(|it| !it.as_ref().is_err_and(ServiceError::is_not_found));
-        if let Some(event) = found.transpose()? {
-            let dates: Vec<_> = period.select(&event).into_iter().cloned().collect();
-            count += dates.len();
-            rows.push((event, dates));
-        }
+    for &id in page.items {
+        let event = match app.ctx.cached_event(id).await {
+            Err(error) if error.is_not_found() => continue,
+            event => event?,
+        };
+        let dates = period.select(&event).into_iter().cloned().collect();
+        rows.push((event, dates));
     }
-    Ok((rows, None))
+    Ok((rows, page.pager))
 }
 
 async fn load_date(

@@ -95,6 +95,9 @@ pub(crate) async fn save(Id(id): Id<VenueId>, caller: Caller, visit: Visit, form
         };
         match with_retry(update).await {
             Ok(()) => return visit.redirect(&format!("{PATH}/{id}?done=venue"), None, None),
+            Err(problem) if field_of(&problem) == "venueId" => {
+                reader.reject("timeZone", "zone-dates");
+            }
             Err(problem) if form.has(field_of(&problem)) => reader.reject(field_of(&problem), "text"),
             Err(problem) => return Err(problem),
         }
@@ -124,6 +127,10 @@ pub(super) async fn render_venue(
     let taken = Some(summarise(&layout));
     let (drawing, labels) = draw_venue(&layout.corrected_map, &profile);
     let is_refused = refused.is_some();
+    super::jobs::add_unfinished_jobs(&mut visit, caller).await;
+    // Until the correction has reached all dates, its progress replaces the confirmation.
+    let is_correcting = visit.details.jobs.iter().any(|(kind, ..)| *kind == "plan");
+    let done = done.filter(|&name| name != "fix" || !is_correcting);
     let page = SettingsPage::Venue {
         id: id.to_string(),
         forms: form_state(saved, refused, done),

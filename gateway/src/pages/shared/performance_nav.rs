@@ -7,8 +7,8 @@ use crate::tokens::Caller;
 use vestibule_engine::ShowtimeId;
 use vestibule_web::views::PerformanceNav;
 
-/// The maximum number of dates in the switch. Half of them come before the current one.
-const DATES_MAX: usize = 200;
+/// The maximum number of dates in the switch. Half of them come before the current one. A link leads to the others.
+const DATES_MAX: usize = 100;
 
 /// The showtime in the path of one of its pages, or in the filter of the order list.
 fn showtime_in(path: &str) -> Option<ShowtimeId> {

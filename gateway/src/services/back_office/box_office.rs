@@ -1,18 +1,18 @@
 //! The box office: order search and customer support for organisers.
 
 use super::service::BackOfficeService;
-use crate::cache::CachedEvent;
+use crate::cache::Layout;
 use crate::common::error::ServiceError;
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation;
-use crate::services::context::calendar::Period;
+use crate::services::context::calendar::{Performance, Period};
 use crate::services::context::orders::{OrderWithShowtime, extract_order};
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::services::inventory::seat_notation;
 use crate::tokens::{Caller, PlaceGrant};
 use futures::stream::{self, StreamExt, TryStreamExt};
 use std::cmp::Reverse;
-use std::sync::Arc;
+use std::collections::btree_map::{BTreeMap, Entry};
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
     BoughtView, CorrectEmail, CorrectionOption, GroupId, OrderFilter, OrderId, OrderKey, OrderNote, OrderState,
@@ -30,10 +30,11 @@ const TEXT_LEN_MAX: usize = 254;
 const QUERIES_MAX: usize = 20;
 /// How many groups or showtimes are queried concurrently.
 pub(super) const CONCURRENCY: usize = 8;
-const SHOWTIMES_MAX: usize = 200;
+/// A text without a number is usually a name, so it is tried as a seat only on the next dates.
+const UNNUMBERED_SEAT_DATES_MAX: usize = 200;
 /// A search that matches more seats than this, such as a whole row, applies only to names and email addresses.
 const MATCHING_SEATS_MAX: usize = 20;
-/// The maximum length in bytes of a search that is parsed as a seat name. It is parsed once per showtime.
+/// The maximum length in bytes of a search that is parsed as a seat name. It is parsed once per plan.
 const SEAT_LEN_MAX: usize = 200;
 /// A shorter search text is not tried as a ticket link code.
 const LINK_CODE_LEN_MIN: usize = 16;
@@ -212,31 +213,30 @@ impl BackOfficeService {
         if text.is_empty() || text.len() > SEAT_LEN_MAX || text.contains(['@', '\n']) {
             return Ok(Vec::new());
         }
-        let showtimes = match only {
-            Some(id) => vec![id],
-            None => self.list_upcoming_showtimes(organisation).await?.into_iter().map(|(id, _)| id).collect(),
+        let search = |layout: &Layout| {
+            let seats = seat_notation::search(text, layout);
+            if seats.len() <= MATCHING_SEATS_MAX { seats } else { Vec::new() }
         };
-        let in_showtime = async |id: ShowtimeId| {
-            let showtime = self.ctx.cache.showtime(id).await.ok()?;
-            let seats = seat_notation::search(text, &showtime.layout);
-            Some(seats).filter(|seats| seats.len() <= MATCHING_SEATS_MAX).map(|seats| (id, seats))
-        };
+        if let Some(id) = only {
+            let showtime = self.ctx.cache.showtime(id).await?;
+            return Ok(search(&showtime.layout).into_iter().map(|seat| (id, seat)).collect());
+        }
+        let mut dates = self.ctx.calendar(organisation, Period::Current(self.ctx.clock.now())).await?;
+        if !text.contains(char::is_numeric) {
+            dates.truncate(UNNUMBERED_SEAT_DATES_MAX);
+        }
+        let mut by_plan = BTreeMap::new();
         let mut meant = Vec::new();
-        for id in showtimes {
-            let found = in_showtime(id).await;
-            meant.extend(found.into_iter().flat_map(|(id, seats)| seats.into_iter().map(move |seat| (id, seat))));
+        for Performance { record, .. } in self.ctx.performances_on(&dates).await? {
+            let seats = match by_plan.entry((record.venue, record.seat_map_version)) {
+                Entry::Occupied(known) => known.into_mut(),
+                Entry::Vacant(new) => {
+                    new.insert(search(&*self.ctx.cache.layout_version(record.venue, record.seat_map_version).await?))
+                }
+            };
+            meant.extend(seats.iter().map(|&seat| (record.showtime, seat)));
         }
         Ok(meant)
-    }
-
-    /// An organisation's upcoming showtimes, earliest first.
-    pub(crate) async fn list_upcoming_showtimes(
-        &self,
-        organisation: OrganisationId,
-    ) -> Result<Vec<(ShowtimeId, Arc<CachedEvent>)>, ServiceError> {
-        let all =
-            self.ctx.performances_by_date(organisation, Period::Current(self.ctx.clock.now()), SHOWTIMES_MAX).await?;
-        Ok(all.into_iter().map(|(record, event)| (record.showtime, event)).collect())
     }
 
     /// The change history of an order, oldest first. Access to the order must already have been checked.

@@ -11,8 +11,8 @@ use std::collections::BTreeSet;
 use vestibule_cluster::{Applied, CallError, Consistency};
 use vestibule_engine::{
     ApplyChanges, BeginJob, DirectoryCommand, EventId, FinishJob, FirstCommand, Job, JobOption, OrganisationId,
-    Outcome, Refusal, RequestId, ShardCommand, ShowtimeChange, ShowtimeId, TicketType, TierChoices, TypeLimits, UserId,
-    VenueId,
+    Outcome, Refusal, RequestId, ShardCommand, ShowtimeChange, ShowtimeId, TicketType, TierChoices, Timestamp,
+    TypeLimits, UserId, VenueId,
 };
 
 /// What a job does. It is stored as JSON, so names stay, and a new field needs a default.
@@ -35,6 +35,44 @@ pub(in crate::services) enum Task {
     CorrectPlan,
     /// Keeps the local times of deadlines, from the first time zone to the second.
     CorrectTimeZone(Option<String>, String),
+    /// Stores the batches of a change that has too many dates for one job.
+    Split(LongChange),
+    /// Makes a long change on the job's showtimes.
+    Batch(Batch),
+}
+
+/// A change of any number of dates.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(in crate::services) enum LongChange {
+    Settings(SettingsCopy),
+    /// Gives this version of a venue's plan to its current performances.
+    Plan {
+        venue: VenueId,
+        version: u32,
+    },
+}
+
+/// Gives other dates of an event the named settings of one date.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(in crate::services) struct SettingsCopy {
+    pub(in crate::services) event: EventId,
+    pub(in crate::services) source: ShowtimeId,
+    pub(in crate::services) names: BTreeSet<String>,
+    /// A fingerprint of the source's values. No date gets values that staff have not previewed.
+    pub(in crate::services) values: u64,
+    /// Whether all current dates get them, instead of the showtimes that [`Task::Split`] names.
+    pub(in crate::services) is_for_all_dates: bool,
+}
+
+/// One part of a [`LongChange`].
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub(in crate::services) struct Batch {
+    pub(in crate::services) change: LongChange,
+    /// The number of the job that has stored it.
+    pub(in crate::services) parent: u64,
+    pub(in crate::services) parent_begun_at: Timestamp,
+    /// The number of dates in all batches.
+    pub(in crate::services) total: usize,
 }
 
 /// The settings of new showtimes that neither the directory nor another showtime has.
@@ -146,8 +184,7 @@ impl Context {
 
     /// Deletes a job. If that fails, a later run finds nothing left to do, and deletes it then.
     pub(in crate::services) async fn finish_job(&self, organisation: OrganisationId, number: u64) {
-        let finish = DirectoryCommand::FinishJob(FinishJob::new(organisation, number));
-        let _ = self.cluster.directory(RequestId(self.ids.draw()), finish).await;
+        let _ = delete_job(self, organisation, number).await;
     }
 
     /// An organisation's unfinished jobs, oldest first.
@@ -195,6 +232,17 @@ impl Context {
     }
 }
 
+/// Like [`Context::finish_job`], but reports a failure.
+pub(in crate::services) async fn delete_job(
+    ctx: &Context,
+    organisation: OrganisationId,
+    number: u64,
+) -> Result<(), ServiceError> {
+    let finish = DirectoryCommand::FinishJob(FinishJob::new(organisation, number));
+    ctx.cluster.directory(RequestId(ctx.ids.draw()), finish).await?.outcome()?;
+    Ok(())
+}
+
 /// The number of a job that has no first command.
 pub(in crate::services) fn job_number(begun: Applied) -> Result<u64, ServiceError> {
     match begun.outcome()? {
@@ -221,6 +269,8 @@ mod tests {
             r#"{"Relocate":{"showtime":7,"by":8,"request":9}}"#,
             r#""CopyTaxTerms""#,
             r#""BookStatement""#,
+            r#"{"Split":{"Settings":{"event":1,"source":7,"names":["tax"],"values":8,"is_for_all_dates":true}}}"#,
+            r#"{"Batch":{"change":{"Plan":{"venue":1,"version":2}},"parent":3,"parent_begun_at":4,"total":5}}"#,
         ] {
             let task: Task = serde_json::from_str(stored).expect(stored);
             assert_eq!(serde_json::to_string(&task).expect(stored), stored);

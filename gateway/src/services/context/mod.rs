@@ -4,6 +4,7 @@ pub(super) mod buyer_state_cache;
 pub(super) mod calendar;
 pub(super) mod documents;
 mod due_groups;
+mod groups_cache;
 pub(super) mod jobs;
 pub(super) mod order_prices;
 pub(super) mod orders;

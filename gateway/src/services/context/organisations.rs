@@ -1,6 +1,8 @@
 //! Lookups of organisations and their groups.
 
+use super::groups_cache::CatalogueVersion;
 use super::service::Context;
+use crate::common::cluster_level::Feature;
 use crate::common::error::ServiceError;
 use futures::stream::{self, StreamExt, TryStreamExt};
 use std::collections::BTreeSet;
@@ -33,14 +35,14 @@ impl Context {
         }
     }
 
-    /// Bypasses the caches, because a missing group would silently hide orders.
+    /// A missing group would silently hide orders, so a cached answer holds only until the directory's next event.
     async fn read_organisation_groups(&self, organisation: OrganisationId) -> Result<BTreeSet<GroupId>, ServiceError> {
-        let events = stream::iter(self.read_organisation_events(organisation).await?);
-        let mut lists = events.map(|event| self.read_showtimes(event)).buffer_unordered(CONCURRENCY);
-        let mut groups = BTreeSet::new();
-        while let Some(showtimes) = lists.try_next().await? {
-            groups.extend(showtimes.iter().map(|record| record.showtime.group()));
+        let Some(version) = catalogue_version(self).await? else { return scan_groups(self, organisation).await };
+        if let Some(known) = self.organisation_groups.get(organisation, version) {
+            return Ok(known);
         }
+        let groups = scan_groups(self, organisation).await?;
+        self.organisation_groups.put(organisation, version, groups.clone());
         Ok(groups)
     }
 
@@ -132,4 +134,28 @@ impl Context {
         let profiles = self.cluster.profiles(vec![ProfileOf::Organisation(organisation)], Consistency::Linearizable);
         Ok(profiles.await?.into_values().find_map(|mut profile| profile.remove(name)))
     }
+}
+
+/// From a linearizable read. `None` if a node may be too old for the query.
+async fn catalogue_version(ctx: &Context) -> Result<Option<CatalogueVersion>, ServiceError> {
+    if !ctx.level.is_known_to_support(Feature::Jobs) {
+        return Ok(None);
+    }
+    let empty_page = DirectoryQuery::Catalogue { after: Some(EventId(u64::MAX)) };
+    match ctx.cluster.ask_directory(&empty_page, Consistency::Linearizable).await? {
+        DirectoryAnswer::Catalogue(page) => {
+            Ok(page.map(|it| CatalogueVersion { history: it.history, sequence: it.sequence }))
+        }
+        _ => Err(ServiceError::internal("unexpected response to the catalogue query")),
+    }
+}
+
+async fn scan_groups(ctx: &Context, organisation: OrganisationId) -> Result<BTreeSet<GroupId>, ServiceError> {
+    let events = stream::iter(ctx.read_organisation_events(organisation).await?);
+    let mut lists = events.map(|event| ctx.read_showtimes(event)).buffer_unordered(CONCURRENCY);
+    let mut groups = BTreeSet::new();
+    while let Some(showtimes) = lists.try_next().await? {
+        groups.extend(showtimes.iter().map(|record| record.showtime.group()));
+    }
+    Ok(groups)
 }

@@ -2,6 +2,7 @@
 
 use super::buyer_state_cache::BuyerStateCache;
 use super::due_groups::DueGroups;
+use super::groups_cache::GroupsCache;
 use crate::cache::{CatalogueCache, EventCache, ForwardCache, ShowtimeCache, SiteBrandCache, SummaryCache};
 use crate::common::blocking::BlockingPool;
 use crate::common::cluster_level::ClusterLevel;
@@ -42,6 +43,7 @@ pub(crate) struct ContextFields {
     pub(in crate::services) link_key: RwLock<Option<(LinkKey, Instant)>>,
     pub(in crate::services) buyer_states: BuyerStateCache,
     pub(in crate::services) due_groups: DueGroups,
+    pub(super) organisation_groups: GroupsCache,
     site: RwLock<Arc<Site>>,
 }
 
@@ -83,6 +85,7 @@ impl Context {
             link_key: RwLock::default(),
             buyer_states: BuyerStateCache::default(),
             due_groups: DueGroups::default(),
+            organisation_groups: GroupsCache::default(),
             site: RwLock::default(),
             config,
             clock,

@@ -2,23 +2,27 @@
 
 use super::service::InventoryService;
 use crate::cache::Showtime;
+use crate::common::cluster_level::Feature;
 use crate::common::error::{ServiceError, out_of_bounds};
-use crate::common::running_time::LENGTH_MINUTES_MAX;
-use crate::services::context::jobs::Task;
+use crate::services::context::jobs::{LongChange, Task};
+use crate::services::sales::batches::{BATCH_LEN, Change, Completion, JOB_DATES_MAX, run_long_change_until};
+use crate::services::sales::current_plan::current_showtimes;
 use crate::services::sales::time_zone::settled_showtimes;
 use crate::tokens::Caller;
+use futures::{StreamExt, TryStreamExt, stream};
 use std::collections::BTreeSet;
 use std::sync::Arc;
+use tokio::time::Instant;
 use vestibule_cluster::{CallError, Consistency};
 use vestibule_engine::{
-    CategoryId, DirectoryAnswer, DirectoryQuery, FirstCommand, JobOption, Millis, Refusal, RequestId, SEAT_COMPANION,
+    CategoryId, DirectoryAnswer, DirectoryQuery, FirstCommand, JobOption, Refusal, RequestId, SEAT_COMPANION,
     SEAT_REMOVED, SEAT_RESTRICTED_VIEW, SEAT_STEP_FREE, SEAT_WHEELCHAIR, SeatId, SeatMap, SeatState, ShardAnswer,
-    ShardQuery, ShowtimeId, ShowtimeState, UpdateVenue, VenueId,
+    ShardQuery, ShowtimeId, ShowtimeRecord, ShowtimeState, UpdateVenue, VenueId,
 };
 
 pub(crate) const ADDED_SEATS_MAX: usize = 100;
-/// A job names at most this many showtimes.
-const DATES_MAX: usize = 1_000;
+/// How many dates are checked concurrently.
+const CONCURRENCY: usize = 16;
 /// The API's names of the marks that a correction can set.
 pub(crate) const SEAT_MARKS: [(&str, u8); 4] = [
     ("wheelchair", SEAT_WHEELCHAIR),
@@ -44,6 +48,8 @@ pub(crate) enum Correction {
 /// A correction that was checked and not yet made.
 pub(crate) struct CheckedCorrection {
     update: UpdateVenue,
+    /// The version that the plan will have.
+    version: u32,
     pub(crate) seats: usize,
     pub(crate) dates: Vec<ShowtimeId>,
     pub(crate) events: BTreeSet<vestibule_engine::EventId>,
@@ -115,20 +121,19 @@ impl InventoryService {
         let mut events = BTreeSet::new();
         let mut dates = Vec::new();
         let mut conflicts = Vec::new();
-        let now = self.ctx.clock.now();
-        for record in settled_showtimes(&self.sales, current.organisation, venue).await?.into_iter().rev() {
-            let is_recent = record.starts_at + Millis::from_secs(u64::from(LENGTH_MINUTES_MAX) * 60) > now;
-            if !is_recent || !self.ctx.cached_event(record.event).await?.is_current(&record, now) {
-                continue;
-            }
-            // The tickets of a replaced sale stay valid, so its seats count too.
-            let id = record.showtime;
+        let records = settled_showtimes(&self.sales, current.organisation, venue).await?;
+        let cluster = &cluster.with_read_barrier();
+        // The tickets of a replaced sale stay valid, so its seats count too.
+        let read_seats = move |record: ShowtimeRecord| async move {
             let query = ShardQuery::Seats(record.showtime);
-            let (ShardAnswer::Seats(Some(view)), _) =
-                cluster.ask_shard(id.group(), &query, Consistency::Linearizable).await?
-            else {
-                continue;
-            };
+            let (answer, _) = cluster.ask_shard(record.showtime.group(), &query, Consistency::Linearizable).await?;
+            Ok::<_, ServiceError>((record, answer))
+        };
+        let records = current_showtimes(&self.ctx, records).await?;
+        let mut answers = stream::iter(records.into_iter().rev()).map(read_seats).buffered(CONCURRENCY);
+        while let Some((record, answer)) = answers.try_next().await? {
+            let id = record.showtime;
+            let ShardAnswer::Seats(Some(view)) = answer else { continue };
             let is_taken = |it: &SeatId| {
                 view.states
                     .get(it.0 as usize)
@@ -143,28 +148,47 @@ impl InventoryService {
                 events.insert(record.event);
             }
         }
-        if dates.len() > DATES_MAX {
-            return Err(out_of_bounds("venueId", format!("the venue has more than {DATES_MAX} current performances")));
-        }
+        let version = current.seat_map_version + u32::from(map != current.map);
         let by = organiser.user;
         let expected_version = Some(current.version);
         let update = UpdateVenue { by, venue, expected_version, name: None, city: None, country: None, map: Some(map) };
-        Ok(CheckedCorrection { update, seats: seats.len(), dates, events, conflicts })
+        Ok(CheckedCorrection { update, version, seats: seats.len(), dates, events, conflicts })
     }
 
-    /// Refuses a correction that has conflicts.
-    pub(crate) async fn correct_plan(&self, caller: Caller, checked: CheckedCorrection) -> Result<(), ServiceError> {
+    /// Refuses a correction that has conflicts. One of many dates continues after `deadline`.
+    pub(crate) async fn correct_plan(
+        &self,
+        caller: Caller,
+        checked: CheckedCorrection,
+        deadline: Instant,
+    ) -> Result<Completion, ServiceError> {
         let organisation = caller.organiser()?.organisation()?;
-        let CheckedCorrection { update, dates, conflicts, .. } = checked;
+        let CheckedCorrection { update, version, dates, conflicts, .. } = checked;
         if let Some((showtime, seats)) = conflicts.first() {
             let labels = showtime.layout.labels(&seats[..seats.len().min(20)]).join(", ");
             return Err(out_of_bounds("seats", format!("held or sold in {}: {labels}", showtime.id())));
         }
         let venue = update.venue;
+        if dates.len() > BATCH_LEN && self.ctx.level.supports(Feature::Batches).await? {
+            let change = LongChange::Plan { venue, version };
+            let task = Task::Split(change.clone());
+            let begin = task.begin(organisation, Some(FirstCommand::UpdateVenue(update)), Vec::new())?;
+            self.ctx.begin_job(RequestId(self.ctx.ids.draw()), begin).await?.ok_or(CallError::Upgrading)?.outcome()?;
+            self.ctx.cache.evict_layout(venue);
+            let changes = Change::group(self.ctx.jobs_of(organisation).await?);
+            return Ok(match changes.iter().rfind(|it| it.long.as_ref() == Some(&change)) {
+                Some(it) => run_long_change_until(&self.ctx, organisation, it.number, deadline).await,
+                None => Completion::Finished,
+            });
+        }
+        if dates.len() > JOB_DATES_MAX {
+            return Err(CallError::Upgrading.into());
+        }
         let options = dates.iter().copied().map(JobOption::Showtime).collect();
         let begin = Task::CorrectPlan.begin(organisation, Some(FirstCommand::UpdateVenue(update)), options)?;
         self.ctx.begin_job(RequestId(self.ctx.ids.draw()), begin).await?.ok_or(CallError::Upgrading)?.outcome()?;
         self.ctx.cache.evict_layout(venue);
-        self.sales.finish_jobs_of(organisation, &dates).await
+        self.sales.finish_jobs_of(organisation, &dates).await?;
+        Ok(Completion::Finished)
     }
 }

@@ -12,13 +12,16 @@ use jiff::tz::TimeZone;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use vestibule_cluster::succession::SOLD_BEFORE;
-use vestibule_cluster::{CallError, Consistency};
+use vestibule_cluster::{CallError, ClusterCalls, Consistency};
 use vestibule_engine::{
     Admission, AreaSize, Currency, ENDED_BLOCK_REASON, Gate, IdentityAnswer, IdentityQuery, OCCUPIED_BLOCK_REASON,
     PLAN_BLOCK_REASON, PricingDetails, PricingOptions, PromoCodeView, ReturnTerms, Sale, SeatId, SeatsView,
     ShardAnswer, ShardQuery, ShowtimeChange, ShowtimeId, ShowtimeRecord, ShowtimeView, TierChoices, TransferTerms,
     TypeSettings, WaitlistTerms,
 };
+
+/// How many dates are read or changed concurrently.
+pub(super) const CONCURRENCY: usize = 32;
 
 pub(super) struct DateSettings {
     pub(super) record: ShowtimeRecord,
@@ -102,8 +105,16 @@ settings_of_fields! {
 
 impl DateSettings {
     pub(super) fn read(ctx: &Context, id: ShowtimeId) -> BoxFuture<'_, Result<Box<Self>, ServiceError>> {
+        Self::read_through(ctx, &ctx.cluster, id)
+    }
+
+    /// For reading many dates through [`ClusterCalls::with_read_barrier`].
+    pub(super) fn read_through<'a>(
+        ctx: &'a Context,
+        cluster: &'a ClusterCalls,
+        id: ShowtimeId,
+    ) -> BoxFuture<'a, Result<Box<Self>, ServiceError>> {
         Box::pin(async move {
-            let cluster = &ctx.cluster;
             let latest = Consistency::Linearizable;
             let ask = |query| async move { cluster.ask_shard(id.group(), &query, latest).await.map(|it| it.0) };
             let record = *cluster.showtime_record(id).await?.ok_or_else(no_such_showtime)?;

@@ -164,6 +164,8 @@ pub(super) struct Comparison<'a> {
     /// The source's times, moved to the target's start.
     times: Timetable,
     pub(super) differences: Vec<Difference>,
+    /// The values of the wanted settings in which the dates agree.
+    pub(super) matching: Vec<Facts>,
     /// What removes all differences that can be removed.
     pub(super) changes: Vec<ShowtimeChange>,
 }
@@ -175,7 +177,8 @@ impl<'a> Comparison<'a> {
             let sale = &to.view.sale;
             times = times.moved(Move::Opening { prequeue_at: sale.prequeue_at, opens_at: sale.opens_at });
         }
-        let mut it = Self { from, to, now, wanted, times, differences: Vec::new(), changes: Vec::new() };
+        let mut it =
+            Self { from, to, now, wanted, times, differences: Vec::new(), matching: Vec::new(), changes: Vec::new() };
         if !to.is_cancelled {
             it.compare_prices();
             let types = it.compare_types();
@@ -199,7 +202,11 @@ impl<'a> Comparison<'a> {
     }
 
     fn add_named(&mut self, setting: Setting, name: String, [current, new]: [Facts; 2], planned: Planned) -> bool {
-        if current == new || !(self.wanted.includes)(setting, &name) {
+        if !(self.wanted.includes)(setting, &name) {
+            return false;
+        }
+        if current == new {
+            self.matching.push(new);
             return false;
         }
         let is_possible = planned.is_ok();

@@ -8,7 +8,7 @@ use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::running_time::RunningTime;
 use crate::common::time_zones;
 use crate::services::pricing::ticket_type_spec::TicketTypeSpec;
-use jiff::civil::Date;
+use jiff::civil::{Date, Time, Weekday};
 use jiff::tz::TimeZone;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
@@ -58,6 +58,16 @@ pub(crate) struct Outline {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct AccessibleHours {
     pub(crate) hours: Option<u32>,
+}
+
+/// The weekdays on which a draft's dates repeat.
+#[derive(Debug, Clone)]
+pub(crate) struct WeeklyRule {
+    /// By local time of day.
+    pub(crate) by_time: BTreeMap<Time, Vec<Weekday>>,
+    /// For dates at other times. With `None`, each of them repeats on its own weekday.
+    pub(crate) otherwise: Option<Vec<Weekday>>,
+    pub(crate) last_day: Date,
 }
 
 /// A reason why a draft cannot be published yet.
@@ -141,20 +151,24 @@ impl Outline {
         self.local_length_minutes = running_time.and_then(|it| it.local_minutes);
     }
 
-    /// Repeats each time of day from its first date until `last_day`, on these days of the week, where Monday is 1.
-    pub(crate) fn repeat(&mut self, weekdays: &[u8], last_day: Date, zone: Option<&str>) -> Result<(), ServiceError> {
-        if weekdays.is_empty() || weekdays.iter().any(|it| !(1..=7).contains(it)) {
-            return Err(out_of_bounds("weekdays", "expected days from 1 for Monday to 7 for Sunday"));
-        }
+    /// Repeats each date at its local time until the rule's last day.
+    pub(crate) fn repeat(&mut self, rule: &WeeklyRule, zone: Option<&str>) -> Result<(), ServiceError> {
+        let last_day = rule.last_day;
         let zone = time_zones::named(zone);
         let mut all = BTreeSet::from_iter(self.dates.iter().copied());
         if all.first().is_none_or(|&first| time_zones::day(first, &zone) > last_day) {
             return Err(out_of_bounds("lastDay", "the draft needs a date on or before this day"));
         }
-        for first in self.dates.iter().filter_map(|&at| time_zones::local(at, &zone)) {
+        let starts: Vec<_> = self.dates.iter().filter_map(|&at| time_zones::local(at, &zone)).collect();
+        if let Some(time) = rule.by_time.keys().find(|&&time| starts.iter().all(|it| it.time() != time)) {
+            return Err(out_of_bounds("times", format!("the draft has no date at {time}")));
+        }
+        for first in starts {
+            let own = [first.weekday()];
+            let weekdays = rule.by_time.get(&first.time()).or(rule.otherwise.as_ref()).map_or(&own[..], Vec::as_slice);
             let days = std::iter::successors(first.tomorrow().ok(), |it| it.tomorrow().ok())
                 .take_while(|it| it.date() <= last_day);
-            let chosen = days.filter(|it| weekdays.contains(&(it.weekday().to_monday_one_offset() as u8)));
+            let chosen = days.filter(|it| weekdays.contains(&it.weekday()));
             all.extend(chosen.take(DATES_MAX).filter_map(|it| time_zones::instant(it, &zone)));
         }
         if all.len() > DATES_MAX {

@@ -1,27 +1,17 @@
 //! Runs the jobs that change sales.
 
+use super::batches::{run_batch, run_long_change};
 use super::copy_settings::copy_settings;
+use super::current_plan::install_seat_map;
 use super::differences::Wanted;
 use super::relocation::Relocation;
 use super::service::SalesService;
 use super::time_zone::keep_local_times;
-use crate::common::error::{ServiceError, no_such_showtime};
-use crate::services::context::Context;
-use crate::services::context::jobs::{DocumentScope, Fence, Publication, Task, require_applied};
-use futures::future::BoxFuture;
-use std::sync::Arc;
-use vestibule_engine::{Job, OrganisationId, RequestId, ShowtimeChange, ShowtimeId, ShowtimeRecord};
-
-/// One step of a plan correction. Idempotent.
-async fn install_seat_map(ctx: &Context, fence: Fence, id: ShowtimeId) -> Result<(), ServiceError> {
-    let ShowtimeRecord { venue, event, seat_map_version: version, .. } =
-        *ctx.cluster.showtime_record(id).await?.ok_or_else(no_such_showtime)?;
-    let map = Arc::clone(&ctx.cache.layout_version(venue, version).await?.map);
-    require_applied(ctx.apply_changes(fence, id, vec![ShowtimeChange::SeatMap(venue, version, map)]).await?)?;
-    ctx.cache.showtime(id).await?.record_seat_map_version(version);
-    ctx.event_cache.evict(event);
-    Ok(())
-}
+use crate::common::error::ServiceError;
+use crate::services::context::jobs::{DocumentScope, Fence, Publication, Task};
+use futures::future::{BoxFuture, FutureExt};
+use std::collections::BTreeSet;
+use vestibule_engine::{Job, OrganisationId, RequestId, ShowtimeId, ShowtimeRecord};
 
 impl SalesService {
     /// Puts showtimes on sale that were scheduled together. `publication` is used if they have no job, as below level 5.
@@ -44,10 +34,17 @@ impl SalesService {
         ids: &[ShowtimeId],
     ) -> Result<(), ServiceError> {
         let mut result = Ok(());
+        let ids = BTreeSet::from_iter(ids);
         for job in self.ctx.jobs_of(organisation).await? {
-            if ids.iter().any(|id| job.showtimes.contains(id)) {
-                result = result.and(self.run_job(&job).await);
+            let named: Vec<_> = job.showtimes.iter().copied().filter(|id| ids.contains(id)).collect();
+            if named.is_empty() {
+                continue;
             }
+            result = result.and(match Task::of(&job) {
+                // A change of one date need not wait for the rest of its batch.
+                Ok(Task::Batch(batch)) => run_batch(&self.ctx, &job, &batch, &named).boxed().await,
+                _ => self.run_job(&job).await,
+            });
         }
         result
     }
@@ -56,8 +53,11 @@ impl SalesService {
     pub(in crate::services) fn run_job<'a>(&'a self, job: &'a Job) -> BoxFuture<'a, Result<(), ServiceError>> {
         Box::pin(async move {
             let task = Task::of(job)?;
-            if let Task::Relocate(intent) = task {
-                return Relocation::of_job(self, job, intent).resume().await;
+            match &task {
+                Task::Relocate(intent) => return Relocation::of_job(self, job, *intent).resume().await,
+                Task::Split(_) => return run_long_change(&self.ctx, job.organisation, job.number).await,
+                Task::Batch(batch) => return run_long_change(&self.ctx, job.organisation, batch.parent).await,
+                _ => {}
             }
             self.run_task(Fence::Job(job.number), &task, &job.showtimes).await?;
             if let Task::CorrectTimeZone(..) = task {
@@ -94,9 +94,12 @@ impl SalesService {
                     Task::CorrectTimeZone(from, to) => {
                         keep_local_times(&self.ctx, fence, id, [from.as_deref(), Some(to)]).await
                     }
-                    Task::Relocate(_) | Task::CopyTaxTerms | Task::CopyDocumentDetails(_) | Task::BookStatement => {
-                        Err(ServiceError::internal("the task has no steps per showtime"))
-                    }
+                    Task::Relocate(_)
+                    | Task::CopyTaxTerms
+                    | Task::CopyDocumentDetails(_)
+                    | Task::BookStatement
+                    | Task::Split(_)
+                    | Task::Batch(_) => Err(ServiceError::internal("the task has no steps per showtime")),
                 });
             }
             result

@@ -1,8 +1,9 @@
 //! Preparing, publishing and changing sales.
 
 mod accessible_seats;
+pub(super) mod batches;
 mod copy_settings;
-mod current_plan;
+pub(super) mod current_plan;
 mod date_settings;
 pub(super) mod dedicated_group;
 pub(super) mod differences;
@@ -13,6 +14,7 @@ pub(super) mod expected_demand;
 mod jobs;
 mod new_showtime;
 pub(super) mod occupied;
+pub(super) mod omitted_dates;
 pub(super) mod other_dates;
 pub(super) mod overlap;
 pub(super) mod phases;

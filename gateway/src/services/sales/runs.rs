@@ -1,5 +1,6 @@
 //! The service for runs, presales and festivals.
 
+use super::draft_outline::WeeklyRule;
 use super::expected_demand::ExpectedDemand;
 use super::service::SalesService;
 use crate::common::cluster_level::Feature;
@@ -8,7 +9,6 @@ use crate::common::idempotency::IdempotencyKey;
 use crate::services::context::Context;
 use crate::services::context::write_result::WriteResult;
 use crate::tokens::Caller;
-use jiff::civil::Date;
 use std::sync::Arc;
 use vestibule_engine::ShowtimeId;
 
@@ -29,13 +29,12 @@ impl RunService {
         caller: Caller,
         id: ShowtimeId,
         key: &IdempotencyKey,
-        weekdays: &[u8],
-        last_day: Date,
+        rule: &WeeklyRule,
     ) -> Result<WriteResult<ShowtimeId>, ServiceError> {
         let mut draft = self.sales.get_unpublished_draft(caller, id).await?;
         let before = draft.outline.dates.clone();
         let zone = self.sales.with_venue_time_zone(draft.outline.clone()).await?.zone;
-        draft.outline.repeat(weekdays, last_day, zone.as_deref())?;
+        draft.outline.repeat(rule, zone.as_deref())?;
         if draft.outline.dates == before {
             return Ok(WriteResult { value: id, replayed: true, index: 0 });
         }

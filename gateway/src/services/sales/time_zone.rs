@@ -1,23 +1,20 @@
 //! Corrects a venue's time zone, so that its performances and their deadlines keep their local times.
 
+use super::batches::JOB_DATES_MAX;
+use super::current_plan::{current_showtimes, read_venue_showtimes};
 use super::date_settings::DateSettings;
 use super::runs::RunService;
 use super::service::SalesService;
 use super::timetable::{Move, Timetable};
-use crate::common::error::ServiceError;
+use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::{effects, time_zones};
 use crate::services::context::Context;
 use crate::services::context::jobs::{DocumentScope, Fence, Task};
-use futures::{StreamExt, TryStreamExt, stream};
-use std::cmp::Reverse;
 use vestibule_cluster::CallError;
 use vestibule_engine::{
     AmendVenue, FirstCommand, JobOption, OrganisationId, PromoCode, PromoCodeView, QueueState, RequestId,
     SaleAmendment, SalePatch, ShowtimeChange, ShowtimeId, ShowtimeRecord, Timestamp, VenueId,
 };
-
-/// A job names at most this many showtimes. Older ones keep their instants.
-const SHOWTIMES_MAX: usize = 1_000;
 
 fn same_local_time(at: Timestamp, zones: [Option<&str>; 2]) -> Option<Timestamp> {
     let [from, to] = zones.map(time_zones::named);
@@ -35,7 +32,14 @@ impl RunService {
         let venue = amend.venue;
         let zone = amend.time_zone.clone().unwrap_or_default();
         let mut records = settled_showtimes(&self.sales, organisation, venue).await?;
-        records.truncate(SHOWTIMES_MAX);
+        // One command corrects all starts. Performances that have ended and do not fit into it keep their instants.
+        let omitted = records.split_off(records.len().min(JOB_DATES_MAX));
+        if !current_showtimes(&self.ctx, omitted).await?.is_empty() {
+            return Err(out_of_bounds(
+                "venueId",
+                format!("the venue has more than {JOB_DATES_MAX} current performances"),
+            ));
+        }
         let start = |it: &ShowtimeRecord| {
             let corrected = same_local_time(it.starts_at, [former_zone.as_deref(), Some(&zone)])?;
             Some(JobOption::CorrectedStart(it.showtime, it.starts_at, corrected))
@@ -60,14 +64,7 @@ pub(in crate::services) async fn settled_showtimes(
     organisation: OrganisationId,
     venue: VenueId,
 ) -> Result<Vec<ShowtimeRecord>, ServiceError> {
-    let read = async || {
-        let events = stream::iter(sales.ctx.read_organisation_events(organisation).await?);
-        let mut all: Vec<ShowtimeRecord> =
-            events.map(|it| sales.ctx.read_showtimes(it)).buffered(16).try_concat().await?;
-        all.retain(|it| it.venue == venue);
-        all.sort_by_key(|it| Reverse(it.starts_at));
-        Ok::<_, ServiceError>(all)
-    };
+    let read = || read_venue_showtimes(&sales.ctx, organisation, venue);
     if !sales.ctx.jobs_of(organisation).await?.is_empty() {
         let ids: Vec<_> = read().await?.iter().map(|it| it.showtime).collect();
         effects::track(sales.finish_jobs_of(organisation, &ids)).await.0?;

@@ -204,23 +204,16 @@ async fn check_lists(events: i64, dates: i64) {
     for (first, wanted) in [
         ("/organiser?", past..events),
         ("/organiser?past=1&", 0..past),
-        ("/organiser/orders?", past..events),
+        ("/organiser/orders?choose=1&date=2028-01-01&", past..events),
         ("/organiser/box-office?", past..events),
     ] {
         let mut seen = Vec::<i64>::new();
         let mut path = Some(first.to_owned());
         while let Some(current) = path {
-            let html = &staff.open(&current).await.html;
-            seen.extend(html.split("Play ").skip(1).map(|it| it.split('.').next().unwrap().parse::<i64>().unwrap()));
-            path = html
-                .split("</main>")
-                .next()
-                .unwrap()
-                .split("<main")
-                .nth(1)
-                .unwrap()
-                .split_once("cursor=")
-                .map(|it| format!("{first}cursor={}", it.1.split('"').next().unwrap()));
+            let page = staff.open(&current).await;
+            let titles = page.html.split("Play ").skip(1);
+            seen.extend(titles.map(|it| it.split('.').next().unwrap().parse::<i64>().unwrap()));
+            path = super::long_runs::next_page(page);
         }
         seen.dedup();
         assert_eq!(seen, Vec::from_iter(wanted.rev()), "{first}");

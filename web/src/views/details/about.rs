@@ -58,6 +58,8 @@ pub struct CardDetails {
     pub venue: Option<String>,
     /// Whether none of its sales has opened yet.
     pub is_upcoming: bool,
+    /// The day from which the visitor has searched, if the event also has earlier dates.
+    pub searched_day: Option<String>,
 }
 
 /// The seller's public profile.

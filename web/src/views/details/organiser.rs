@@ -304,6 +304,8 @@ pub struct StatisticsDetails {
     pub comparison: Option<Comparison>,
     /// The outstanding amounts of the compared showtimes, by id.
     pub outstanding: BTreeMap<String, Outstanding>,
+    /// Whether the visitor is paging through the performances that can be compared.
+    pub is_choosing: bool,
 }
 
 /// Optional data for the new sale wizard.

@@ -80,6 +80,9 @@ pub struct PageDetails {
     /// For each row of a refund confirmation, how many tickets were scanned and how many were transferred.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub refund_warnings: Vec<[usize; 2]>,
+    /// The links to the other pages of a list of events or performances, if it has several.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub pager: Option<crate::views::SerialisedView>,
     /// Ends, phases, entry days and totals.
     pub run: super::RunDetails,
 }

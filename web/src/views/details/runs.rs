@@ -23,6 +23,8 @@ pub struct RunPage {
     pub dates: Vec<(String, Moment, bool)>,
     /// The settings in which those differ.
     pub settings: Vec<SettingPreview>,
+    /// Which dates the preview covers, and what has become of the last change of all dates.
+    pub scope: Option<crate::views::SerialisedView>,
 }
 
 /// A setting that can be applied to other dates.
@@ -112,6 +114,8 @@ pub struct RunDetails {
     pub planned_ends: Vec<Moment>,
     /// The times that a change would move, or that do not fit.
     pub timetable: Option<crate::views::SerialisedView>,
+    /// For each of `PageDetails::jobs`, how many of its dates are finished.
+    pub job_progress: Option<crate::views::SerialisedView>,
     /// The titles of the events that a plan correction changes.
     #[deprecated(note = "use `PlanCorrectionDetails::events`")]
     pub corrected_events: std::collections::BTreeSet<String>,

@@ -1,61 +1,56 @@
 //! The start page of the box office: today's performances, then the next ones.
 
-use crate::cache::CachedEvent;
 use crate::common::cluster_level::Feature;
 use crate::common::time_zones;
 use crate::http::problem::Problem;
+use crate::pages::shared::pager::Pager;
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::showtime_context::available_count;
 use crate::pages::shared::view_models::show_of_record;
 use crate::pages::shared::visit::{FrameSettings, Visit};
-use crate::services::{AppState, Period};
+use crate::services::{AppState, Performance, Period};
 use crate::tokens::Caller;
 use axum::response::Response;
 use futures::future::join_all;
 use http::StatusCode;
-use vestibule_engine::{ShowtimeId, ShowtimeRecord, Timestamp};
+use vestibule_engine::{ShowtimeId, Timestamp};
 use vestibule_web::Page;
 use vestibule_web::views::{CounterPage, CounterPerformance};
 
-const PERFORMANCES_MAX: usize = 5_000;
-/// The number of performances whose available places are read.
-const COUNTED_MAX: usize = 30;
 /// No performance of today began earlier than this before now.
 const LONGEST_DAY_MILLIS: u64 = 25 * 60 * 60 * 1_000;
 
 /// `GET /organiser/box-office`
-pub(crate) async fn list(caller: Caller, visit: Visit) -> Result<Response, Problem> {
+pub(crate) async fn list(caller: Caller, mut visit: Visit) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let organisation = caller.organiser()?.organisation()?;
     let is_upgrading = !with_retry(|| app.ctx.level.supports(Feature::Counter)).await?;
     let now = app.ctx.clock.now();
     let period = Period::Current(Timestamp(now.0.saturating_sub(LONGEST_DAY_MILLIS)));
-    let found = with_retry(|| app.ctx.performances_by_date(organisation, period, PERFORMANCES_MAX)).await?;
-    let upcoming: Vec<_> = found
-        .iter()
-        .filter(|_| !is_upgrading)
-        .filter_map(|(record, event)| Some((record.showtime, row(record, event, now)?)))
-        .collect();
-    let reads: Vec<_> = upcoming.iter().take(COUNTED_MAX).map(|(id, _)| availability(&app, *id)).collect();
-    let mut counts = join_all(reads).await.into_iter();
-    let rows = upcoming.into_iter().filter_map(|(_, row)| match counts.next().flatten() {
+    let mut dates = with_retry(|| app.ctx.calendar(organisation, period)).await?;
+    // A performance is listed until it ends, and for the whole day on which it starts.
+    dates.retain(|it| now < it.time.end.max(it.first_day_ends_at));
+    if is_upgrading {
+        dates.clear();
+    }
+    let page = Pager::of(&visit.path).by_calendar(&dates);
+    visit.details.pager = page.pager;
+    let found = with_retry(|| app.ctx.offered_on(page.items)).await?;
+    let counts = join_all(found.iter().map(|it| availability(&app, it.record.showtime))).await;
+    let rows = found.iter().zip(counts).filter_map(|(it, count)| match count {
         Some(Availability::Cancelled) => None,
-        Some(Availability::Left(left)) => Some(CounterPerformance { left: Some(left), ..row }),
-        None => Some(row),
+        Some(Availability::Left(left)) => Some(row(it, Some(left), now)),
+        None => Some(row(it, None, now)),
     });
     let page = Page::Counter(CounterPage::Performances { rows: rows.collect(), is_upgrading });
     let settings = FrameSettings { heading: app.ctx.organisation_name(organisation).await, ..FrameSettings::default() };
     visit.render(StatusCode::OK, &page, settings).await
 }
 
-/// A performance is listed until it ends, and for the whole day on which it starts.
-fn row(record: &ShowtimeRecord, event: &CachedEvent, now: Timestamp) -> Option<CounterPerformance> {
+fn row(Performance { record, event }: &Performance, left: Option<u64>, now: Timestamp) -> CounterPerformance {
     let zone = time_zones::named(event.zone(record.venue));
-    let day = time_zones::day(record.starts_at, &zone);
-    let today = time_zones::day(now, &zone);
-    let is_listed =
-        record.state != vestibule_engine::ShowtimeState::Archived && (day == today || event.is_current(record, now));
-    is_listed.then(|| CounterPerformance { show: show_of_record(record, event), is_today: day <= today, left: None })
+    let is_today = time_zones::day(record.starts_at, &zone) <= time_zones::day(now, &zone);
+    CounterPerformance { show: show_of_record(record, event), is_today, left }
 }
 
 enum Availability {

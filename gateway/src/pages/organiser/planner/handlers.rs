@@ -28,7 +28,7 @@ pub(crate) async fn show_new(caller: Caller, visit: Visit) -> Result<Response, P
 
 /// `POST /organiser/new`
 pub(crate) async fn create_draft(caller: Caller, mut visit: Visit, form: Form) -> Result<Response, Problem> {
-    visit.details.organiser.planner.submitted.extend(form.to_resend());
+    visit.details.organiser.planner.submitted.extend(show::submitted_values(&form));
     let app = Arc::clone(&visit.app);
     let mut context = PlannerContext::new(&app, caller).await?;
     let wrong = show::apply_form(&mut context, &form);
@@ -127,7 +127,7 @@ pub(crate) async fn save(
     let mut context = PlannerContext::from_draft(&app, caller, draft).await?;
     let is_stale = !changes::merge_step_changes(&context, step, &mut form.clone()).is_empty();
     if step == Step::Show {
-        visit.details.organiser.planner.submitted.extend(form.to_resend());
+        visit.details.organiser.planner.submitted.extend(show::submitted_values(&form));
     }
     if step == Step::Show && form.has("add") && !is_stale {
         let now = context.view(step, Some(&form));

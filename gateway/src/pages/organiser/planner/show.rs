@@ -5,6 +5,9 @@ use crate::common::error::ServiceError;
 use crate::common::validation::{check_line, check_lines, check_name};
 use crate::pages::organiser::fields::{PlannerErrors, submitted_or_saved};
 use crate::pages::shared::form::Form;
+use crate::services::WeeklyRule;
+use jiff::civil::{DateTime, Time, Weekday};
+use std::collections::BTreeMap;
 use vestibule_engine::Timestamp;
 use vestibule_web::views::{PlannerFieldError, ShowStep};
 
@@ -63,10 +66,11 @@ pub(super) fn apply_form(context: &mut PlannerContext, form: &Form) -> PlannerEr
                 .then(|| ("ends".to_owned(), PlannerFieldError::Time)),
         );
     }
-    let weekdays: Vec<u8> = (1..=7).filter(|day| form.has(&format!("weekday-{day}"))).collect();
-    if !outline.dates.is_empty() && (!weekdays.is_empty() || !form.text("last-day").is_empty()) {
+    let by_time = weekdays_by_time(form);
+    if !outline.dates.is_empty() && (!by_time.is_empty() || !form.text("last-day").is_empty()) {
         let zone = outline.effective_time_zone(&context.venues).map(str::to_owned);
-        if form.parsed("last-day").is_none_or(|day| outline.repeat(&weekdays, day, zone.as_deref()).is_err()) {
+        let rule = form.parsed("last-day").map(|last_day| WeeklyRule { by_time, otherwise: None, last_day });
+        if rule.is_none_or(|rule| outline.repeat(&rule, zone.as_deref()).is_err()) {
             wrong.insert("last-day".to_owned(), PlannerFieldError::Time);
         }
     }
@@ -75,6 +79,37 @@ pub(super) fn apply_form(context: &mut PlannerContext, form: &Form) -> PlannerEr
         wrong.retain(|_, wrong| *wrong != PlannerFieldError::Needed);
     }
     wrong
+}
+
+/// The name of a weekday's checkbox for the date field at this position.
+fn weekday_field(position: usize, day: Weekday) -> String {
+    let number = day.to_monday_one_offset();
+    if position == 0 { format!("weekday-{number}") } else { format!("weekday-{number}-{position}") }
+}
+
+/// The ticked weekdays of each time of day.
+fn weekdays_by_time(form: &Form) -> BTreeMap<Time, Vec<Weekday>> {
+    let mut all = BTreeMap::<_, Vec<_>>::new();
+    let dates = form.fields_with_prefix("date").filter(|(suffix, _)| suffix.is_empty());
+    for (position, (_, text)) in dates.enumerate() {
+        let Ok(start) = text.parse::<DateTime>() else { continue };
+        for day in Weekday::Monday.cycle_forward().take(7).filter(|&day| form.has(&weekday_field(position, day))) {
+            all.entry(start.time()).or_default().push(day);
+        }
+    }
+    all
+}
+
+/// The submitted values for showing the form again. That omits empty date fields, so the weekdays move up with their dates.
+pub(super) fn submitted_values(form: &Form) -> Vec<(String, String)> {
+    let mut values = form.to_resend();
+    values.retain(|(name, _)| !name.starts_with("weekday-"));
+    let by_time = weekdays_by_time(form);
+    for (position, text) in form.all("date").iter().enumerate() {
+        let days = text.parse::<DateTime>().ok().and_then(|start| by_time.get(&start.time()));
+        values.extend(days.into_iter().flatten().map(|&day| (weekday_field(position, day), "1".to_owned())));
+    }
+    values
 }
 
 /// Whether the form is empty, ignoring the prefilled city.
