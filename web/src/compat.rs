@@ -224,7 +224,7 @@ fn page_details(old: Details) -> PageDetails {
         areas: old.areas,
         site_url: old.office.site,
         session: SessionDetails { ticket: old.session, extension_seconds: old.session_seconds },
-        form: FormState { version: old.seen, conflicts: old.theirs },
+        form: FormState { version: old.seen, conflicts: old.theirs, ..FormState::default() },
         jobs: Vec::new(),
         pager: None,
         organiser: OrganiserDetails {
@@ -233,8 +233,11 @@ fn page_details(old: Details) -> PageDetails {
                 successor: old.successor,
                 payments_max: old.office.payments_max,
                 are_turn_messages_late: false,
+                is_message_rejected: false,
             },
             counter: None,
+            exchange_cash_before: 0,
+            refund_transfers: None,
             erasure: Default::default(),
             plan_correction: Default::default(),
             scanner: Default::default(),
@@ -268,6 +271,7 @@ fn page_details(old: Details) -> PageDetails {
                 can_exchange: false,
                 consent: None,
                 can_void: false,
+                has_ticket_link: false,
                 notes: old.office.notes,
                 sale: Default::default(),
                 bounce: old.office.bounce,
@@ -410,12 +414,17 @@ mod tests {
             details.jobs.clear();
             details.pager = None;
             details.organiser.console.are_turn_messages_late = false;
+            details.organiser.console.is_message_rejected = false;
+            details.form.list_error = None;
+            details.form.imported_count = None;
             details.organiser.order.consent = None;
             details.organiser.erasure = Default::default();
             details.organiser.plan_correction = Default::default();
             details.is_sandbox_exposed = false;
             details.member_keys = Default::default();
             details.refund_warnings = Default::default();
+            details.organiser.refund_transfers = None;
+            details.organiser.order.has_ticket_link = false;
             details.organiser.planner.ticket_types.clear();
             details.performance = Default::default();
             details.organiser.change = Default::default();

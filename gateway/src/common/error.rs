@@ -61,6 +61,11 @@ pub(crate) enum ServiceError {
     /// Holds the number of seconds until another code is allowed.
     #[error("this buyer has tried too many promo codes")]
     PromoCodesThrottled(u32),
+    /// Holds the number of seconds until another code is allowed.
+    #[error("this buyer has tried too many access codes")]
+    AccessCodesThrottled(u32),
+    #[error("many wrong access codes came from this address: send `altcha` with a solved challenge, or sign in")]
+    ProofOfWorkRequired,
     #[error("an organisation can send {max} test emails an hour: wait, or use the preview")]
     TestEmailLimit { max: usize, retry_after_secs: u32 },
     #[error("this belongs to another organisation")]
@@ -87,9 +92,6 @@ pub(crate) enum ServiceError {
     DuplicateSeats { seats: Vec<String> },
     #[error("{} of the seats do not exist here", .seats.len())]
     UnknownSeats { seats: Vec<String> },
-    /// A line of a seat list cannot be parsed.
-    #[error("{line}: {reason}")]
-    InvalidSeatList { line: String, reason: String },
     #[error("there is no area called {area:?}")]
     UnknownArea { area: String },
     #[error("these seats are reserved for wheelchair users and their companions: set accessible to confirm the need")]
@@ -112,8 +114,6 @@ pub(crate) enum ServiceError {
     NoSuchAccount,
     #[error("invalid provider webhook: {0}")]
     InvalidWebhook(vestibule_payments::InvalidWebhook),
-    #[error("the file cannot be used: {0}")]
-    BadFile(vestibule_payments::bank::statement::BadFile),
     #[error("the file cannot be used: {0}")]
     BadStatement(vestibule_payments::bank::statement::StatementError),
     #[error("invalid image: {0}")]
@@ -271,7 +271,8 @@ impl ServiceError {
             Self::KeySuspended => Code::KeySuspended,
             Self::OAuth(code, _) => *code,
             Self::Busy(_) => Code::Overloaded,
-            Self::Throttled(_) | Self::PromoCodesThrottled(_) => Code::TooManyTries,
+            Self::Throttled(_) | Self::PromoCodesThrottled(_) | Self::AccessCodesThrottled(_) => Code::TooManyTries,
+            Self::ProofOfWorkRequired => Code::ProofOfWorkRequired,
             Self::TransferRateLimited(_) | Self::TestEmailLimit { .. } => Code::TooManyRequests,
             Self::WrongOrganisation => Code::WrongOrganisation,
             Self::NotAdmitted(_) => Code::NotAdmitted,
@@ -284,7 +285,7 @@ impl ServiceError {
             Self::Malformed(_) => Code::MalformedRequest,
             Self::TooManySeats { .. } => Code::TooManySeats,
             Self::DuplicateSeats { .. } => Code::SeatNamedTwice,
-            Self::UnknownSeats { .. } | Self::InvalidSeatList { .. } => Code::NoSuchSeat,
+            Self::UnknownSeats { .. } => Code::NoSuchSeat,
             Self::UnknownArea { .. } => Code::NoSuchArea,
             Self::NeedNotStated { .. } => Code::NeedNotStated,
             Self::UnknownTimeZone { .. } => Code::UnknownTimeZone,
@@ -296,7 +297,7 @@ impl ServiceError {
             Self::PaymentRefused => Code::PaymentRefused,
             Self::NoSuchAccount => Code::NotFound,
             Self::InvalidWebhook(_) => Code::InvalidNotice,
-            Self::BadFile(_) | Self::BadStatement(_) => Code::UnreadableFile,
+            Self::BadStatement(_) => Code::UnreadableFile,
             Self::ProviderUnavailable => Code::ProviderUnavailable,
             Self::NoReceipt => Code::NoReceipt,
             Self::OnlyAccessible { .. } => Code::NoSeatsFit,

@@ -61,6 +61,11 @@ form-error-months = Geben Sie eine Zahl von 1 bis 120 ein oder lassen Sie das Fe
 form-error-count = Geben Sie eine Zahl von 1 bis 10.000 ein.
 form-error-codes = Geben Sie bis zu 10.000 Codes ein, einen pro Zeile. Jeder braucht 8 bis 100 Buchstaben oder Ziffern.
 form-error-invitation = Dieser Code ist ungültig. Bitte prüfen Sie Ihre Eingabe.
+form-error-code-in-use = Dieser Code hat auf einem anderen Gerät bereits einen Platz oder eine Bestellung. Machen Sie dort weiter, oder bitten Sie den Veranstalter, den Code freizugeben.
+form-error-code-used-up = Mit dem eingegebenen Code sind keine weiteren Bestellungen möglich. Es wurde nichts abgebucht. Wenn Sie einen persönlichen Code haben, geben Sie diesen ein.
+form-error-needs-work = In Ihrem Netzwerk wurden viele falsche Codes eingegeben, deshalb prüfen wir Ihren Browser. Senden Sie Ihren Code danach noch einmal. Sie können sich stattdessen auch anmelden.
+form-error-shared-code = Geben Sie 4 bis 40 Buchstaben oder Ziffern ein, die keiner Ihrer persönlichen Codes sind.
+form-error-shared-orders = Geben Sie eine ganze Zahl ab 1 ein, oder lassen Sie das Feld leer.
 form-error-used = Dieser Code, diese E-Mail-Adresse oder dieses Konto wurde für diese Veranstaltung bereits verwendet.
 form-error-entry = Die Prüfung ist fehlgeschlagen oder abgelaufen. Bitte versuchen Sie es noch einmal.
 
@@ -371,6 +376,10 @@ audit-unblock = Sperrung aufgehoben
 audit-code = Zugangscode für eine Sperrung erstellt
 audit-area = Stehplatzbereich geändert
 audit-readdress = Name oder E-Mail-Adresse des Kunden geändert
+audit-read-codes = Ticketcodes oder Ticketlink angesehen
+audit-release-code = Zugangscode freigegeben
+audit-revoke-code = Zugangscode gesperrt
+audit-shared-code = Gemeinsamen Zugangscode geändert
 audit-link = Ticketlink erstellt
 audit-resend = Tickets erneut gesendet
 audit-resend-bank-details = Bankverbindung erneut gesendet
@@ -434,7 +443,7 @@ eligibility-kept = Änderungen gelten nicht für Kunden, die schon in der Wartes
 eligibility-codes = Zugangscodes
 eligibility-used = { $count ->
     [0] Noch keine Codes.
-   *[other] { $used } von { $count } benutzt.
+   *[other] { $used } von { $count } eingegeben.
   }
 eligibility-idle = Die Codes gelten nur, solange der Zugang auf Kunden mit Zugangscode beschränkt ist.
 eligibility-count = Anzahl der Codes
@@ -443,7 +452,34 @@ eligibility-made = Kopieren Sie die Codes jetzt. Sie werden nicht noch einmal an
 eligibility-own = Eigene Codes importieren
 form-codes = Ihre Codes
 form-codes-hint = Einer pro Zeile, oder eine Tabelle mit der Spalte „Code“. Sie sollten schwer zu erraten sein.
-eligibility-add = Codes hinzufügen
+eligibility-file = Oder wählen Sie eine CSV- oder XLSX-Datei
+form-error-codes-twice = Bitte fügen Sie entweder Codes ein oder wählen Sie eine Datei.
+form-error-codes-unreadable = Wir konnten diese Liste nicht lesen. Bitte speichern Sie sie ohne Passwort als CSV oder XLSX.
+codes-ask = { $count ->
+    [one] { $count } Zugangscode importieren?
+   *[other] { $count } Zugangscodes importieren?
+}
+codes-check = Bitte prüfen Sie, ob das Ihre Codes sind. Nach dem Import lassen sie sich nicht mehr anzeigen.
+codes-unusual = In Zeile { $line } steht „{ $code }“. Die meisten anderen Codes haben eine andere Länge. Bitte prüfen Sie, ob der Code vollständig ist.
+codes-sheets = Wir haben nur das erste Tabellenblatt gelesen, nicht aber: { $names }.
+codes-header = { $line ->
+    [1] Zeile 1 ist die Kopfzeile und wird nicht importiert.
+   *[other] Zeile { $line } ist die Kopfzeile. Sie und die Zeilen darüber werden nicht importiert.
+}
+codes-duplicates = { $count ->
+    [one] { $count } Zeile wiederholt einen Code und wird nicht mitgezählt.
+   *[other] { $count } Zeilen wiederholen einen Code und werden nicht mitgezählt.
+}
+codes-all-dates = Jeder Code gilt einmal an jedem kommenden Termin dieser Veranstaltung.
+codes-import = { $count ->
+    [one] { $count } Code importieren
+   *[other] { $count } Codes importieren
+}
+codes-imported = { $count ->
+    [one] Wir haben { $count } Code importiert.
+   *[other] Wir haben { $count } Codes importiert.
+}
+eligibility-add = Codes prüfen
 eligibility-link = Dieser Link trägt einen Code für den Kunden ein:
 requires-confirmed = Für den Kauf brauchen Sie ein Konto mit bestätigter E-Mail-Adresse.
 requires-invited = Für den Kauf brauchen Sie einen Zugangscode.
@@ -453,6 +489,41 @@ requires-shop = Diese Tickets gibt es nur über die Website des Veranstalters.
 requires-work = Zum Schutz vor Bots prüfen wir kurz automatisch Ihren Browser.
 requires-prepare = Zugang bestätigen
 entry = Bevor es losgeht
+codes-head = Zugangscodes
+codes-link = Code suchen, freigeben oder sperren, oder einen gemeinsamen Code festlegen
+codes-back = Zurück zu Presale und Zugang
+codes-find = Persönlichen Code suchen
+codes-find-label = Code
+codes-find-button = Suchen
+codes-state-unknown = Dieser Termin hat keinen solchen persönlichen Code. Vielleicht ist er vertippt, gesperrt oder gilt für einen anderen Termin.
+codes-state-unused = Diesen Code hat noch niemand eingegeben.
+codes-state-entered = Jemand hat diesen Code eingegeben, hat aber weder Platz noch Bestellung. Der Code lässt sich jederzeit auf einem anderen Gerät eingeben.
+codes-state-inUse = Dieser Code wird verwendet und funktioniert deshalb auf keinem anderen Gerät.
+codes-place = Position { $place } in der Warteschlange
+codes-place-undrawn = Ein Platz in der Warteschlange, die noch nicht geöffnet ist
+codes-hold = Tickets im Warenkorb
+codes-waitlist = Ein Eintrag auf der Warteliste
+codes-release = Code freigeben
+codes-release-lost = Der Code lässt sich danach wieder eingeben. Die Person, die ihn jetzt hat, verliert ihren Platz in der Warteschlange, ihren Warenkorb und ihren Eintrag auf der Warteliste. Bestellungen bleiben gültig.
+codes-revoke = Code sperren
+codes-revoke-lost = Der Code funktioniert danach für niemanden mehr. Die Person, die ihn jetzt hat, verliert ihren Platz in der Warteschlange, ihren Warenkorb und ihren Eintrag auf der Warteliste. Bestellungen bleiben gültig.
+identity-sure-release = Ja, freigeben
+identity-sure-revoke = Ja, sperren
+identity-done-released = Der Code wurde freigegeben und lässt sich wieder eingeben.
+identity-done-revoked = Der Code wurde gesperrt.
+codes-shared = Gemeinsamer Code
+codes-shared-hint = Ein Code für beliebig viele Personen, etwa die Leserschaft Ihres Newsletters.
+codes-shared-idle = Nach einem Code wird nur gefragt, solange der Verkauf auf Personen mit Zugangscode beschränkt ist.
+codes-shared-orders = { $count ->
+    [one] 1 Bestellung wurde mit einem gemeinsamen Code aufgegeben.
+   *[other] { $count } Bestellungen wurden mit einem gemeinsamen Code aufgegeben.
+}
+form-sharedCode = Code
+form-sharedCode-hint = Wenn Sie den Code entfernen, kann niemand mehr damit bestellen, auch wer ihn schon eingegeben hat.
+form-maxOrders = Höchstzahl der Bestellungen
+form-maxOrders-hint = Ohne Angabe gibt es kein Limit. Nicht rechtzeitig bezahlte Bestellungen zählen nicht.
+entry-accepted = Ihr Code ist gültig
+entry-accepted-next = Dieser Browser ist bereit für den Verkauf. Wenn Sie lieber ein anderes Gerät nutzen, geben Sie Ihren Code dort ein, bevor Sie sich anstellen oder Tickets wählen.
 entry-not-needed = Dieser Verkauf ist jetzt für alle offen
 entry-shop = Melden Sie sich dort an und folgen Sie dem Link zu dieser Veranstaltung.
 entry-confirm = Ihre E-Mail-Adresse ist noch nicht bestätigt. Öffnen Sie den Link in unserer E-Mail und kehren Sie dann hierher zurück.
@@ -479,13 +550,15 @@ organisations-new = Neue Organisation
 organisations-make = Organisation erstellen
 organisations-name = Name der Organisation
 team-revoke-keys = Beim Entfernen auch die von dieser Person angelegten API-Schlüssel und Scanner widerrufen
-eligibility-unclear-line = Es wurden keine Codes hinzugefügt, weil Zeile { $line } nicht genau einen gültigen Code enthält. Hat Ihre Liste mehrere Spalten, überschreiben Sie die richtige mit „Code“.
 audit-counter-payment = Zahlung an der Kasse angenommen
 audit-write-off = Fehlbetrag abgeschrieben
 audit-undo-scan = Scan rückgängig gemacht
 audit-field-given-away = Erlassen oder verschenkt
 audit-field-retained = Nicht zurückgezahlt
 audit-field-reason = Grund
+audit-field-reduction-limit = Limit für Ermäßigungen
+audit-field-shared-code = Gemeinsamer Code
+audit-field-shared-code-orders = Bestellungen mit dem gemeinsamen Code
 audit-field-counter-limit = Kassenlimit
 audit-field-tax-rate = Steuersatz
 privacy-review = Löschung prüfen

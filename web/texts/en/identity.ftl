@@ -61,6 +61,11 @@ form-error-months = Enter a number from 1 to 120, or leave this empty.
 form-error-count = Enter a number from 1 to 10,000.
 form-error-codes = Enter up to 10,000 codes, one on each line. Each needs 8 to 100 letters or digits.
 form-error-invitation = This code isn’t valid. Please check it and try again.
+form-error-code-in-use = This code already has a place or an order on another device. Continue there, or ask the organiser to release the code.
+form-error-code-used-up = The code that you entered has reached its limit of orders. You haven’t been charged. If you have a personal code, enter it instead.
+form-error-needs-work = Many wrong codes were entered on your network, so we need to check your browser. Then send your code again. You can also sign in instead.
+form-error-shared-code = Enter 4 to 40 letters or digits that aren’t one of your personal codes.
+form-error-shared-orders = Enter a whole number from 1, or leave this empty.
 form-error-used = This code, email or account has already been used for this event.
 form-error-entry = Verification failed or has expired. Please try again.
 
@@ -371,6 +376,10 @@ audit-unblock = Released a hold
 audit-code = Generated an access code for a hold
 audit-area = Changed a standing area
 audit-readdress = Changed the customer’s name or email
+audit-read-codes = Viewed the ticket codes or link
+audit-release-code = Released an access code
+audit-revoke-code = Revoked an access code
+audit-shared-code = Changed the shared access code
 audit-link = Created a ticket link
 audit-resend = Resent tickets
 audit-resend-bank-details = Resent bank details
@@ -434,7 +443,7 @@ eligibility-kept = Changes don’t affect customers who are already in the queue
 eligibility-codes = Access codes
 eligibility-used = { $count ->
     [0] No codes yet.
-   *[other] { $used } of { $count } used.
+   *[other] { $used } of { $count } entered.
   }
 eligibility-idle = Codes apply only while access is limited to customers with an access code.
 eligibility-count = Number of codes
@@ -443,7 +452,34 @@ eligibility-made = Copy the codes now. They won’t be shown again.
 eligibility-own = Import your own codes
 form-codes = Your codes
 form-codes-hint = One per line, or paste a spreadsheet with a column titled “Code”. Use codes that are hard to guess.
-eligibility-add = Add codes
+eligibility-file = Or choose a CSV or XLSX file
+form-error-codes-twice = Please paste codes or choose a file, not both.
+form-error-codes-unreadable = We couldn’t read this list. Please save it as CSV or XLSX, without a password.
+codes-ask = { $count ->
+    [one] Import { $count } access code?
+   *[other] Import { $count } access codes?
+}
+codes-check = Please check that these are your codes. You won’t be able to view them after the import.
+codes-unusual = Line { $line } has “{ $code }”, which differs in length from most other codes. Please check that it’s complete.
+codes-sheets = We read only the first sheet, and not these: { $names }.
+codes-header = { $line ->
+    [1] Line 1 is the header, so it won’t be imported.
+   *[other] Line { $line } is the header, so it and the lines above it won’t be imported.
+}
+codes-duplicates = { $count ->
+    [one] { $count } line repeats an earlier code and isn’t counted.
+   *[other] { $count } lines repeat an earlier code and aren’t counted.
+}
+codes-all-dates = Each code will be valid once on each upcoming date of this event.
+codes-import = { $count ->
+    [one] Import { $count } code
+   *[other] Import { $count } codes
+}
+codes-imported = { $count ->
+    [one] We’ve imported { $count } code.
+   *[other] We’ve imported { $count } codes.
+}
+eligibility-add = Check codes
 eligibility-link = This link fills in a code for the customer:
 requires-confirmed = You’ll need an account with a verified email to buy tickets.
 requires-invited = You’ll need an access code to buy tickets.
@@ -453,6 +489,41 @@ requires-shop = These tickets are only available through the organiser’s websi
 requires-work = We’ll run a quick, automatic check that you’re not a bot.
 requires-prepare = Verify now
 entry = Before you join
+codes-head = Access codes
+codes-link = Look up, release or revoke a code, or set a shared code
+codes-back = Back to presale and access
+codes-find = Look up a personal code
+codes-find-label = Code
+codes-find-button = Look up
+codes-state-unknown = This date has no such personal code. It may be mistyped, revoked or meant for another date.
+codes-state-unused = Nobody has entered this code yet.
+codes-state-entered = Somebody has entered this code, but has no place or order. They can enter it on another device at any time.
+codes-state-inUse = This code is in use, so it works on no other device.
+codes-place = Position { $place } in the queue
+codes-place-undrawn = A place in the queue, which hasn’t opened yet
+codes-hold = Tickets in the basket
+codes-waitlist = An entry on the waiting list
+codes-release = Release code
+codes-release-lost = The code can then be entered again. Its current holder loses their place in the queue, their basket and their entry on the waiting list. Orders stay valid.
+codes-revoke = Revoke code
+codes-revoke-lost = The code stops working for everybody. Its current holder loses their place in the queue, their basket and their entry on the waiting list. Orders stay valid.
+identity-sure-release = Yes, release it
+identity-sure-revoke = Yes, revoke it
+identity-done-released = The code was released and can be entered again.
+identity-done-revoked = The code was revoked.
+codes-shared = Shared code
+codes-shared-hint = One code for any number of buyers, such as the readers of your newsletter.
+codes-shared-idle = Buyers are asked for a code only while the sale is limited to people with an access code.
+codes-shared-orders = { $count ->
+    [one] 1 order has been placed with a shared code.
+   *[other] { $count } orders have been placed with a shared code.
+}
+form-sharedCode = Code
+form-sharedCode-hint = If you remove the code, buyers who have entered it can no longer order.
+form-maxOrders = Maximum number of orders
+form-maxOrders-hint = Leave empty for no limit. Orders that aren’t paid in time don’t count.
+entry-accepted = Your code is valid
+entry-accepted-next = This browser is ready for the sale. To use another device instead, enter your code there before you join the queue or choose tickets.
 entry-not-needed = This sale is now open to everyone
 entry-shop = Sign in there, then follow the link to this event.
 entry-confirm = Your email isn’t verified yet. Open the link we sent you, then come back to this page.
@@ -479,13 +550,15 @@ organisations-new = New organisation
 organisations-make = Create organisation
 organisations-name = Organisation name
 team-revoke-keys = When removing this member, also revoke the API keys and scanners they created
-eligibility-unclear-line = No codes were added, because line { $line } doesn’t contain exactly one valid code. If your list has several columns, title the right one “Code”.
 audit-counter-payment = Took a payment at the box office
 audit-write-off = Wrote off a shortfall
 audit-undo-scan = Undid a scan
 audit-field-given-away = Waived or given away
 audit-field-retained = Difference not paid back
 audit-field-reason = Reason
+audit-field-reduction-limit = Limit on reductions
+audit-field-shared-code = Shared code
+audit-field-shared-code-orders = Orders with the shared code
 audit-field-counter-limit = Box office limit
 audit-field-tax-rate = VAT rate
 privacy-review = Review erasure

@@ -1,11 +1,12 @@
 //! Entry gates: the page where organisers restrict who may take part in a sale, and the page where buyers prove their
 //! eligibility.
 
+use super::confirm_codes;
 use super::shared::{
     PageResult, form_with_confirmation, form_with_error, form_with_values, providers, to_field_error, unknown_action,
     with_next_param,
 };
-use crate::http::extract::{Id, Query};
+use crate::http::extract::{AccessCodesThrottled, Id, Query};
 use crate::http::problem::Problem;
 use crate::pages::buyer::queue_forms;
 use crate::pages::shared::entry_requirements::{entry_path_of, parse_admits, requirements_view};
@@ -15,31 +16,28 @@ use crate::pages::shared::sale_terms::sale_terms;
 use crate::pages::shared::showtime_context::{load_event, path_of};
 use crate::pages::shared::view_models::{moment, show};
 use crate::pages::shared::visit::Visit;
-use crate::services::GateProofs;
+use crate::services::{CodeListError, GateProofs, parse_code_list};
 use crate::tokens::{AuthSource, Caller};
+use axum::Extension;
+use axum::extract::Request;
+use bytes::Bytes;
 use http::StatusCode;
 use vestibule_api::Code;
 use vestibule_engine::{Gate, OrganisationId, QueueState, SaleAudience, ShowtimeId};
 use vestibule_web::views::{Forms, Topic};
 
 /// `GET /organiser/showtimes/{id}/entry`
-pub(crate) async fn show_gate(Id(id): Id<ShowtimeId>, caller: Caller, visit: Visit, query: Query) -> PageResult {
+pub(crate) async fn show_gate(Id(id): Id<ShowtimeId>, caller: Caller, mut visit: Visit, query: Query) -> PageResult {
+    visit.details.form.imported_count = query.text("imported").and_then(|count| count.parse().ok());
     render_gate(id, caller, visit, form_with_confirmation(&query), Vec::new()).await
 }
 
 /// `POST /organiser/showtimes/{id}/entry`
-pub(crate) async fn change_gate(Id(id): Id<ShowtimeId>, caller: Caller, visit: Visit, form: Form) -> PageResult {
+pub(crate) async fn change_gate(Id(id): Id<ShowtimeId>, caller: Caller, visit: Visit, request: Request) -> PageResult {
     let app = visit.app.clone();
     with_retry(|| app.ctx.get_own_showtime(caller, id)).await?;
-    let own = match crate::services::parse_code_list(form.text("codes")) {
-        Ok(own) => own,
-        Err(line) => {
-            let mut forms = form_with_error(&form, &["codes"], ("codes", "codes"));
-            forms.values.insert("line".to_owned(), line.to_string());
-            return render_gate(id, caller, visit, forms, Vec::new()).await;
-        }
-    };
-    let own: Vec<&str> = own.iter().map(String::as_str).collect();
+    let (form, file) = Form::with_file(request, &app).await?;
+    let own: Vec<&str> = form.text("confirmed-codes").lines().collect();
     let made = match form.text("do") {
         "gate" => {
             let gate = Gate {
@@ -52,7 +50,8 @@ pub(crate) async fn change_gate(Id(id): Id<ShowtimeId>, caller: Caller, visit: V
             let count = form.parsed("count").filter(|count| *count > 0).unwrap_or(usize::MAX);
             with_retry(|| app.queue.add_invitation_codes(caller, id, &[], count, &form.key)).await
         }
-        "add" => with_retry(|| app.queue.add_invitation_codes(caller, id, &own, 0, &form.key)).await,
+        "add" => return preview_codes(id, caller, visit, &form, file).await,
+        "import" => with_retry(|| app.queue.add_invitation_codes(caller, id, &own, 0, &form.key)).await,
         _ => return Err(unknown_action()),
     };
     if let (Ok(made), true) = (&made, form.has("all")) {
@@ -63,6 +62,9 @@ pub(crate) async fn change_gate(Id(id): Id<ShowtimeId>, caller: Caller, visit: V
         }
     }
     match made {
+        Ok(_) if !own.is_empty() => {
+            visit.redirect_to(&format!("/organiser{}?imported={}", entry_path_of(id), own.len()))
+        }
         Ok(made) if made.is_empty() => visit.redirect_to(&format!("/organiser{}?done=saved", entry_path_of(id))),
         Ok(made) => render_gate(id, caller, visit, Forms::default(), made).await,
         Err(problem) => {
@@ -76,6 +78,35 @@ pub(crate) async fn change_gate(Id(id): Id<ShowtimeId>, caller: Caller, visit: V
             .await
         }
     }
+}
+
+/// Reads the pasted or uploaded codes, and asks whether to import them.
+async fn preview_codes(id: ShowtimeId, caller: Caller, mut visit: Visit, form: &Form, file: Bytes) -> PageResult {
+    let pasted = form.untrimmed("codes");
+    let field = if file.is_empty() { "codes" } else { "file" };
+    let rejected = |why| {
+        let mut forms = form_with_error(form, &["all"], (field, why));
+        forms.values.insert("codes".to_owned(), pasted.to_owned());
+        forms
+    };
+    if !file.is_empty() && !pasted.trim().is_empty() {
+        return render_gate(id, caller, visit, rejected("codes-twice"), Vec::new()).await;
+    }
+    let input = if file.is_empty() { Bytes::from(pasted.to_owned()) } else { file };
+    let forms = match visit.app.ctx.file_pool.run(move || parse_code_list(&input)).await? {
+        Ok(list) => return confirm_codes::render(id, caller, visit, &list, form.has("all")).await,
+        Err(CodeListError::Empty) => rejected("codes"),
+        Err(CodeListError::Line(error)) => {
+            visit.show_list_error(&error);
+            rejected("codes")
+        }
+        Err(CodeListError::Unreadable(reason)) => {
+            let mut forms = rejected("codes-unreadable");
+            forms.values.insert("reason".to_owned(), reason);
+            forms
+        }
+    };
+    render_gate(id, caller, visit, forms, Vec::new()).await
 }
 
 async fn render_gate(
@@ -109,25 +140,39 @@ async fn render_gate(
 pub(crate) async fn show_entry(Id(id): Id<ShowtimeId>, visit: Visit, query: Query) -> PageResult {
     let mut forms = form_with_values(&[("invitation", query.text("invitation").unwrap_or_default())]);
     forms.wrong.extend(query.text("used").map(|_| ("page".to_owned(), "used")));
+    forms.wrong.extend(query.text("used-up").map(|_| ("page".to_owned(), "code-used-up")));
+    forms.done = query.text("accepted").map(|_| "accepted".to_owned());
     render_entry(id, visit, forms).await
 }
 
 /// `POST /showtimes/{id}/entry`: passes the gate, and joins the queue if joining has begun.
-pub(crate) async fn pass_gate(Id(id): Id<ShowtimeId>, mut visit: Visit, mut form: Form) -> PageResult {
+pub(crate) async fn pass_gate(
+    Id(id): Id<ShowtimeId>,
+    mut visit: Visit,
+    throttled: Option<Extension<AccessCodesThrottled>>,
+    mut form: Form,
+) -> PageResult {
     let app = visit.app.clone();
     let caller = visit.caller_or_new_guest(&form).await?;
     let [code, altcha] = ["invitation", "altcha"].map(|name| Some(form.text(name)).filter(|text| !text.is_empty()));
-    match with_retry(|| app.queue.pass_gate(caller, id, GateProofs { code, altcha })).await {
+    let proofs = GateProofs { code, altcha, is_address_throttled: throttled.is_some() };
+    let has_code = code.is_some();
+    match with_retry(|| app.queue.pass_gate(caller, id, proofs)).await {
         Ok(()) => visit.record_gate_passed(id).await?,
         Err(problem) if problem.code() == Code::NotEligible && form.has("invitation") && code.is_none() => {
             return render_entry(id, visit, form_with_error(&form, &[], ("invitation", "needed"))).await;
+        }
+        Err(problem) if problem.code() == Code::AlreadyUsed && has_code => {
+            return render_entry(id, visit, form_with_error(&form, &["invitation"], ("invitation", "code-in-use")))
+                .await;
         }
         Err(problem) => {
             return render_entry(id, visit, form_with_error(&form, &["invitation"], to_field_error(problem)?)).await;
         }
     }
     if app.ctx.cache.showtime(id).await?.status().await.is_ok_and(|status| status.view.state == QueueState::Scheduled) {
-        return visit.redirect_to(&path_of(id));
+        let next = if has_code { format!("{}?accepted=1", entry_path_of(id)) } else { path_of(id) };
+        return visit.redirect_to(&next);
     }
     form.set("enter", vec!["1".to_owned()]);
     queue_forms::join(Id(id), visit, form).await
@@ -178,7 +223,8 @@ async fn render_entry(id: ShowtimeId, mut visit: Visit, mut forms: Forms) -> Pag
     if let SaleAudience::Provider(name) = &gate.admits {
         forms.values.insert("url".to_owned(), with_next_param(&format!("/account/with/{name}"), &here));
     }
-    let challenge = match gate.needs_work && lacks.is_none() {
+    let is_throttled = forms.wrong.get("page") == Some(&"needs-work");
+    let challenge = match (gate.needs_work || is_throttled) && lacks.is_none() {
         true => Some(app.queue.create_proof_of_work_challenge(id, visit.expected_submitter()).await?.to_string()),
         false => None,
     };

@@ -20,7 +20,7 @@ use vestibule_engine::{
     ShardQuery, ShowtimeId, ShowtimeRecord, ShowtimeState, UpdateVenue, VenueId,
 };
 
-pub(crate) const ADDED_SEATS_MAX: usize = 100;
+pub(super) const ADDED_SEATS_MAX: usize = 100;
 /// How many dates are checked concurrently.
 const CONCURRENCY: usize = 16;
 /// The API's names of the marks that a correction can set.

@@ -1,6 +1,8 @@
 //! Tests of `services/queue`, through the API and the pages.
 
+mod access_codes;
 mod arrivals;
+mod code_import;
 mod draws;
 mod entry;
 mod presence;
