@@ -74,7 +74,7 @@ pub struct CounterSettings {
     /// How much ticket types and a promo code may take off one order, in whole units of its currency. Tiers do not count.
     /// `null` means no limit, and a request without this field keeps the limit.
     #[serde(default, deserialize_with = "present")]
-    #[schema(value_type = Option<u32>, maximum = 100_000_000)]
+    #[schema(value_type = Option<u32>, required = false, maximum = 100_000_000)]
     pub reduction_limit: Option<Option<u32>>,
 }
 

@@ -8,7 +8,7 @@ use vestibule_engine::{
     CancellationTasks, CounterAccount, CounterFilter, CounterPage, DocumentContent, Exchange, ExchangeQuote, GroupId,
     Money, OrderAccount, OrderId, OrderLines, OrderReceipts, OrganisationId, PRICED_ORDERS_MAX, PricingDetails,
     PricingOptions, PromoCodeView, ProviderUse, Quote, QuoteRequest, ReceiptFilter, ReceiptPage, Refusal,
-    SalesBreakdown, Shard, ShardAnswer, ShardQuery, ShowtimeId, Timestamp, WriteOff,
+    SalesBreakdown, Shard, ShardAnswer, ShardQuery, ShowtimeId, TaxGapFilter, Timestamp, WriteOff,
 };
 
 fn unexpected(what: &str) -> CallError {
@@ -195,6 +195,20 @@ impl ClusterCalls {
             all.extend(self.query_or_default(group, ShardQuery::CounterAccounts(chunk.to_vec()), pick).await?);
         }
         Ok(all)
+    }
+
+    /// The counter account of one order, which is empty if it has no counter entries.
+    pub async fn counter_account(&self, id: OrderId) -> Result<CounterAccount, CallError> {
+        Ok(self.counter_accounts(id.group(), &[id]).await?.pop().unwrap_or_default())
+    }
+
+    /// The showtimes of a group that the query selects. `None` if its nodes do not know the query.
+    pub async fn tax_gaps(&self, group: GroupId, filter: TaxGapFilter) -> Result<Option<Vec<ShowtimeId>>, CallError> {
+        let pick = |answer| match answer {
+            ShardAnswer::Showtimes(found) => Ok(Some(found)),
+            _ => Err(unexpected("showtimes")),
+        };
+        self.query_or_default(group, ShardQuery::TaxGaps(Box::new(filter)), pick).await
     }
 
     /// The write-offs of a showtime's orders.

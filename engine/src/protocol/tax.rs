@@ -204,3 +204,22 @@ pub struct SetBillingAddress {
     /// The address.
     pub billing: BillingAddress,
 }
+
+/// Selects an organisation's showtimes whose documents may not follow its tax terms.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct TaxGapFilter {
+    /// The organisation.
+    pub organisation: OrganisationId,
+    /// Showtimes with other terms are selected.
+    pub terms: TaxTerms,
+    /// Whether showtimes with a ticket type at rate 0 are selected too.
+    pub includes_exempt: bool,
+}
+
+impl TaxGapFilter {
+    /// Creates the filter.
+    pub const fn new(organisation: OrganisationId, terms: TaxTerms, includes_exempt: bool) -> Self {
+        Self { organisation, terms, includes_exempt }
+    }
+}

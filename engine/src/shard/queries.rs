@@ -82,6 +82,7 @@ impl Shard {
             ShardQuery::ReturnQuote(args) => ShardAnswer::Amount(self.quote_return(args)),
             ShardQuery::GivenAwayBySale(args) => ShardAnswer::Amount(self.given_away_by_sale(args)),
             ShardQuery::ReducedBySale(args) => ShardAnswer::Amount(self.reduced_by_sale(args)),
+            ShardQuery::TaxGaps(filter) => ShardAnswer::Showtimes(self.tax_gaps(filter)),
             ShardQuery::WriteOffs(id) => ShardAnswer::WriteOffs(self.write_offs_of_showtime(*id)),
             ShardQuery::CounterAccounts(ids) => ShardAnswer::CounterAccounts(
                 ids.iter().take(crate::PRICED_ORDERS_MAX).filter_map(|&id| self.counter_account(id)).collect(),

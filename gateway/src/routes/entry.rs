@@ -142,7 +142,7 @@ pub(super) async fn look_up_code(
     caller: Caller,
     query: Query,
 ) -> HandlerResult {
-    let found = app.queue.get_access_code(caller, id, query.text("code").unwrap_or_default()).await?;
+    let found = app.access_codes.get_access_code(caller, id, query.text("code").unwrap_or_default()).await?;
     json(StatusCode::OK, &InvitationCodeUseBody::new(id_text(found.id), &found.view))
 }
 
@@ -153,7 +153,7 @@ pub(super) async fn release_code(
     caller: Caller,
     Body(input): Body<InvitationCodeInput>,
 ) -> HandlerResult {
-    app.queue.release_access_code(caller, id, &input.code).await?;
+    app.access_codes.release_access_code(caller, id, &input.code).await?;
     Ok(StatusCode::NO_CONTENT.into_response())
 }
 
@@ -164,7 +164,7 @@ pub(super) async fn revoke_code(
     caller: Caller,
     Body(input): Body<InvitationCodeInput>,
 ) -> HandlerResult {
-    app.queue.revoke_access_code(caller, id, &input.code).await?;
+    app.access_codes.revoke_access_code(caller, id, &input.code).await?;
     Ok(StatusCode::NO_CONTENT.into_response())
 }
 
@@ -174,7 +174,7 @@ pub(super) async fn show_shared_code(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
 ) -> HandlerResult {
-    json(StatusCode::OK, &SharedCodeBody::from(app.queue.get_shared_code(caller, id).await?))
+    json(StatusCode::OK, &SharedCodeBody::from(app.access_codes.get_shared_code(caller, id).await?))
 }
 
 /// `PATCH /showtimes/{id}/shared-code`
@@ -184,7 +184,7 @@ pub(super) async fn set_shared_code(
     caller: Caller,
     Body(input): Body<SharedCodeInput>,
 ) -> HandlerResult {
-    let view = app.queue.set_shared_code(caller, id, input.code.as_deref(), input.max_orders).await?;
+    let view = app.access_codes.set_shared_code(caller, id, input.code.as_deref(), input.max_orders).await?;
     json(StatusCode::OK, &SharedCodeBody::from(view))
 }
 

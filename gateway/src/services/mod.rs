@@ -144,6 +144,7 @@ pub(crate) use payments::daily_reconciliation::run_daily_checks;
 pub(crate) use payments::outflows::{
     COUNTER_LIMIT_FIELD, REDUCTION_LIMIT_FIELD, handed_over, rounded_for_cash, rounded_for_cash_after,
 };
+pub(crate) use queue::access_codes::NewCodes;
 pub(crate) use queue::code_list::{CodeList, CodeListError, ListedCode, parse_code_list};
 pub(crate) use queue::entry_gate::invitation_code_ids;
 pub(crate) use sales::batches::Completion;

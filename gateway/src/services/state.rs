@@ -17,6 +17,7 @@ use super::passes::PassService;
 use super::payments::PaymentService;
 use super::pricing::PricingService;
 use super::queue::QueueService;
+use super::queue::access_codes::AccessCodeService;
 use super::receipts::ReceiptService;
 use super::rooms::RoomService;
 use super::sales::SalesService;
@@ -45,6 +46,7 @@ pub(crate) struct AppStateFields {
     pub(crate) sso: Arc<SsoService>,
     pub(crate) catalogue: Arc<CatalogueService>,
     pub(crate) queue: Arc<QueueService>,
+    pub(crate) access_codes: AccessCodeService,
     pub(crate) pricing: Arc<PricingService>,
     pub(crate) sales: Arc<SalesService>,
     pub(crate) runs: RunService,
@@ -105,6 +107,7 @@ impl AppState {
         let check_in = CheckInService::new(&ctx, &organisations);
         let receipts = ReceiptService::new(&ctx, &notifications, &back_office);
         Self::from(AppStateFields {
+            access_codes: AccessCodeService::new(&ctx, &queue),
             jobs: JobService {
                 ctx: Arc::clone(&ctx),
                 accounts: Arc::clone(&accounts),

@@ -39,7 +39,9 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         copy_sample(samples, &gate, &format!("codes-{number}")).page = Page::from_view(&AccessCodes(view));
     }
     let entry = name_of(samples, |it| matches!(it, Topic::Entry { lacks: None, .. }));
-    for (field, error) in [("invitation", "code-in-use"), ("invitation", "code-used-up"), ("page", "needs-work")] {
+    for (field, error) in
+        [("invitation", "code-in-use"), ("invitation", "code-used-up"), ("page", "needs-work"), ("page", "code-dates")]
+    {
         if let Page::Identity(page) = &mut copy_sample(samples, &entry, error).page {
             page.forms.wrong.insert(field.to_owned(), error);
         }

@@ -61,6 +61,7 @@ form-error-months = Geben Sie eine Zahl von 1 bis 120 ein oder lassen Sie das Fe
 form-error-count = Geben Sie eine Zahl von 1 bis 10.000 ein.
 form-error-codes = Geben Sie bis zu 10.000 Codes ein, einen pro Zeile. Jeder braucht 8 bis 100 Buchstaben oder Ziffern.
 form-error-invitation = Dieser Code ist ungültig. Bitte prüfen Sie Ihre Eingabe.
+form-error-code-dates = Es wurden keine Codes hinzugefügt. Auf einmal sind höchstens 1.000 Termine möglich, mit bis zu einer Million Codes für alle Termine zusammen.
 form-error-code-in-use = Dieser Code hat auf einem anderen Gerät bereits einen Platz oder eine Bestellung. Machen Sie dort weiter, oder bitten Sie den Veranstalter, den Code freizugeben.
 form-error-code-used-up = Mit dem eingegebenen Code sind keine weiteren Bestellungen möglich. Es wurde nichts abgebucht. Wenn Sie einen persönlichen Code haben, geben Sie diesen ein.
 form-error-needs-work = In Ihrem Netzwerk wurden viele falsche Codes eingegeben, deshalb prüfen wir Ihren Browser. Senden Sie Ihren Code danach noch einmal. Sie können sich stattdessen auch anmelden.

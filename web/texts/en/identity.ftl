@@ -61,6 +61,7 @@ form-error-months = Enter a number from 1 to 120, or leave this empty.
 form-error-count = Enter a number from 1 to 10,000.
 form-error-codes = Enter up to 10,000 codes, one on each line. Each needs 8 to 100 letters or digits.
 form-error-invitation = This code isn’t valid. Please check it and try again.
+form-error-code-dates = No codes were added. You can add them to at most 1,000 dates at once, and up to a million codes on all dates together.
 form-error-code-in-use = This code already has a place or an order on another device. Continue there, or ask the organiser to release the code.
 form-error-code-used-up = The code that you entered has reached its limit of orders. You haven’t been charged. If you have a personal code, enter it instead.
 form-error-needs-work = Many wrong codes were entered on your network, so we need to check your browser. Then send your code again. You can also sign in instead.

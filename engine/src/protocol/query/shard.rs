@@ -336,6 +336,8 @@ pub enum ShardQuery {
     CounterAccounts(Vec<OrderId>),
     /// What ticket types and a promo code would take off a counter sale: [`ShardAnswer::Amount`].
     ReducedBySale(Box<crate::SellAtCounter>),
+    /// The showtimes that the filter selects: [`ShardAnswer::Showtimes`].
+    TaxGaps(Box<crate::TaxGapFilter>),
 }
 
 /// The answer of a shard. Missing entities are `None`.

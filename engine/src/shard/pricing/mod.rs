@@ -136,6 +136,15 @@ impl Shard {
         })
     }
 
+    pub(super) fn tax_gaps(&self, filter: &crate::TaxGapFilter) -> Vec<ShowtimeId> {
+        let is_exempt = |it: &TicketType| !it.is_retired && it.tax_rate == Some(TaxRate(0));
+        let has_gap = |&id: &ShowtimeId| {
+            self.receipts.terms_of(id) != Some(&filter.terms)
+                || filter.includes_exempt && self.pricing.types_of(id).iter().any(is_exempt)
+        };
+        self.showtimes.of_organisation(filter.organisation).filter(has_gap).collect()
+    }
+
     pub(super) fn pricing_details(&self, id: ShowtimeId) -> PricingDetails {
         let Some(it) = self.attributes.get(&id) else { return PricingDetails::default() };
         PricingDetails {

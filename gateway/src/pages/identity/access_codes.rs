@@ -74,7 +74,7 @@ pub(crate) async fn show_page(Id(id): Id<ShowtimeId>, caller: Caller, visit: Vis
     let mut found = None;
     if let Some(code) = query.text("code").map(str::trim).filter(|code| !code.is_empty()) {
         forms.values.insert("code".to_owned(), code.to_owned());
-        found = Some(match with_retry(|| visit.app.queue.get_access_code(caller, id, code)).await {
+        found = Some(match with_retry(|| visit.app.access_codes.get_access_code(caller, id, code)).await {
             Ok(found) => CodeUse::from(&*found.view),
             Err(problem) if is_unknown(&problem) => CodeUse { state: "unknown", ..CodeUse::default() },
             Err(problem) => return Err(problem),
@@ -85,13 +85,13 @@ pub(crate) async fn show_page(Id(id): Id<ShowtimeId>, caller: Caller, visit: Vis
 
 /// `POST /organiser/showtimes/{id}/access-codes/release`
 pub(crate) async fn release(Id(id): Id<ShowtimeId>, caller: Caller, visit: Visit, form: Form) -> PageResult {
-    let result = with_retry(|| visit.app.queue.release_access_code(caller, id, form.text("code"))).await;
+    let result = with_retry(|| visit.app.access_codes.release_access_code(caller, id, form.text("code"))).await;
     report(id, visit, &form, result, "released")
 }
 
 /// `POST /organiser/showtimes/{id}/access-codes/revoke`
 pub(crate) async fn revoke(Id(id): Id<ShowtimeId>, caller: Caller, visit: Visit, form: Form) -> PageResult {
-    let result = with_retry(|| visit.app.queue.revoke_access_code(caller, id, form.text("code"))).await;
+    let result = with_retry(|| visit.app.access_codes.revoke_access_code(caller, id, form.text("code"))).await;
     report(id, visit, &form, result, "revoked")
 }
 
@@ -125,7 +125,7 @@ pub(crate) async fn save_shared(Id(id): Id<ShowtimeId>, caller: Caller, visit: V
         ("maxOrders", "shared-orders")
     } else {
         // Emptying only the code removes it.
-        match with_retry(|| app.queue.set_shared_code(caller, id, code, code.and(orders_max))).await {
+        match with_retry(|| app.access_codes.set_shared_code(caller, id, code, code.and(orders_max))).await {
             Ok(_) => return visit.redirect_to(&format!("{}?done=saved", path_of(id))),
             Err(problem) if problem.code() == Code::OutOfBounds => ("sharedCode", "shared-code"),
             Err(problem) => return Err(problem),
@@ -144,7 +144,7 @@ async fn render(
     let app = visit.app.clone();
     let (showtime, event) = with_retry(|| app.sales.reload_own_showtime(caller, id)).await?;
     let gate = with_retry(|| app.queue.get_gate(id, true)).await?.gate;
-    let shared = with_retry(|| app.queue.get_shared_code(caller, id)).await?;
+    let shared = with_retry(|| app.access_codes.get_shared_code(caller, id)).await?;
     if let Some(code) = shared.code {
         forms.values.entry("sharedCode".to_owned()).or_insert(code.text);
         let limit = code.orders_max.map(|max| max.to_string());

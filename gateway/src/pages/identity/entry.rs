@@ -16,7 +16,7 @@ use crate::pages::shared::sale_terms::sale_terms;
 use crate::pages::shared::showtime_context::{load_event, path_of};
 use crate::pages::shared::view_models::{moment, show};
 use crate::pages::shared::visit::Visit;
-use crate::services::{CodeListError, GateProofs, parse_code_list};
+use crate::services::{CodeListError, GateProofs, NewCodes, parse_code_list};
 use crate::tokens::{AuthSource, Caller};
 use axum::Extension;
 use axum::extract::Request;
@@ -38,6 +38,11 @@ pub(crate) async fn change_gate(Id(id): Id<ShowtimeId>, caller: Caller, visit: V
     with_retry(|| app.ctx.get_own_showtime(caller, id)).await?;
     let (form, file) = Form::with_file(request, &app).await?;
     let own: Vec<&str> = form.text("confirmed-codes").lines().collect();
+    let mut others = Vec::new();
+    if form.has("all") {
+        let (_, event) = with_retry(|| app.sales.reload_own_showtime(caller, id)).await?;
+        others.extend(event.other_dates(id, app.ctx.clock.now()).map(|it| it.showtime));
+    }
     let made = match form.text("do") {
         "gate" => {
             let gate = Gate {
@@ -48,19 +53,20 @@ pub(crate) async fn change_gate(Id(id): Id<ShowtimeId>, caller: Caller, visit: V
         }
         "make" => {
             let count = form.parsed("count").filter(|count| *count > 0).unwrap_or(usize::MAX);
-            with_retry(|| app.queue.add_invitation_codes(caller, id, &[], count, &form.key)).await
+            with_retry(|| {
+                app.access_codes.add_to_dates(caller, id, &others, NewCodes { own: &[], generated: count }, &form.key)
+            })
+            .await
         }
         "add" => return preview_codes(id, caller, visit, &form, file).await,
-        "import" => with_retry(|| app.queue.add_invitation_codes(caller, id, &own, 0, &form.key)).await,
+        "import" => {
+            with_retry(|| {
+                app.access_codes.add_to_dates(caller, id, &others, NewCodes { own: &own, generated: 0 }, &form.key)
+            })
+            .await
+        }
         _ => return Err(unknown_action()),
     };
-    if let (Ok(made), true) = (&made, form.has("all")) {
-        let codes: Vec<&str> = own.iter().copied().chain(made.iter().map(String::as_str)).collect();
-        let (_, event) = with_retry(|| app.sales.reload_own_showtime(caller, id)).await?;
-        for other in Vec::from_iter(event.other_dates(id, app.ctx.clock.now()).map(|it| it.showtime)) {
-            with_retry(|| app.queue.add_invitation_codes(caller, other, &codes, 0, &form.key)).await?;
-        }
-    }
     match made {
         Ok(_) if !own.is_empty() => {
             visit.redirect_to(&format!("/organiser{}?imported={}", entry_path_of(id), own.len()))

@@ -104,6 +104,7 @@ pub(super) fn to_field_error(problem: Problem) -> Result<(&'static str, &'static
         (_, "months") => ("months", "months"),
         (_, "count") => ("count", "count"),
         (_, "codes") => ("codes", "codes"),
+        (_, "dates") => ("page", "code-dates"),
         _ => return Err(problem),
     })
 }

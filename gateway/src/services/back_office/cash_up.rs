@@ -6,6 +6,7 @@ use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::spreadsheet::{Cell, Table, export_text, headers};
 use crate::common::time_zones;
 use crate::common::validation::order_number;
+use crate::services::context::orders::by_group;
 use crate::services::payments::outflows::handed_over;
 use crate::services::sessions::api_key_auth::KeyId;
 use crate::tokens::Caller;
@@ -224,7 +225,11 @@ impl BackOfficeService {
         entries.sort_by_key(|entry| entry.at);
         let orders: Vec<OrderId> = entries.iter().map(|it| it.order).collect();
         let accounts = self.ctx.order_accounts(orders.clone()).await?;
-        let counter_accounts = self.ctx.counter_accounts(orders).await?;
+        let mut counter_accounts = BTreeMap::new();
+        for ids in by_group(orders) {
+            let found = self.ctx.cluster.counter_accounts(ids[0].group(), &ids).await?;
+            counter_accounts.extend(found.into_iter().map(|it| (it.order, it)));
+        }
         let showtimes = entries.iter().map(|entry| entry.showtime).collect();
         let titles = self.showtime_titles(showtimes).await;
         Ok(CashUp {

@@ -6,25 +6,12 @@ use crate::common::effects::Effects;
 use crate::common::error::ServiceError;
 use crate::services::context::orders::OrderWithShowtime;
 use crate::tokens::Caller;
-use lru::LruCache;
-use parking_lot::Mutex;
-use std::num::NonZeroUsize;
 use std::time::Duration;
 use tokio::time::Instant;
-use vestibule_engine::{OrderId, READ_CODES_ACTION, UserId};
+use vestibule_engine::READ_CODES_ACTION;
 
 /// One entry covers a reader's further requests for the same order for this long.
 const ENTRY_COVERS: Duration = Duration::from_secs(10 * 60);
-const READS_MAX: NonZeroUsize = NonZeroUsize::new(10_000).expect("the number is not zero");
-
-/// When this gateway last logged each reader and order.
-pub(super) struct LoggedReads(Mutex<LruCache<(UserId, OrderId), Instant>>);
-
-impl Default for LoggedReads {
-    fn default() -> Self {
-        Self(Mutex::new(LruCache::sparse(READS_MAX)))
-    }
-}
 
 impl CheckoutService {
     /// Call this before giving out the codes. It logs nothing for the order's buyer.
@@ -33,8 +20,7 @@ impl CheckoutService {
             return Ok(());
         }
         let id = loaded.order.order;
-        let is_logged =
-            self.logged_reads.0.lock().get(&(caller.user, id)).is_some_and(|at| at.elapsed() < ENTRY_COVERS);
+        let is_logged = self.logged_reads.lock().get(&(caller.user, id)).is_some_and(|at| at.elapsed() < ENTRY_COVERS);
         if is_logged || !self.ctx.level.supports(Feature::AuditedReads).await? {
             return Ok(());
         }
@@ -46,7 +32,7 @@ impl CheckoutService {
             let mut effects = Effects::default();
             effects.has_changed = true;
             self.organisations.complete_audit_entry(organisation, number, effects).await;
-            self.logged_reads.0.lock().put((caller.user, id), Instant::now());
+            self.logged_reads.lock().put((caller.user, id), Instant::now());
         }
         Ok(())
     }

@@ -1,6 +1,5 @@
 //! The state and dependencies of [`CheckoutService`].
 
-use super::code_reads::LoggedReads;
 use crate::common::code_attempts::CodeAttempts;
 use crate::common::error::ServiceError;
 use crate::services::context::Context;
@@ -11,8 +10,14 @@ use crate::services::payments::PaymentService;
 use crate::services::queue::QueueService;
 use crate::services::sales::SalesService;
 use crate::services::sessions::SessionService;
+use lru::LruCache;
+use parking_lot::Mutex;
+use std::num::NonZeroUsize;
 use std::sync::Arc;
-use vestibule_engine::{UserId, fingerprint, normalise_promo_code};
+use tokio::time::Instant;
+use vestibule_engine::{OrderId, UserId, fingerprint, normalise_promo_code};
+
+const LOGGED_READS_MAX: NonZeroUsize = NonZeroUsize::new(10_000).expect("the number is not zero");
 
 /// Holds, orders and tickets.
 pub(crate) struct CheckoutService {
@@ -24,7 +29,8 @@ pub(crate) struct CheckoutService {
     pub(super) inventory: Arc<InventoryService>,
     pub(super) payments: Arc<PaymentService>,
     pub(super) organisations: Arc<OrganisationService>,
-    pub(super) logged_reads: LoggedReads,
+    /// When this gateway last logged that a member of staff read an order's codes.
+    pub(super) logged_reads: Mutex<LruCache<(UserId, OrderId), Instant>>,
     promo_attempts: CodeAttempts<UserId>,
 }
 
@@ -49,7 +55,7 @@ impl CheckoutService {
             inventory: Arc::clone(inventory),
             payments: Arc::clone(payments),
             organisations: Arc::clone(organisations),
-            logged_reads: LoggedReads::default(),
+            logged_reads: Mutex::new(LruCache::sparse(LOGGED_READS_MAX)),
             promo_attempts: CodeAttempts::default(),
         })
     }

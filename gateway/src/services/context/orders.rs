@@ -12,9 +12,8 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use vestibule_cluster::CallError;
 use vestibule_engine::{
-    BoughtView, BuyerHoldings, CorrectEmail, CorrectionOption, CounterAccount, GroupId, OrderAccount, OrderId,
-    OrderState, OrderView, Outcome, Places, ReaddressOrder, Refusal, RenameOrder, RenewLink, ResendTickets,
-    ShardCommand, ShopData,
+    BoughtView, BuyerHoldings, CorrectEmail, CorrectionOption, GroupId, OrderAccount, OrderId, OrderState, OrderView,
+    Outcome, Places, ReaddressOrder, Refusal, RenameOrder, RenewLink, ResendTickets, ShardCommand, ShopData,
 };
 
 /// An order with its showtime, which provides seat labels. For its prices, see [`Context::get_priced_lines`].
@@ -47,23 +46,6 @@ impl Context {
                 .extend(self.cluster.order_accounts(ids[0].group(), &ids).await?.into_iter().map(|it| (it.order, it)));
         }
         Ok(accounts)
-    }
-
-    pub(crate) async fn counter_accounts(
-        &self,
-        orders: Vec<OrderId>,
-    ) -> Result<BTreeMap<OrderId, CounterAccount>, ServiceError> {
-        let mut accounts = BTreeMap::new();
-        for ids in by_group(orders) {
-            let found = self.cluster.counter_accounts(ids[0].group(), &ids).await?;
-            accounts.extend(found.into_iter().map(|it| (it.order, it)));
-        }
-        Ok(accounts)
-    }
-
-    /// An order's counter account, which is empty if it has no counter entries.
-    pub(crate) async fn counter_account(&self, id: OrderId) -> Result<CounterAccount, ServiceError> {
-        Ok(self.cluster.counter_accounts(id.group(), &[id]).await?.pop().unwrap_or_default())
     }
 
     pub(in crate::services) fn with_showtime(
@@ -197,7 +179,7 @@ pub(in crate::services) fn extract_order(outcome: Outcome) -> Result<Box<OrderVi
 }
 
 /// Splits orders into one list for each group, without duplicates. No list is empty.
-fn by_group(mut orders: Vec<OrderId>) -> Vec<Vec<OrderId>> {
+pub(in crate::services) fn by_group(mut orders: Vec<OrderId>) -> Vec<Vec<OrderId>> {
     orders.sort_unstable();
     orders.dedup();
     orders.chunk_by(|one, other| one.group() == other.group()).map(<[_]>::to_vec).collect()

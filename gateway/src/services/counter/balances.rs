@@ -20,6 +20,11 @@ impl CounterService {
         Ok(self.ctx.cluster.order_account(id).await?.ok_or(CallError::Upgrading)?)
     }
 
+    /// The cash from which an order's next cash amount is rounded. Access to the order must already have been checked.
+    pub(crate) async fn get_cash_before(&self, id: OrderId) -> Result<i64, ServiceError> {
+        Ok(self.ctx.cluster.counter_account(id).await?.cash)
+    }
+
     pub(crate) async fn list_shortfalls(&self, caller: Caller) -> Result<Vec<OrderAccount>, ServiceError> {
         let organisation = caller.organiser()?.organisation()?;
         let mut all = Vec::new();

@@ -1,20 +1,38 @@
-//! What staff do with a sale's access codes: look one up, release or revoke it, and set the shared code.
+//! What staff do with a sale's access codes: add them to many dates, look one up, release or revoke it, and set the shared code.
 
 use super::entry_gate::{invitation_code_id, invitation_code_ids};
 use super::service::QueueService;
 use crate::common::audit_notes;
 use crate::common::cluster_level::Feature;
 use crate::common::error::{ServiceError, out_of_bounds};
+use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation::check_line;
+use crate::services::context::Context;
 use crate::tokens::Caller;
+use futures::future::try_join_all;
+use std::sync::Arc;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    AccessCodeView, Denial, Fingerprint, IdentityAnswer, IdentityCommand, IdentityQuery, SHARED_CODE_LEN_MAX,
-    SharedCode, SharedCodeView, ShowtimeId,
+    AccessCodeView, CODES_AT_ONCE_MAX, Denial, Fingerprint, IdentityAnswer, IdentityCommand, IdentityQuery,
+    SHARED_CODE_LEN_MAX, SharedCode, SharedCodeView, ShowtimeId,
 };
 
 /// The minimum number of letters and digits of a shared code.
 const SHARED_CODE_LEN_MIN: usize = 4;
+
+/// One request adds codes to at most this many dates, so that it ends in time.
+const DATES_MAX: usize = 1_000;
+/// The same, for the number of codes times the number of dates.
+const STORED_AT_ONCE_MAX: usize = 1_000_000;
+const CONCURRENCY: usize = 8;
+
+/// The codes that staff add.
+#[derive(Clone, Copy)]
+pub(crate) struct NewCodes<'a> {
+    pub(crate) own: &'a [&'a str],
+    /// How many further codes to generate.
+    pub(crate) generated: usize,
+}
 
 /// A personal access code as a sale stores it.
 pub(crate) struct FoundCode {
@@ -22,14 +40,52 @@ pub(crate) struct FoundCode {
     pub(crate) view: Box<AccessCodeView>,
 }
 
-impl QueueService {
+/// What staff do with access codes.
+pub(crate) struct AccessCodeService {
+    ctx: Arc<Context>,
+    queue: Arc<QueueService>,
+}
+
+impl AccessCodeService {
+    pub(in crate::services) fn new(ctx: &Arc<Context>, queue: &Arc<QueueService>) -> Self {
+        Self { ctx: Arc::clone(ctx), queue: Arc::clone(queue) }
+    }
+
+    /// Like [`QueueService::add_invitation_codes`], and gives the `others` the same codes. Repeating it is safe.
+    pub(crate) async fn add_to_dates(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+        others: &[ShowtimeId],
+        new: NewCodes<'_>,
+        key: &IdempotencyKey,
+    ) -> Result<Vec<String>, ServiceError> {
+        let dates = others.len() + 1;
+        let count = new.own.len().saturating_add(new.generated).min(CODES_AT_ONCE_MAX);
+        if dates > DATES_MAX || dates * count > STORED_AT_ONCE_MAX {
+            let reason =
+                format!("expected at most {DATES_MAX} dates, and {STORED_AT_ONCE_MAX} codes on all dates together");
+            return Err(out_of_bounds("dates", reason));
+        }
+        let made = self.queue.add_invitation_codes(caller, id, new.own, new.generated, key).await?;
+        let codes: Vec<&str> = new.own.iter().copied().chain(made.iter().map(String::as_str)).collect();
+        for batch in others.chunks(CONCURRENCY) {
+            let mut additions = Vec::new();
+            for &other in batch {
+                additions.push(self.queue.add_invitation_codes(caller, other, &codes, 0, key));
+            }
+            try_join_all(additions).await?;
+        }
+        Ok(made)
+    }
+
     async fn ask_about_codes(&self, id: ShowtimeId, query: IdentityQuery) -> Result<IdentityAnswer, ServiceError> {
         Ok(self.ctx.cluster.ask_people(id.group(), query, Consistency::Linearizable).await?)
     }
 
     /// Access to the sale must already have been checked.
     async fn find_code(&self, id: ShowtimeId, typed: &str) -> Result<Option<FoundCode>, ServiceError> {
-        for code in invitation_code_ids(self.code_salt(id).await?, typed) {
+        for code in invitation_code_ids(self.queue.code_salt(id).await?, typed) {
             match self.ask_about_codes(id, IdentityQuery::AccessCode(id, code)).await? {
                 IdentityAnswer::AccessCode(Some(view)) => return Ok(Some(FoundCode { id: code, view })),
                 IdentityAnswer::AccessCode(None) => {}
@@ -79,8 +135,8 @@ impl QueueService {
     ) -> Result<(), ServiceError> {
         // The audit log must not reveal a code that still works.
         audit_notes::created(format_args!("code_{:032x}", found.id));
-        self.sessions.send_identity_command(id.group(), command).await?;
-        self.gates.evict(&id);
+        self.queue.sessions.send_identity_command(id.group(), command).await?;
+        self.queue.gates.evict(&id);
         Ok(())
     }
 
@@ -118,7 +174,7 @@ impl QueueService {
             limit_of(&before.code).unwrap_or_default(),
             limit_of(&code).unwrap_or_default(),
         );
-        self.sessions.send_identity_command(id.group(), IdentityCommand::SetSharedCode(id, code)).await?;
+        self.queue.sessions.send_identity_command(id.group(), IdentityCommand::SetSharedCode(id, code)).await?;
         self.get_shared_code(caller, id).await
     }
 
@@ -139,6 +195,6 @@ impl QueueService {
         if self.find_code(id, text).await?.is_some() {
             return Err(out_of_bounds("code", "the sale has this code as a personal one"));
         }
-        Ok(SharedCode::new(text.to_owned(), invitation_code_id(self.code_salt(id).await?, text), orders_max))
+        Ok(SharedCode::new(text.to_owned(), invitation_code_id(self.queue.code_salt(id).await?, text), orders_max))
     }
 }

@@ -1,6 +1,6 @@
 //! The waiting room: entry gates, joining, draws, admission and the waitlist.
 
-mod access_codes;
+pub(super) mod access_codes;
 pub(super) mod admission;
 pub(super) mod beacons;
 mod buyer_state;

@@ -7,17 +7,16 @@ use crate::common::cluster_level::Feature;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation::check_line;
-use crate::services::context::jobs::DocumentScope;
-use crate::services::context::jobs::{Fence, Task, require_applied};
-use crate::services::context::tax_terms::OrganisationTax;
-use crate::services::context::tax_terms::TAX_SETTING;
+use crate::services::context::jobs::{DocumentScope, Fence, Task, require_applied};
+use crate::services::context::tax_terms::{OrganisationTax, TAX_SETTING};
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::tokens::Caller;
 use futures::stream::{self, StreamExt, TryStreamExt};
+use std::collections::BTreeSet;
 use vestibule_api::bodies::pricing::TaxPercent;
 use vestibule_engine::{
     BillingAddress, EXEMPTION_NOTE_LEN_MAX, FirstCommand, Job, Millis, OrganisationId, PutSetting, Secret,
-    ShowtimeChange, ShowtimeId, ShowtimeRecord, ShowtimeState, TaxRate, TaxTerms,
+    ShowtimeChange, ShowtimeId, ShowtimeRecord, ShowtimeState, TaxGapFilter, TaxRate, TaxTerms,
 };
 
 /// How long after its start a showtime still gets new terms. The counter sells during shows, which may last for days.
@@ -105,9 +104,13 @@ impl ReceiptService {
         let Some(terms) = self.ctx.organisation_tax_terms(organisation).await? else {
             return Ok(TaxSettings { terms: None, behind: Vec::new(), missing: Vec::new() });
         };
-        let events = stream::iter(self.ctx.read_organisation_events(organisation).await?);
-        let mut records: Vec<ShowtimeRecord> =
-            events.map(|event| self.ctx.read_showtimes(event)).buffered(CONCURRENCY).try_concat().await?;
+        let gaps = if update.is_none() { self.find_tax_gaps(organisation, &terms).await } else { None };
+        let mut records = Vec::new();
+        if gaps.as_ref().is_none_or(|gaps| !gaps.is_empty()) {
+            let events = stream::iter(self.ctx.read_organisation_events(organisation).await?);
+            records = events.map(|event| self.ctx.read_showtimes(event)).buffered(CONCURRENCY).try_concat().await?;
+        }
+        records.retain(|it: &ShowtimeRecord| gaps.as_ref().is_none_or(|gaps| gaps.contains(&it.showtime)));
         let now = self.ctx.clock.now();
         records.retain(|it| {
             it.state == ShowtimeState::Active || it.state == ShowtimeState::Provisioning && update.is_some()
@@ -122,6 +125,16 @@ impl ReceiptService {
             .flatten()
             .collect();
         Ok(TaxSettings { terms: Some(terms), behind: checks.into_iter().filter_map(|it| it.0).collect(), missing })
+    }
+
+    /// The only showtimes that are worth comparing. `None` if a group cannot say, so that each showtime is asked.
+    async fn find_tax_gaps(&self, organisation: OrganisationId, tax: &OrganisationTax) -> Option<BTreeSet<ShowtimeId>> {
+        let filter = TaxGapFilter::new(organisation, tax.terms.clone(), tax.exemption_note.is_empty());
+        let mut gaps = BTreeSet::new();
+        for group in self.ctx.organisation_groups(organisation).await.ok()? {
+            gaps.extend(self.ctx.cluster.tax_gaps(group, filter.clone()).await.ok()??);
+        }
+        Some(gaps)
     }
 
     /// Returns the showtime if it lacks the terms, and whether it sells a ticket type at rate 0. With `update`, it first gets

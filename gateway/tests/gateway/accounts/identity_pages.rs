@@ -242,7 +242,7 @@ async fn gate_requires_code_and_proof_of_work_or_account() {
     send(&mut organisation, &[("do", "add"), ("codes", "short")], "8 to 100 letters").await;
     send(&mut organisation, &[("do", "make"), ("count", "2")], "Copy the codes now").await;
     let code = between(&organisation.page, "dir=\"ltr\">", "\n");
-    send(&mut organisation, &[("do", "gate"), ("admits", "invited"), ("work", "1")], "0 of 2 used").await;
+    send(&mut organisation, &[("do", "gate"), ("admits", "invited"), ("work", "1")], "0 of 2 entered").await;
 
     for (is_first, says) in [(true, "data-showtime"), (false, "already been used for this event")] {
         let mut buyer = Browser::new(&fixture.world);
@@ -256,7 +256,7 @@ async fn gate_requires_code_and_proof_of_work_or_account() {
         assert_eq!(buyer.page.contains("You’ll need an access code"), !is_first);
     }
 
-    send(&mut organisation, &[("do", "gate"), ("admits", "confirmed")], "1 of 2 used").await;
+    send(&mut organisation, &[("do", "gate"), ("admits", "confirmed")], "1 of 2 entered").await;
     let mut guest = Browser::new(&fixture.world);
     let mut ann = registered(&fixture, "ann@example.org").await;
     for (buyer, ends_at) in [(&mut guest, &entry), (&mut ann, &show)] {
