@@ -43,6 +43,8 @@ pub(crate) enum Feature {
     TierChoices,
     /// One command moves an opening and its phases, and a postponed showtime can get its venue's plan.
     Timetables,
+    /// All gateways can run a change that is split into batches.
+    Batches,
     /// Access codes can be released and revoked, and a sale can have a shared one.
     AccessCodes,
     /// The counter records reductions, so that an organisation can limit them.
@@ -66,6 +68,7 @@ impl Feature {
             | Self::SharedReplacements
             | Self::TierChoices
             | Self::Timetables
+            | Self::Batches
             | Self::AccessCodes
             | Self::Reductions
             | Self::AuditedReads => 6,

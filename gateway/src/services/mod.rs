@@ -119,7 +119,7 @@ pub(crate) use receipts::journal::{ReceiptJournal, rate_text, tax_columns};
 pub(crate) use receipts::tax_settings::TaxSettings;
 pub(crate) use rooms::room::Room;
 pub(crate) use sales::dedicated_group::{DedicatedGroupStatus, DedicatedPlacement};
-pub(crate) use sales::draft_outline::{Outline, PublishBlocker, recommended_sale};
+pub(crate) use sales::draft_outline::{Outline, PublishBlocker, WeeklyRule, recommended_sale};
 pub(crate) use sales::drafts::{Draft, DraftChange, PublishOptions};
 pub(crate) use sales::expected_demand::ExpectedDemand;
 pub(crate) use sales::overlap::OverlapResolution;
@@ -136,7 +136,7 @@ pub(crate) use sales::transfer_deadlines::default_transfer_terms;
 
 pub(crate) use back_office::cash_up::entry_kind;
 pub(crate) use back_office::sales_report::ticket_types_text;
-pub(crate) use context::calendar::Period;
+pub(crate) use context::calendar::{Performance, Period};
 pub(crate) use context::settings::KeylessRefunds;
 pub(crate) use context::tax_terms::OrganisationTax;
 pub(crate) use inventory::corrections::{Correction, SEAT_MARKS};
@@ -144,10 +144,12 @@ pub(crate) use payments::daily_reconciliation::run_daily_checks;
 pub(crate) use payments::outflows::{
     COUNTER_LIMIT_FIELD, REDUCTION_LIMIT_FIELD, handed_over, rounded_for_cash, rounded_for_cash_after,
 };
+pub(crate) use queue::access_codes::NewCodes;
 pub(crate) use queue::code_list::{CodeList, CodeListError, ListedCode, parse_code_list};
 pub(crate) use queue::entry_gate::invitation_code_ids;
+pub(crate) use sales::batches::Completion;
 pub(crate) use sales::differences::{Fact, Facts};
-pub(crate) use sales::other_dates::DifferingSetting;
+pub(crate) use sales::other_dates::{CopyRequest, CopyResult, DifferingSetting, PREVIEWED_MAX, Targets};
 pub(crate) use sales::versions::SaleSnapshot;
 pub(crate) use sessions::api_key_auth::KeyId;
 pub(crate) use sessions::authentication::SignedIn;
