@@ -83,6 +83,7 @@ codes! {
     404 NoSuchNode "no_such_node" "There is no such node.";
     404 NoSuchGroup "no_such_group" "There is no such group.";
     404 NoSuchSink "no_such_sink" "There is no such sink.";
+    404 NoSuchAccessCode "no_such_access_code" "The sale has no such personal access code.";
     404 NoSuchDelivery "no_such_delivery" "There is no such delivery, or it is no longer in the log.";
     404 NoSuchEndpoint "no_such_endpoint" "There is no such webhook endpoint.";
     409 NotLeased "not_leased" "Another relay holds the lease on the sink.";

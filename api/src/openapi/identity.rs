@@ -375,7 +375,7 @@ fn entry_rules() -> Vec<Call> {
         )
         .query("code", text(), "The code, as a buyer would type it. It is required.")
         .returns::<InvitationCodeUseBody>(200, "The code's use")
-        .errors(&[Code::NoSuchInvitationCode]),
+        .errors(&[Code::NoSuchAccessCode]),
         call(
             "releaseInvitationCode",
             "POST /showtimes/{showtime}/invitation-codes/release",
@@ -387,7 +387,7 @@ fn entry_rules() -> Vec<Call> {
         )
         .takes::<InvitationCodeInput>(json!({"code": "7Q2M-X9AB-CDEF"}))
         .returns_empty(204, "The code is unused")
-        .errors(&[Code::NoSuchInvitationCode]),
+        .errors(&[Code::NoSuchAccessCode]),
         call(
             "revokeInvitationCode",
             "POST /showtimes/{showtime}/invitation-codes/revoke",
@@ -395,7 +395,7 @@ fn entry_rules() -> Vec<Call> {
         )
         .takes::<InvitationCodeInput>(json!({"code": "7Q2M-X9AB-CDEF"}))
         .returns_empty(204, "The code admits nobody")
-        .errors(&[Code::NoSuchInvitationCode]),
+        .errors(&[Code::NoSuchAccessCode]),
         call("getSharedCode", "GET /showtimes/{showtime}/shared-code", "Returns a sale's shared access code.")
             .returns::<SharedCodeBody>(200, "The code and its orders"),
         call(

@@ -76,6 +76,8 @@ pub(crate) enum ServiceError {
     CodeRequired,
     #[error("this code does not exist, or has expired")]
     NoSuchCode,
+    #[error("the sale has no such personal access code")]
+    NoSuchAccessCode,
     #[error("this link has already been used or has expired")]
     SignInLinkExpired,
     #[error("this link was replaced by a new one")]
@@ -278,6 +280,7 @@ impl ServiceError {
             Self::NotAdmitted(_) => Code::NotAdmitted,
             Self::CodeRequired => Code::CodeRequired,
             Self::NoSuchCode => Code::NoSuchCode,
+            Self::NoSuchAccessCode => Code::NoSuchAccessCode,
             Self::SignInLinkExpired => Code::NoSuchSignIn,
             Self::LinkReplaced => Code::LinkOver,
             Self::InvalidImage(_) => Code::NoPicture,

@@ -161,7 +161,7 @@ pub(super) async fn quote_exchange(
     let wanted = parse_exchange(&order, &input.pass_ids, &input.hold_id, &input.tickets)?;
     let quote = app.counter.quote_exchange(caller, &order, wanted).await?;
     let mut body = ExchangeQuoteBody::new(&quote, order.showtime.seating(&[]));
-    let cash_before = app.counter.get_cash_before(id).await?;
+    let cash_before = app.counter.get_counter_account(id).await?.cash;
     body.cash_difference = rounded_for_cash_after(cash_before, quote.difference).map(Into::into);
     json(StatusCode::OK, &body)
 }

@@ -33,8 +33,7 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         let found = json!({"state": state, "has_place": true, "position": position, "has_hold": true, "is_on_waitlist": true, "orders": orders});
         let wrong =
             if number == 0 { json!({"sharedCode": "shared-code", "maxOrders": "shared-orders"}) } else { json!({}) };
-        let forms =
-            json!({"values": {"code": "7Q2M-X9AB-CDEF", "sharedCode": "NEWSLETTER"}, "wrong": wrong, "done": done});
+        let forms = json!({"values": {"code": "7Q2M-X9AB-CDEF", "sharedCode": "NEWSLETTER"}, "saved": {}, "wrong": wrong, "done": done});
         let view = json!({"show": show(), "path": "/access-codes", "forms": forms, "needs_code": number > 0, "found": found, "shared_orders": number});
         copy_sample(samples, &gate, &format!("codes-{number}")).page = Page::from_view(&AccessCodes(view));
     }

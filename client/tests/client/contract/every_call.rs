@@ -90,7 +90,7 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
         refund_settings(token);
         change_refund_settings(token, &with!(RefundSettings::default(), require_idempotency_key: true));
         change_counter_settings(token, &CounterSettings::default(), key);
-        change_counter_settings(token, &with!(CounterSettings::default(), limit: Some(200)), key);
+        change_counter_settings(token, &with!(CounterSettings::default(), limit: Some(2), reduction_limit: Some(Some(1))), key);
         showtime_tax(token, showtime);
         change_showtime_tax(token, showtime, &ShowtimeTax::default(), key);
         change_showtime_tax(token, showtime, &with!(ShowtimeTax::default(), rate: Some("0".to_owned()), exemption_note: text()), key);

@@ -1,6 +1,7 @@
 //! Model of check-in from level 5. It keeps every passage through a door, and pairs them into visits for each answer.
 
 use super::Model;
+use super::show::ModelBlock;
 use crate::*;
 
 /// Somebody passed a door.
@@ -219,8 +220,11 @@ impl Model {
         seats.retain(|&seat| self.visits(order, LineId::seat(seat)).iter().any(|it| it.is_open()));
         seats.retain(|&seat| self.seat_state(showtime, seat) == SeatState::Available);
         if self.level >= 5 && !seats.is_empty() && self.require_not_cancelled(showtime).is_ok() {
-            self.block(&BlockSeats { showtime, seats, reason: OCCUPIED_BLOCK_REASON.into(), channel: None }, true)
-                .expect("available seats can be blocked");
+            // Unlike `block`, this includes a seat that a corrected plan has removed.
+            let reason = OCCUPIED_BLOCK_REASON.to_owned();
+            let block = ModelBlock { seats: seats.clone(), channel: None, reason: reason.clone() };
+            self.show_mut(showtime).blocks.push(block);
+            self.emit_for(showtime, Event::SeatsBlocked { seats, reason });
         }
     }
 }

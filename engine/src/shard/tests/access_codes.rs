@@ -123,15 +123,15 @@ fn shared_code_limits_its_orders() {
 fn late_payment_needs_a_free_use_of_the_shared_code() {
     check(expect![[r#"
         0s org raise 6                       => done
-        0s org sale passthrough              => created 1
+        0s org sale passthrough payment=10s              => created 1
         0s org people gate invited           => done
         0s org people shared 7 orders=1      => done
         1s ann people qualify code=7 only    => done
         1s ann hold A1                       => h1 of ann: A1, 5000 until 301s
         1s ann order h1                      => o1 pendingPayment until 601s: A1, 5000
-        2000s bob people qualify code=7 only => refused: the shared access code has been used up
-        2000s bob hold A2                    => refused: this sale is not open to everybody
-        2000s bob order h2                   => refused: there is no such hold
-        2001s ann pay o1 p1 ok 5000          => o1 completed: A1, 5000, captured 5000
+        12s bob people qualify code=7 only => refused: the shared access code has been used up
+        12s bob hold A2                    => refused: this sale is not open to everybody
+        12s bob order h2                   => refused: there is no such hold
+        13s ann pay o1 p1 ok 5000          => o1 completed: A1, 5000, captured 5000
     "#]]);
 }

@@ -96,7 +96,7 @@ pub(crate) async fn revoke(Id(id): Id<ShowtimeId>, caller: Caller, visit: Visit,
 }
 
 fn is_unknown(problem: &Problem) -> bool {
-    problem.code() == Code::NoSuchInvitationCode
+    matches!(problem.code(), Code::NoSuchAccessCode | Code::NoSuchInvitationCode)
 }
 
 /// Confirms a change. If the code is gone, because it was revoked meanwhile, the page looks it up again.

@@ -316,7 +316,7 @@ pub(super) fn render_order(
             .map(|it| [it.outstanding, it.shortfall, it.written_off].map(money));
         if order.state != OrderState::Completed || order.refund_due.amount > 0 {
             visit.details.organiser.order.corrections.cash_before =
-                with_retry(|| app.counter.get_cash_before(id)).await?;
+                with_retry(|| app.counter.get_counter_account(id)).await?.cash;
         }
         if extras.shows_pro_forma
             && let Some(tax) = with_retry(|| app.ctx.pricing_options(&showtime)).await?.tax.clone()

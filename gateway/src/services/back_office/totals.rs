@@ -112,8 +112,7 @@ impl BackOfficeService {
         let unallocated = unallocated.min(owed);
         let gross = report.captured.amount;
         let refunded = report.refunded.amount;
-        // Only money that was refunded can leave a shortfall.
-        let write_offs = if refunded > 0 { self.ctx.cluster.write_offs(id).await? } else { Vec::new() };
+        let write_offs = self.ctx.cluster.write_offs(id).await?;
         let written_off = write_offs.iter().fold(0, |sum: i64, it| sum.saturating_add(it.amount));
         let totals = Totals { gross, refunded, refund_due: owed - unallocated, unallocated, withdrawn: 0, written_off };
         let amounts = totals.amounts(report.captured.currency);

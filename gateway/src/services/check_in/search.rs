@@ -9,7 +9,7 @@ use crate::services::inventory::seat_notation;
 use crate::tokens::Caller;
 use vestibule_api::bodies::orders::contact_email;
 use vestibule_cluster::Consistency;
-use vestibule_engine::{BoughtView, ExactAddress, OrderFilter, OrderState, PassHolder, SeatId, ShowtimeId};
+use vestibule_engine::{BoughtView, ExactAddress, OrderFilter, OrderId, OrderState, PassHolder, SeatId, ShowtimeId};
 use vestibule_notifications::links::parse_order_number;
 
 const TEXT_LEN_MIN: usize = 2;
@@ -54,9 +54,10 @@ impl CheckInService {
         let mut found = Vec::new();
         let mut orders_left = ORDERS_MAX;
         for showtime in &showtimes {
-            if text.contains('@') {
-                found.extend(self.find_received_passes(showtime, text).await?);
-            }
+            let received =
+                if text.contains('@') { self.find_received_passes(showtime, text).await? } else { Vec::new() };
+            let senders: Vec<OrderId> = received.iter().map(|it| it.place.order).collect();
+            found.extend(received);
             let mut seats = seat_notation::search(text, &showtime.layout);
             if seats.len() > ORDERS_MAX {
                 seats.clear();
@@ -67,6 +68,10 @@ impl CheckInService {
             };
             orders_left = orders_left.saturating_sub(orders.len());
             for BoughtView { order, name, .. } in orders {
+                // The search also finds an order by its recipients, whose own passes are listed above.
+                if senders.contains(&order.order) && !order.email.eq_ignore_ascii_case(text) {
+                    continue;
+                }
                 let Some(lines) = self.ctx.cluster.order_lines(order.order).await? else { continue };
                 let mut meant = Vec::from_iter(
                     (1..).zip(&lines.lines).filter(|(at, _)| position.flatten().is_none_or(|it| it == *at)),

@@ -10,8 +10,8 @@ use crate::services::payments::outflows::Outflow;
 use crate::tokens::Caller;
 use vestibule_cluster::CallError;
 use vestibule_engine::{
-    AmendOrder, CancellationTasks, Currency, Money, OrderAccount, OrderAmendment, OrderId, RequestId, ShardCommand,
-    ShowtimeId, Tender,
+    AmendOrder, CancellationTasks, CounterAccount, Currency, Money, OrderAccount, OrderAmendment, OrderId, RequestId,
+    ShardCommand, ShowtimeId, Tender,
 };
 
 impl CounterService {
@@ -20,9 +20,9 @@ impl CounterService {
         Ok(self.ctx.cluster.order_account(id).await?.ok_or(CallError::Upgrading)?)
     }
 
-    /// The cash from which an order's next cash amount is rounded. Access to the order must already have been checked.
-    pub(crate) async fn get_cash_before(&self, id: OrderId) -> Result<i64, ServiceError> {
-        Ok(self.ctx.cluster.counter_account(id).await?.cash)
+    /// An order's cash so far and the details of its counter entries. Access to the order must already have been checked.
+    pub(crate) async fn get_counter_account(&self, id: OrderId) -> Result<CounterAccount, ServiceError> {
+        Ok(self.ctx.cluster.counter_account(id).await?)
     }
 
     pub(crate) async fn list_shortfalls(&self, caller: Caller) -> Result<Vec<OrderAccount>, ServiceError> {

@@ -13,7 +13,7 @@ use futures::future::try_join_all;
 use std::sync::Arc;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    AccessCodeView, CODES_AT_ONCE_MAX, Denial, Fingerprint, IdentityAnswer, IdentityCommand, IdentityQuery,
+    AccessCodeView, CODES_AT_ONCE_MAX, Fingerprint, IdentityAnswer, IdentityCommand, IdentityQuery,
     SHARED_CODE_LEN_MAX, SharedCode, SharedCodeView, ShowtimeId,
 };
 
@@ -102,7 +102,7 @@ impl AccessCodeService {
         typed: &str,
     ) -> Result<FoundCode, ServiceError> {
         self.ctx.get_own_showtime(caller, id).await?;
-        self.find_code(id, typed).await?.ok_or_else(|| Denial::NoSuchCode.into())
+        self.find_code(id, typed).await?.ok_or(ServiceError::NoSuchAccessCode)
     }
 
     /// Lets another buyer enter the code.

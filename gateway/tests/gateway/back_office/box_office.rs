@@ -185,7 +185,7 @@ async fn box_office_refunds_seat_changes_email_and_shares_link() {
     assert_eq!(find(&world, &own, "q=ann@").await.0, ["ann@example.org"]);
 
     // The link opens the tickets on a new device, and nothing else.
-    let link = office.page.link(&format!("{ORIGIN}/t/"));
+    let link = office.open(&format!("{path}?link=1")).await.link(&format!("{ORIGIN}/t/"));
     let link = link.strip_prefix(ORIGIN).unwrap();
     let mut phone = Browser::new(&world);
     assert_eq!(phone.open(&format!("/orders/{id}")).await.status, 404);

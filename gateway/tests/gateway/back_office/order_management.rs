@@ -64,7 +64,7 @@ async fn order_list_is_counted_filtered_sorted_and_exported() {
 async fn orders_are_found_by_seat_reference_and_ticket_link() {
     let (shop, _fake, [paid, unpaid]) = shop_with_orders().await;
     let mut staff = signed_in(&shop.world, ORGANISATION).await;
-    let html = &staff.open(&format!("/organiser/orders/{}", paid.id)).await.html.replace("&#x2f;", "/");
+    let html = &staff.open(&format!("/organiser/orders/{}?link=1", paid.id)).await.html.replace("&#x2f;", "/");
     let code = html.split_once("/t/").unwrap().1.split('"').next().unwrap().to_owned();
     let reference = text(&shop.read(&format!("/orders/{}/transactions", unpaid.id)).await["transfer"]["reference"]);
     let mut stranger = signed_in(&shop.world, "Opera").await;

@@ -39,7 +39,7 @@ async fn short_link_works_in_any_browser_until_replaced() {
 
     // The box office can see the link, and replace it for buyers who have lost their session.
     let mut office = signed_in(&world, ORGANISATION).await;
-    assert!(office.open(&format!("/organiser{order}")).await.contains(&new["/t/".len()..]));
+    assert!(office.open(&format!("/organiser{order}?link=1")).await.contains(&new["/t/".len()..]));
     office.submit(&format!("/organiser{order}/link"), &[("renew", "1")]).await;
     assert_eq!(phone.open(&new).await.status, 410);
     let call = world.get(&format!("{order}/short-link")).token(&world.organizer().await);

@@ -53,7 +53,7 @@ async fn clerk_cannot_pay_out_a_card_order_or_exceed_the_limit_in_steps() {
     exchange(&it, &clerk, &order, ("Circle-A-1", -2_500, "cash")).await.expect_problem(403, "wrong_role");
     exchange(&it, &clerk, &order, ("Circle-A-2", -2_500, "refund")).await.expect(StatusCode::OK);
     exchange(&it, &clerk, &order, ("Stalls-A-1", 2_500, "waive")).await.expect(StatusCode::OK);
-    exchange(&it, &clerk, &order, ("Stalls-A-2", 2_500, "waive")).await.expect_problem(403, "wrong_role");
+    exchange(&it, &clerk, &order, ("Circle-A-3", -2_500, "refund")).await.expect_problem(403, "wrong_role");
     assert_eq!(lines(&it.read("/cash-up").await["items"], &["/givenAway/amount"]), ["0", "2500"]);
     assert_contains_all(
         &it.read("/audit-log").await["items"][0].to_string(),
@@ -88,7 +88,8 @@ async fn clerk_cannot_pay_out_a_difference_that_the_customer_waived() {
     let clerk = clerk(&it).await;
     let order = it.sold("A-1").await;
     exchange(&it, &clerk, &order, ("Circle-A-1", -2_500, "waive")).await.expect(StatusCode::OK);
-    exchange(&it, &clerk, &order, ("Circle-A-2", -2_500, "refund")).await.expect_problem(403, "wrong_role");
+    exchange(&it, &clerk, &order, ("Circle-A-2", -2_500, "refund")).await.expect_problem(409, "amount_changed");
+    exchange(&it, &clerk, &order, ("Circle-A-3", 0, "refund")).await.expect(StatusCode::OK);
 }
 
 #[tokio::test(start_paused = true)]

@@ -1,6 +1,6 @@
 //! Access codes that move between browsers, what staff do with them, the shared code, and the throttle.
 
-use crate::support::browser::{Browser, signed_in};
+use crate::support::browser::{Browser, ORIGIN, signed_in};
 use crate::support::notifications::assert_contains_all;
 use crate::support::shop::{MINUTE, ORGANISATION, text};
 use crate::support::{TestResponse, World};
@@ -64,7 +64,7 @@ impl Presale {
 
 #[tokio::test(start_paused = true)]
 async fn code_moves_to_another_browser_until_it_has_a_place() {
-    let sale = Presale::open(World::new(), "fifo").await;
+    let sale = Presale::open(World::new().with_public_url(ORIGIN), "fifo").await;
     let mail_app = sale.buyer_with(CODE).await;
     assert_eq!(sale.look_up().await["state"], "entered");
     let browser = sale.buyer_with(CODE).await;
@@ -79,14 +79,14 @@ async fn page_confirms_a_code_before_the_queue_opens() {
         world.showtime(json!({"opensAt": "2026-11-20T09:00:00Z", "prequeueAt": "2026-11-20T08:00:00Z"})).await;
     let sale = Presale::restrict(world, &showtime).await;
     let mut buyer = Browser::new(&sale.world);
-    let entry = format!("{}/entry", sale.path);
-    buyer.open(&format!("{entry}?invitation={CODE}")).await;
+    let entry = format!("{}/entry?invitation={CODE}", sale.path);
+    buyer.open(&entry).await;
     assert!(buyer.submit(&entry, &[]).await.contains("Your code is valid"));
 }
 
 #[tokio::test(start_paused = true)]
 async fn staff_find_the_order_of_a_code() {
-    let sale = Presale::open(World::new(), "passthrough").await;
+    let sale = Presale::open(World::new().with_public_url(ORIGIN), "passthrough").await;
     let buyer = sale.buyer_with(CODE).await;
     let order = sale.order(&buyer, &sale.hold(&buyer, "Stalls-A-1").await).await.expect(StatusCode::CREATED);
     assert_eq!(sale.look_up().await["orderIds"], json!([order["orderId"]]));
@@ -97,7 +97,7 @@ async fn staff_find_the_order_of_a_code() {
 
 #[tokio::test(start_paused = true)]
 async fn released_code_admits_another_buyer_and_not_the_first() {
-    let sale = Presale::open(World::new(), "fifo").await;
+    let sale = Presale::open(World::new().with_public_url(ORIGIN), "fifo").await;
     let first = sale.buyer_with(CODE).await;
     assert_eq!(sale.join(&first).await, "201");
     let mut staff = signed_in(&sale.world, ORGANISATION).await;
@@ -112,7 +112,7 @@ async fn released_code_admits_another_buyer_and_not_the_first() {
 
 #[tokio::test(start_paused = true)]
 async fn revoked_code_admits_nobody_and_is_audited() {
-    let sale = Presale::open(World::new(), "fifo").await;
+    let sale = Presale::open(World::new().with_public_url(ORIGIN), "fifo").await;
     let buyer = sale.buyer_with(CODE).await;
     let id = text(&sale.look_up().await["codeId"]);
     sale.manage("POST", "invitation-codes/revoke", json!({"code": CODE})).await;
@@ -124,7 +124,7 @@ async fn revoked_code_admits_nobody_and_is_audited() {
 
 #[tokio::test(start_paused = true)]
 async fn page_revokes_a_code_and_sets_the_shared_one() {
-    let sale = Presale::open(World::new(), "fifo").await;
+    let sale = Presale::open(World::new().with_public_url(ORIGIN), "fifo").await;
     let mut staff = signed_in(&sale.world, ORGANISATION).await;
     let path = format!("/organiser{}/access-codes", sale.path);
     let shared = format!("{path}/shared");
@@ -140,7 +140,7 @@ async fn page_revokes_a_code_and_sets_the_shared_one() {
 
 #[tokio::test(start_paused = true)]
 async fn shared_code_admits_many_buyers_up_to_its_orders() {
-    let sale = Presale::open(World::new(), "passthrough").await;
+    let sale = Presale::open(World::new().with_public_url(ORIGIN), "passthrough").await;
     sale.manage("PATCH", "shared-code", json!({"code": "Newsletter", "maxOrders": 1})).await;
     let ann = sale.buyer_with("NEWS letter").await;
     let bob = sale.buyer_with("newsletter").await;
@@ -154,7 +154,7 @@ async fn shared_code_admits_many_buyers_up_to_its_orders() {
 
 #[tokio::test(start_paused = true)]
 async fn wrong_codes_throttle_only_the_buyer_who_tried_them() {
-    let sale = Presale::open(World::new(), "fifo").await;
+    let sale = Presale::open(World::new().with_public_url(ORIGIN), "fifo").await;
     let guesser = sale.world.guest().await;
     for guess in 0..10 {
         sale.enter(&guesser, &format!("GUESS-{guess}")).await.expect_problem(403, "no_such_invitation_code");

@@ -85,8 +85,9 @@ async fn replacement_keeps_the_presale_and_its_codes() {
     let sale = it.sales.last().unwrap();
     assert_eq!(hold(&it.world, sale, seat(1)).await.1.status, 403);
     let enter = format!("POST /showtimes/{sale}/entry");
-    let first = it.world.api(&it.world.guest().await, &enter, json!({"code": "MEMBER-0001"})).await;
-    assert!(first.status.is_success(), "{}", first.json());
+    let member = it.world.guest().await;
+    assert_eq!(it.world.api(&member, &enter, json!({"code": "MEMBER-0001"})).await.status, 204);
+    it.world.ok(&member, &format!("POST /showtimes/{sale}/holds"), json!({"seats": ["Stalls-A-1"]})).await;
     let second = it.world.api(&it.world.guest().await, &enter, json!({"code": "MEMBER-0001"})).await;
     assert_eq!(second.code(), "already_used");
 }

@@ -72,7 +72,7 @@ pub(super) async fn load_result(
         _ => Vec::new(),
     };
     let has_receipts = app.counter.has_receipts(&order).await?;
-    let amount = handed_over(entry, &app.ctx.cluster.counter_account(id).await?);
+    let amount = handed_over(entry, &app.counter.get_counter_account(id).await?);
     let is_cash_sale = kind == "sale" && entry.method == CounterMethod::Tender(Tender::Cash);
     let paid = fields.parsed::<i64>("paid").filter(|&paid| is_cash_sale && paid > amount.amount);
     Ok(Some(CounterResult {

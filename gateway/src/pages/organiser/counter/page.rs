@@ -50,7 +50,8 @@ pub(super) fn render(
         if let Some(order) = fields.parsed::<OrderId>("order")
             && exchange.is_some()
         {
-            visit.details.organiser.exchange_cash_before = with_retry(|| app.counter.get_cash_before(order)).await?;
+            visit.details.organiser.exchange_cash_before =
+                with_retry(|| app.counter.get_counter_account(order)).await?.cash;
         }
         let result = match fields.parsed::<OrderId>("sold") {
             Some(order) => with_retry(|| load_result(&app, caller, (id, order), &fields, zone.as_deref())).await?,

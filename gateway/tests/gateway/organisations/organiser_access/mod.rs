@@ -289,6 +289,11 @@ async fn organisations_are_isolated() {
             path
         };
         assert!(!path.contains('{'), "{path}: no value for this path parameter");
+        if path.contains("/invitation-codes/") {
+            let codes = format!("/showtimes/{showtime}/invitation-codes");
+            fixture.staff("POST", &codes, json!({"codes": ["Friends-2026"]})).await;
+        }
+        let path = path.replace("/invitation-codes/lookup", "/invitation-codes/lookup?code=Friends-2026");
         let name = format!("{} {}", right.method, right.path);
         let request = async |token: Option<&str>| {
             let mut call = world.plain(right.method, &path);
