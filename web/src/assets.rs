@@ -24,7 +24,8 @@ static WHOLE_SHEET: LazyLock<(Vec<u8>, String)> = LazyLock::new(|| {
     (bytes, etag)
 });
 
-/// Removes comments and needless white space. No string in the sheet may contain `/*`, or a space next to `{`, `}` or `;`.
+/// Removes comments and needless white space. No string in the sheet may contain `/*`, or a space next to a
+/// brace, `;`, `:`, `,` or `>`.
 fn minify(css: &str) -> String {
     let rules: String = css.split("*/").map(|piece| piece.split_once("/*").map_or(piece, |(rules, _)| rules)).collect();
     let rules = rules.split_ascii_whitespace().collect::<Vec<_>>().join(" ");
@@ -34,6 +35,9 @@ fn minify(css: &str) -> String {
         .replace(" }", "}")
         .replace("} ", "}")
         .replace("; ", ";")
+        .replace(": ", ":")
+        .replace(", ", ",")
+        .replace(" > ", ">")
         .replace(";}", "}")
 }
 

@@ -46,6 +46,7 @@ attributes! {
         /// Only the owner of the access codes has this and the count of its orders.
         shared_code: Option<crate::SharedCode>,
         shared_code_orders: u32,
+        counted_code: Option<CountedCode>,
     }
 }
 
@@ -83,6 +84,14 @@ attributes! {
         /// What the lines of an exchange would have cost without a waiver.
         unwaived_prices: BTreeMap<LineId, i64>,
     }
+}
+
+/// The shared code whose orders are counted. It outlasts the code's removal, so that entering it again keeps its count.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct CountedCode {
+    pub(super) fingerprint: crate::Fingerprint,
+    /// The counter of the shard's last order when the code was set. Orders up to it used an earlier code.
+    pub(super) after_order: u64,
 }
 
 /// Whether an order that was placed with a shared access code counts against that code's limit.

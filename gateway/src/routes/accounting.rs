@@ -12,8 +12,8 @@ use axum::response::Response;
 use http::StatusCode;
 use std::sync::Arc;
 use vestibule_api::bodies::accounting::{
-    CancellationTasksBody, CounterPaymentInput, CounterSettings, OrderBalanceBody, RefundSettings, ShowtimeTax,
-    WriteOffInput,
+    CancellationTasksBody, CounterPaymentInput, CounterSettings, CounterSettingsInput, OrderBalanceBody,
+    RefundSettings, ShowtimeTax, WriteOffInput,
 };
 use vestibule_api::bodies::pricing::TaxPercent;
 use vestibule_engine::{OrderId, ShowtimeId};
@@ -81,7 +81,7 @@ pub(super) async fn show_counter_settings(
     let limit = |field| profile.get(field).and_then(|it| it.parse().ok());
     let mut body = CounterSettings::default();
     body.limit = limit(COUNTER_LIMIT_FIELD);
-    body.reduction_limit = Some(limit(REDUCTION_LIMIT_FIELD));
+    body.reduction_limit = limit(REDUCTION_LIMIT_FIELD);
     json(StatusCode::OK, &body)
 }
 
@@ -90,7 +90,7 @@ pub(super) async fn change_counter_settings(
     State(app): State<Arc<AppState>>,
     caller: Caller,
     key: IdempotencyKey,
-    Body(input): Body<CounterSettings>,
+    Body(input): Body<CounterSettingsInput>,
 ) -> Result<Response, Problem> {
     let text = |limit: Option<u32>| limit.map(|it| it.to_string()).unwrap_or_default();
     let mut texts = vestibule_engine::Profile::from([(COUNTER_LIMIT_FIELD.to_owned(), text(input.limit))]);

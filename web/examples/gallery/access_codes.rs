@@ -27,6 +27,7 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         ("entered", None, "saved"),
         ("inUse", None, "saved"),
         ("inUse", Some(412), "saved"),
+        ("shared", None, "saved"),
     ];
     for (number, (state, position, done)) in cases.into_iter().enumerate() {
         let orders = json!([{"id": "order_8F3K22", "number": "1-0042"}]);
@@ -38,9 +39,13 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         copy_sample(samples, &gate, &format!("codes-{number}")).page = Page::from_view(&AccessCodes(view));
     }
     let entry = name_of(samples, |it| matches!(it, Topic::Entry { lacks: None, .. }));
-    for (field, error) in
-        [("invitation", "code-in-use"), ("invitation", "code-used-up"), ("page", "needs-work"), ("page", "code-dates")]
-    {
+    for (field, error) in [
+        ("invitation", "code-in-use"),
+        ("invitation", "code-used-up"),
+        ("page", "code-lost"),
+        ("page", "needs-work"),
+        ("page", "code-dates"),
+    ] {
         if let Page::Identity(page) = &mut copy_sample(samples, &entry, error).page {
             page.forms.wrong.insert(field.to_owned(), error);
         }

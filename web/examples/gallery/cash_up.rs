@@ -59,8 +59,12 @@ fn add_cash_up(samples: &mut Vec<Sample>) {
 
 fn add_orders(samples: &mut Vec<Sample>) {
     let order = &mut add_variant(samples, "office-order-by_hand", "counter").organiser.order;
-    order.sale.entries =
-        vec![entry("sale", "terminal", 2, 190), entry("payment", "cash", 0, 10), entry("exchange", "cash", 0, 53)];
+    order.sale.entries = vec![
+        entry("sale", "terminal", 2, 190),
+        entry("payment", "cash", 0, 10),
+        entry("payment-void", "cash", 0, -10),
+        entry("exchange", "cash", 0, 53),
+    ];
     order.sale.promo_code = Some("SPRING10".to_owned());
     order.sale.ticket_types = vec![("Concession".to_owned(), 1)];
     order.sale.exchanged = vec!["Balcony C 4".to_owned()];

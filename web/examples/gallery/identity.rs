@@ -22,9 +22,10 @@ const ACTIONS: &str = "invite withdraw join role remove leave sign-out add-key r
     branding room room-secret room-run room-delete reset-factors queue-open queue-pause queue-resume queue-close queue-wait \
     queue-message queue-message-off queue-beacon draft-delete mail-test mail-template message-attendees webhook-add \
     webhook-secret webhook-delete webhook-test webhook-resend own-refund resend-bank-details \
-    complimentary void exchange exchange-waived counter-payment write-off undo-scan something-new";
+    complimentary void exchange exchange-waived counter-payment write-off undo-scan read-codes release-code \
+    revoke-code shared-code something-new";
 /// Each change as `action|field|before|after|label`.
-const CHANGES: [&str; 23] = [
+const CHANGES: [&str; 26] = [
     "other-dates|copied||price:Stalls|",
     "prices|price|€48|€52.50|Stalls",
     "prices|price|€30|€32|",
@@ -44,6 +45,9 @@ const CHANGES: [&str; 23] = [
     "exchange-waived|retained||€20|",
     "other-dates|copied||Returns|",
     "seller|counter-limit|100|200|",
+    "seller|reduction-limit||20|",
+    "shared-code|shared-code||NEWSLETTER|",
+    "shared-code|shared-code-orders||500|",
     "tax|tax-rate|7|19|",
     "bank|holder|Abbey Theatre|Abbey Theatre Ltd|",
     "bank|iban|DE89…3000|IE29…5678|",

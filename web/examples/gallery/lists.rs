@@ -49,6 +49,7 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         "show": show(),
         "codes": Vec::from_iter((1..=8).map(|number| format!("FAN7K2M9X{number}"))),
         "duplicates": 2,
+        "lacks_digits": true,
         "header_line": 3,
         "unusual": {"line": 14, "text": "FAN7K2M9"},
         "unread_sheets": ["Notes"],

@@ -98,6 +98,7 @@ office-fact-ordered = Bestellung aufgegeben
 office-fact-ordered_via = Bestellung mit dem Zugangscode für { $channel } aufgegeben
 office-counter-sale = An der Kasse verkauft
 office-counter-void = Verkauf storniert
+office-counter-payment-void = Zahlung storniert
 office-counter-exchange = Plätze umgetauscht
 office-exchanged-places = Beim Umtausch zurückgegeben: { $places }
 office-promo-code = Aktionscode: { $code }

@@ -15,6 +15,7 @@ cash-up-kind-void = Stornierung
 cash-up-kind-exchange = Umtausch
 cash-up-kind-refund = Erstattung
 cash-up-kind-payment-void = Zahlung storniert
+cash-up-reduction = Ermäßigung
 cash-up-reduced = Ermäßigt durch Ticketart oder Aktionscode
 cash-up-kind-reversal = Auszahlung zurückgebucht
 cash-up-tickets = { $count ->

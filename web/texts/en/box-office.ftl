@@ -98,6 +98,7 @@ office-fact-ordered = Order placed
 office-fact-ordered_via = Order placed with the access code for { $channel }
 office-counter-sale = Sold at the box office
 office-counter-void = Sale voided
+office-counter-payment-void = Payment voided
 office-counter-exchange = Seats exchanged
 office-exchanged-places = Given back in exchange: { $places }
 office-promo-code = Promo code: { $code }

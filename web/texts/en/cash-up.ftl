@@ -15,6 +15,7 @@ cash-up-kind-void = Void
 cash-up-kind-exchange = Exchange
 cash-up-kind-refund = Refund
 cash-up-kind-payment-void = Payment voided
+cash-up-reduction = Reduction
 cash-up-reduced = Reduced by ticket type or promo code
 cash-up-kind-reversal = Payout reversed
 cash-up-tickets = { $count ->

@@ -4,7 +4,7 @@ use super::CodeMark;
 use super::gates::key;
 use crate::protocol::validation::check_user_text;
 use crate::shard::Shard;
-use crate::shard::attributes::SharedCodeUse;
+use crate::shard::attributes::{CountedCode, SharedCodeUse};
 use crate::shard::holds::Hold;
 use crate::{
     Denial, Fingerprint, OrderId, OrderView, Outcome, Refusal, SHARED_CODE_LEN_MAX, SaleAudience, SharedCode,
@@ -23,7 +23,14 @@ impl Shard {
         self.seated_showtime(id)?;
 
         let owner = self.code_owner(id);
-        self.attributes.get_or_default(owner).shared_code = code.cloned();
+        let stored = self.attributes.get_or_default(owner);
+        stored.shared_code = code.cloned();
+        if let Some(&SharedCode { fingerprint, .. }) = code
+            && stored.counted_code.is_none_or(|it| it.fingerprint != fingerprint)
+        {
+            stored.counted_code = Some(CountedCode { fingerprint, after_order: self.counters.order });
+            stored.shared_code_orders = 0;
+        }
         Ok(Outcome::Done)
     }
 
@@ -62,10 +69,17 @@ impl Shard {
         Ok(true)
     }
 
+    /// The order's use of its sale's present shared code, if it was placed with that code.
+    fn shared_code_use(&self, order: &OrderView) -> Option<SharedCodeUse> {
+        let stored = self.attributes_of(order.order)?.shared_code_use?;
+        let counted = self.attributes.get(&self.code_owner(order.showtime))?.counted_code?;
+        (order.order.counter() > counted.after_order).then_some(stored)
+    }
+
     /// Whether an order that gave its use back can take it again.
     pub(crate) fn can_use_shared_code_again(&self, order: &OrderView) -> bool {
-        let stored = self.attributes_of(order.order).and_then(|it| it.shared_code_use);
-        stored != Some(SharedCodeUse::GivenBack) || self.require_shared_code_available(order.showtime).is_ok()
+        self.shared_code_use(order) != Some(SharedCodeUse::GivenBack)
+            || self.require_shared_code_available(order.showtime).is_ok()
     }
 
     /// Counts a new order against the shared code.
@@ -76,11 +90,12 @@ impl Shard {
 
     /// Takes or gives back an order's use of the shared code, if it was placed with one.
     pub(in crate::shard) fn set_shared_code_use(&mut self, id: OrderId, wanted: SharedCodeUse) {
-        if self.attributes_of(id).and_then(|it| it.shared_code_use).is_none_or(|it| it == wanted) {
+        let order = self.order(id).expect("the caller found the order");
+        if self.shared_code_use(order).is_none_or(|it| it == wanted) {
             return;
         }
+        let owner = self.code_owner(order.showtime);
         self.attributes_mut(id).shared_code_use = Some(wanted);
-        let owner = self.code_owner(self.order(id).expect("the caller found the order").showtime);
         let orders = &mut self.attributes.get_or_default(owner).shared_code_orders;
         *orders = if wanted == SharedCodeUse::Counted { orders.saturating_add(1) } else { orders.saturating_sub(1) };
     }
@@ -88,8 +103,8 @@ impl Shard {
     /// Recounts the orders of every shared code.
     pub(crate) fn audit_shared_codes(&self) -> Result<(), String> {
         let mut counts: BTreeMap<ShowtimeId, u32> = BTreeMap::new();
-        let counted = self.order_attributes.iter().filter(|it| it.1.shared_code_use == Some(SharedCodeUse::Counted));
-        for order in counted.filter_map(|(&[counter], _)| self.orders.get(counter)) {
+        let orders = self.order_attributes.iter().filter_map(|(&[counter], _)| self.orders.get(counter));
+        for order in orders.filter(|order| self.shared_code_use(order) == Some(SharedCodeUse::Counted)) {
             *counts.entry(self.code_owner(order.showtime)).or_default() += 1;
         }
         let stored = self.attributes.iter().map(|(&id, it)| (id, it.shared_code_orders));

@@ -11,7 +11,9 @@ use std::collections::{BTreeMap, BTreeSet};
 pub(super) struct ModelAccessCodes {
     /// By the sale that owns the codes.
     shared: BTreeMap<ShowtimeId, SharedCode>,
-    /// Every order that was placed with a shared code.
+    /// The latest code of each sale, even if it was removed.
+    latest: BTreeMap<ShowtimeId, Fingerprint>,
+    /// Every order that was placed with the latest shared code of its sale.
     pub(super) shared_orders: BTreeSet<OrderId>,
     /// The users who last qualified with a shared code.
     pub(super) with_shared: BTreeSet<(ShowtimeId, u128)>,
@@ -104,6 +106,13 @@ impl Model {
         }
         self.seated_show(id)?;
         let owner = self.code_owner(id);
+        if let Some(code) = code
+            && self.people.codes.latest.insert(owner, code.fingerprint) != Some(code.fingerprint)
+        {
+            let theirs = self.orders.iter().filter(|it| self.code_owner(it.showtime) == owner);
+            let earlier: Vec<_> = theirs.map(|it| it.order).collect();
+            self.people.codes.shared_orders.retain(|it| !earlier.contains(it));
+        }
         self.people.codes.shared.remove(&owner);
         self.people.codes.shared.extend(code.clone().map(|code| (owner, code)));
         Ok(Outcome::Done)

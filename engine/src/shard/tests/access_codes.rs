@@ -120,18 +120,38 @@ fn shared_code_limits_its_orders() {
 }
 
 #[test]
+fn new_shared_code_has_its_own_count() {
+    check(expect![[r#"
+        0s org raise 6                    => done
+        0s org sale passthrough           => created 1
+        0s org people gate invited        => done
+        0s org people shared 7 orders=1   => done
+        1s ann people qualify code=7 only => done
+        2s ann hold A1                    => h1 of ann: A1, 5000 until 302s
+        3s ann order h1                   => o1 pendingPayment until 603s: A1, 5000
+        4s org people shared 8 orders=1   => done
+        4s bob people qualify code=8 only => done
+        4s bob hold A2                    => h2 of bob: A2, 5000 until 304s
+        4s bob order h2                   => o2 pendingPayment until 604s: A2, 5000
+        5s ann cancel o1                  => o1 canceled: A1, 5000
+        5s org restart                    => restarted
+        5s cat people qualify code=8 only => refused: the shared access code has been used up
+    "#]]);
+}
+
+#[test]
 fn late_payment_needs_a_free_use_of_the_shared_code() {
     check(expect![[r#"
-        0s org raise 6                       => done
-        0s org sale passthrough payment=10s              => created 1
-        0s org people gate invited           => done
-        0s org people shared 7 orders=1      => done
-        1s ann people qualify code=7 only    => done
-        1s ann hold A1                       => h1 of ann: A1, 5000 until 301s
-        1s ann order h1                      => o1 pendingPayment until 601s: A1, 5000
-        12s bob people qualify code=7 only => refused: the shared access code has been used up
-        12s bob hold A2                    => refused: this sale is not open to everybody
-        12s bob order h2                   => refused: there is no such hold
-        13s ann pay o1 p1 ok 5000          => o1 completed: A1, 5000, captured 5000
+        0s org raise 6                      => done
+        0s org sale passthrough payment=10s => created 1
+        0s org people gate invited          => done
+        0s org people shared 7 orders=1     => done
+        1s ann people qualify code=7 only   => done
+        1s ann hold A1                      => h1 of ann: A1, 5000 until 301s
+        1s ann order h1                     => o1 pendingPayment until 11s: A1, 5000
+        12s bob people qualify code=7 only  => done
+        12s bob hold A2                     => h2 of bob: A2, 5000 until 312s
+        12s bob order h2                    => o2 pendingPayment until 22s: A2, 5000
+        13s ann pay o1 p1 ok 5000           => o1 refundDue: A1, 5000, captured 5000, due 5000
     "#]]);
 }

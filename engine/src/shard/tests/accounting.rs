@@ -185,10 +185,10 @@ fn voided_payment_keeps_the_reservation() {
         1s @1 pick A1                    => h1 of @1: A1, 5000 until 901s
         1s @1 sell h1 5000 invoice=9000s => o1 pendingPayment until 9000s: A1, 5000
         2s org settle o1 cash p2 5000    => o1 completed: A1, 5000, captured 5000
-        3s org voidsale o1 p3                => refused: the order has no such ticket or transfer
-        3s org voidsale o1 p4                => refused: the order has no such ticket or transfer
-        4s org settle o1 cash p5 5000    => refused: the order is completed
-        4s org ask counter o1            => Sale Invoice 5000 x1, Sale Tender(Cash) 5000 x0, voidable until 1802s
-        1804s org voidsale o1 p6             => refused: the order has no such ticket or transfer
+        3s org voidsale o1 p3            => o1 pendingPayment until 9000s: A1, 5000
+        3s org voidsale o1 p4            => o1 pendingPayment until 9000s: A1, 5000
+        4s org settle o1 cash p5 5000    => o1 completed: A1, 5000, captured 5000
+        4s org ask counter o1            => Sale Invoice 5000 x1, Sale Tender(Cash) 5000 x0, Void Tender(Cash) -5000 x0, Sale Tender(Cash) 5000 x0, voidable until 1804s
+        1804s org voidsale o1 p6         => refused: the sale is too old to be voided: refund it instead
     "#]]);
 }

@@ -70,6 +70,9 @@ pub(super) async fn render_form_error(
     refused: FormRefusal<'_>,
 ) -> Result<Response, Problem> {
     match refused.problem.code() {
+        Code::NotEligible if visit.passed_gate.is_some() => {
+            return visit.redirect(&format!("{}?refused=1", entry_path_of(id)), None, None);
+        }
         Code::NotEligible => return visit.redirect(&entry_path_of(id), None, None),
         Code::AlreadyUsed => return visit.redirect(&format!("{}?used=1", entry_path_of(id)), None, None),
         Code::SharedCodeUsedUp => return visit.redirect(&format!("{}?used-up=1", entry_path_of(id)), None, None),

@@ -36,7 +36,7 @@ impl PageView for AccessCodesPage {
 
 #[derive(Default, Serialize)]
 struct CodeUse {
-    /// As in the API, or `unknown`.
+    /// As in the API, or `shared` or `unknown`.
     state: &'static str,
     has_place: bool,
     position: Option<u64>,
@@ -76,7 +76,10 @@ pub(crate) async fn show_page(Id(id): Id<ShowtimeId>, caller: Caller, visit: Vis
         forms.values.insert("code".to_owned(), code.to_owned());
         found = Some(match with_retry(|| visit.app.access_codes.get_access_code(caller, id, code)).await {
             Ok(found) => CodeUse::from(&*found.view),
-            Err(problem) if is_unknown(&problem) => CodeUse { state: "unknown", ..CodeUse::default() },
+            Err(problem) if is_unknown(&problem) => {
+                let is_shared = with_retry(|| visit.app.access_codes.is_shared_code(caller, id, code)).await?;
+                CodeUse { state: if is_shared { "shared" } else { "unknown" }, ..CodeUse::default() }
+            }
             Err(problem) => return Err(problem),
         });
     }

@@ -20,6 +20,8 @@ struct ConfirmCodes<'a> {
     duplicates: usize,
     header_line: Option<u64>,
     unusual: Option<&'a ListedCode>,
+    /// A list without any digit may be a list of names.
+    lacks_digits: bool,
     unread_sheets: &'a [String],
     is_for_all_dates: bool,
 }
@@ -44,6 +46,7 @@ pub(super) async fn render(
         duplicates: list.duplicates,
         header_line: list.header_line,
         unusual: list.unusual.as_ref(),
+        lacks_digits: !list.codes.iter().any(|code| code.contains(char::is_numeric)),
         unread_sheets: &list.unread_sheets,
         is_for_all_dates,
     };

@@ -147,6 +147,12 @@ pub(crate) async fn show_entry(Id(id): Id<ShowtimeId>, visit: Visit, query: Quer
     let mut forms = form_with_values(&[("invitation", query.text("invitation").unwrap_or_default())]);
     forms.wrong.extend(query.text("used").map(|_| ("page".to_owned(), "used")));
     forms.wrong.extend(query.text("used-up").map(|_| ("page".to_owned(), "code-used-up")));
+    if query.text("refused").is_some() {
+        let view = with_retry(|| visit.app.queue.get_gate(id, false)).await?;
+        if view.gate.admits == SaleAudience::Invited && visit.has_passed_gate(id, &view) {
+            forms.wrong.insert("page".to_owned(), "code-lost");
+        }
+    }
     forms.done = query.text("accepted").map(|_| "accepted".to_owned());
     render_entry(id, visit, forms).await
 }

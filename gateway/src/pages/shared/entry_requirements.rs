@@ -5,7 +5,7 @@ use crate::http::problem::Problem;
 use crate::http::session;
 use crate::services::AppState;
 use std::time::Duration;
-use vestibule_engine::{Gate, SaleAudience, ShowtimeId};
+use vestibule_engine::{Gate, GateView, SaleAudience, ShowtimeId};
 use vestibule_web::views::EntryRequirements;
 
 /// After this timeout the page omits the hint. The requirements are still enforced when the buyer joins.
@@ -41,10 +41,15 @@ pub(crate) fn requirements_view(app: &AppState, gate: &Gate) -> EntryRequirement
 }
 
 impl Visit {
+    /// Whether this browser's cookie says that it has passed the present gate.
+    pub(crate) fn has_passed_gate(&self, id: ShowtimeId, view: &GateView) -> bool {
+        self.passed_gate.as_ref().is_some_and(|passed| *passed == format!("{id}.{}", view.version))
+    }
+
     /// Adds the sale's entry requirements to the page, unless this browser has already met them.
     pub(crate) async fn add_entry_requirements(&mut self, id: ShowtimeId) {
         let Ok(Ok(view)) = tokio::time::timeout(TIMEOUT, self.app.queue.get_gate(id, false)).await else { return };
-        if self.passed_gate.as_ref().is_some_and(|passed| *passed == format!("{id}.{}", view.version)) {
+        if self.has_passed_gate(id, &view) {
             return;
         }
         self.details.queue.follows_entry = self.details.queue.terms.is_some();

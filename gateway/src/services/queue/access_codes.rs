@@ -151,6 +151,16 @@ impl AccessCodeService {
         }
     }
 
+    pub(crate) async fn is_shared_code(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+        typed: &str,
+    ) -> Result<bool, ServiceError> {
+        let Some(shared) = self.get_shared_code(caller, id).await?.code else { return Ok(false) };
+        Ok(shared.fingerprint == invitation_code_id(self.queue.code_salt(id).await?, typed))
+    }
+
     /// Sets the shared code, or removes it if `text` is `None`.
     pub(crate) async fn set_shared_code(
         &self,

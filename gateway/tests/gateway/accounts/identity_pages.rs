@@ -244,7 +244,7 @@ async fn gate_requires_code_and_proof_of_work_or_account() {
     let code = between(&organisation.page, "dir=\"ltr\">", "\n");
     send(&mut organisation, &[("do", "gate"), ("admits", "invited"), ("work", "1")], "0 of 2 entered").await;
 
-    for (is_first, says) in [(true, "data-showtime"), (false, "already been used for this event")] {
+    for (is_first, says) in [(true, "data-showtime"), (false, "already has a place in the queue")] {
         let mut buyer = Browser::new(&fixture.world);
         assert_page_contains(&mut buyer, &show, "You’ll need an access code").await;
         assert_page_contains(&mut buyer, &format!("{entry}?invitation={code}"), &format!("value=\"{code}\"")).await;

@@ -225,10 +225,14 @@ async fn run(seeds: std::ops::Range<u64>) {
         let mut story = format!("seed {seed}:");
         for _ in 0..60 {
             let operation = OPERATIONS[books.dice.below(OPERATIONS.len() + 3).saturating_sub(3)];
-            if books.act(operation).await.is_some() {
-                *done.entry(operation).or_default() += 1;
-                story = format!("{story} {operation},");
-                books.check(&story).await;
+            // A shortfall needs a payout and a reversal, which hardly ever follow each other by chance.
+            let causes: &[&str] = if operation == "write off" { &["goodwill", "pay out", "reverse"] } else { &[] };
+            for &operation in causes.iter().chain([&operation]) {
+                if books.act(operation).await.is_some() {
+                    *done.entry(operation).or_default() += 1;
+                    story = format!("{story} {operation},");
+                    books.check(&story).await;
+                }
             }
         }
     }

@@ -82,6 +82,7 @@ async fn voided_counter_payment_leaves_the_reservation() {
     let counter = format!("/organiser/box-office/{}", it.showtime);
     assert!(staff.open(&format!("{counter}?sold={}", order.id)).await.contains("Void payment"));
     assert!(staff.submit(&format!("{counter}/void"), &[]).await.contains("The seats stay reserved"));
+    assert!(staff.open(&format!("/organiser/orders/{}", order.id)).await.contains("Payment voided"));
 
     assert_eq!(it.get_order(&order).await["state"], "pendingPayment");
     assert_eq!(lines(&it.read("/cash-up").await["items"], &["/kind", "/amount/amount"]), ["sale 5000", "void -5000"]);

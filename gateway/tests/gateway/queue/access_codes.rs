@@ -76,12 +76,26 @@ async fn code_moves_to_another_browser_until_it_has_a_place() {
 async fn page_confirms_a_code_before_the_queue_opens() {
     let world = World::new();
     let showtime =
-        world.showtime(json!({"opensAt": "2026-11-20T09:00:00Z", "prequeueAt": "2026-11-20T08:00:00Z"})).await;
+        world.showtime(json!({"opensAt": "2026-11-21T09:00:00Z", "prequeueAt": "2026-11-21T08:00:00Z"})).await;
     let sale = Presale::restrict(world, &showtime).await;
     let mut buyer = Browser::new(&sale.world);
     let entry = format!("{}/entry?invitation={CODE}", sale.path);
     buyer.open(&entry).await;
-    assert!(buyer.submit(&entry, &[]).await.contains("Your code is valid"));
+    assert!(buyer.submit(&entry, &[("invitation", CODE)]).await.contains("Your code is valid"));
+}
+
+#[tokio::test(start_paused = true)]
+async fn page_says_that_a_code_has_moved() {
+    let world = World::new();
+    let showtime = world.showtime(json!({"method": "fifo", "opensAt": "2026-11-20T10:00:00Z"})).await;
+    let sale = Presale::restrict(world, &showtime).await;
+    let mut buyer = Browser::new(&sale.world);
+    let entry = format!("{}/entry", sale.path);
+    buyer.open(&entry).await;
+    buyer.submit(&entry, &[("invitation", CODE)]).await;
+    sale.buyer_with(CODE).await;
+    assert!(buyer.open(&format!("{entry}?refused=1")).await.contains("no longer works in this browser"));
+    assert!(!Browser::new(&sale.world).open(&format!("{entry}?refused=1")).await.contains("no longer works"));
 }
 
 #[tokio::test(start_paused = true)]
@@ -131,8 +145,9 @@ async fn page_revokes_a_code_and_sets_the_shared_one() {
     staff.open(&path).await;
     assert!(staff.submit(&shared, &[("sharedCode", CODE)]).await.contains("one of your personal codes"));
     assert!(staff.submit(&shared, &[("sharedCode", "NEWS"), ("maxOrders", "x")]).await.contains("a whole number"));
-    staff.submit(&shared, &[("maxOrders", "9")]).await;
+    staff.submit(&shared, &[("sharedCode", "NEWS"), ("maxOrders", "9")]).await;
     assert_eq!(sale.manage("GET", "shared-code", Null).await, json!({"code": "NEWS", "maxOrders": 9, "orders": 0}));
+    assert!(staff.open(&format!("{path}?code=news")).await.contains("This is the shared code"));
     staff.open(&format!("{path}?code={CODE}")).await;
     assert!(staff.submit(&format!("{path}/revoke"), &[]).await.contains("The code was revoked"));
     assert!(staff.open(&format!("{path}?code={CODE}")).await.contains("no such personal code"));
