@@ -114,7 +114,7 @@ mod tests {
         let style = asset("style.css").expect("the style sheet");
         assert_eq!(style.content_type, "text/css; charset=utf-8");
         assert!(style.bytes.trim_ascii_start().starts_with(b":root"));
-        assert_eq!(minify("a b { c: d; /* one /* two */ e: f; }\n/**/ g {}"), "a b{c: d;e: f}g{}");
+        assert_eq!(minify("a b { c: d; /* one /* two */ e: f; }\n/**/ g {}"), "a b{c:d;e:f}g{}");
         assert_eq!(style.etag.len(), 18);
         assert_ne!(asset("icon.svg").expect("the icon").etag, style.etag);
         assert_eq!(asset("js/page.js").expect("a script").content_type, "text/javascript; charset=utf-8");

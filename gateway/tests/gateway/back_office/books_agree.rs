@@ -226,7 +226,11 @@ async fn run(seeds: std::ops::Range<u64>) {
         for _ in 0..60 {
             let operation = OPERATIONS[books.dice.below(OPERATIONS.len() + 3).saturating_sub(3)];
             // A shortfall needs a payout and a reversal, which hardly ever follow each other by chance.
-            let causes: &[&str] = if operation == "write off" { &["goodwill", "pay out", "reverse"] } else { &[] };
+            let causes: &[&str] = match operation {
+                "write off" => &["goodwill", "pay out", "reverse"],
+                "void" => &["reverse"],
+                _ => &[],
+            };
             for &operation in causes.iter().chain([&operation]) {
                 if books.act(operation).await.is_some() {
                     *done.entry(operation).or_default() += 1;
@@ -241,7 +245,7 @@ async fn run(seeds: std::ops::Range<u64>) {
 
 #[tokio::test(start_paused = true)]
 async fn books_agree() {
-    run(0..9).await;
+    run(0..10).await;
 }
 
 #[tokio::test(start_paused = true)]

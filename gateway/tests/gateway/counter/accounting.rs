@@ -53,12 +53,14 @@ async fn clerk_cannot_pay_out_a_card_order_or_exceed_the_limit_in_steps() {
     exchange(&it, &clerk, &order, ("Circle-A-1", -2_500, "cash")).await.expect_problem(403, "wrong_role");
     exchange(&it, &clerk, &order, ("Circle-A-2", -2_500, "refund")).await.expect(StatusCode::OK);
     exchange(&it, &clerk, &order, ("Stalls-A-1", 2_500, "waive")).await.expect(StatusCode::OK);
-    exchange(&it, &clerk, &order, ("Circle-A-3", -2_500, "refund")).await.expect_problem(403, "wrong_role");
+    exchange(&it, &clerk, &order, ("Circle-A-3", -2_500, "refund")).await.expect_problem(409, "amount_changed");
     assert_eq!(lines(&it.read("/cash-up").await["items"], &["/givenAway/amount"]), ["0", "2500"]);
     assert_contains_all(
         &it.read("/audit-log").await["items"][0].to_string(),
         &["given-away", "2500 EUR", "Broken seat"],
     );
+    exchange(&it, &clerk, &order, ("Circle-A-3", 0, "refund")).await.expect(StatusCode::OK);
+    exchange(&it, &clerk, &order, ("Stalls-A-2", 2_500, "waive")).await.expect_problem(403, "wrong_role");
 }
 
 #[tokio::test(start_paused = true)]

@@ -74,7 +74,7 @@ async fn code_moves_to_another_browser_until_it_has_a_place() {
 
 #[tokio::test(start_paused = true)]
 async fn page_confirms_a_code_before_the_queue_opens() {
-    let world = World::new();
+    let world = World::new().with_public_url(ORIGIN);
     let showtime =
         world.showtime(json!({"opensAt": "2026-11-21T09:00:00Z", "prequeueAt": "2026-11-21T08:00:00Z"})).await;
     let sale = Presale::restrict(world, &showtime).await;
@@ -86,7 +86,7 @@ async fn page_confirms_a_code_before_the_queue_opens() {
 
 #[tokio::test(start_paused = true)]
 async fn page_says_that_a_code_has_moved() {
-    let world = World::new();
+    let world = World::new().with_public_url(ORIGIN);
     let showtime = world.showtime(json!({"method": "fifo", "opensAt": "2026-11-20T10:00:00Z"})).await;
     let sale = Presale::restrict(world, &showtime).await;
     let mut buyer = Browser::new(&sale.world);
