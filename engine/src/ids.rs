@@ -4,6 +4,8 @@
 //! numerically and have exactly one spelling. Ids assigned by a shard carry its group in the top 16 bits and a counter
 //! below, so requests can be routed by id.
 
+mod tour;
+
 use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::str::FromStr;
@@ -147,6 +149,11 @@ public_id! {
 public_id! {
     /// One performance on sale. Carries its group.
     ShowtimeId, u64, "showtime", 13
+}
+
+public_id! {
+    /// A tour: dates that share their queues and their limit. Carries its group.
+    TourId, u64, "tour", 13
 }
 
 public_id! {

@@ -111,7 +111,7 @@ pub use protocol::{
     drafts::*, envelope::*, event::*, group::*, holds::*, identity::*, jobs::*, keys::*, notifications::*, options::*,
     orders::*, outcome::*, pass::*, payments::*, pictures::*, places::*, price_list::*, pricing::*, public_status::*,
     query::*, refusal::*, rehearsal::*, relays::*, reports::*, rooms::*, sale::*, sales::*, schedule::*, seats::*,
-    settings::*, shops::*, tax::*, transaction::*, users::*, waiting_room::*, waitlist::*,
+    settings::*, shops::*, tax::*, tours::*, transaction::*, users::*, waiting_room::*, waitlist::*,
 };
 pub use protocol::{
     command, counter, envelope, event, identity, outcome, pass, pricing, query, refusal, sale, tax, transaction,

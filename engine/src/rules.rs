@@ -182,6 +182,8 @@ pub struct Rules {
     pub ties_consent_to_address: bool,
     /// An access code moves to another buyer until its holder has a place, a hold, a waitlist entry or an order.
     pub moves_unused_codes: bool,
+    /// There are tours, and the limits on access codes and on buyers who have passed a gate are high enough for them.
+    pub has_tours: bool,
     /// A write-off records its time. Without this rule it is dated by the recall that caused it.
     pub dates_write_offs: bool,
     /// Each counter entry records its reductions, and the cash that its order had before.
@@ -269,6 +271,7 @@ impl Rules {
             keeps_replacements_together: is_sixth,
             ties_consent_to_address: is_sixth,
             moves_unused_codes: is_sixth,
+            has_tours: is_sixth,
             dates_write_offs: is_sixth,
             details_counter_entries: is_sixth,
             voids_counter_payments: is_sixth,

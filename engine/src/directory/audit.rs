@@ -10,6 +10,7 @@ impl Directory {
         self.state.audit()?;
         self.audit_groups()?;
         self.audit_rooms()?;
+        self.audit_tours()?;
         let fail = |what: String| Err(what);
         if self.keys.is_empty() != (self.keys_version == 0) {
             return fail("the token keys do not match their version".into());
@@ -57,11 +58,7 @@ impl Directory {
                 ShowtimeState::Active => 2,
                 ShowtimeState::Archived => 3,
             };
-            if showtime.showtime != *id
-                || showtime.version < steps
-                || id.counter() > self.counters.showtime
-                || group == 0
-            {
+            if showtime.showtime != *id || showtime.version < steps || !self.is_assigned(*id) || group == 0 {
                 return fail(format!("{id} was never made, or has the wrong id"));
             }
             if group > self.group_count {

@@ -6,7 +6,7 @@
 //! ```
 //!
 //! A draft already has the id of its future showtime and counts towards that group's load. It does not exist in the
-//! group yet, and only its organisation can see it. Only a high-demand draft may get a different id when published.
+//! group yet, and only its organisation can see it. A draft gets a different id if it is published in another group, or in a tour.
 
 use super::event::check_details;
 use super::overlap::ScheduleOptions;
@@ -96,8 +96,12 @@ impl Directory {
             check_capacity("events", self.events.len(), self.state.bounds.events_max)?;
         }
         let mut groups = self.choose_groups(Some(args.draft), args.dates.len() - 1, named.is_hot)?;
-        for (chosen, &starts_at) in groups.iter_mut().zip(&starts) {
-            *chosen = self.group_of_replacement(*chosen, (venue, starts_at), starts.len(), named);
+        if let Some(tour) = named.tour {
+            self.check_tour(tour, groups[0], draft.event, starts.len(), named.replaced)?;
+        } else {
+            for (chosen, &starts_at) in groups.iter_mut().zip(&starts) {
+                *chosen = self.group_of_replacement(*chosen, (venue, starts_at), starts.len(), named);
+            }
         }
 
         let event = draft.event.unwrap_or(EventId(self.counters.event + 1));
@@ -109,12 +113,15 @@ impl Directory {
         }
         self.remove_draft(args.draft);
         self.cluster_dirty = true;
+        let tour = named.tour.map(|target| self.find_or_create_tour(target, groups[0], organisation, event));
         let mut showtimes = Vec::with_capacity(args.dates.len());
         for (number, (chosen, date)) in groups.into_iter().zip(&args.dates).enumerate() {
-            let keeps_id = number == 0 && chosen.group == args.draft.group();
-            self.counters.showtime += u64::from(!keeps_id);
-            let showtime = if keeps_id { args.draft } else { ShowtimeId::new(chosen.group, self.counters.showtime) };
-            if number == 0 && !keeps_id {
+            let showtime = match tour {
+                Some(tour) => self.next_date_id(tour),
+                None if number == 0 && chosen.group == args.draft.group() => args.draft,
+                None => self.next_showtime_id(chosen.group),
+            };
+            if number == 0 && showtime != args.draft {
                 self.renamed.insert(args.draft, showtime);
             }
             let record = ShowtimeRecord {

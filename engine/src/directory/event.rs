@@ -68,7 +68,10 @@ impl Directory {
     pub(super) fn delete_event(&mut self, args: &DeleteEvent, events: &mut Events) -> Result<Outcome, Refusal> {
         let entry = self.events.get(&args.event).ok_or(Refusal::NoSuchEvent)?;
         check_version(args.expected_version, entry.version)?;
-        if self.index.has_drafts(args.event) || self.index.has_showtimes(args.event) {
+        if self.index.has_drafts(args.event)
+            || self.index.has_showtimes(args.event)
+            || !self.tours.of_event(args.event).is_empty()
+        {
             return Err(Refusal::InUse);
         }
 

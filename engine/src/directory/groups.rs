@@ -71,7 +71,9 @@ impl Directory {
     pub(super) fn keep_group(&mut self, args: &KeepGroup) -> Result<Outcome, Refusal> {
         let showtime = args.showtime;
         let group = args.showtime.group();
-        self.showtimes.get(&showtime).ok_or(Refusal::NoSuchShowtime)?;
+        if !self.showtimes.contains_key(&showtime) && !self.is_first_round(showtime) {
+            return Err(Refusal::NoSuchShowtime);
+        }
         let holder = self.group_reservation(group).map(|kept| kept.showtime);
         match (args.until, holder) {
             (Some(_), Some(other)) if other != showtime => return Err(Refusal::InUse),
@@ -161,7 +163,8 @@ impl Directory {
 
     /// Reserves a new showtime's group, if it was chosen as a dedicated group.
     pub(super) fn reserve_chosen_group(&mut self, chosen: ChosenGroup, record: &ShowtimeRecord) {
-        if chosen.is_dedicated {
+        // A tour has reserved its own group.
+        if chosen.is_dedicated && record.showtime.tour().is_none() {
             let until = KeepGroup::usual_end(self.state.now, record.sale.opens_at, record.starts_at);
             self.reserved_groups.insert(chosen.group, GroupReservation { showtime: record.showtime, until });
         }
@@ -171,7 +174,9 @@ impl Directory {
         let is_on_sale = |id| self.showtimes.get(id).is_some_and(|record| record.state != ShowtimeState::Archived);
         self.reserved_groups
             .get(&group)
-            .filter(|kept| kept.until > self.state.now && is_on_sale(&kept.showtime))
+            .filter(|kept| {
+                kept.until > self.state.now && (is_on_sale(&kept.showtime) || self.is_first_round(kept.showtime))
+            })
             .copied()
     }
 
@@ -231,7 +236,8 @@ impl Directory {
             return Err("the planned group count is out of range".into());
         }
         let is_theirs = |(group, kept): (&GroupId, &GroupReservation)| {
-            kept.showtime.group() == *group && self.showtimes.contains_key(&kept.showtime)
+            kept.showtime.group() == *group
+                && (self.showtimes.contains_key(&kept.showtime) || self.is_first_round(kept.showtime))
         };
         if !self.reserved_groups.iter().all(is_theirs) {
             return Err("a group is reserved for a showtime that it does not have".into());

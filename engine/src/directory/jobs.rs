@@ -44,6 +44,7 @@ impl Directory {
         let mut showtimes = match &outcome {
             Outcome::ShowtimeStored { showtime } => vec![showtime.showtime],
             Outcome::DraftPublished { showtimes } => showtimes.iter().map(|record| record.showtime).collect(),
+            Outcome::TourCreated { tour } => vec![tour.first_round()],
             _ => Vec::new(),
         };
         for &option in &args.options {

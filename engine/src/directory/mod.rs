@@ -1,7 +1,7 @@
 //! The directory, or metadata group (group 0): organisations, venues, events, and which group holds which showtime.
 //!
 //! There is one file per topic: [`organisation`], [`venue`], [`event`], [`draft`], [`showtime`], [`overlap`]
-//! (scheduling conflicts), [`accessible`], [`amend`] (rescheduling and profiles), [`room`], [`settings`], [`user`], [`sign_in`],
+//! (scheduling conflicts), [`accessible`], [`amend`] (rescheduling and profiles), [`room`], [`tours`], [`settings`], [`user`], [`sign_in`],
 //! [`staff`], [`node`] (nodes and placement), [`groups`], [`jobs`], [`keys`] and [`restore`]. Secondary indexes are in [`index`].
 
 mod accessible;
@@ -30,6 +30,7 @@ mod settings;
 mod showtime;
 mod sign_in;
 mod staff;
+mod tours;
 mod user;
 mod venue;
 
@@ -114,6 +115,7 @@ pub struct Directory {
     /// Unfinished jobs by organisation and number.
     jobs: StoredMap<[u64; 2], crate::Job>,
     last_job: OptionalField<u64>,
+    tours: tours::Tours,
     roster: crate::identity_store::roster::Roster,
     /// Secondary indexes, derived from the records.
     index: Index,
@@ -160,11 +162,9 @@ fn encode_request_body(command: &DirectoryCommand, bytes: &mut Vec<u8>) {
         // Ignore the hours, because a retry may send only the inner scheduling command.
         DirectoryCommand::ScheduleAccessible(args) => encode_planned_body(&args.planned, bytes),
         // Listing the conflicting showtimes makes this a different request from the one that was refused.
-        DirectoryCommand::ScheduleOverlapping(args) => {
-            bytes.extend_from_slice(b"ScheduleOverlapping");
-            codec::encode_into(&(&args.beside, &args.replaced), bytes);
-            encode_planned_body(&args.planned, bytes);
-        }
+        DirectoryCommand::ScheduleOverlapping(args) => encode_overlapping_body(args, bytes),
+        DirectoryCommand::ScheduleInTour(args) => encode_overlapping_body(&args.schedule, bytes),
+        DirectoryCommand::CreateTour(args) => codec::encode_into(&("CreateTour", args.event), bytes),
         DirectoryCommand::ChangeRoom(args) => room::encode_request_body(args, bytes),
         DirectoryCommand::BeginJob(args) => match &args.first {
             Some(first) => encode_request_body(&first.to_command(), bytes),
@@ -172,6 +172,12 @@ fn encode_request_body(command: &DirectoryCommand, bytes: &mut Vec<u8>) {
         },
         command => codec::encode_into(command, bytes),
     }
+}
+
+fn encode_overlapping_body(args: &crate::ScheduleOverlapping, bytes: &mut Vec<u8>) {
+    bytes.extend_from_slice(b"ScheduleOverlapping");
+    codec::encode_into(&(&args.beside, &args.replaced), bytes);
+    encode_planned_body(&args.planned, bytes);
 }
 
 fn encode_planned_body(planned: &Planned, bytes: &mut Vec<u8>) {
@@ -220,6 +226,7 @@ impl Directory {
             rooms: Default::default(),
             jobs: StoredMap::default(),
             last_job: OptionalField::default(),
+            tours: tours::Tours::default(),
             roster: Default::default(),
             index: Index::default(),
             search_texts: BTreeMap::new(),
@@ -294,7 +301,11 @@ impl Directory {
             DirectoryCommand::PublishDraft(args) => self.publish_draft(args, ScheduleOptions::default(), events),
             DirectoryCommand::DropDraft(args) => self.drop_draft(args),
             DirectoryCommand::ScheduleAccessible(args) => self.schedule_accessible(args, events),
-            DirectoryCommand::ScheduleOverlapping(args) => self.schedule_overlapping(args, events),
+            DirectoryCommand::ScheduleOverlapping(args) => self.schedule_overlapping(args, None, events),
+            DirectoryCommand::ScheduleInTour(args) => {
+                self.schedule_overlapping(&args.schedule, Some(args.tour), events)
+            }
+            DirectoryCommand::CreateTour(args) => self.create_tour(args),
             DirectoryCommand::MoveShowtime(args) => self.move_showtime(args, events),
             DirectoryCommand::MoveShowtimeFrom(args) => self.move_showtime_from(args, events),
             DirectoryCommand::AmendVenue(args) => self.amend_venue(args, events),

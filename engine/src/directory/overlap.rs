@@ -18,7 +18,7 @@ use crate::group_state::Events;
 use crate::protocol::validation::check_accessible_hours;
 use crate::{
     Event, EventId, Millis, Outcome, Planned, Refusal, ScheduleAccessible, ScheduleOverlapping, ShowtimeId,
-    ShowtimeRecord, ShowtimeState, Timestamp, VenueId, VenueRecord,
+    ShowtimeRecord, ShowtimeState, Timestamp, TourTarget, VenueId, VenueRecord,
 };
 
 /// Showtimes at one venue overlap if they start less than this apart. Few shows are shorter than an hour, and a matinee
@@ -35,7 +35,9 @@ pub(super) struct ScheduleOptions<'a> {
     /// Whether the new showtimes need dedicated groups.
     pub(super) is_hot: bool,
     beside: &'a [ShowtimeId],
-    replaced: &'a [ShowtimeId],
+    pub(super) replaced: &'a [ShowtimeId],
+    /// The tour whose dates they become.
+    pub(super) tour: Option<TourTarget>,
 }
 
 /// The time between two start times, or `None` if they are too far apart to overlap.
@@ -97,6 +99,7 @@ impl Directory {
     pub(super) fn schedule_overlapping(
         &mut self,
         args: &ScheduleOverlapping,
+        tour: Option<TourTarget>,
         events: &mut Events,
     ) -> Result<Outcome, Refusal> {
         args.hours.map_or(Ok(()), check_accessible_hours)?;
@@ -108,9 +111,14 @@ impl Directory {
                 ));
             }
         }
+        // Tickets of a replaced date must go on counting against its tour's limit.
+        if args.replaced.iter().filter_map(|id| id.tour()).any(|id| tour != Some(TourTarget::Existing(id))) {
+            return Err(Refusal::out_of_bounds("replaces", "only a date of the same tour can replace a tour's date"));
+        }
         let named = ScheduleOptions {
             is_strict: args.names_all,
-            is_hot: args.is_hot,
+            is_hot: tour.map_or(args.is_hot, |tour| matches!(tour, TourTarget::New(Some(_)))),
+            tour,
             beside: &args.beside,
             replaced: &args.replaced,
         };

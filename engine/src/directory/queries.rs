@@ -94,6 +94,8 @@ impl Directory {
             DirectoryQuery::Room(id) => self.room_answer([id]),
             DirectoryQuery::RoomOfRun(id) => self.room_answer(self.index.runs.get(id)),
             DirectoryQuery::Rooms(id) => self.room_answer(self.index.rooms_of(*id)),
+            DirectoryQuery::Tour(id) => DirectoryAnswer::Tour(self.tour_listing(*id).map(Box::new)),
+            DirectoryQuery::Tours(event) => DirectoryAnswer::Tours(self.tours.of_event(*event)),
             DirectoryQuery::ExpectsContinuousBackup => {
                 DirectoryAnswer::ExpectsContinuousBackup(self.expects_continuous_backup.get() == Some(true))
             }

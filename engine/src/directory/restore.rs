@@ -29,6 +29,9 @@ impl Directory {
         for counter in [organisation, venue, event, showtime] {
             *counter += count;
         }
+        if self.state.rules().has_tours {
+            self.tours.skip_ids(count);
+        }
         self.cluster_dirty = true;
     }
 

@@ -1,9 +1,7 @@
 //! `ChangeRoom`: the settings, the secret and the current run of each room.
 
 use super::{Directory, check_capacity, check_version};
-use crate::{
-    ChangeRoom, DirectoryAnswer, GroupId, Outcome, Refusal, RoomChange, RoomId, RoomRecord, ShowtimeId, codec,
-};
+use crate::{ChangeRoom, DirectoryAnswer, Outcome, Refusal, RoomChange, RoomId, RoomRecord, codec};
 
 /// Encodes the fields that the idempotency check compares. A retry has new secrets, and its times and versions may be
 /// derived from a later state.
@@ -39,7 +37,7 @@ impl Directory {
                 check_capacity("rooms of the organisation", own, bounds.organisation_rooms_max)?;
                 check_capacity("rooms", self.rooms.len(), bounds.rooms_max)?;
 
-                let run = self.next_run(group);
+                let run = self.next_showtime_id(group);
                 RoomRecord {
                     room: id,
                     organisation,
@@ -71,7 +69,7 @@ impl Directory {
                 sale.validate_for_room()?;
                 let known = known?;
                 let group = self.group_for_run()?;
-                RoomRecord { run: self.next_run(group), sale, draw_secret, ..known }
+                RoomRecord { run: self.next_showtime_id(group), sale, draw_secret, ..known }
             }
             RoomChange::Delete => {
                 known?;
@@ -83,12 +81,6 @@ impl Directory {
         let version = room.version;
         self.put_room(room);
         Ok(Outcome::Stored { version })
-    }
-
-    fn next_run(&mut self, group: GroupId) -> ShowtimeId {
-        self.counters.showtime += 1;
-        self.cluster_dirty = true;
-        ShowtimeId::new(group, self.counters.showtime)
     }
 
     pub(super) fn room_answer<'a>(&self, ids: impl IntoIterator<Item = &'a RoomId>) -> DirectoryAnswer {

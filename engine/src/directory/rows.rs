@@ -51,6 +51,8 @@ const TABLES: Schema<Directory> = Schema(&[
     table!(0x85, roster.suppressions.unsubscribed),
     table!(0xb0, jobs),
     table!(0xb1, last_job),
+    table!(0xc1, tours.all),
+    table!(0xc2, tours.last_number),
 ]);
 
 const _: UniqueIds = UniqueIds::NONE.and(&group_state::TABLES).and(&TABLES);
@@ -177,6 +179,7 @@ impl Loader<Directory> for DirectoryLoader {
         }
         directory.replaced = directory.successors.iter().map(|(&old, &new)| (new, old)).collect();
         directory.roster.finish_load();
+        directory.tours.finish_load();
         directory.state.finish_load()?;
         directory.audit_all().map_err(whole)?;
         directory.build_index();

@@ -9,7 +9,7 @@ use super::{Directory, check_version};
 use crate::group_state::Events;
 use crate::protocol::validation::{check_each_price, check_prices};
 use crate::{
-    ActivateShowtime, ArchiveShowtime, Event, Outcome, Refusal, ScheduleShowtime, ShowtimeId, ShowtimeRecord,
+    ActivateShowtime, ArchiveShowtime, Event, GroupId, Outcome, Refusal, ScheduleShowtime, ShowtimeId, ShowtimeRecord,
     ShowtimeState,
 };
 
@@ -31,16 +31,26 @@ impl Directory {
         check_version(args.seat_map_version.map(u64::from), u64::from(venue.seat_map_version))?;
         self.check_venue_is_free(venue, Some(args.event), &[args.starts_at], named)?;
         let chosen = self.choose_groups(None, 1, named.is_hot)?[0];
-        let chosen = self.group_of_replacement(chosen, (venue, args.starts_at), 1, named);
+        let organisation = event.organisation;
+        let seat_map_version = venue.seat_map_version;
+        let chosen = match named.tour {
+            Some(tour) => self.check_tour(tour, chosen, Some(args.event), 1, named.replaced).map(|()| chosen)?,
+            None => self.group_of_replacement(chosen, (venue, args.starts_at), 1, named),
+        };
 
-        self.counters.showtime += 1;
-        let showtime = ShowtimeId::new(chosen.group, self.counters.showtime);
+        let showtime = match named.tour {
+            Some(target) => {
+                let tour = self.find_or_create_tour(target, chosen, organisation, args.event);
+                self.next_date_id(tour)
+            }
+            None => self.next_showtime_id(chosen.group),
+        };
         let record = ShowtimeRecord {
             showtime,
-            organisation: event.organisation,
+            organisation,
             event: args.event,
             venue: args.venue,
-            seat_map_version: venue.seat_map_version,
+            seat_map_version,
             starts_at: args.starts_at,
             prices: args.prices.clone(),
             sale: args.sale.clone(),
@@ -50,9 +60,14 @@ impl Directory {
         };
         self.put_showtime(record.clone());
         self.reserve_chosen_group(chosen, &record);
-        self.cluster_dirty = true;
         events.push_group(Event::ShowtimeScheduled { showtime, event: args.event });
         Ok(Outcome::ShowtimeStored { showtime: Box::new(record) })
+    }
+
+    pub(super) fn next_showtime_id(&mut self, group: GroupId) -> ShowtimeId {
+        self.counters.showtime += 1;
+        self.cluster_dirty = true;
+        ShowtimeId::new(group, self.counters.showtime)
     }
 
     pub(super) fn activate_showtime(

@@ -21,6 +21,7 @@ mod scaling;
 mod script;
 mod settings;
 mod staff;
+mod tours;
 
 use super::rows::DirectoryLoader;
 use super::*;

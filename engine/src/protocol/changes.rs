@@ -107,6 +107,8 @@ pub enum ShowtimeChange {
     InheritedQuotas(Vec<crate::InheritedQuota>),
     /// Uses the access codes of a replaced sale in the same group. Needs level 6.
     ShareCodes(ShowtimeId),
+    /// Puts a new date of a tour on sale. Until then, its seats count for no round. Needs level 6.
+    JoinTour,
 }
 
 impl ShowtimeChange {
@@ -124,6 +126,7 @@ impl ShowtimeChange {
             Self::TypeSettings(..)
                 | Self::InheritedQuotas(_)
                 | Self::ShareCodes(_)
+                | Self::JoinTour
                 | Self::Sale(crate::SaleAmendment::SettingsAndPhases { .. })
         )
     }
@@ -161,6 +164,7 @@ impl ShowtimeChange {
             Self::EssentialMessage(..) => 27,
             Self::InheritedQuotas(..) => 28,
             Self::ShareCodes(..) => 29,
+            Self::JoinTour => 30,
         }
     }
 }

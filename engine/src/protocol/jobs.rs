@@ -75,9 +75,17 @@ pub enum FirstCommand {
     ChangeProfile(crate::ChangeProfile),
     /// See [`UpdateVenue`](crate::UpdateVenue). The job's active showtimes at that venue get its new seat map version.
     UpdateVenue(crate::UpdateVenue),
+    /// See [`CreateTour`](crate::CreateTour). The job's showtime is the tour's first round.
+    CreateTour(crate::CreateTour),
+    /// See [`ScheduleInTour`](crate::ScheduleInTour).
+    ScheduleInTour(Box<crate::ScheduleInTour>),
 }
 
 impl FirstCommand {
+    pub(crate) const fn is_for_tour(&self) -> bool {
+        matches!(self, Self::CreateTour(_) | Self::ScheduleInTour(_))
+    }
+
     /// The move, if this command reschedules a showtime.
     pub const fn as_move(&self) -> Option<&MoveShowtime> {
         match self {

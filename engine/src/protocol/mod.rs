@@ -42,6 +42,7 @@ pub(crate) mod seats;
 pub(crate) mod settings;
 pub(crate) mod shops;
 pub mod tax;
+pub(crate) mod tours;
 pub mod transaction;
 pub(crate) mod users;
 pub(crate) mod validation;

@@ -185,4 +185,9 @@ pub enum Outcome {
         /// The index of each refused change, with the reason.
         refused: Vec<(u32, crate::Refusal)>,
     },
+    /// A tour has its id and its group.
+    TourCreated {
+        /// The tour.
+        tour: crate::TourId,
+    },
 }

@@ -41,6 +41,8 @@ pub struct SaleStatus {
     pub ended: Vec<CategoryId>,
     /// The replaced sale whose access codes this one uses. Its id is their salt.
     pub code_owner: Option<ShowtimeId>,
+    /// The tour of a round or a date.
+    pub tour: Option<Box<crate::TourStatus>>,
 }
 
 impl PublicStatus {
@@ -72,6 +74,7 @@ impl PublicStatus {
             tier_choices,
             ended: ended.map(|(category, _)| category).collect(),
             code_owner: None,
+            tour: None,
         };
         Self { view, sale }
     }

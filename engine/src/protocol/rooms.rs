@@ -166,17 +166,23 @@ pub struct PutRoomRun {
 impl PutRoomRun {
     /// The run as a showtime. Its one standing area is never held, so free seats never limit admission.
     pub fn as_showtime(&self) -> CreateShowtime {
+        CreateShowtime::without_seats(self.showtime, self.organisation, self.sale.clone(), self.draw_secret)
+    }
+}
+
+impl CreateShowtime {
+    /// A showtime of which only the queue is used: a room's run or a tour's round.
+    pub fn without_seats(
+        showtime: ShowtimeId,
+        organisation: OrganisationId,
+        sale: Sale,
+        draw_secret: [u8; 32],
+    ) -> Self {
         let name = || "visitors".to_owned();
         let categories = vec![Category { name: name(), color: String::new() }];
         let areas = vec![Area { name: name(), capacity: VISITORS_MAX, category: CategoryId(0) }];
-        CreateShowtime {
-            showtime: self.showtime,
-            organisation: self.organisation,
-            seat_map: Arc::new(SeatMap { name: name(), categories, sections: Vec::new(), areas }),
-            prices: vec![Money::zero(Currency(*b"XXX"))],
-            sale: self.sale.clone(),
-            draw_secret: self.draw_secret,
-        }
+        let seat_map = Arc::new(SeatMap { name: name(), categories, sections: Vec::new(), areas });
+        Self { showtime, organisation, seat_map, prices: vec![Money::zero(Currency(*b"XXX"))], sale, draw_secret }
     }
 }
 

@@ -201,6 +201,10 @@ impl Shard {
         self.attributes.get(&id).map(|it| &it.options)
     }
 
+    pub(super) fn tier_choices_of(&self, id: ShowtimeId) -> crate::TierChoices {
+        self.attributes.get(&id).map(|it| it.tier_choices.clone()).unwrap_or_default()
+    }
+
     pub(super) fn is_replaced(&self, id: ShowtimeId) -> bool {
         self.attributes.get(&id).is_some_and(|it| it.is_replaced)
     }
@@ -211,7 +215,7 @@ impl Shard {
         {
             return Err(format!("order {counter} has attributes and is missing"));
         }
-        match self.attributes.keys().find(|id| self.seated_showtime(**id).is_err()) {
+        match self.attributes.keys().find(|id| self.permanent_showtime(**id).is_err()) {
             Some(id) => Err(format!("{id} has attributes and is missing")),
             None => Ok(()),
         }

@@ -13,7 +13,7 @@ use super::showtime::Buyer;
 use crate::bounds::Bounds;
 use crate::{
     BY_TRANSFER, ForeignMoney, Money, OrderState, OrderView, PaymentId, PaymentOutcome, PaymentView, Places,
-    QueueState, SeatId, SeatState, ShowtimeId, UserId,
+    QueueState, SeatId, SeatState, ShowtimeId, TicketId, UserId,
 };
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -36,6 +36,7 @@ impl Shard {
 
     /// Verifies everything except the logs.
     pub(super) fn audit_showtimes(&self) -> Result<(), String> {
+        self.audit_tours()?;
         self.audit_holds()?;
         self.audit_waitlists()?;
         self.audit_waitlist_records()?;
@@ -60,6 +61,7 @@ impl Shard {
         let mut areas: BTreeMap<(ShowtimeId, u16), (u32, u32)> = BTreeMap::new();
         let mut buyers: BTreeMap<(ShowtimeId, UserId), Buyer> = BTreeMap::new();
         let mut holders: BTreeMap<ShowtimeId, BTreeSet<u64>> = BTreeMap::new();
+        let owner_of = |ticket: TicketId| self.showtimes.get(&ticket.showtime)?.queue.owner(ticket.number);
         let mut own = |showtime, seat, state| match owners.insert((showtime, seat), state) {
             Some(_) => Err(format!("seat {} has two owners", seat.0)),
             None => Ok(()),
@@ -73,7 +75,8 @@ impl Shard {
             if !showtime.contains(&hold.places) {
                 return Err(format!("{id} holds places that the showtime does not have"));
             }
-            if hold.ticket.is_some_and(|ticket| showtime.queue.owner(ticket) != Some(hold.user)) {
+            let ticket = self.ticket_of_hold(id, hold);
+            if ticket.is_some_and(|ticket| owner_of(ticket) != Some(hold.user)) {
                 return Err(format!("{id} was made with a ticket that is not its buyer's"));
             }
             for &seat in &hold.places.seats {
@@ -88,7 +91,9 @@ impl Shard {
                 let area = areas.entry((hold.showtime, area.0)).or_default();
                 area.0 = area.0.saturating_add(places);
             }
-            holders.entry(hold.showtime).or_default().extend(hold.ticket.map(|ticket| ticket.0));
+            if let Some(ticket) = ticket {
+                holders.entry(ticket.showtime).or_default().insert(ticket.number.0);
+            }
             let buyer = buyers.entry((hold.showtime, hold.user)).or_default();
             buyer.taken = buyer.taken.saturating_add(count(&hold.places));
             buyer.holds.push(id);
@@ -170,7 +175,7 @@ impl Shard {
             if !showtime.contains(&order.places) {
                 return Err(format!("{id} has places that the showtime does not have"));
             }
-            if order.ticket.is_some_and(|ticket| showtime.queue.owner(ticket) != Some(order.user)) {
+            if self.ticket_of_order(order).is_some_and(|ticket| owner_of(ticket) != Some(order.user)) {
                 return Err(format!("{id} was made with a ticket that is not its buyer's"));
             }
             let buyer = buyers.entry((order.showtime, order.user)).or_default();
@@ -260,7 +265,7 @@ impl Shard {
             }
             let holders = holders.remove(&id).unwrap_or_default();
             showtime.queue.audit_presence(&holders).map_err(|reason| format!("{id}: {reason}"))?;
-            if showtime.step_due != Self::compute_step_due(showtime, self.waitlist_kept_until(showtime.id)) {
+            if showtime.step_due != self.step_due_of(showtime) {
                 return Err(format!("the next step of {id} is due at the wrong time"));
             }
             for (ticket, until) in showtime.queue.sessions() {

@@ -175,7 +175,7 @@ impl CompressedShowtime {
         };
         showtime.buyers.extend(buyers.into_iter().map(buyer));
         showtime.addresses = addresses;
-        showtime.step_due = Shard::compute_step_due(&showtime, None);
+        showtime.step_due = Shard::compute_step_due(&showtime, showtime.free_seats_for_admission(), None);
         showtime
     }
 }

@@ -117,6 +117,7 @@ impl Shard {
             ShardCommand::AmendOrder(args) => self.amend_order(args, events),
             ShardCommand::BookStatementLine(args) => self.book_statement_line(args, events),
             ShardCommand::FenceBookings(args) => Ok(self.fence_bookings(args)),
+            ShardCommand::ChangeTour(args) => self.change_tour(args, events),
         }
     }
 }

@@ -80,6 +80,7 @@ impl Shard {
                 self.attributes.get_or_default(id).options.essential_messages.insert(index);
             }
             ShowtimeChange::ResetScans => self.reset_scans(id),
+            ShowtimeChange::JoinTour => self.join_tour(id, events),
             ShowtimeChange::DocumentDetails(details) => self.set_document_details(id, details)?,
             ShowtimeChange::OwnTaxRate(own) => self.set_own_tax_rate(id, own.as_ref())?,
             ShowtimeChange::LimitedPromoCode(promo, limits) => {

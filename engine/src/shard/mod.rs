@@ -49,6 +49,7 @@ mod shops;
 mod showtime;
 mod showtime_store;
 mod tax;
+mod tours;
 mod waitlist;
 mod waitlist_index;
 
@@ -118,6 +119,7 @@ pub struct Shard {
     counter: counter::Counter,
     receipts: tax::Receipts,
     purges: purge::Purges,
+    tours: tours::Tours,
     shops: shops::ShopRecords,
     changes: shops::order_changes::ChangeTracker,
     attributes: StoredMap<ShowtimeId, attributes::ShowtimeAttributes>,
@@ -181,6 +183,7 @@ impl Shard {
             counter: counter::Counter::default(),
             receipts: tax::Receipts::default(),
             purges: purge::Purges::default(),
+            tours: tours::Tours::default(),
             shops: shops::ShopRecords::default(),
             changes: shops::order_changes::ChangeTracker::default(),
             attributes: StoredMap::default(),

@@ -51,8 +51,13 @@ impl Purges {
 }
 
 impl Shard {
-    /// A permanent showtime, as opposed to a room's run or a rehearsal.
+    /// A permanent showtime that is not a tour's round.
     pub(super) fn seated_showtime(&self, id: ShowtimeId) -> Result<&Showtime, Refusal> {
+        if id.is_round() { Err(Refusal::NoSuchShowtime) } else { self.permanent_showtime(id) }
+    }
+
+    /// A permanent showtime, as opposed to a room's run or a rehearsal.
+    pub(super) fn permanent_showtime(&self, id: ShowtimeId) -> Result<&Showtime, Refusal> {
         self.showtimes.get(&id).filter(|showtime| showtime.temporary.as_ref().is_none()).ok_or(Refusal::NoSuchShowtime)
     }
 
@@ -73,7 +78,7 @@ impl Shard {
     /// Runs one step of a purge. The caller has already removed the deadline.
     pub(super) fn purge_next_batch(&mut self, id: ShowtimeId) {
         if let Some(settings) = self.showtimes.get(&id).and_then(|showtime| showtime.temporary.get())
-            && self.delete_orders_and_holds(id)
+            && (self.purge_first_date(id) || self.delete_orders_and_holds(id))
         {
             return self.schedule_purge(id, None, Temporary { purge_at: self.state.now + STEP_PAUSE, ..settings });
         }
@@ -89,6 +94,12 @@ impl Shard {
             step_at.remove([id.0]);
             tickets.remove(&id);
         }
+    }
+
+    /// Runs one step of the purge of a date, if this is the round of a rehearsed tour that still has one.
+    fn purge_first_date(&mut self, round: ShowtimeId) -> bool {
+        let date = self.tour_of_round(round).and_then(|_| self.sales_of_queue(round).next());
+        date.map(|date| date.id).is_some_and(|showtime| self.purge_showtime(&PurgeShowtime { showtime }).is_ok())
     }
 
     /// Verifies that exactly the unfinished purges have tickets without a showtime.
@@ -108,6 +119,10 @@ impl Shard {
         }
         self.freed.remove(&id);
         self.identity.remove_showtime(id);
+        if let Some(tour) = self.tour_of_round(id) {
+            self.tours.all.remove(tour);
+        }
+        self.schedule_calling_round(id);
         // The stored pages of tickets must be current, since they outlive the other rows.
         showtime.write_dirty(&mut self.purges.changed);
         self.purges.tickets.insert(id, showtime.queue.take_tickets());

@@ -5,9 +5,9 @@ use super::queue::TicketStanding;
 use super::showtime::Showtime;
 use crate::incremental::{QueryBudget, cost};
 use crate::{
-    BoughtView, BuyerHoldings, BuyerView, DrawView, HoldAnswer, HoldId, Holder, Method, OrderKey, OrderView,
-    PlannedBeacon, PublicStatus, QueryStep, QueueState, SeatsView, ShardAnswer, ShardQuery, ShowtimeId, ShowtimeView,
-    TicketNumber, TicketState, TicketView, Timestamp, UserId,
+    BoughtView, BuyerHoldings, DrawView, HoldAnswer, HoldId, Holder, Method, OrderKey, OrderView, PlannedBeacon,
+    PublicStatus, QueryStep, QueueState, SeatsView, ShardAnswer, ShardQuery, ShowtimeId, ShowtimeView, TicketNumber,
+    TicketState, TicketView, Timestamp, UserId,
 };
 
 /// The maximum number of orders per showtime in a buyer's holdings.
@@ -21,6 +21,7 @@ impl Shard {
     /// Runs the first step of a query.
     pub(super) fn start_query(&self, query: &ShardQuery) -> QueryStep<Self> {
         let of = |id| self.showtimes.get(id);
+        let queue_of = |id: &ShowtimeId| self.showtimes.get(&self.queue_of(*id));
         QueryStep::Answer(match query {
             ShardQuery::Report(id) => return self.report(*id),
             ShardQuery::Belongings(user) => {
@@ -121,7 +122,9 @@ impl Shard {
                     .map(|showtime| self.ticket_view(showtime, *number)),
             ),
             ShardQuery::TicketOf { showtime, user } => ShardAnswer::Ticket(
-                of(showtime).and_then(|showtime| Some(self.ticket_view(showtime, showtime.queue.ticket_of(*user)?))),
+                self.showtimes
+                    .get(&self.queue_of_user(*showtime, *user))
+                    .and_then(|queue| Some(self.ticket_view(queue, queue.queue.ticket_of(*user)?))),
             ),
             ShardQuery::TicketAt { showtime, place } => ShardAnswer::Ticket(of(showtime).and_then(|showtime| {
                 Some(self.ticket_view(showtime, showtime.queue.ticket_at(*place, showtime.sale().method)?))
@@ -130,7 +133,7 @@ impl Shard {
             ShardQuery::Order(id) => ShardAnswer::Order(self.order(*id).ok().cloned().map(Box::new)),
             ShardQuery::SeatMap(id) => ShardAnswer::SeatMap(of(id).map(|showtime| showtime.seat_map.clone())),
             ShardQuery::Showtimes => ShardAnswer::Showtimes(self.showtimes.keys().copied().collect()),
-            ShardQuery::Draw(id) => ShardAnswer::Draw(of(id).map(|showtime| DrawView {
+            ShardQuery::Draw(id) => ShardAnswer::Draw(queue_of(id).map(|showtime| DrawView {
                 commitment: showtime.commitment(),
                 bundle: showtime.draw_bundle().map(Box::new),
             })),
@@ -167,17 +170,18 @@ impl Shard {
                 subaddresses: self.subaddresses_of(*address),
             }),
             ShardQuery::Waitlist(id) => ShardAnswer::Waitlist(self.waitlist_view(*id)),
-            ShardQuery::Buyer { showtime, user } => ShardAnswer::Buyer(of(showtime).map(|showtime| {
-                let buyer = showtime.buyers.get(user).cloned().unwrap_or_default();
-                BuyerView { taken: buyer.taken, holds: buyer.holds.iter().collect(), orders: buyer.orders.to_vec() }
-            })),
+            ShardQuery::Buyer { showtime, user } => {
+                ShardAnswer::Buyer(of(showtime).map(|showtime| self.buyer_view(showtime, *user)))
+            }
             ShardQuery::Bought(id) => {
                 ShardAnswer::Bought(self.order(*id).ok().map(|order| Box::new(self.bought_view(order))))
             }
             ShardQuery::History => {
                 ShardAnswer::History { history: self.state.history(), sequence: self.state.journal.last_sequence() }
             }
-            ShardQuery::Entrants(id) => ShardAnswer::Entrants(of(id).and_then(|showtime| showtime.queue.entrants())),
+            ShardQuery::Entrants(id) => {
+                ShardAnswer::Entrants(queue_of(id).and_then(|showtime| showtime.queue.entrants()))
+            }
             ShardQuery::Inclusion { showtime, number } => ShardAnswer::Inclusion(
                 of(showtime).and_then(|showtime| showtime.queue.inclusion(*number)).map(Box::new),
             ),
@@ -194,12 +198,12 @@ impl Shard {
             ShardQuery::Blocks(id) => ShardAnswer::Blocks(of(id).map(Showtime::block_views)),
             ShardQuery::RefundOf(args) => ShardAnswer::RefundOf(self.refund_of(args).map(|refund| refund.amount)),
             ShardQuery::DrawTimes(id) => {
-                ShardAnswer::DrawTimes(of(id).map(|showtime| showtime.draw_times()).unwrap_or_default())
+                ShardAnswer::DrawTimes(queue_of(id).map(|showtime| showtime.draw_times()).unwrap_or_default())
             }
             ShardQuery::CountsAddresses(id) => {
                 ShardAnswer::CountsAddresses(of(id).is_some_and(|showtime| showtime.counts_addresses()))
             }
-            ShardQuery::Calls(id) => ShardAnswer::Calls(of(id).and_then(|showtime| showtime.queue.calls.clone())),
+            ShardQuery::Calls(id) => ShardAnswer::Calls(queue_of(id).and_then(|showtime| showtime.queue.calls.clone())),
             &ShardQuery::KeepsPlace { showtime, number } => {
                 let is_kept = of(&showtime).is_some_and(|showtime| showtime.queue.has_missed_call(number));
                 ShardAnswer::KeepsPlace(is_kept && self.state.rules().keeps_missed_places)
@@ -219,10 +223,13 @@ impl Shard {
         let standing = showtime.queue.standing(number);
         let place = showtime.queue.public_position(number, showtime.sale().method);
         let is_closed = self.state.rules().may_reopen
-            && showtime.queue.head.state == QueueState::Closed
-            && matches!(standing, TicketStanding::Waiting | TicketStanding::Called { .. });
+            && match standing {
+                TicketStanding::Waiting => showtime.queue.head.state == QueueState::Closed,
+                TicketStanding::Called { .. } => showtime.has_stopped_turns(),
+                _ => false,
+            };
         let ahead = if is_closed { None } else { place.map(|place| showtime.queue.ahead(place)) };
-        let is_stalled = showtime.free_seats_for_admission() == 0;
+        let is_stalled = self.free_seats_for(showtime) == 0;
         let eta = |ahead| match is_stalled {
             true => None,
             false => showtime.queue.eta_secs(ahead, self.state.now, showtime.sale()),
@@ -323,37 +330,42 @@ impl Shard {
 
     /// An idle group's time stands still, so the caller's clock says whether a tier has ended.
     fn public_status(&self, showtime: &Showtime, now: Timestamp) -> PublicStatus {
-        let id = showtime.id;
-        let options = self.selling_options(id);
+        let priced = self.priced_showtime(showtime).id;
+        let queue = &self.showtimes[&self.queue_of(showtime.id)];
+        let options = self.selling_options(priced);
         let view = self.showtime_view(showtime);
         let now = now.max(self.state.now);
-        let attributes = self.attributes.get(&id);
-        let tiers = attributes.map(|it| it.tier_choices.clone()).unwrap_or_default();
-        let mut status = PublicStatus::new(view, self.gate_of(id), self.pricing.types_of(id), &options, tiers, now);
-        status.sale.code_owner = attributes.and_then(|it| it.code_owner);
-        status.sale.queue = showtime.queue.profile();
+        let tiers = self.tier_choices_of(priced);
+        let mut status =
+            PublicStatus::new(view, self.gate_of(queue.id), self.pricing.types_of(priced), &options, tiers, now);
+        status.sale.code_owner = self.attributes.get(&showtime.id).and_then(|it| it.code_owner);
+        status.sale.queue = queue.queue.profile();
         status.sale.folds_gmail_dots = showtime.rules_at_creation().folds_gmail_dots;
+        status.sale.tour = self.tour_of(showtime.id).map(|tour| Box::new(self.tour_status(tour, now)));
         status
     }
 
     fn showtime_view(&self, showtime: &Showtime) -> ShowtimeView {
-        let head = &showtime.queue.head;
+        let round = &self.showtimes[&self.queue_of(showtime.id)];
+        let queue = &round.queue;
+        // A tour's date that is not on sale has its own state, whatever its round does.
+        let is_on_sale = showtime.queue.head.state == QueueState::Open;
         let has_queue = matches!(showtime.sale().method, Method::Draw | Method::Fifo);
         ShowtimeView {
             showtime: showtime.id,
             organisation: showtime.organisation(),
-            state: head.state,
-            entrants: head.entrants,
-            joined: head.joined,
-            cursor: head.cursor,
-            active: if has_queue { showtime.queue.present() } else { 0 },
-            rate_achieved: showtime.queue.rate_achieved(self.state.now, showtime.sale()),
-            message: showtime.message().cloned(),
-            availability: showtime.category_counts(),
-            sale: showtime.sale().clone(),
-            commitment: showtime.commitment(),
+            state: if is_on_sale { queue.head.state } else { showtime.queue.head.state },
+            entrants: queue.head.entrants,
+            joined: queue.head.joined,
+            cursor: queue.head.cursor,
+            active: if has_queue { queue.present() } else { 0 },
+            rate_achieved: queue.rate_achieved(self.state.now, round.sale()),
+            message: self.message_of(showtime).cloned(),
+            availability: self.availability_of(showtime),
+            sale: self.sale_of(showtime),
+            commitment: round.commitment(),
             sequence: self.state.journal.last_sequence(),
-            updated_at: showtime.updated_at,
+            updated_at: if is_on_sale { showtime.updated_at.max(round.updated_at) } else { showtime.updated_at },
             chain: showtime.chain,
         }
     }

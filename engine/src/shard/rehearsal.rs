@@ -28,6 +28,7 @@ impl Shard {
             None => self.create_showtime(&args.as_showtime(), events).map(|_| None)?,
         };
 
+        self.join_tour(id, events);
         let purge_at = self.state.now + args.purge_after;
         self.schedule_purge(id, before, Temporary { idle_timeout: Some(IDLE_TIMEOUT), purge_at });
         Ok(Outcome::Done)
@@ -47,6 +48,7 @@ impl Shard {
         let batch = own.take(budget.min(self.showtimes[&id].live_holds as usize));
         for hold in batch.map(|(counter, _)| self.hold_id(counter)).collect::<Vec<HoldId>>() {
             self.free_hold(hold);
+            self.tours.hold_rounds.remove(hold.counter());
         }
 
         let showtime = self.showtime_mut(id);
@@ -74,6 +76,7 @@ impl Shard {
             OrderState::Canceled | OrderState::Expired | OrderState::RefundDue | OrderState::Refunded => {}
         }
         self.delete_payments(id);
+        self.tours.hold_rounds.remove(order.hold.counter());
         self.delete_order_details(&order);
         let showtime = self.showtime_mut(order.showtime);
         showtime.orders.pop();

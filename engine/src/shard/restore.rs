@@ -7,7 +7,7 @@
 use super::Shard;
 use super::deadlines::Due;
 use crate::group_state::Events;
-use crate::{Event, Millis, QueueState, Sequence, ShowtimeId, Timestamp, fingerprint};
+use crate::{Event, Millis, QueueState, Sequence, ShowtimeId, Timestamp, TourId, fingerprint};
 use serde::{Deserialize, Serialize};
 
 /// Order numbers have 48 bits, which leaves room for 512 restores.
@@ -27,6 +27,11 @@ pub(super) struct RestoreEpoch {
     pub(super) last_order: u64,
     /// How many generations a line of such an order skips when its code first changes.
     pub(super) generation_jump: u16,
+}
+
+/// The showtime that stores whether a restore has paused this one. A tour is paused as a whole.
+pub(super) fn pause_owner(id: ShowtimeId) -> ShowtimeId {
+    id.tour().map_or(id, TourId::first_round)
 }
 
 impl Shard {
@@ -57,14 +62,17 @@ impl Shard {
             if is_past || id.is_rehearsal() || self.seated_showtime(id).is_err() {
                 continue;
             }
-            let state = self.showtimes[&id].queue.head.state;
-            let stored = self.attributes.get_or_default(id);
-            stored.unannounced_restore = Some(complete_until);
-            stored.is_also_paused_by_staff |=
-                pauses_sales && state == QueueState::Paused && !stored.is_paused_by_restore;
-            stored.is_paused_by_restore |= pauses_sales && state != QueueState::Closed;
-            if pauses_sales && state == QueueState::Open {
-                self.apply_pause(id, &mut Events::default());
+            self.attributes.get_or_default(id).unannounced_restore = Some(complete_until);
+            if !pauses_sales || self.showtimes[&id].queue.head.state == QueueState::Closed {
+                continue;
+            }
+            let queue = self.queue_of(id);
+            let state = self.showtimes[&queue].queue.head.state;
+            let stored = self.attributes.get_or_default(pause_owner(id));
+            stored.is_also_paused_by_staff |= state == QueueState::Paused && !stored.is_paused_by_restore;
+            stored.is_paused_by_restore = true;
+            if state == QueueState::Open {
+                self.apply_pause(queue, &mut Events::default());
             }
         }
     }
@@ -73,17 +81,21 @@ impl Shard {
     pub(super) fn announce_restore(&mut self, events: &mut Events) {
         let waiting: Vec<_> =
             self.attributes.iter().filter_map(|(&id, it)| Some((id, it.unannounced_restore?))).collect();
+        let mut paused = std::collections::BTreeSet::new();
         for (id, complete_until) in waiting {
             self.attributes.get_or_default(id).unannounced_restore = None;
             events.push(id, Event::ShowtimeRestored { complete_until });
-            if self.is_paused_by_restore(id) && self.showtimes[&id].queue.head.state == QueueState::Paused {
-                events.push(id, Event::QueuePaused);
+            let queue = self.queue_of(id);
+            let is_paused =
+                self.is_paused_by_restore(id) && self.showtimes[&queue].queue.head.state == QueueState::Paused;
+            if is_paused && paused.insert(queue) {
+                events.push(queue, Event::QueuePaused);
             }
         }
     }
 
     pub(super) fn is_paused_by_restore(&self, id: ShowtimeId) -> bool {
-        self.attributes.get(&id).is_some_and(|it| it.is_paused_by_restore)
+        self.attributes.get(&pause_owner(id)).is_some_and(|it| it.is_paused_by_restore)
     }
 
     pub(super) fn paused_by_restore(&self) -> Vec<ShowtimeId> {
@@ -98,12 +110,13 @@ impl Shard {
         if !self.is_paused_by_restore(id) {
             return false;
         }
-        let stored = self.attributes.get_or_default(id);
+        let stored = self.attributes.get_or_default(pause_owner(id));
         stored.is_paused_by_restore = false;
         stored.is_also_paused_by_staff = false;
         // The waitlist gets the seats that became free during the pause before any other buyer can.
-        if let due @ Some(_) = self.showtimes[&id].offers_due() {
-            self.deadlines.replace(due, None, Due::Offers(id));
+        let waiting: Vec<_> = self.sales_of_queue(id).filter_map(|it| Some((it.id, it.offers_due()?))).collect();
+        for (id, due) in waiting {
+            self.deadlines.remove(due, Due::Offers(id));
             self.resume_offers(id);
         }
         true

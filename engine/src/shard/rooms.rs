@@ -14,6 +14,9 @@ impl Shard {
         if purge_at <= self.state.now {
             return Err(Refusal::out_of_bounds("closesAt", "the run has ended"));
         }
+        if self.tour_of(id).is_some() {
+            return Err(Refusal::AlreadyExists);
+        }
         let before = match self.showtimes.get(&id).map(|known| (known.temporary.get(), known.organisation())) {
             Some((Some(run), organisation)) if organisation == args.organisation => Some(run.purge_at),
             Some(_) => return Err(Refusal::AlreadyExists),

@@ -74,6 +74,8 @@ const TABLES: Schema<Shard> = Schema(&[
     table!(0xb5, shortfalls),
     table!(0xb6, receipts.details),
     table!(0xc0, identity.code_marks),
+    table!(0xc1, tours.all),
+    table!(0xc2, tours.hold_rounds),
 ]);
 
 const _: UniqueIds = UniqueIds::NONE
@@ -209,8 +211,10 @@ impl Shard {
             buyer.taken = buyer.taken.saturating_add(count(&hold.places));
             buyer.holds.push(id);
             showtime.live_holds += 1;
-            if let Some(ticket) = hold.ticket {
-                showtime.queue.load_holder(ticket);
+            if let Some(ticket) = self.ticket_of_hold(id, hold)
+                && let Some(queue) = self.showtimes.get_mut(&ticket.showtime)
+            {
+                queue.queue.load_holder(ticket.number);
             }
         }
         for (counter, order) in self.orders.iter() {
@@ -244,9 +248,10 @@ impl Shard {
         self.passes.finish_load();
         self.waitlist_records.finish_load();
         self.audit_relays().and_then(|()| self.audit_notifications()).map_err(corrupt_state)?;
-        let waitlists: Vec<_> = self.showtimes.keys().map(|&id| self.waitlist_kept_until(id)).collect();
-        for ((_, showtime), until) in self.showtimes.iter_mut_for_load().zip(waitlists) {
-            showtime.step_due = Self::compute_step_due(showtime, until);
+        self.audit_tours().map_err(corrupt_state)?;
+        let steps: Vec<_> = self.showtimes.iter().map(|(_, showtime)| self.step_due_of(showtime)).collect();
+        for ((_, showtime), step_due) in self.showtimes.iter_mut_for_load().zip(steps) {
+            showtime.step_due = step_due;
             showtime.lottery_due = showtime.compute_lottery_due(rules);
         }
         self.load_addresses();

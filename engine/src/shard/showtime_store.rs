@@ -8,7 +8,7 @@ use crate::incremental::cost;
 use crate::row::RowWriter;
 use crate::{OrganisationId, QueueState, Rules, ShowtimeId, Timestamp, UserId};
 use std::collections::{BTreeMap, BTreeSet};
-use std::ops::{Bound, Index};
+use std::ops::{Bound, Index, RangeInclusive};
 
 /// The maximum number of showtimes that one compression step scans.
 const SCANNED_PER_STEP_MAX: usize = 512;
@@ -99,6 +99,24 @@ impl Showtimes {
     /// Iterates over all showtimes in id order. This decompresses them, so use it only for loading and audits.
     pub(crate) fn iter(&self) -> impl Iterator<Item = (&ShowtimeId, &Showtime)> {
         self.map.iter().map(|(id, slot)| (id, slot.get(&self.bounds)))
+    }
+
+    /// The showtimes with these ids, in order.
+    pub(crate) fn range(&self, ids: RangeInclusive<ShowtimeId>) -> impl DoubleEndedIterator<Item = &Showtime> {
+        self.map.range(ids).map(|(_, slot)| slot.get(&self.bounds))
+    }
+
+    /// The rounds or dates with these ids that are not closed. They are never compressed.
+    pub(crate) fn unclosed(&self, ids: RangeInclusive<ShowtimeId>) -> impl Iterator<Item = &Showtime> {
+        self.map
+            .range(ids)
+            .filter_map(|(_, slot)| slot.as_active())
+            .filter(|it| it.queue.head.state != QueueState::Closed)
+    }
+
+    /// Whether a round or a date may be read by every hold of its tour, which must not wait for a decompression.
+    fn is_needed_by_tour(&self, id: ShowtimeId) -> bool {
+        id.tour().is_some_and(|tour| self.unclosed(id..=id).chain(self.unclosed(tour.date_ids())).next().is_some())
     }
 
     /// Iterates over the showtimes after `after`, each with its query cost. A compressed showtime yields `None`, unless
@@ -212,11 +230,15 @@ impl Showtimes {
     /// Runs one step of a pass that compresses showtimes unchanged since `before`. Returns whether the pass has more
     /// steps.
     pub(crate) fn compress_idle(&mut self, before: Timestamp, rules: Rules) -> bool {
-        for (scanned, (&id, slot)) in self.map.range_mut(self.compress_from..).enumerate() {
+        let batch: Vec<_> =
+            self.map.range(self.compress_from..).map(|(&id, _)| id).take(SCANNED_PER_STEP_MAX + 1).collect();
+        for (scanned, id) in batch.into_iter().enumerate() {
             self.compress_from = id;
+            let is_needed = self.dirty.contains(&id) || self.is_needed_by_tour(id);
+            let slot = self.map.get_mut(&id).expect("the id was just read");
             let has_worked = match slot {
                 _ if scanned == SCANNED_PER_STEP_MAX => true,
-                Slot::Active(showtime) if showtime.can_compress(before) && !self.dirty.contains(&id) => {
+                Slot::Active(showtime) if showtime.can_compress(before) && !is_needed => {
                     *slot = Slot::Compressed(Box::new(CompressedShowtime::of(showtime, rules)));
                     true
                 }

@@ -2,7 +2,7 @@
 
 use super::schema::{KeyPrefix, Stored};
 use crate::row::{CorruptRow, Row, RowWriter, join_u128, row_value, split_u128};
-use crate::{EventId, GroupId, NodeNumber, OrganisationId, ShowtimeId, UserId, VenueId};
+use crate::{EventId, GroupId, NodeNumber, OrganisationId, ShowtimeId, TourId, UserId, VenueId};
 use serde::{Serialize, de::DeserializeOwned};
 use std::collections::btree_map::Range;
 use std::collections::{BTreeMap, BTreeSet};
@@ -143,5 +143,6 @@ row_keys! {
     NodeNumber: |Self(id)| [id], |[id]| Some(Self(id));
     OrganisationId: |Self(id)| [id], |[id]| Some(Self(id));
     ShowtimeId: |Self(id)| [id], |[id]| Some(Self(id));
+    TourId: |Self(id)| [id], |[id]| Some(Self(id));
     VenueId: |Self(id)| [id], |[id]| Some(Self(id));
 }

@@ -45,8 +45,9 @@ impl Model {
             questions.extend([DirectoryQuery::Rooms(id), DirectoryQuery::JobsFrom(id)]);
         }
         for id in (0..=self.last_event_number + 1).map(EventId) {
-            questions.extend([DirectoryQuery::Event(id), DirectoryQuery::Showtimes(id)]);
+            questions.extend([DirectoryQuery::Event(id), DirectoryQuery::Showtimes(id), DirectoryQuery::Tours(id)]);
         }
+        questions.extend(self.tours.iter().map(|it| it.0).chain([TourId(1)]).map(DirectoryQuery::Tour));
         let unknown = ShowtimeId::new(GroupId(1), self.last_showtime_number + 1);
         questions.extend([DirectoryQuery::Room(RoomId(1)), DirectoryQuery::RoomOfRun(unknown)]);
         questions.extend(
@@ -198,6 +199,10 @@ impl Model {
             }
             DirectoryQuery::UserByEmail(email) => {
                 DirectoryAnswer::User(self.user_by_email(email).cloned().map(Box::new))
+            }
+            DirectoryQuery::Tour(id) => DirectoryAnswer::Tour(self.tour_listing(*id).map(Box::new)),
+            DirectoryQuery::Tours(id) => {
+                DirectoryAnswer::Tours(self.tours.iter().filter(|it| it.1 == *id).map(|it| it.0).collect())
             }
             DirectoryQuery::Room(id) => self.rooms_where(|room| room.room == *id),
             DirectoryQuery::RoomOfRun(id) => self.rooms_where(|room| room.run == *id),

@@ -197,7 +197,8 @@ impl Model {
         let entry = self.events.get(&args.event).ok_or(Refusal::NoSuchEvent)?;
         check_version(args.expected_version, entry.version)?;
         let is_planned = self.drafts.iter().any(|draft| draft.event == Some(args.event));
-        if is_planned || self.showtimes.iter().any(|showtime| showtime.event == args.event) {
+        let has_tours = self.tours.iter().any(|it| it.1 == args.event);
+        if is_planned || has_tours || self.showtimes.iter().any(|showtime| showtime.event == args.event) {
             return Err(Refusal::InUse);
         }
         self.events.remove(&args.event);
@@ -227,8 +228,14 @@ impl Model {
         self.check_venue_is_free(&venue, Some(args.event), &[args.starts_at], said)?;
         let chosen = self.choose_groups(None, 1, said.is_hot)?[0];
         let (group, is_kept) = self.predecessor_group(&venue, args.starts_at, 1, said).unwrap_or(chosen);
-        self.last_showtime_number += 1;
-        let showtime = ShowtimeId::new(group, self.last_showtime_number);
+        let showtime = if let Some(target) = said.tour {
+            self.check_tour(target, chosen, Some(args.event), 1, &said.replaced)?;
+            let tour = self.find_or_create_tour(target, chosen, args.event);
+            self.date_id(tour, 0)
+        } else {
+            self.last_showtime_number += 1;
+            ShowtimeId::new(group, self.last_showtime_number)
+        };
         let record = ShowtimeRecord {
             showtime,
             organisation,
@@ -243,7 +250,7 @@ impl Model {
             version: 1,
         };
         self.showtimes.push(record.clone());
-        if is_kept {
+        if is_kept && said.tour.is_none() {
             self.reserve_group_for(&record);
         }
         self.emit(Event::ShowtimeScheduled { showtime, event: args.event });

@@ -90,6 +90,8 @@ impl Model {
             check_capacity("events", self.events.len(), self.bounds.events_max)?;
         }
         let mut groups = self.choose_groups(Some(args.draft), count - 1, overlaps.is_hot)?;
+        let first = groups[0];
+        overlaps.tour.map(|tour| self.check_tour(tour, first, draft.event, count, &overlaps.replaced)).transpose()?;
         for (chosen, &starts_at) in groups.iter_mut().zip(&starts) {
             *chosen = self.predecessor_group(&venue, starts_at, count, overlaps).unwrap_or(*chosen);
         }
@@ -106,10 +108,12 @@ impl Model {
             }
         };
         self.drafts.retain(|other| other.showtime != args.draft);
+        let tour = overlaps.tour.map(|target| self.find_or_create_tour(target, first, event));
         let mut made = Vec::new();
         for (index, date) in args.dates.iter().enumerate() {
-            let showtime = match index {
-                0 if groups[0].0 == args.draft.group() => args.draft,
+            let showtime = match tour {
+                Some(tour) => self.date_id(tour, index),
+                None if index == 0 && groups[0].0 == args.draft.group() => args.draft,
                 _ => {
                     self.last_showtime_number += 1;
                     ShowtimeId::new(groups[index].0, self.last_showtime_number)
@@ -128,7 +132,7 @@ impl Model {
                 state: ShowtimeState::Provisioning,
                 version: 1,
             });
-            if groups[index].1 {
+            if groups[index].1 && tour.is_none() {
                 self.reserve_group_for(&made[index]);
             }
             self.emit(Event::ShowtimeScheduled { showtime, event });

@@ -64,6 +64,13 @@ fn is_same_request(one: &DirectoryCommand, other: &DirectoryCommand) -> bool {
         (DirectoryCommand::PublishDraft(one), DirectoryCommand::PublishDraft(other)) => one.draft == other.draft,
         (DirectoryCommand::ScheduleAccessible(one), other) => is_same_request(&unwrap_planned(&one.planned), other),
         (one, DirectoryCommand::ScheduleAccessible(other)) => is_same_request(one, &unwrap_planned(&other.planned)),
+        (DirectoryCommand::CreateTour(one), DirectoryCommand::CreateTour(other)) => one.event == other.event,
+        (DirectoryCommand::ScheduleInTour(one), other) => {
+            is_same_request(&DirectoryCommand::ScheduleOverlapping(one.schedule.clone()), other)
+        }
+        (one, DirectoryCommand::ScheduleInTour(other)) => {
+            is_same_request(one, &DirectoryCommand::ScheduleOverlapping(other.schedule.clone()))
+        }
         (DirectoryCommand::ScheduleOverlapping(one), DirectoryCommand::ScheduleOverlapping(other)) => {
             (&one.beside, &one.replaced) == (&other.beside, &other.replaced)
                 && is_same_request(&unwrap_planned(&one.planned), &unwrap_planned(&other.planned))

@@ -36,6 +36,9 @@ impl Model {
         let outcome = first.map(|first| self.execute(&first.to_command())).transpose()?;
         let mut showtimes: Vec<_> = self.showtimes[known..].iter().map(|record| record.showtime).collect();
         showtimes.extend(moved.as_ref().map(|moved| moved.showtime));
+        if let Some(Outcome::TourCreated { tour }) = outcome {
+            showtimes.push(tour.first_round());
+        }
         for option in options {
             match option {
                 JobOption::Showtime(showtime) => {

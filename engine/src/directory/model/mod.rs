@@ -25,6 +25,7 @@ mod rooms;
 mod scaling;
 mod settings;
 mod staff;
+mod tours;
 
 use crate::bounds::Bounds;
 use crate::*;
@@ -124,6 +125,8 @@ pub struct Model {
     pub(crate) history: u64,
     pub(crate) jobs: Vec<Job>,
     last_job: u64,
+    /// Each tour with its event, oldest first.
+    pub(super) tours: Vec<(TourId, EventId)>,
 }
 
 fn bounds(field: &str, reason: impl Into<String>) -> Refusal {
@@ -214,6 +217,7 @@ impl Model {
             history: 0,
             jobs: Vec::new(),
             last_job: 0,
+            tours: Vec::new(),
         }
     }
 
@@ -249,6 +253,7 @@ impl Model {
             Self::execute_staff,
             Self::execute_rooms,
             Self::execute_jobs,
+            Self::execute_tours,
         ];
         let result = topics.iter().find_map(|execute| execute(self, command).transpose());
         result.unwrap_or_else(|| panic!("no topic of the model has {command:?}"))

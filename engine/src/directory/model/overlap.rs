@@ -10,6 +10,7 @@ pub(super) struct DeclaredOverlaps {
     pub(super) is_hot: bool,
     pub(super) beside: Vec<ShowtimeId>,
     pub(super) replaced: Vec<ShowtimeId>,
+    pub(super) tour: Option<TourTarget>,
 }
 
 fn millis_between(one: Timestamp, other: Timestamp) -> u64 {
@@ -20,7 +21,7 @@ impl Model {
     /// Executes the command if this module handles it.
     pub(super) fn execute_overlap(&mut self, command: &DirectoryCommand) -> Result<Option<Outcome>, Refusal> {
         let result = match command {
-            DirectoryCommand::ScheduleOverlapping(args) => self.schedule_overlapping(args),
+            DirectoryCommand::ScheduleOverlapping(args) => self.schedule_overlapping(args, None),
             _ => return Ok(None),
         };
         result.map(Some)
@@ -78,7 +79,11 @@ impl Model {
         (self.level >= 6 && has_room && (is_dedicated || !overlaps.is_hot)).then_some((id.group(), overlaps.is_hot))
     }
 
-    pub(super) fn schedule_overlapping(&mut self, args: &ScheduleOverlapping) -> Result<Outcome, Refusal> {
+    pub(super) fn schedule_overlapping(
+        &mut self,
+        args: &ScheduleOverlapping,
+        tour: Option<TourTarget>,
+    ) -> Result<Outcome, Refusal> {
         if let Some(hours) = args.hours.filter(|hours| *hours > 8_760) {
             return Err(bounds("accessibleOpensHours", format!("{hours} is not between 0 and 8760")));
         }
@@ -87,10 +92,14 @@ impl Model {
                 return Err(bounds(field, format!("{count} are more than 1000")));
             }
         }
+        if args.replaced.iter().any(|id| id.tour().is_some_and(|it| tour != Some(TourTarget::Existing(it)))) {
+            return Err(bounds("replaces", "only a date of the same tour can replace a tour's date"));
+        }
         let before = self.showtimes.len();
         let overlaps = DeclaredOverlaps {
             is_strict: args.names_all,
-            is_hot: args.is_hot,
+            is_hot: tour.map_or(args.is_hot, |it| matches!(it, TourTarget::New(Some(_)))),
+            tour,
             beside: args.beside.clone(),
             replaced: args.replaced.clone(),
         };

@@ -20,7 +20,8 @@ impl Model {
                 self.planned = *count;
             }
             DirectoryCommand::KeepGroup(KeepGroup { showtime, until }) => {
-                if self.showtimes.iter().all(|record| record.showtime != *showtime) {
+                let is_tour = self.tours.iter().any(|it| it.0.first_round() == *showtime);
+                if !is_tour && self.showtimes.iter().all(|record| record.showtime != *showtime) {
                     return Err(Refusal::NoSuchShowtime);
                 }
                 let holder = self.group_plan().kept.get(&showtime.group()).map(|kept| kept.showtime);

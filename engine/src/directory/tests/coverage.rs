@@ -8,7 +8,8 @@ use crate::testing::precedence::name_of;
 use crate::testing::transcript::{lines, matches_refusal, refusals};
 use std::collections::BTreeMap;
 
-const TRANSCRIPTS: [&str; 12] = [
+const TRANSCRIPTS: [&str; 13] = [
+    include_str!("tours.rs"),
     include_str!("jobs.rs"),
     include_str!("rooms.rs"),
     include_str!("amend.rs"),

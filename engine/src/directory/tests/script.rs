@@ -147,12 +147,19 @@ pub(super) fn state(text: &str) -> NodeState {
 pub(super) fn showtime_id(text: &str) -> ShowtimeId {
     let (group, counter) =
         text.strip_prefix('g').and_then(|text| text.split_once('/')).expect("a showtime is like g1/1");
+    if let Some((tour, date)) = counter.split_once('d') {
+        return TourId::new(GroupId(group.parse().unwrap()), tour.parse().unwrap())
+            .date(date.parse::<u16>().unwrap() - 1);
+    }
     ShowtimeId::new(GroupId(group.parse().unwrap()), counter.parse().unwrap())
 }
 
 fn show_showtime(record: &ShowtimeRecord) -> String {
     let group = record.showtime.group();
-    let number = record.showtime.counter();
+    let number = match record.showtime.tour() {
+        Some(tour) => format!("{}d{}", tour.number(), record.showtime.0 - tour.date(0).0 + 1),
+        None => record.showtime.counter().to_string(),
+    };
     let ShowtimeRecord { venue, event, seat_map_version, state, version, .. } = record;
     let venue = venue.0;
     let event = event.0;
@@ -218,6 +225,7 @@ let organisation = organisation.0;
             let start = |it: &SetStart| format!("{} at {}s v{}", name(it.showtime), it.starts_at.0 / 1_000, it.version);
             show_list(starts, start) + &next.map_or(String::new(), |next| format!(", more after {}", name(next)))
         }
+DirectoryAnswer::Tour(_) | DirectoryAnswer::Tours(_) => unreachable!("the model checks these answers"),
 DirectoryAnswer::ExpectsContinuousBackup(is_expected) => is_expected.to_string(),
         DirectoryAnswer::LastBackup(at) => at.map_or("none".into(), |at| format!("{}s", at.0 / 1_000)),
         DirectoryAnswer::GroupPlan(GroupPlan { count, planned, kept }) => {
@@ -296,6 +304,7 @@ fn show_outcome(outcome: &Outcome) -> String {
         Outcome::ShowtimeStored { showtime } => show_showtime(showtime),
         Outcome::DraftStored { draft, version } => format!("{}/{} v{version}", draft.group(), draft.counter()),
         Outcome::DraftPublished { showtimes } => show_list(showtimes, show_showtime),
+        Outcome::TourCreated { tour } => format!("tour {}/{}", tour.group(), tour.number()),
         Outcome::Stored { version } => format!("v{version}"),
         Outcome::UserCreated { user } => user_name(*user),
         Outcome::PassKeys { keys } => show_pass_keys(keys),

@@ -22,6 +22,8 @@ impl FirstCommand {
             Self::UpdateVenue(args) => DirectoryCommand::UpdateVenue(args),
             Self::AmendVenue(args) => DirectoryCommand::AmendVenue(args),
             Self::ChangeProfile(args) => DirectoryCommand::ChangeProfile(args),
+            Self::CreateTour(args) => DirectoryCommand::CreateTour(args),
+            Self::ScheduleInTour(args) => DirectoryCommand::ScheduleInTour(args),
         }
     }
 }
@@ -68,6 +70,7 @@ impl ShowtimeChange {
             | Self::TypeSettings(..)
             | Self::InheritedQuotas(_)
             | Self::ShareCodes(_)
+            | Self::JoinTour
             | Self::Phases(..)
             | Self::EntryWindows(_)
             | Self::SeatMap(..)

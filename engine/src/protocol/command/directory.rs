@@ -116,6 +116,10 @@ pub enum DirectoryCommand {
     FinishJob(crate::FinishJob),
     /// See [`ExpectContinuousBackup`](crate::ExpectContinuousBackup).
     ExpectContinuousBackup(crate::ExpectContinuousBackup),
+    /// See [`CreateTour`](crate::CreateTour).
+    CreateTour(crate::CreateTour),
+    /// See [`ScheduleInTour`](crate::ScheduleInTour).
+    ScheduleInTour(Box<crate::ScheduleInTour>),
 }
 
 impl DirectoryCommand {
@@ -134,7 +138,9 @@ impl DirectoryCommand {
             | Self::ScheduleShowtime(_)
             | Self::PublishDraft(_)
             | Self::ScheduleAccessible(_)
-            | Self::ScheduleOverlapping(_) => true,
+            | Self::ScheduleOverlapping(_)
+            | Self::CreateTour(_)
+            | Self::ScheduleInTour(_) => true,
             // Earlier layouts of a venue are kept.
             Self::UpdateVenue(args) => args.map.is_some(),
             Self::PutDraft(args) => args.draft.is_none(),
@@ -211,7 +217,11 @@ impl DirectoryCommand {
             Self::BeginJob(args) if args.options.iter().any(|it| matches!(it, crate::JobOption::CurrentPlan(..))) => {
                 (Sender::Any, Needs::level(6))
             }
+            Self::BeginJob(args) if args.first.as_ref().is_some_and(crate::FirstCommand::is_for_tour) => {
+                (Sender::Any, Needs::level(6))
+            }
             Self::BeginJob(_) | Self::FinishJob(_) => (Sender::Any, Needs::level(5)),
+            Self::CreateTour(_) | Self::ScheduleInTour(_) => (Sender::Any, Needs::level(6)),
             Self::ExpectContinuousBackup(_) => (Sender::Operator, Needs::level(6)),
         }
     }

@@ -242,6 +242,8 @@ pub enum ShardCommand {
     AmendOrder(Box<crate::AmendOrder>),
     /// See [`RefundOnce`](crate::RefundOnce).
     RefundOnce(Box<crate::RefundOnce>),
+    /// See [`ChangeTour`](crate::ChangeTour).
+    ChangeTour(Box<crate::ChangeTour>),
 }
 
 impl ShardCommand {
@@ -274,6 +276,11 @@ impl ShardCommand {
             Self::BookStatementLine(args) => Some(Self::RecordTransfer(args.transfer.clone())),
             // A retry finds the phases moved, and so sends the command without them.
             Self::AmendSale(args) => args.without_phases(),
+            Self::ChangeTour(args) => {
+                let crate::TourChange::AddRound(round) = &args.change else { return None };
+                let change = crate::TourChange::AddRound(crate::NewRound { draw_secret: [0; 32], ..round.clone() });
+                Some(Self::ChangeTour(Box::new(crate::ChangeTour::new(args.tour, change))))
+            }
             _ => None,
         }
     }
@@ -398,7 +405,8 @@ impl ShardCommand {
             | Self::AmendOrder(_)
             | Self::BookStatementLine(_)
             | Self::FenceBookings(_) => (Sender::Any, Needs::level(5)),
-            Self::RefundOnce(_) => (Sender::Any, Needs::level(6)),
+            Self::ChangeTour(args) if args.tour.first_round().is_rehearsal() => (Sender::Operator, Needs::level(6)),
+            Self::RefundOnce(_) | Self::ChangeTour(_) => (Sender::Any, Needs::level(6)),
         }
     }
 }

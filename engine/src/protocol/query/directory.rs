@@ -124,6 +124,10 @@ pub enum DirectoryQuery {
     JobsFrom(OrganisationId),
     /// Whether continuous backup is expected to run: [`DirectoryAnswer::ExpectsContinuousBackup`].
     ExpectsContinuousBackup,
+    /// A tour with its dates: [`DirectoryAnswer::Tour`].
+    Tour(crate::TourId),
+    /// The tours of an event, oldest first: [`DirectoryAnswer::Tours`].
+    Tours(crate::EventId),
 }
 
 impl DirectoryQuery {
@@ -228,4 +232,8 @@ pub enum DirectoryAnswer {
     Jobs(Vec<crate::Job>),
     /// The answer to [`DirectoryQuery::ExpectsContinuousBackup`].
     ExpectsContinuousBackup(bool),
+    /// The answer to [`DirectoryQuery::Tour`].
+    Tour(Option<Box<crate::TourListing>>),
+    /// The answer to [`DirectoryQuery::Tours`].
+    Tours(Vec<crate::TourId>),
 }

@@ -4,8 +4,7 @@ use super::hold_seats::check_choice;
 use super::{apply_place_changes, count, sorted_union};
 use crate::group_state::Events;
 use crate::shard::Shard;
-use crate::shard::queue_commands::leave_queue::standing_of;
-use crate::{ChangeHold, Event, HoldId, Method, Outcome, Places, Refusal, SeatChoice, SeatId};
+use crate::{ChangeHold, Event, HoldId, Outcome, Places, Refusal, SeatChoice, SeatId};
 
 impl Shard {
     pub(crate) fn change_hold(&mut self, args: &ChangeHold, events: &mut Events) -> Result<Outcome, Refusal> {
@@ -25,11 +24,8 @@ impl Shard {
         }
 
         if let Some(choice) = &args.add {
-            let standing = match (sale.method, hold.ticket) {
-                (Method::Draw | Method::Fifo, Some(ticket)) => Some(standing_of(showtime, ticket, args.user)?),
-                _ => None,
-            };
-            self.check_may_hold(id, standing, hold.channel.as_deref())?;
+            let turn = self.live_turn(showtime, self.ticket_of_hold(args.hold, hold), args.user)?;
+            self.check_may_hold(id, turn, hold.channel.as_deref())?;
             let more = match choice {
                 SeatChoice::Best(best) => best.quantity,
                 SeatChoice::Named(_) | SeatChoice::Area { .. } => count(&added),
@@ -37,10 +33,7 @@ impl Shard {
             if count(&kept).saturating_add(more) > sale.seats_per_hold_max {
                 return Err(Refusal::TooManySeats { max: sale.seats_per_hold_max });
             }
-            let taken = self.taken_by_linked_ids(showtime, args.user);
-            if (taken - count(&removed)).saturating_add(more) > sale.seats_per_buyer_max {
-                return Err(Refusal::BuyerLimit { max: sale.seats_per_buyer_max, taken });
-            }
+            self.check_buyer_limit(showtime, args.user, more, count(&removed))?;
         }
         let unavailable = showtime.unavailable_seats(&added.seats, channel);
         if !unavailable.is_empty() {

@@ -9,7 +9,7 @@ use crate::shard::queue_commands::leave_queue::standing_of;
 use crate::shard::showtime::Showtime;
 use crate::{
     BestSeats, HoldSeats, HoldWithLatestTicket, Method, Outcome, Places, QueueState, Refusal, SEATS_PER_HOLD_MAX,
-    SeatChoice, SeatId, SeatList, ShowtimeId, UserId,
+    SeatChoice, SeatId, SeatList, ShowtimeId, TicketId, UserId,
 };
 
 impl Shard {
@@ -22,12 +22,11 @@ impl Shard {
         check_text("channel", channel.unwrap_or_default(), 0, 100)?;
         let showtime = self.showtime(args.showtime)?;
         let sale = showtime.sale();
-        let standing = match (sale.method, args.ticket) {
-            (Method::Draw | Method::Fifo, Some(ticket)) => Some(standing_of(showtime, ticket, args.user)?),
-            _ => None,
-        };
+        let queue = self.queue_of_ticket(args.showtime, args.user, args.ticket);
+        let ticket = args.ticket.map(|number| TicketId { showtime: queue, number });
+        let turn = self.live_turn(showtime, ticket, args.user)?;
         let wanted = showtime.named_places(&args.choice)?;
-        self.check_may_hold(args.showtime, standing, channel)?;
+        self.check_may_hold(args.showtime, turn, channel)?;
         // A buyer with a queue ticket has already passed the gate. A buyer with a channel code is exempt.
         if sale.method == Method::Passthrough && channel.is_none() {
             self.check_gate(args.showtime, args.user)?;
@@ -54,10 +53,8 @@ impl Shard {
         self.require_not_withheld(args.showtime, &places)?;
 
         // Mutate and emit events.
-        let is_shopping = matches!(standing, Some(TicketStanding::Shopping { .. }));
-        let ticket = if is_shopping { args.ticket } else { None };
         let ttl = sale.hold_ttl;
-        let id = self.create_hold(args.showtime, args.user, ticket, places, ttl, events);
+        let id = self.create_hold(args.showtime, args.user, turn, places, ttl, events);
         if args.channel.is_some() {
             self.holds.get_mut(id.counter()).expect("the entry was just inserted").channel.clone_from(&args.channel);
         }
@@ -70,7 +67,8 @@ impl Shard {
         args: &HoldWithLatestTicket,
         events: &mut Events,
     ) -> Result<Outcome, Refusal> {
-        let ticket = self.showtime(args.showtime).ok().and_then(|showtime| showtime.queue.ticket_of(args.user));
+        let queue = self.showtime(self.queue_of_user(args.showtime, args.user));
+        let ticket = queue.ok().and_then(|showtime| showtime.queue.ticket_of(args.user));
         self.hold_seats(&args.clone().with_ticket(ticket), events)
     }
 
@@ -80,11 +78,7 @@ impl Shard {
         if wanted_count > sale.seats_per_hold_max {
             return Err(Refusal::TooManySeats { max: sale.seats_per_hold_max });
         }
-        let taken = self.taken_by_linked_ids(showtime, user);
-        if taken.saturating_add(wanted_count) > sale.seats_per_buyer_max {
-            return Err(Refusal::BuyerLimit { max: sale.seats_per_buyer_max, taken });
-        }
-        Ok(())
+        self.check_buyer_limit(showtime, user, wanted_count, 0)
     }
 
     /// Refreshes the best-seat cache before a search. This only affects speed: no reply, event or row depends on it.
@@ -98,31 +92,53 @@ impl Shard {
         }
     }
 
-    /// Refuses a buyer who may not hold seats now. In a sale with a queue, `standing` is the queue ticket's state.
+    /// The ticket, if its buyer is choosing seats. Refuses another buyer's ticket.
+    pub(crate) fn live_turn(
+        &self,
+        showtime: &Showtime,
+        ticket: Option<TicketId>,
+        user: UserId,
+    ) -> Result<Option<TicketId>, Refusal> {
+        let (Method::Draw | Method::Fifo, Some(ticket)) = (showtime.sale().method, ticket) else { return Ok(None) };
+        match standing_of(&self.showtimes[&ticket.showtime], ticket.number, user) {
+            Ok(standing) => Ok(matches!(standing, TicketStanding::Shopping { .. }).then_some(ticket)),
+            // The number may be that of an old ticket in another round.
+            Err(_) if ticket.showtime != showtime.id => Ok(None),
+            Err(refusal) => Err(refusal),
+        }
+    }
+
+    /// Refuses a buyer who may not hold seats now. `turn` is their [live turn](Self::live_turn).
     pub(crate) fn check_may_hold(
         &self,
         id: ShowtimeId,
-        standing: Option<TicketStanding>,
+        turn: Option<TicketId>,
         channel: Option<&str>,
     ) -> Result<(), Refusal> {
         let showtime = self.showtime(id)?;
         let has_queue = match showtime.sale().method {
             Method::Reject => return Err(Refusal::SaleRejects),
             _ if showtime.temporary.as_ref().is_some() && !id.is_rehearsal() => return Err(Refusal::SaleRejects),
+            _ if self.tour_of_round(id).is_some() => return Err(Refusal::SaleRejects),
             Method::Passthrough => false,
             Method::Draw | Method::Fifo => true,
         };
-        let is_shopping = matches!(standing, Some(TicketStanding::Shopping { .. }));
-        match showtime.queue.head.state {
+        let queue = &self.showtimes[&turn.map_or_else(|| self.queue_of(id), |ticket| ticket.showtime)];
+        if queue.id != id && showtime.queue.head.state != QueueState::Open {
+            return Err(self.wrong_queue_state(id));
+        }
+        match queue.queue.head.state {
             QueueState::Open => {}
-            _ if self.is_paused_by_restore(id) => return Err(self.wrong_queue_state(id)),
+            _ if self.is_paused_by_restore(id) => return Err(self.wrong_queue_state(self.queue_of(id))),
             QueueState::Paused if has_queue => {}
             // The buyer was admitted before the early opening was reverted.
-            QueueState::Prequeue if has_queue && is_shopping => {}
-            _ => return Err(self.wrong_queue_state(id)),
+            QueueState::Prequeue if turn.is_some() => {}
+            QueueState::Closed if turn.is_some() && queue.is_superseded() => {}
+            _ => return Err(self.wrong_queue_state(queue.id)),
         }
-        let is_passing = channel.is_some() && showtime.channel_codes_bypass_queue();
-        if has_queue && !is_shopping && !is_passing { Err(Refusal::NotAdmitted) } else { Ok(()) }
+        let is_passing =
+            channel.is_some() && showtime.channel_codes_bypass_queue() && queue.queue.head.state == QueueState::Open;
+        if has_queue && turn.is_none() && !is_passing { Err(Refusal::NotAdmitted) } else { Ok(()) }
     }
 }
 

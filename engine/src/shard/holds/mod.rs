@@ -11,7 +11,7 @@ use super::seat_state::BlockId;
 use crate::group_state::Events;
 use crate::{
     Event, HoldId, HoldView, Holder, Millis, Money, OfferId, OrderId, Places, Refusal, SeatId, SeatList, SeatState,
-    ShowtimeId, TicketNumber, Timestamp, UserId,
+    ShowtimeId, TicketId, TicketNumber, Timestamp, UserId,
 };
 use serde::{Deserialize, Serialize};
 
@@ -113,7 +113,7 @@ impl Shard {
         &mut self,
         showtime_id: ShowtimeId,
         user: UserId,
-        ticket: Option<TicketNumber>,
+        ticket: Option<TicketId>,
         places: Places,
         ttl: Millis,
         events: &mut Events,
@@ -130,8 +130,11 @@ impl Shard {
         showtime.change_taken(user, |taken| taken + count(&places)).holds.push(id);
         showtime.live_holds += 1;
         if let Some(ticket) = ticket {
-            showtime.queue.record_hold(ticket, now);
-            self.record_choice(showtime_id, ticket);
+            self.showtime_mut(ticket.showtime).queue.record_hold(ticket.number, now);
+            self.record_choice(ticket.showtime, ticket.number);
+            if ticket.showtime != showtime_id {
+                self.tours.hold_rounds.insert(id.counter(), ticket.showtime);
+            }
         }
         self.deadlines.insert(expires_at, Due::Hold(id));
 
@@ -139,7 +142,7 @@ impl Shard {
         let hold = Hold {
             showtime: showtime_id,
             user,
-            ticket,
+            ticket: ticket.map(|it| it.number),
             places,
             channel: None,
             total,
@@ -152,12 +155,6 @@ impl Shard {
         id
     }
 
-    /// Whether a buyer holds something with this ticket.
-    pub(super) fn has_hold_for_ticket(&self, showtime: ShowtimeId, user: UserId, ticket: TicketNumber) -> bool {
-        let is_of_ticket = |id: HoldId| self.live_hold(id).is_some_and(|other| other.ticket == Some(ticket));
-        self.showtimes[&showtime].buyers.get(&user).is_some_and(|buyer| buyer.holds.iter().any(is_of_ticket))
-    }
-
     /// Removes a hold, its deadline and its entry in the buyer's list. Its places stay as they are.
     pub(super) fn close_hold(&mut self, id: HoldId) -> Hold {
         let hold = self.holds.remove(id.counter()).expect("the caller found the hold");
@@ -166,10 +163,10 @@ impl Shard {
         let showtime = self.showtime_mut(hold.showtime);
         showtime.live_holds -= 1;
         showtime.buyers.get_mut(&hold.user).expect("a buyer with a hold is known").holds.remove(id);
-        if let Some(ticket) = hold.ticket
-            && !self.has_hold_for_ticket(hold.showtime, hold.user, ticket)
+        if let Some(ticket) = self.ticket_of_hold(id, &hold)
+            && self.holds_of_ticket(ticket).next().is_none()
         {
-            self.showtime_mut(hold.showtime).queue.record_last_hold_ended(ticket);
+            self.showtime_mut(ticket.showtime).queue.record_last_hold_ended(ticket.number);
         }
         let is_new = id.counter() + self.state.bounds.past_holders_max > self.counters.hold;
         if self.state.rules().keeps_holders && is_new && !hold.showtime.is_rehearsal() {
@@ -215,7 +212,8 @@ impl Shard {
         events.push(hold.showtime, Event::HoldReleased { hold: id, places: hold.places.clone() });
         self.emit_blocked_again(hold.showtime, &hold.places.seats, events);
         self.end_offer(hold.offer, |entry, user| Event::WaitlistLeft { entry, user }, events);
-        self.end_admission_if_bought(&hold, events);
+        self.end_admission_if_bought(self.ticket_of_hold(id, &hold), events);
+        self.tours.hold_rounds.remove(id.counter());
     }
 
     /// Expires a hold that has no order. The caller has already removed the deadline.
@@ -226,6 +224,7 @@ impl Shard {
         events.push(hold.showtime, Event::HoldExpired { hold: id, places: hold.places.clone() });
         self.emit_blocked_again(hold.showtime, &hold.places.seats, events);
         self.end_offer(hold.offer, |entry, user| Event::WaitlistExpired { entry, user }, events);
-        self.end_admission_if_bought(&hold, events);
+        self.end_admission_if_bought(self.ticket_of_hold(id, &hold), events);
+        self.tours.hold_rounds.remove(id.counter());
     }
 }

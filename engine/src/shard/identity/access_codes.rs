@@ -1,14 +1,14 @@
 //! Personal access codes: `AddCodes`, `WithdrawCodes`, `ReleaseCode` and `RevokeCode`, and what a code's holder has.
 
 use super::CodeMark;
-use super::gates::{CODES_MAX, key};
+use super::gates::{CODES_MAX, CODES_MAX_BELOW_LEVEL_6, key};
 use crate::group_state::Events;
 use crate::protocol::validation::check_capacity;
 use crate::row::join_u128;
 use crate::shard::Shard;
 use crate::{
     AccessCodeView, CODES_AT_ONCE_MAX, Denial, Fingerprint, HoldId, IdentityAnswer, LeaveQueue, LeaveWaitlist, OfferId,
-    OrderState, Outcome, Refusal, SharedCodeView, ShowtimeId, UserId,
+    OrderState, OrderView, Outcome, Refusal, SharedCodeView, ShowtimeId, UserId,
 };
 use std::collections::BTreeSet;
 
@@ -28,6 +28,10 @@ impl Shard {
     /// The codes stay where they are, because there can be too many to move in one step.
     pub(crate) fn share_codes(&mut self, id: ShowtimeId, former: ShowtimeId) -> Result<(), Refusal> {
         self.seated_showtime(former)?;
+        if self.tour_of(id).is_some() || self.tour_of(former).is_some() {
+            // A tour's codes belong to its rounds.
+            return Ok(());
+        }
         let owner = self.code_owner(former);
         if owner == self.code_owner(id) {
             return Ok(());
@@ -45,10 +49,11 @@ impl Shard {
 
     pub(super) fn add_codes(&mut self, id: ShowtimeId, codes: &[Fingerprint]) -> Result<Outcome, Refusal> {
         check_code_count(codes)?;
-        self.seated_showtime(id)?;
+        self.permanent_showtime(id)?;
         let id = self.code_owner(id);
         let mut view = self.identity.gates.get(&[id.0]).cloned().unwrap_or_default();
-        check_capacity("invitation codes", (view.codes as usize).saturating_add(codes.len()), CODES_MAX + 1)?;
+        let max = if self.state.rules().has_tours { CODES_MAX } else { CODES_MAX_BELOW_LEVEL_6 };
+        check_capacity("invitation codes", (view.codes as usize).saturating_add(codes.len()), max + 1)?;
 
         for &code in codes {
             if !self.identity.claims.contains_key(&key(id, code)) {
@@ -93,7 +98,7 @@ impl Shard {
         code: Fingerprint,
         events: &mut Events,
     ) -> Result<Outcome, Refusal> {
-        self.seated_showtime(id)?;
+        self.permanent_showtime(id)?;
         let owner = self.code_owner(id);
         let holder = *self.identity.claims.get(&key(owner, code)).ok_or(Denial::NoSuchCode)?;
         let Some(holder) = holder else { return Ok(Outcome::Done) };
@@ -138,7 +143,7 @@ impl Shard {
 
     /// Ends a user's waitlist entry, place and holds without an order.
     fn remove_from_sale(&mut self, id: ShowtimeId, user: UserId, events: &mut Events) {
-        if let Some(entry) = self.showtimes[&id].waitlist.entry_of(user) {
+        for entry in self.waitlist_entries_of(id, user) {
             let entry = OfferId::new(self.state.group, entry);
             self.leave_waitlist(&LeaveWaitlist { entry, user }, events).expect("the entry was just found");
         }
@@ -156,8 +161,16 @@ impl Shard {
     }
 
     fn holds_without_order(&self, id: ShowtimeId, user: UserId) -> Vec<HoldId> {
-        let holds = self.showtimes[&id].buyers.get(&user).into_iter().flat_map(|buyer| buyer.holds.iter());
-        holds.filter(|&hold| self.live_hold(hold).is_some_and(|hold| hold.order.is_none())).collect()
+        let is_basket = |&hold: &HoldId| {
+            self.live_hold(hold).is_some_and(|it| it.order.is_none() && self.queue_of_hold(hold, it.showtime) == id)
+        };
+        self.buyer_view(&self.showtimes[&id], user).holds.into_iter().filter(is_basket).collect()
+    }
+
+    /// The counters of the waitlist entries that a gate stands for. In a tour, that is the gate of the current round.
+    fn waitlist_entries_of(&self, id: ShowtimeId, user: UserId) -> Vec<u64> {
+        let sales = self.sales_of_queue(id).filter(|sale| sale.waitlist.has(user) && self.queue_of(sale.id) == id);
+        sales.filter_map(|sale| sale.waitlist.entry_of(user)).collect()
     }
 
     /// Whether staff took the code away with which this user had joined the queue.
@@ -176,10 +189,12 @@ impl Shard {
                 view.ticket = Some(self.ticket_view(showtime, ticket));
             }
             view.has_hold |= !self.holds_without_order(sale, user).is_empty();
-            view.is_on_waitlist |= showtime.waitlist.has(user);
+            view.is_on_waitlist |= !self.waitlist_entries_of(sale, user).is_empty();
             // An expired order counts, because a late payment can still complete it.
-            let orders = showtime.buyers.get(&user).into_iter().flat_map(|buyer| &buyer.orders);
-            view.orders.extend(orders.filter(|&&id| self.order(id).is_ok_and(|it| it.state != OrderState::Canceled)));
+            let counts =
+                |it: &OrderView| it.state != OrderState::Canceled && self.queue_of_hold(it.hold, it.showtime) == sale;
+            let orders = self.buyer_view(showtime, user).orders;
+            view.orders.extend(orders.into_iter().filter(|&id| self.order(id).is_ok_and(counts)));
         }
         view.orders.sort_unstable();
         view

@@ -8,9 +8,11 @@ use crate::shard::Shard;
 use crate::{Credentials, Denial, Gate, GateView, JoinQueue, Outcome, Refusal, SaleAudience, ShowtimeId, UserId};
 
 /// The maximum number of invitation codes per sale.
-pub(crate) const CODES_MAX: usize = 200_000;
+pub(crate) const CODES_MAX: usize = 2_000_000;
+pub(super) const CODES_MAX_BELOW_LEVEL_6: usize = 200_000;
 /// The maximum number of buyer qualifications stored per group. Each is kept until `Forget` purges its showtime.
-pub(crate) const PASSED_MAX: usize = 10_000_000;
+pub(crate) const PASSED_MAX: usize = 30_000_000;
+const PASSED_MAX_BELOW_LEVEL_6: usize = 10_000_000;
 
 pub(super) fn key(showtime: ShowtimeId, id: u128) -> [u64; 3] {
     let [high, low] = split_u128(id);
@@ -22,7 +24,7 @@ impl Shard {
         if let SaleAudience::Provider(name) = &gate.admits {
             check_text("provider", name, 1, 40)?;
         }
-        self.seated_showtime(id)?;
+        self.permanent_showtime(id)?;
 
         let mut view = self.identity.gates.get(&[id.0]).cloned().unwrap_or_default();
         if view.gate != *gate {
@@ -97,7 +99,8 @@ impl Shard {
                 return Err(Denial::Used.into());
             }
         }
-        check_capacity("people who have passed a gate", self.identity.passed.len(), PASSED_MAX)?;
+        let passed_max = if self.state.rules().has_tours { PASSED_MAX } else { PASSED_MAX_BELOW_LEVEL_6 };
+        check_capacity("people who have passed a gate", self.identity.passed.len(), passed_max)?;
 
         let outcome = join(self, events)?;
         if let Some(other) = other {

@@ -125,10 +125,12 @@ impl Shard {
             return user;
         }
         let owner = match resource {
-            ResourceId::Showtime(id) => self
-                .showtimes
-                .get(&id)
-                .and_then(|it| self.identity.with_merged_guests(user).min_by_key(|user| it.id_priority(*user))),
+            ResourceId::Showtime(id) => self.showtimes.get(&id).and_then(|showtime| {
+                let in_queue = |user| self.showtimes[&self.queue_of_user(id, user)].id_priority(user);
+                self.identity
+                    .with_merged_guests(user)
+                    .min_by_key(|&user| showtime.id_priority(user).min(in_queue(user)))
+            }),
             ResourceId::Ticket(id) => {
                 self.showtimes.get(&id.showtime).and_then(|showtime| showtime.queue.owner(id.number))
             }

@@ -82,14 +82,16 @@ impl Shard {
             return Ok(outcome);
         }
         match *command {
-            IdentityCommand::SetGate(showtime, ref gate) => self.set_gate(showtime, gate),
-            IdentityCommand::AddCodes(showtime, ref codes) => self.add_codes(showtime, codes),
-            IdentityCommand::WithdrawCodes(showtime, ref codes) => self.withdraw_codes(showtime, codes),
-            IdentityCommand::ReleaseCode(showtime, code) => self.release_code(showtime, code, events),
-            IdentityCommand::RevokeCode(showtime, code) => self.revoke_code(showtime, code, events),
-            IdentityCommand::SetSharedCode(showtime, ref code) => self.set_shared_code(showtime, code.as_ref()),
+            IdentityCommand::SetGate(showtime, ref gate) => self.set_gate(self.queue_of(showtime), gate),
+            IdentityCommand::AddCodes(showtime, ref codes) => self.add_codes(self.queue_of(showtime), codes),
+            IdentityCommand::WithdrawCodes(showtime, ref codes) => self.withdraw_codes(self.queue_of(showtime), codes),
+            IdentityCommand::ReleaseCode(showtime, code) => self.release_code(self.queue_of(showtime), code, events),
+            IdentityCommand::RevokeCode(showtime, code) => self.revoke_code(self.queue_of(showtime), code, events),
+            IdentityCommand::SetSharedCode(showtime, ref code) => {
+                self.set_shared_code(self.queue_of(showtime), code.as_ref())
+            }
             IdentityCommand::Qualify { showtime, user, ref credentials, joins } => {
-                self.qualify(showtime, user, credentials, joins, events)
+                self.qualify(self.queue_of(showtime), user, credentials, joins, events)
             }
             IdentityCommand::Adopt { former, heir, ref showtimes } => self.adopt(former, heir, showtimes, events),
             IdentityCommand::Erase(organisation, address, until) => {
@@ -110,10 +112,12 @@ impl Shard {
             IdentityQuery::Account(user) => IdentityAnswer::Account(people.register.account(user, now).map(Box::new)),
             IdentityQuery::Address(key) => IdentityAnswer::Address(people.register.address(key, now)),
             IdentityQuery::AccountDetails(user) => IdentityAnswer::AccountDetails(people.register.details(user)),
-            IdentityQuery::Gate(id) => IdentityAnswer::Gate(self.gate_view(id)),
-            IdentityQuery::UnusedCodes(id, from, count) => self.unused_codes(id, from, count),
-            IdentityQuery::AccessCode(id, code) => IdentityAnswer::AccessCode(self.access_code(id, code).map(Box::new)),
-            IdentityQuery::SharedCode(id) => IdentityAnswer::SharedCode(self.shared_code_view(id)),
+            IdentityQuery::Gate(id) => IdentityAnswer::Gate(self.gate_view(self.queue_of(id))),
+            IdentityQuery::UnusedCodes(id, from, count) => self.unused_codes(self.queue_of(id), from, count),
+            IdentityQuery::AccessCode(id, code) => {
+                IdentityAnswer::AccessCode(self.access_code(self.queue_of(id), code).map(Box::new))
+            }
+            IdentityQuery::SharedCode(id) => IdentityAnswer::SharedCode(self.shared_code_view(self.queue_of(id))),
             IdentityQuery::Acting(user, thing) => IdentityAnswer::Acting(self.acting_user(user, thing)),
             IdentityQuery::Traces(user) => {
                 return self.find_user_showtimes(people.with_merged_guests(user).collect(), None, BTreeSet::new());

@@ -172,7 +172,9 @@ impl Shard {
             passed.remove(key);
             code_marks.remove(key);
         }
-        if keys.len() == BATCH_LEN {
+        // A round has no start, after which its contacts would expire.
+        let has_contacts = self.tour_of_round(id).is_some() && self.erase_contacts(id);
+        if keys.len() == BATCH_LEN || has_contacts {
             return Ok(Outcome::Mended { count: from, has_more: true });
         }
         let counters = if what == ErasureLevel::Entries { &[][..] } else { &self.showtimes[&id].orders };
@@ -221,6 +223,10 @@ impl Shard {
         let &mut OrderView { showtime, user, .. } = self.order_mut(id);
         // This is refused only if the buyer never joined the queue.
         let _ = self.put_contact(&PutContact { showtime, user, contact: None });
+        let rounds = self.tour_of(showtime).into_iter().flat_map(|tour| self.showtimes.range(tour.round_ids()));
+        for round in rounds.map(|round| round.id).collect::<Vec<_>>() {
+            self.remove_contact(round, user);
+        }
     }
 
     pub(super) fn showtimes_pending_erasure(

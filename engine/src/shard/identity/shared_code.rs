@@ -7,7 +7,7 @@ use crate::shard::Shard;
 use crate::shard::attributes::{CountedCode, SharedCodeUse};
 use crate::shard::holds::Hold;
 use crate::{
-    Denial, Fingerprint, OrderId, OrderView, Outcome, Refusal, SHARED_CODE_LEN_MAX, SaleAudience, SharedCode,
+    Denial, Fingerprint, HoldId, OrderId, OrderView, Outcome, Refusal, SHARED_CODE_LEN_MAX, SaleAudience, SharedCode,
     SharedCodeView, ShowtimeId, UserId,
 };
 use std::collections::BTreeMap;
@@ -20,7 +20,7 @@ impl Shard {
                 return Err(Refusal::out_of_bounds("maxOrders", "it is 0"));
             }
         }
-        self.seated_showtime(id)?;
+        self.permanent_showtime(id)?;
 
         let owner = self.code_owner(id);
         let stored = self.attributes.get_or_default(owner);
@@ -60,26 +60,28 @@ impl Shard {
     }
 
     /// Whether an order of this hold would count against the shared code. Refuses if the code has no orders left.
-    pub(crate) fn check_shared_code(&self, hold: &Hold) -> Result<bool, Denial> {
+    pub(crate) fn check_shared_code(&self, id: HoldId, hold: &Hold) -> Result<bool, Denial> {
         // A channel's code takes the place of an access code.
-        if hold.channel.is_some() || !self.depends_on_shared_code(hold.showtime, hold.user) {
+        let queue = self.queue_of_hold(id, hold.showtime);
+        if hold.channel.is_some() || !self.depends_on_shared_code(queue, hold.user) {
             return Ok(false);
         }
-        self.require_shared_code_available(hold.showtime)?;
+        self.require_shared_code_available(queue)?;
         Ok(true)
     }
 
     /// The order's use of its sale's present shared code, if it was placed with that code.
     fn shared_code_use(&self, order: &OrderView) -> Option<SharedCodeUse> {
         let stored = self.attributes_of(order.order)?.shared_code_use?;
-        let counted = self.attributes.get(&self.code_owner(order.showtime))?.counted_code?;
+        let counted =
+            self.attributes.get(&self.code_owner(self.queue_of_hold(order.hold, order.showtime)))?.counted_code?;
         (order.order.counter() > counted.after_order).then_some(stored)
     }
 
     /// Whether an order that gave its use back can take it again.
     pub(crate) fn can_use_shared_code_again(&self, order: &OrderView) -> bool {
         self.shared_code_use(order) != Some(SharedCodeUse::GivenBack)
-            || self.require_shared_code_available(order.showtime).is_ok()
+            || self.require_shared_code_available(self.queue_of_hold(order.hold, order.showtime)).is_ok()
     }
 
     /// Counts a new order against the shared code.
@@ -94,7 +96,7 @@ impl Shard {
         if self.shared_code_use(order).is_none_or(|it| it == wanted) {
             return;
         }
-        let owner = self.code_owner(order.showtime);
+        let owner = self.code_owner(self.queue_of_hold(order.hold, order.showtime));
         self.attributes_mut(id).shared_code_use = Some(wanted);
         let orders = &mut self.attributes.get_or_default(owner).shared_code_orders;
         *orders = if wanted == SharedCodeUse::Counted { orders.saturating_add(1) } else { orders.saturating_sub(1) };
@@ -105,7 +107,7 @@ impl Shard {
         let mut counts: BTreeMap<ShowtimeId, u32> = BTreeMap::new();
         let orders = self.order_attributes.iter().filter_map(|(&[counter], _)| self.orders.get(counter));
         for order in orders.filter(|order| self.shared_code_use(order) == Some(SharedCodeUse::Counted)) {
-            *counts.entry(self.code_owner(order.showtime)).or_default() += 1;
+            *counts.entry(self.code_owner(self.queue_of_hold(order.hold, order.showtime))).or_default() += 1;
         }
         let stored = self.attributes.iter().map(|(&id, it)| (id, it.shared_code_orders));
         if stored.filter(|&(_, orders)| orders > 0).eq(counts) {

@@ -1,7 +1,6 @@
 //! Model of moved, released and revoked access codes, and of the shared code.
 
 use super::Model;
-use super::holds::ModelHold;
 use super::show::ModelTicketState;
 use super::validation::{bounds, check_text_len};
 use crate::*;
@@ -38,7 +37,9 @@ impl Model {
     }
 
     fn holds_without_order(&self, id: ShowtimeId, user: UserId) -> Vec<HoldId> {
-        let theirs = self.holds.iter().filter(|(_, it)| it.showtime == id && it.user == user && it.order.is_none());
+        let theirs = self.holds.iter().filter(|(hold, it)| {
+            self.queue_of_hold(**hold, it.showtime) == id && it.user == user && it.order.is_none()
+        });
         theirs.map(|(&hold, _)| hold).collect()
     }
 
@@ -50,12 +51,12 @@ impl Model {
             let has_place = show.has_queue_position(user) || *state == ModelTicketState::Missed;
             (has_place && !self.jobs.replaced.contains(&sale)).then(|| self.ticket_view(sale, number))
         };
-        let orders = self.orders.iter().filter(|it| ids.contains(&(it.showtime, it.user)));
+        let orders = self.orders.iter().filter(|it| ids.contains(&(self.queue_of_hold(it.hold, it.showtime), it.user)));
         AccessCodeView {
             is_entered: true,
             ticket: ids.iter().rev().find_map(place_of),
             has_hold: ids.iter().any(|&(sale, user)| !self.holds_without_order(sale, user).is_empty()),
-            is_on_waitlist: self.entries.iter().any(|it| ids.contains(&(it.showtime, it.user))),
+            is_on_waitlist: self.entries.iter().any(|it| ids.contains(&(self.queue_of(it.showtime), it.user))),
             orders: orders.filter(|it| it.state != OrderState::Canceled).map(|it| it.order).collect(),
         }
     }
@@ -67,7 +68,7 @@ impl Model {
     }
 
     pub(super) fn release_code(&mut self, id: ShowtimeId, code: u128) -> Result<Outcome, Refusal> {
-        self.seated_show(id)?;
+        self.permanent_show(id)?;
         let owner = self.code_owner(id);
         let claim = self.people.claims.get_mut(&(owner, code)).ok_or(Denial::NoSuchCode)?;
         let Some(holder) = claim.take() else { return Ok(Outcome::Done) };
@@ -78,7 +79,10 @@ impl Model {
             if self.is_eligible(sale, user) {
                 continue;
             }
-            if let Some(entry) = self.entries.iter().find(|it| it.showtime == sale && it.user == user) {
+            let mut entries = self.entries.clone();
+            entries.retain(|it| self.queue_of(it.showtime) == sale && it.user == user);
+            entries.sort_by_key(|it| it.showtime);
+            for entry in entries {
                 self.leave_waitlist(&LeaveWaitlist { entry: entry.id, user })?;
             }
             let show = &self.shows[&sale];
@@ -104,12 +108,13 @@ impl Model {
                 return Err(bounds("maxOrders", "it is 0"));
             }
         }
-        self.seated_show(id)?;
+        self.permanent_show(id)?;
         let owner = self.code_owner(id);
         if let Some(code) = code
             && self.people.codes.latest.insert(owner, code.fingerprint) != Some(code.fingerprint)
         {
-            let theirs = self.orders.iter().filter(|it| self.code_owner(it.showtime) == owner);
+            let theirs =
+                self.orders.iter().filter(|it| self.code_owner(self.queue_of_hold(it.hold, it.showtime)) == owner);
             let earlier: Vec<_> = theirs.map(|it| it.order).collect();
             self.people.codes.shared_orders.retain(|it| !earlier.contains(it));
         }
@@ -124,7 +129,7 @@ impl Model {
         let counts = |order: &&OrderView| {
             let is_live = matches!(order.state, OrderState::PendingPayment | OrderState::Completed);
             self.people.codes.shared_orders.contains(&order.order)
-                && self.code_owner(order.showtime) == owner
+                && self.code_owner(self.queue_of_hold(order.hold, order.showtime)) == owner
                 && (is_live || order.places == Places::default())
         };
         let orders = self.orders.iter().filter(counts).count() as u32;
@@ -144,11 +149,13 @@ impl Model {
         gate.admits == SaleAudience::Invited && !with_shared.is_empty() && !has_own
     }
 
-    pub(super) fn orders_with_shared_code(&self, hold: &ModelHold) -> bool {
-        hold.channel.is_none() && self.has_only_shared_code(hold.showtime, hold.user)
+    pub(super) fn orders_with_shared_code(&self, id: HoldId) -> bool {
+        let hold = &self.holds[&id];
+        hold.channel.is_none() && self.has_only_shared_code(self.queue_of_hold(id, hold.showtime), hold.user)
     }
 
     pub(super) fn has_used_up_shared_code(&self, order: &OrderView) -> bool {
-        self.people.codes.shared_orders.contains(&order.order) && !self.is_shared_code_available(order.showtime)
+        self.people.codes.shared_orders.contains(&order.order)
+            && !self.is_shared_code_available(self.queue_of_hold(order.hold, order.showtime))
     }
 }

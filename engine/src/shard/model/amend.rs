@@ -101,7 +101,7 @@ impl Model {
 
     pub(crate) fn sale_digest(&self, id: ShowtimeId) -> Result<u32, Refusal> {
         let show = self.show(id)?;
-        Ok(sale_digest(&show.sale, &show.prices, show.accessible_hours, show.counts_addresses))
+        Ok(sale_digest(&self.sale_of(id), &show.prices, show.accessible_hours, show.counts_addresses))
     }
 
     fn amend_sale(&mut self, args: &AmendSale) -> Result<Outcome, Refusal> {
@@ -192,13 +192,13 @@ impl Model {
             prices: show.prices.clone(),
             earlier: show.earlier_prices.clone(),
             cancellation: show.cancellation.as_ref().map(|cancellation| cancellation.details.clone()),
-            is_sold_out: view
-                .availability
+            is_sold_out: self
+                .category_counts(id)
                 .iter()
                 .all(|counts| counts.available == 0 && (counts.held == 0 || view.sale.waitlist)),
             lets_codes_pass: self.codes_bypass_queue(id),
             transfer: self.transfers.get(&id).copied(),
-            updated_at: view.updated_at,
+            updated_at: self.events_of(id).last().unwrap().at,
         }
     }
 

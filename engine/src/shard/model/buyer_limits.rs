@@ -52,7 +52,7 @@ impl Model {
     pub(super) fn extend_session(&mut self, args: &ExtendSession) -> Result<Outcome, Refusal> {
         let show = self.show(args.showtime)?;
         let index = show.ticket_of(args.ticket, args.user)?;
-        if show.state == QueueState::Closed {
+        if show.has_stopped_turns() {
             return Err(show.wrong_state());
         }
         match show.tickets[index].at {
@@ -73,8 +73,8 @@ impl Model {
 
     /// Whether a session continues past its deadline because it has a hold.
     pub(super) fn continues_for_hold(&mut self, id: ShowtimeId, number: u64) -> bool {
-        let holds = self.holds.values().filter(|hold| hold.showtime == id && hold.order.is_none());
-        let holds = holds.filter(|hold| hold.ticket == Some(TicketNumber(number)));
+        let holds = self.holds_of_ticket(id, TicketNumber(number));
+        let holds = holds.into_iter().map(|(_, hold)| hold).filter(|hold| hold.order.is_none());
         if self.level < 3 {
             return false;
         }
@@ -84,8 +84,22 @@ impl Model {
         self.shows[&id].tickets[number as usize - 1].extended > before
     }
 
+    /// Refuses `more` places in exchange for `returned` ones, if they exceed a limit per buyer.
+    pub(super) fn check_buyer_limit(
+        &self,
+        id: ShowtimeId,
+        user: UserId,
+        more: u32,
+        returned: u32,
+    ) -> Result<(), Refusal> {
+        self.check_tour_limit(id, user, more, returned)?;
+        let max = self.shows[&id].sale.seats_per_buyer_max;
+        let taken = self.taken_by_linked_users(id, user);
+        if taken + more > max + returned { Err(Refusal::BuyerLimit { max, taken }) } else { Ok(()) }
+    }
+
     /// Counts the places in all orders with this email address, if the sale has a limit per address.
-    fn taken_by_address(&self, id: ShowtimeId, email: &str) -> u32 {
+    pub(crate) fn taken_by_address(&self, id: ShowtimeId, email: &str) -> u32 {
         let show = &self.shows[&id];
         let orders = self.orders.iter().filter(|order| {
             let counts = matches!(order.state, OrderState::PendingPayment | OrderState::Completed);
@@ -112,6 +126,14 @@ impl Model {
 
     /// Refuses more places for an address than the sale allows.
     pub(super) fn check_email_limit(&self, id: ShowtimeId, email: &str, places: &Places) -> Result<(), Refusal> {
+        if let Some(tour) = self.tour_of(id)
+            && let TourLimit { seats_max: Some(max), counts_addresses: true } = self.tours[&tour].limit
+        {
+            let taken = self.dates(tour).into_iter().map(|date| self.taken_by_address(date, email)).sum();
+            if taken + count_places(places) > max {
+                return Err(Refusal::AddressLimit { max, taken });
+            }
+        }
         let max = self.shows[&id].sale.seats_per_buyer_max;
         let taken = self.taken_by_address(id, email);
         if self.shows[&id].counts_addresses && taken + count_places(places) > max {

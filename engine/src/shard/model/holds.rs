@@ -11,7 +11,7 @@ use std::collections::BTreeSet;
 pub(crate) struct ModelHold {
     pub(crate) showtime: ShowtimeId,
     pub(crate) user: UserId,
-    pub(super) ticket: Option<TicketNumber>,
+    pub(crate) ticket: Option<TicketNumber>,
     pub(crate) places: Places,
     /// The sales channel of the hold.
     pub(super) channel: Option<String>,
@@ -157,7 +157,10 @@ impl Model {
         let result = match command {
             ShardCommand::HoldSeats(args) => self.hold(args),
             ShardCommand::HoldWithLatestTicket(args) => {
-                let latest = self.shows.get(&args.showtime).and_then(|show| show.last_ticket(args.user));
+                let latest = self
+                    .shows
+                    .get(&self.queue_of_user(args.showtime, args.user, |_| true))
+                    .and_then(|show| show.last_ticket(args.user));
                 self.hold(&args.clone().with_ticket(latest.map(|(number, _)| TicketNumber(number))))
             }
             ShardCommand::ExtendHold(args) => self.extend(args),
@@ -297,13 +300,15 @@ impl Model {
         let id = args.showtime;
         check_choice("", &args.choice)?;
         let show = self.show(id)?;
+        let queue = self.queue_of_user(id, args.user, |last| last.is_some() && last == args.ticket.map(|it| it.0));
         if let Some(number) = args.ticket
             && show.has_queue()
+            && queue == id
         {
             show.ticket_of(number, args.user)?;
         }
         let mut places = selected_places(show, &args.choice)?;
-        let ticket = self.require_admitted(id, args.user, args.ticket, args.channel.is_some())?;
+        let ticket = self.require_admitted(id, queue, args.user, args.ticket, args.channel.is_some())?;
         let sale = &show.sale;
         if !show.has_queue() && args.channel.is_none() && !self.is_eligible(id, args.user) {
             return Err(Denial::NotEligible.into());
@@ -312,10 +317,7 @@ impl Model {
         if wanted > sale.seats_per_hold_max {
             return Err(Refusal::TooManySeats { max: sale.seats_per_hold_max });
         }
-        let taken = self.taken_by_linked_users(id, args.user);
-        if taken + wanted > sale.seats_per_buyer_max {
-            return Err(Refusal::BuyerLimit { max: sale.seats_per_buyer_max, taken });
-        }
+        self.check_buyer_limit(id, args.user, wanted, 0)?;
         let seats = self.unavailable_seats(id, &places.seats, args.channel.as_ref());
         if !seats.is_empty() {
             return Err(Refusal::SeatsUnavailable { seats });
@@ -350,12 +352,13 @@ impl Model {
         self.require_not_withheld(id, &places)?;
         let hold = self.create_hold(id, args.user, ticket, places);
         self.holds.get_mut(&hold).unwrap().channel = args.channel.clone();
+        self.hold_rounds.extend(ticket.filter(|_| queue != id).map(|_| (hold, queue)));
         Ok(Outcome::Held { hold: Box::new(self.hold_view(hold)) })
     }
 
     pub(super) fn codes_bypass_queue(&self, id: ShowtimeId) -> bool {
         let show = &self.shows[&id];
-        let is_full = || self.showtime_view(id).availability.iter().all(|counts| counts.available == 0);
+        let is_full = || self.category_counts(id).iter().all(|counts| counts.available == 0);
         self.level >= 3 && show.had_public_sale && show.state == QueueState::Open && is_full()
     }
 
@@ -363,6 +366,7 @@ impl Model {
     fn require_admitted(
         &self,
         id: ShowtimeId,
+        queue: ShowtimeId,
         user: UserId,
         ticket: Option<TicketNumber>,
         has_code: bool,
@@ -371,6 +375,8 @@ impl Model {
         match show.sale.method {
             Method::Reject => Err(Refusal::SaleRejects),
             _ if self.runs.contains_key(&id) && !id.is_rehearsal() => Err(Refusal::SaleRejects),
+            _ if id.is_round() => Err(Refusal::SaleRejects),
+            _ if self.tour_of(id).is_some() => self.require_turn(id, queue, user, ticket, has_code),
             Method::Passthrough if show.state == QueueState::Open => Ok(None),
             Method::Draw | Method::Fifo if show.allows_hold(ticket) => {
                 let index = ticket.map(|number| show.ticket_of(number, user)).transpose()?;
@@ -467,15 +473,18 @@ impl Model {
         }
         let sale = self.shows[&id].sale.clone();
         if let Some(choice) = &args.add {
-            self.require_admitted(id, args.user, hold.ticket, hold.channel.is_some())?;
+            self.require_admitted(
+                id,
+                self.queue_of_hold(args.hold, id),
+                args.user,
+                hold.ticket,
+                hold.channel.is_some(),
+            )?;
             let wanted = if let SeatChoice::Best(best) = choice { best.quantity } else { count_places(&more) };
             if count_places(&kept) + wanted > sale.seats_per_hold_max {
                 return Err(Refusal::TooManySeats { max: sale.seats_per_hold_max });
             }
-            let taken = self.taken_by_linked_users(id, args.user);
-            if taken - count_places(&back) + wanted > sale.seats_per_buyer_max {
-                return Err(Refusal::BuyerLimit { max: sale.seats_per_buyer_max, taken });
-            }
+            self.check_buyer_limit(id, args.user, wanted, count_places(&back))?;
         }
         let seats = self.unavailable_seats(id, &more.seats, channel);
         if !seats.is_empty() {
@@ -568,7 +577,7 @@ impl Model {
         if let Some(entry) = self.take_offer(id) {
             self.emit_for(hold.showtime, Event::WaitlistLeft { entry: entry.id, user: entry.user });
         }
-        self.end_admission(hold.showtime, hold.ticket);
+        self.end_admission(id, hold.showtime, hold.ticket);
     }
 
     /// Expires a hold that has no order.
@@ -579,7 +588,7 @@ impl Model {
         if let Some(entry) = self.take_offer(id) {
             self.emit_for(hold.showtime, Event::WaitlistExpired { entry: entry.id, user: entry.user });
         }
-        self.end_admission(hold.showtime, hold.ticket);
+        self.end_admission(id, hold.showtime, hold.ticket);
     }
 
     /// Emits events for the seats that are blocked again, one per block, ordered by first seat.

@@ -82,16 +82,17 @@ impl Model {
                 }
                 Ok(outcome)
             }
-            IdentityCommand::SetGate(id, ref gate) => self.set_gate(id, gate),
-            IdentityCommand::AddCodes(id, ref codes) => self.add_codes(id, codes),
-            IdentityCommand::WithdrawCodes(id, ref codes) => self.withdraw_codes(id, codes),
-            IdentityCommand::ReleaseCode(id, code) => self.release_code(id, code),
+            IdentityCommand::SetGate(id, ref gate) => self.set_gate(self.queue_of(id), gate),
+            IdentityCommand::AddCodes(id, ref codes) => self.add_codes(self.queue_of(id), codes),
+            IdentityCommand::WithdrawCodes(id, ref codes) => self.withdraw_codes(self.queue_of(id), codes),
+            IdentityCommand::ReleaseCode(id, code) => self.release_code(self.queue_of(id), code),
             IdentityCommand::RevokeCode(id, code) => {
+                let id = self.queue_of(id);
                 self.release_code(id, code).and_then(|_| self.withdraw_codes(id, &[code]))
             }
-            IdentityCommand::SetSharedCode(id, ref code) => self.set_shared_code(id, code),
+            IdentityCommand::SetSharedCode(id, ref code) => self.set_shared_code(self.queue_of(id), code),
             IdentityCommand::Qualify { showtime, user, ref credentials, joins } => {
-                self.qualify(showtime, user, credentials, joins)
+                self.qualify(self.queue_of(showtime), user, credentials, joins)
             }
             IdentityCommand::Adopt { former, heir, ref showtimes } => self.merge_guest(former, heir, showtimes),
             IdentityCommand::Erase(organisation, address, until) => Ok(self.erase(organisation, address, until)),
@@ -108,7 +109,7 @@ impl Model {
         if let SaleAudience::Provider(name) = &gate.admits {
             check_len("provider", name, 1, 40)?;
         }
-        self.seated_show(id)?;
+        self.permanent_show(id)?;
         let before = self.gate(id);
         if before.gate != *gate {
             self.people.gates.insert(id, GateView { gate: gate.clone(), version: before.version + 1, ..before });
@@ -122,6 +123,9 @@ impl Model {
 
     pub(super) fn share_codes(&mut self, id: ShowtimeId, former: ShowtimeId) -> Result<Outcome, Refusal> {
         self.seated_show(former)?;
+        if self.tour_of(id).or(self.tour_of(former)).is_some() {
+            return Ok(Outcome::Done);
+        }
         let owner = self.code_owner(former);
         let has_codes = self.gate(self.code_owner(id)).codes > 0 || self.shared_code(id) != SharedCodeView::default();
         let has_sharers = self.people.code_owners.iter().any(|(&sale, &it)| it == id && sale != id);
@@ -136,9 +140,9 @@ impl Model {
         if codes.len() > 10_000 {
             return Err(bounds("codes", "there are more than 10000"));
         }
-        self.seated_show(id)?;
+        self.permanent_show(id)?;
         let id = self.code_owner(id);
-        if self.gate(id).codes as usize + codes.len() > 200_000 {
+        if self.gate(id).codes as usize + codes.len() > if self.level >= 6 { 2_000_000 } else { 200_000 } {
             return Err(limit_refusal("invitation codes"));
         }
         let before = self.people.claims.len();
@@ -357,6 +361,9 @@ impl Model {
             self.erase_free_text(order, Timestamp(u64::MAX));
         }
         self.show_mut(showtime).notifications.contacts.remove(&user);
+        for round in self.tour_of(showtime).map(|tour| self.rounds(tour)).unwrap_or_default() {
+            self.show_mut(round).notifications.contacts.remove(&user);
+        }
     }
 
     fn erase(&mut self, organisation: OrganisationId, address: ExactAddress, until: Timestamp) -> Outcome {
@@ -413,7 +420,10 @@ impl Model {
         codes.revoked.retain(|key| !keys.contains(key));
         claims.retain(|key, _| !keys.contains(key));
         passed.retain(|key, _| !keys.contains(key));
-        if keys.len() == BATCH_LEN_MAX {
+        let erased = if id.is_round() { self.bounds.ended_per_step } else { 0 };
+        let contacts = &mut self.show_mut(id).notifications.contacts;
+        *contacts = std::mem::take(contacts).into_iter().skip(erased).collect();
+        if keys.len() == BATCH_LEN_MAX || id.is_round() && !contacts.is_empty() {
             return Ok(Outcome::Mended { count: from, has_more: true });
         }
         let is_of_show = |index: &usize| self.orders[*index].showtime == id && what > ErasureLevel::Entries;
@@ -454,22 +464,24 @@ impl Model {
             IdentityQuery::Address(key) => IdentityAnswer::Address(register.address(key, self.now)),
             IdentityQuery::AccountDetails(user) => IdentityAnswer::AccountDetails(register.details(user)),
             IdentityQuery::Gate(id) => {
+                let id = self.queue_of(id);
                 let GateView { codes, codes_used, .. } = self.gate(self.code_owner(id));
                 IdentityAnswer::Gate(GateView { codes, codes_used, ..self.gate(id) })
             }
             IdentityQuery::UnusedCodes(id, from, count) => {
-                let id = self.code_owner(id);
+                let id = self.code_owner(self.queue_of(id));
                 let rest = Vec::from_iter(self.people.claims.iter().filter(|(key, _)| key.0 == id && key.1 >= from));
                 let unused = rest.iter().take(count as usize).filter(|(_, user)| user.is_none());
                 let next = rest.get(count as usize).map(|(key, _)| key.1);
                 IdentityAnswer::UnusedCodes(unused.map(|(key, _)| key.1).collect(), next)
             }
             IdentityQuery::AccessCode(id, code) => {
+                let id = self.queue_of(id);
                 let holder = self.people.claims.get(&(self.code_owner(id), code));
                 let view = holder.map(|holder| holder.map(|it| self.code_use(id, it)).unwrap_or_default());
                 IdentityAnswer::AccessCode(view.map(Box::new))
             }
-            IdentityQuery::SharedCode(id) => IdentityAnswer::SharedCode(self.shared_code(id)),
+            IdentityQuery::SharedCode(id) => IdentityAnswer::SharedCode(self.shared_code(self.queue_of(id))),
             IdentityQuery::Acting(user, thing) => {
                 let owner = match thing {
                     ResourceId::Showtime(id) => self.shows.get(&id).map(|_| self.users_by_relevance(id, user)[0]),

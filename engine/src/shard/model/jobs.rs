@@ -90,6 +90,7 @@ impl Model {
                 }
                 (_, ShowtimeChange::Replace) => _ = self.jobs.replaced.insert(id),
                 (_, ShowtimeChange::ResetScans) => self.reset_scans(id),
+                (_, ShowtimeChange::JoinTour) => self.join_tour(id),
                 _ => {}
             }
         }

@@ -4,7 +4,7 @@
 //! [`show`] models one showtime, and [`layout`] models its seats. The commands are grouped by topic into [`group`],
 //! [`sale`], [`queue`], [`holds`], [`money`], [`refunds`], [`transactions`], [`reversals`], [`amend`], [`waitlist`],
 //! [`passes`], [`visits`], [`jobs`], [`pricing`], [`options`], [`corrections`],
-//! [`counter`], [`receipts`], [`notifications`], [`relays`], [`presence`], [`buyer_limits`] and
+//! [`counter`], [`receipts`], [`notifications`], [`relays`], [`presence`], [`buyer_limits`], [`tours`] and
 //! [`identity`]. [`views`] answers queries.
 
 #![allow(clippy::unwrap_used, reason = "a model that breaks fails whatever asked it")]
@@ -37,6 +37,7 @@ mod rooms;
 mod sale;
 mod shop_data;
 mod show;
+mod tours;
 mod transactions;
 mod validation;
 mod views;
@@ -162,6 +163,9 @@ pub struct Model {
     pub(crate) history: u64,
     jobs: jobs::ModelJobs,
     books: accounting::ModelAccounts,
+    pub(crate) tours: BTreeMap<TourId, tours::ModelTour>,
+    /// The round of every hold that was made with a tour's queue ticket.
+    hold_rounds: BTreeMap<HoldId, ShowtimeId>,
     /// When each waitlist's next batch is informed, and the buyer with whom it begins.
     waitlist_notices: BTreeMap<ShowtimeId, (Timestamp, UserId)>,
 }
@@ -258,6 +262,8 @@ impl Model {
             history: 0,
             jobs: jobs::ModelJobs::default(),
             books: accounting::ModelAccounts::default(),
+            tours: BTreeMap::new(),
+            hold_rounds: BTreeMap::new(),
             waitlist_notices: BTreeMap::new(),
         }
     }
@@ -438,6 +444,7 @@ impl Model {
             Self::execute_identity,
             Self::execute_rooms,
             Self::execute_jobs,
+            Self::execute_tours,
         ];
         let result = topics.iter().find_map(|execute| execute(self, command).transpose());
         result.unwrap_or_else(|| panic!("no topic of the model has {command:?}"))

@@ -177,7 +177,9 @@ impl Model {
         if !args.user.is_counter_customer() {
             self.check_email_limit(hold.showtime, &args.email, &hold.places)?;
         }
-        if self.orders_with_shared_code(&hold) && !self.is_shared_code_available(hold.showtime) {
+        if self.orders_with_shared_code(args.hold)
+            && !self.is_shared_code_available(self.queue_of_hold(args.hold, hold.showtime))
+        {
             return Err(Denial::SharedCodeUsedUp.into());
         }
         Ok(hold)
@@ -192,7 +194,7 @@ impl Model {
             return Err(Refusal::AtCapacity { what: "orders of the buyer".into() });
         }
         let id = OrderId::new(self.group, self.orders_made + 1);
-        if self.orders_with_shared_code(&hold) {
+        if self.orders_with_shared_code(args.hold) {
             self.people.codes.shared_orders.insert(id);
         }
         let nothing = Money { amount: 0, currency: show.created.prices[0].currency };
@@ -335,7 +337,7 @@ impl Model {
         self.emit_for(showtime, Event::HoldExpired { hold, places: places.clone() });
         self.emit_reblocked(showtime, &places);
         self.block_occupied(self.orders[index].order, &places);
-        self.end_admission(showtime, self.orders[index].ticket);
+        self.end_admission(hold, showtime, self.orders[index].ticket);
     }
 
     pub(super) fn cancel(&mut self, args: &CancelOrder) -> Result<Outcome, Refusal> {
@@ -364,7 +366,7 @@ impl Model {
         self.emit_for(showtime, Event::HoldReleased { hold, places: places.clone() });
         self.emit_reblocked(showtime, &places);
         self.block_occupied(self.orders[index].order, &places);
-        self.end_admission(showtime, order.ticket);
+        self.end_admission(hold, showtime, order.ticket);
         Ok(Outcome::Ordered { order: Box::new(order) })
     }
 
@@ -513,9 +515,7 @@ impl Model {
 
     /// Whether the order's seats fit within the buyer's limit.
     fn is_within_buyer_limit(&self, order: &OrderView) -> bool {
-        let id = order.showtime;
-        self.taken_by_linked_users(id, order.user) + count_places(&order.places)
-            <= self.shows[&id].sale.seats_per_buyer_max
+        self.check_buyer_limit(order.showtime, order.user, count_places(&order.places), 0).is_ok()
     }
 
     /// Sells the seats of an order.
@@ -534,22 +534,23 @@ impl Model {
         self.show_mut(showtime).unblock_seats(&before.places.seats);
         if let Some(number) = before.ticket {
             // A late payment does not count towards a later session.
-            let ticket = &mut self.show_mut(showtime).tickets[number.0 as usize - 1];
+            let ticket = &mut self.show_mut(self.queue_of_hold(before.hold, showtime)).tickets[number.0 as usize - 1];
             ticket.has_bought |= matches!(ticket.at, ModelTicketState::Shopping(_));
         }
         if before.state == OrderState::PendingPayment {
             self.drop_order_hold(id);
         }
-        self.end_admission(showtime, before.ticket);
+        self.end_admission(before.hold, showtime, before.ticket);
     }
 
     /// Called when a hold or order ends. Ends the ticket's admission if the buyer is still admitted, has made a
     /// purchase and has no holds left.
-    pub(super) fn end_admission(&mut self, id: ShowtimeId, ticket: Option<TicketNumber>) {
+    pub(super) fn end_admission(&mut self, hold: HoldId, showtime: ShowtimeId, ticket: Option<TicketNumber>) {
         let Some(number) = ticket else { return };
-        let holds = self.holds.values().any(|hold| (hold.showtime, hold.ticket) == (id, ticket));
+        let id = self.queue_of_hold(hold, showtime);
+        let goes_on = !self.holds_of_ticket(id, number).is_empty() || self.may_buy_another_date(id, number);
         let ticket = &mut self.show_mut(id).tickets[number.0 as usize - 1];
-        if matches!(ticket.at, ModelTicketState::Shopping(_)) && ticket.has_bought && !holds {
+        if matches!(ticket.at, ModelTicketState::Shopping(_)) && ticket.has_bought && !goes_on {
             ticket.set_state(ModelTicketState::Done);
             self.emit_for(id, Event::AdmissionDone { ticket: number });
         }

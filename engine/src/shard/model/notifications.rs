@@ -123,7 +123,7 @@ impl Model {
 
     fn put_contact(&mut self, args: &PutContact) -> Result<(), Refusal> {
         args.contact.iter().try_for_each(check_contact)?;
-        if self.seated_show(args.showtime)?.tickets.iter().all(|ticket| ticket.user != args.user) {
+        if self.permanent_show(args.showtime)?.tickets.iter().all(|ticket| ticket.user != args.user) {
             return Err(Refusal::NoSuchTicket);
         }
         let all = self.shows.values().flat_map(|show| &show.notifications.contacts).count();

@@ -76,7 +76,7 @@ impl Model {
         }
         self.update_sale(&UpdateSale { showtime, patch: patch(&phase) }).expect("the limits were validated");
         if let Some(gate) = phase.gate {
-            self.people.gates.entry(showtime).or_default().gate = gate;
+            self.people.gates.entry(self.queue_of(showtime)).or_default().gate = gate;
         }
         self.emit_for(showtime, Event::PricingChanged);
     }

@@ -21,7 +21,8 @@ impl Model {
             return;
         }
         let now = self.now;
-        for id in self.shows.keys().copied().collect::<Vec<_>>() {
+        // A round's id is lower than those of its dates, whose seats it sums.
+        for id in self.shows.keys().rev().copied().collect::<Vec<_>>() {
             let held: Vec<&super::ModelHold> = self.holds.values().filter(|hold| hold.showtime == id).collect();
             let sold = self.orders.iter().filter(|order| order.showtime == id && order.state == OrderState::Completed);
             let taken: u32 = held
@@ -29,7 +30,10 @@ impl Model {
                 .map(|hold| count_places(&hold.places))
                 .chain(sold.map(|order| count_places(&order.places)))
                 .sum();
-            let with_tickets: Vec<u64> = held.iter().filter_map(|hold| hold.ticket).map(|ticket| ticket.0).collect();
+            let of_queue = self.holds.iter().filter(|(hold, it)| self.queue_of_hold(**hold, it.showtime) == id);
+            let with_tickets: Vec<u64> = of_queue.filter_map(|(_, hold)| hold.ticket).map(|ticket| ticket.0).collect();
+            let dates = self.tour_of(id).filter(|_| id.is_round()).map(|tour| self.dates_on_sale(tour));
+            let of_dates = dates.map(|dates| dates.iter().map(|date| self.shows[date].free).sum());
 
             let show = &self.shows[&id];
             let areas: u32 =
@@ -44,6 +48,7 @@ impl Model {
             let show = self.show_mut(id);
             show.had_public_sale |= available > 0 && show.state == QueueState::Open;
             show.free = u64::from(if available > 0 || show.had_public_sale { available } else { behind_codes });
+            show.free = of_dates.unwrap_or(show.free);
             for (ticket, number) in show.tickets.iter_mut().zip(1..) {
                 ticket.is_holding =
                     matches!(ticket.at, ModelTicketState::Shopping(_)) && with_tickets.contains(&number);

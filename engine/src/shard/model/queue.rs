@@ -8,7 +8,9 @@ impl Model {
     /// Executes the command if this module handles it.
     pub(super) fn execute_queue(&mut self, command: &ShardCommand) -> Result<Option<Outcome>, Refusal> {
         let result = match command {
-            ShardCommand::JoinQueue(args) => self.join(args, false),
+            ShardCommand::JoinQueue(args) => {
+                self.join(&JoinQueue { showtime: self.queue_of(args.showtime), ..*args }, false)
+            }
             ShardCommand::LeaveQueue(args) => self.leave(args),
             ShardCommand::ClaimAdmission(args) => self.claim(args),
             _ => return Ok(None),
@@ -56,10 +58,9 @@ impl Model {
         if self.linked_users(args.user).iter().any(|other| *other != args.user && show.has_queue_position(*other)) {
             return Err(Denial::HasPlace.into());
         }
-        let max = show.sale.seats_per_buyer_max;
-        let taken = self.taken_by_linked_users(id, args.user);
-        if comes_again && taken >= max {
-            return Err(Refusal::BuyerLimit { max, taken });
+        self.check_tour_limit(id, args.user, 1, 0)?;
+        if comes_again {
+            self.check_buyer_limit(id, args.user, 1, 0)?;
         }
         let show = self.show_mut(id);
         let is_by_lot = kept.is_none() && show.gets_random_position(level);
@@ -120,13 +121,10 @@ impl Model {
             show.unplaced.insert(args.ticket.0);
         }
         self.emit_for(args.showtime, Event::QueueLeft { ticket: args.ticket });
-        let holds: Vec<HoldId> = self.holds.keys().copied().collect();
-        for id in holds {
-            let hold = &self.holds[&id];
-            if (hold.showtime, hold.ticket, hold.order) == (args.showtime, Some(args.ticket), None) {
-                self.release_hold(id);
-            }
-        }
+        let holds = self.holds_of_ticket(args.showtime, args.ticket);
+        let baskets: Vec<HoldId> =
+            holds.into_iter().filter(|(_, hold)| hold.order.is_none()).map(|(id, _)| id).collect();
+        baskets.into_iter().for_each(|id| self.release_hold(id));
         Ok(Outcome::Done)
     }
 
@@ -135,8 +133,8 @@ impl Model {
         let show = self.show(id)?;
         let index = show.ticket_of(args.ticket, args.user)?;
         let at = show.tickets[index].at.clone();
-        if show.is_before_opening() && matches!(at, ModelTicketState::InLine | ModelTicketState::Requeued)
-            || show.state == QueueState::Closed
+        if !show.is_calling() && matches!(at, ModelTicketState::InLine | ModelTicketState::Requeued)
+            || show.has_stopped_turns()
         {
             return Err(show.wrong_state());
         }

@@ -54,8 +54,11 @@ impl Model {
         Ok(())
     }
 
-    /// A showtime that is not temporary.
     pub(super) fn seated_show(&self, id: ShowtimeId) -> Result<&ModelShowtime, Refusal> {
+        if id.is_round() { Err(Refusal::NoSuchShowtime) } else { self.permanent_show(id) }
+    }
+
+    pub(super) fn permanent_show(&self, id: ShowtimeId) -> Result<&ModelShowtime, Refusal> {
         if self.runs.contains_key(&id) { Err(Refusal::NoSuchShowtime) } else { self.show(id) }
     }
 

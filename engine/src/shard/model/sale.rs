@@ -29,7 +29,12 @@ impl Model {
                 let show = self.show(*id)?;
                 let is_held = self.holds.values().any(|hold| hold.showtime == *id);
                 let is_ordered = self.orders.iter().any(|order| order.showtime == *id);
-                if !show.tickets.is_empty() || self.has_waiting_entries(*id) || is_held || is_ordered {
+                if !show.tickets.is_empty()
+                    || self.has_waiting_entries(*id)
+                    || is_held
+                    || is_ordered
+                    || self.tour_of(*id).is_some()
+                {
                     return Err(Refusal::InUse);
                 }
                 if matches!(show.state, QueueState::Paused | QueueState::Closed) {
@@ -39,7 +44,9 @@ impl Model {
                 Ok(Outcome::Done)
             }
             ShardCommand::SetQueueMessage(args) => self.set_message(args),
-            ShardCommand::RecordBeacon(args) => self.record_beacon(args),
+            ShardCommand::RecordBeacon(args) => {
+                self.record_beacon(&RecordBeacon { showtime: self.queue_of(args.showtime), ..args.clone() })
+            }
             ShardCommand::KeepAccessible(args) => {
                 if args.hours.is_some_and(|hours| hours > 8_760) {
                     let reason = format!("{} is not between 0 and 8760", args.hours.unwrap());
@@ -78,26 +85,59 @@ impl Model {
         if self.shows.contains_key(&id) || self.purges.contains_key(&id) {
             return Err(Refusal::AlreadyExists);
         }
+        if id.is_round() || id.tour() != self.tour_of(id) {
+            return Err(bounds("showtimeId", "it is not the id of a date of a tour"));
+        }
+        if self.shows.len() >= self.bounds.group_showtimes_max {
+            return Err(Refusal::AtCapacity { what: "showtimes".into() });
+        }
+        Ok(self.insert_show(args))
+    }
+
+    pub(super) fn insert_show(&mut self, args: &CreateShowtime) -> Outcome {
+        let id = args.showtime;
+        let commitment = Sha256::digest(args.draw_secret).into();
         self.shows.insert(id, ModelShowtime { skips_leavers: self.level >= 2, ..ModelShowtime::new(args, self.level) });
+        if self.queue_of(id) != id {
+            self.show_mut(id).sale = args.sale.with_queue_of(&Sale::default());
+        }
         self.emit_for(id, Event::ShowtimeCreated { organisation: args.organisation, commitment });
         let seats = args.seat_map.seats().zip(0..).filter(|(seat, _)| seat.flags & SEAT_BLOCKED != 0);
         let seats: Vec<SeatId> = seats.map(|(_, id)| SeatId(id)).collect();
         if !seats.is_empty() {
             let reason = "kept back by the plan of the house".to_owned();
-            self.block(&BlockSeats { showtime: id, seats, reason, channel: None }, true)?;
+            self.block(&BlockSeats { showtime: id, seats, reason, channel: None }, true).unwrap();
         }
         self.start_prequeue_now(id);
-        Ok(Outcome::ShowtimeCreated { showtime: id, commitment })
+        Outcome::ShowtimeCreated { showtime: id, commitment }
     }
 
     pub(super) fn update_sale(&mut self, args: &UpdateSale) -> Result<Outcome, Refusal> {
+        args.patch.validate()?;
+        let id = args.showtime;
+        let mut patch = args.patch.clone();
+        if self.queue_of(id) == id {
+            self.update_own_sale(args)?;
+        } else {
+            let mut after = self.clone();
+            after.update_own_sale(&UpdateSale { showtime: self.queue_of(id), patch: patch.take_queue_part() })?;
+            after.update_own_sale(&UpdateSale { showtime: id, patch })?;
+            *self = after;
+        }
+        Ok(Outcome::SaleUpdated { sale: Box::new(self.sale_of(id)) })
+    }
+
+    fn update_own_sale(&mut self, args: &UpdateSale) -> Result<(), Refusal> {
         let now = self.now;
         let is_third = self.level >= 3;
-        args.patch.validate()?;
         let show = self.show(args.showtime)?;
         let old = &show.sale;
         let new = args.patch.apply(&show.sale);
-        new.validate()?;
+        if args.showtime.is_round() {
+            new.validate_for_round()?
+        } else {
+            new.validate()?
+        }
         let is_begun = !show.is_before_opening() || !show.tickets.is_empty();
         let is_promised = !show.tickets.is_empty() && old.method == Method::Draw && old.beacon.is_some();
         for (field, changes, is_late) in [
@@ -126,14 +166,18 @@ impl Model {
             self.emit_for(args.showtime, Event::SaleUpdated);
             self.start_prequeue_now(args.showtime);
         }
-        Ok(Outcome::SaleUpdated { sale: Box::new(new) })
+        Ok(())
     }
 
     pub(super) fn set_message(&mut self, args: &SetQueueMessage) -> Result<Outcome, Refusal> {
         check_text_len(self.level, "text", args.text.as_deref().unwrap_or_default(), 0, 500)?;
-        if self.show(args.showtime)?.message != args.text {
-            self.show_mut(args.showtime).message = args.text.clone();
-            self.emit_for(args.showtime, Event::QueueMessageSet { text: args.text.clone() });
+        self.show(args.showtime)?;
+        if self.message_of(args.showtime) != args.text {
+            match self.tour_of(args.showtime) {
+                Some(tour) => self.tours.get_mut(&tour).unwrap().message = args.text.clone(),
+                None => self.show_mut(args.showtime).message = args.text.clone(),
+            }
+            self.emit_for(self.queue_of(args.showtime), Event::QueueMessageSet { text: args.text.clone() });
         }
         Ok(Outcome::Done)
     }
@@ -248,6 +292,8 @@ impl Model {
 
     pub(super) fn open_now(&mut self, id: ShowtimeId) -> Result<Outcome, Refusal> {
         self.require_not_cancelled(id)?;
+        let id = if self.show(id)?.state == QueueState::Closed { id } else { self.queue_of(id) };
+        self.require_not_cancelled(id)?;
         let show = self.show(id)?;
         if show.is_before_opening() {
             if show.awaits_beacon {
@@ -258,7 +304,11 @@ impl Model {
                 return Err(Refusal::DrawAnnounced { opens_at });
             }
             self.open_on_time(id);
-        } else if show.state == QueueState::Closed && self.level >= 2 && !self.jobs.replaced.contains(&id) {
+        } else if show.state == QueueState::Closed
+            && self.level >= 2
+            && !self.jobs.replaced.contains(&id)
+            && !self.is_past_round(id)
+        {
             self.reopen(id);
         } else if show.state != QueueState::Open {
             return Err(show.wrong_state());
@@ -269,6 +319,9 @@ impl Model {
     pub(super) fn await_opening(&mut self, id: ShowtimeId) -> Result<Outcome, Refusal> {
         let show = self.show(id)?;
         let now = self.now;
+        if self.tour_of(id).is_some() {
+            return Err(self.shows[&self.queue_of(id)].wrong_state());
+        }
         if show.is_before_opening() && !show.awaits_beacon {
             return Ok(Outcome::Done);
         }
@@ -335,6 +388,7 @@ impl Model {
     /// Assigns the queue positions and calls the first burst.
     fn open(&mut self, id: ShowtimeId) {
         let now = self.now;
+        self.supersede_calling_round(id);
         let has_lots = self.shows[&id].early_draw_at(self.level).is_some();
         if self.shows[&id].sale.method == Method::Draw || has_lots {
             self.draw_positions(id);
@@ -424,6 +478,8 @@ impl Model {
         to: QueueState,
         event: Event,
     ) -> Result<Outcome, Refusal> {
+        self.show(id)?;
+        let id = self.tour_of(id).map_or(id, |tour| self.current_round(tour));
         let show = self.show(id)?;
         if show.state == from {
             let now = self.now;

@@ -34,7 +34,7 @@ pub(crate) struct ModelTicket {
     /// Whether the buyer is admitted but no longer counts against capacity.
     pub(super) is_idle: bool,
     /// Whether the ticket has a hold.
-    pub(super) is_holding: bool,
+    pub(crate) is_holding: bool,
     /// The total extension of the session, in milliseconds.
     pub(super) extended: u64,
 }
@@ -96,7 +96,7 @@ pub(crate) struct ModelShowtime {
     pub(super) bundle: Option<DrawBundle>,
     pub(super) entrants: u64,
     /// Ticket numbers by queue position, once positions are assigned.
-    pub(super) queue_order: Vec<u64>,
+    pub(crate) queue_order: Vec<u64>,
     pub(crate) tickets: Vec<ModelTicket>,
     pub(super) cursor: u64,
     /// Entrants who left before the draw and whose positions have not been computed yet.
@@ -115,7 +115,7 @@ pub(crate) struct ModelShowtime {
     /// A sample of the presence reports since the last pause, each with the number of steps before it.
     pub(super) presence_samples: Vec<(Timestamp, u64)>,
     /// The number of seats available to buyers in the queue.
-    pub(super) free: u64,
+    pub(crate) free: u64,
     /// Whether any seats have been on public sale since the queue opened.
     pub(super) had_public_sale: bool,
     pub(super) credit: u128,
@@ -153,6 +153,8 @@ pub(crate) struct ModelShowtime {
     pub(super) closed_before_opening: bool,
     /// When closing the queue paused the deadlines of called and admitted buyers.
     pub(super) deadlines_paused_at: Option<Timestamp>,
+    /// Whether this round was closed by the opening of another.
+    pub(super) is_superseded: bool,
 }
 
 /// The credit that one call costs. Credit grows by the rate every millisecond.
@@ -211,6 +213,7 @@ impl ModelShowtime {
             area_changes: Vec::new(),
             closed_before_opening: false,
             deadlines_paused_at: None,
+            is_superseded: false,
         }
     }
 
@@ -332,12 +335,12 @@ impl ModelShowtime {
     }
 
     /// The number of admitted buyers who count against capacity.
-    pub(super) fn active(&self) -> u64 {
+    pub(crate) fn active(&self) -> u64 {
         self.tickets.iter().filter(|ticket| ticket.is_admitted() && !ticket.is_idle).count() as u64
     }
 
     /// How many more buyers can be admitted, given the capacity and the free seats.
-    pub(super) fn free_capacity(&self) -> u64 {
+    pub(crate) fn free_capacity(&self) -> u64 {
         let holding = self.tickets.iter().filter(|ticket| ticket.is_holding).count() as u64;
         let room = u64::from(self.sale.admission.active_max).saturating_sub(self.active());
         room.min(self.free.saturating_sub(self.active() - holding))
@@ -357,7 +360,7 @@ impl ModelShowtime {
     }
 
     /// Queue positions waiting to be called, in order.
-    pub(super) fn waiting(&self) -> Vec<u64> {
+    pub(crate) fn waiting(&self) -> Vec<u64> {
         let places = self
             .queue_order
             .iter()

@@ -312,14 +312,16 @@ impl Model {
             let pay_by = pay_by.max(end);
             self.move_transfer_deadline(index, pay_by);
             self.emit_for(showtime, Event::TransferAwaited { order: args.order, hold, pay_by });
-            let chooses = self.holds.values().any(|it| (it.showtime, it.ticket, it.order) == (showtime, ticket, None));
-            if let Some(number) = ticket
-                && !chooses
-            {
-                let ticket = &mut self.show_mut(showtime).tickets[number.0 as usize - 1];
-                if matches!(ticket.at, ModelTicketState::Shopping(_)) {
+            if let Some(number) = ticket {
+                let queue = self.queue_of_hold(hold, showtime);
+                let chooses = self.holds_of_ticket(queue, number).iter().any(|(_, it)| it.order.is_none());
+                let goes_on = self.may_buy_another_date(queue, number);
+                let ticket = &mut self.show_mut(queue).tickets[number.0 as usize - 1];
+                let is_shopping = matches!(ticket.at, ModelTicketState::Shopping(_));
+                ticket.has_bought |= is_shopping && goes_on;
+                if is_shopping && !chooses && !goes_on {
                     ticket.set_state(ModelTicketState::Done);
-                    self.emit_for(showtime, Event::AdmissionDone { ticket: number });
+                    self.emit_for(queue, Event::AdmissionDone { ticket: number });
                 }
             }
         }

@@ -11,8 +11,11 @@ impl Model {
         let ticket = &show.tickets[number as usize - 1];
         let place = show.position_of(number);
         let is_closed = self.level >= 2
-            && show.state == QueueState::Closed
-            && matches!(ticket.at, ModelTicketState::InLine | ModelTicketState::Requeued | ModelTicketState::Called(_));
+            && match ticket.at {
+                ModelTicketState::InLine | ModelTicketState::Requeued => show.state == QueueState::Closed,
+                ModelTicketState::Called(_) => show.has_stopped_turns(),
+                _ => false,
+            };
         let ahead = if is_closed { None } else { place.map(|place| show.ahead(place)) };
         let moves = matches!(ticket.at, ModelTicketState::InLine | ModelTicketState::Requeued)
             && show.state == QueueState::Open
@@ -244,7 +247,7 @@ impl Model {
         BuyerHoldings { orders: orders.cloned().collect(), places }
     }
 
-    fn category_counts(&self, id: ShowtimeId) -> Vec<CategoryCounts> {
+    pub(super) fn category_counts(&self, id: ShowtimeId) -> Vec<CategoryCounts> {
         let show = &self.shows[&id];
         let map = &show.seat_map;
         let view = self.seats_view(id);
@@ -277,12 +280,14 @@ impl Model {
     }
 
     pub(crate) fn showtime_view(&self, id: ShowtimeId) -> ShowtimeView {
-        let show = &self.shows[&id];
+        let show = &self.shows[&self.queue_of(id)];
         let last = self.events_of(id).last().unwrap();
+        let own_state = self.shows[&id].state;
+        let shown = if own_state == QueueState::Open { self.queue_of(id) } else { id };
         ShowtimeView {
             showtime: id,
             organisation: show.created.organisation,
-            state: show.state,
+            state: self.shows[&shown].state,
             entrants: show.entrants,
             joined: show.tickets.len() as u64,
             cursor: show.cursor,
@@ -292,17 +297,17 @@ impl Model {
             } else {
                 show.rate_achieved(self.now)
             },
-            message: show.message.clone(),
-            availability: self.category_counts(id),
-            sale: show.sale.clone(),
+            message: self.message_of(id),
+            availability: self.availability(id),
+            sale: self.sale_of(id),
             commitment: show.commitment(),
             sequence: self.last_sequence(),
-            updated_at: last.at,
+            updated_at: last.at.max(self.events_of(shown).last().unwrap().at),
             chain: last.chain,
         }
     }
 
-    fn events_of(&self, id: ShowtimeId) -> impl Iterator<Item = &EventRecord> {
+    pub(super) fn events_of(&self, id: ShowtimeId) -> impl Iterator<Item = &EventRecord> {
         self.records.iter().filter(move |record| record.showtime == Some(id))
     }
 
@@ -350,7 +355,7 @@ impl Model {
     }
 
     pub(crate) fn draw_view(&self, id: ShowtimeId) -> DrawView {
-        let show = &self.shows[&id];
+        let show = &self.shows[&self.queue_of(id)];
         DrawView { commitment: show.commitment(), bundle: show.bundle.clone().map(Box::new) }
     }
 }

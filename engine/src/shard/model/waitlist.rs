@@ -107,9 +107,7 @@ impl Model {
                 continue;
             }
             self.offers_left -= 1;
-            if self.taken_by_linked_users(showtime, user) + super::count_places(&places)
-                > self.shows[&showtime].sale.seats_per_buyer_max
-            {
+            if self.check_buyer_limit(showtime, user, super::count_places(&places), 0).is_err() {
                 self.entries.retain(|entry| entry.id != id);
                 self.emit_for(showtime, Event::WaitlistExpired { entry: id, user });
                 continue;
@@ -215,20 +213,17 @@ impl Model {
         if !self.is_offering(id) {
             return Err(show.wrong_state());
         }
-        if !is_open {
+        if !is_open || !self.has_last_round_opened(id) {
             return Err(Refusal::WaitlistNotOpen);
         }
-        if !show.has_queue_position(args.user) && !self.is_eligible(id, args.user) {
+        let queue = self.queue_of(id);
+        if !self.shows[&queue].has_queue_position(args.user) && !self.is_eligible(queue, args.user) {
             return Err(Denial::NotEligible.into());
         }
         if self.entries.iter().any(|entry| entry.showtime == id && self.linked_users(args.user).contains(&entry.user)) {
             return Err(Denial::HasPlace.into());
         }
-        let max = show.sale.seats_per_buyer_max;
-        let taken = self.taken_by_linked_users(id, args.user);
-        if taken + args.quantity > max {
-            return Err(Refusal::BuyerLimit { max, taken });
-        }
+        self.check_buyer_limit(id, args.user, args.quantity, 0)?;
         if show.offers_due.is_none() && self.find_places_for(id, wish).is_some() {
             return Err(Refusal::SeatsFit);
         }
@@ -252,7 +247,8 @@ impl Model {
         }
         let view = self.showtime_view(id);
         let is_sold_out = view.availability.iter().all(|counts| counts.available + counts.held == 0);
-        let nobody_waits = self.shows[&id].waiting().is_empty() && self.shows[&id].requeued_tickets().is_empty();
+        let queue = &self.shows[&self.queue_of(id)];
+        let nobody_waits = queue.waiting().is_empty() && queue.requeued_tickets().is_empty();
         let is_open = self.waitlist_terms.get(&id).is_some_and(|it| it.is_open) || self.sold_out_once.contains(&id);
         let outcome = self.join_waitlist(&args.request, is_open || is_sold_out || nobody_waits)?;
         self.sold_out_once.extend(is_sold_out.then_some(id));

@@ -55,7 +55,7 @@ impl Notifications {
 impl Shard {
     pub(crate) fn put_contact(&mut self, args: &PutContact) -> Result<Outcome, Refusal> {
         args.contact.as_ref().map(check_contact).transpose()?;
-        self.seated_showtime(args.showtime)?.queue.ticket_of(args.user).ok_or(Refusal::NoSuchTicket)?;
+        self.permanent_showtime(args.showtime)?.queue.ticket_of(args.user).ok_or(Refusal::NoSuchTicket)?;
         let key = key(args.showtime, args.user);
         let contacts = &self.notifications.contacts;
         if args.contact.is_some() && !contacts.contains_key(&key) && contacts.len() >= self.state.bounds.contacts_max {
@@ -101,13 +101,14 @@ impl Shard {
         self.update_notifications(id, |all| all.set_contact(key(id, user), None));
     }
 
-    /// Removes one batch of a showtime's contacts.
-    pub(super) fn erase_contacts(&mut self, id: ShowtimeId) {
+    /// Removes one batch of a showtime's contacts, and returns whether any are left.
+    pub(crate) fn erase_contacts(&mut self, id: ShowtimeId) -> bool {
         let some = self.notifications.contacts.with_prefix(&[id.0]).take(self.state.bounds.ended_per_step);
         some.map(|(key, _)| *key)
             .collect::<Vec<_>>()
             .into_iter()
             .for_each(|key| self.notifications.set_contact(key, None));
+        self.notifications.contacts.with_prefix(&[id.0]).next().is_some()
     }
 
     pub(crate) fn contact_of(&self, id: ShowtimeId, number: TicketNumber) -> Option<(TicketView, Contact)> {

@@ -18,7 +18,7 @@ impl Shard {
     /// Counts a showtime's ordered places by normalised email address. Empty if the sale has no per-address limit.
     pub(in crate::shard) fn count_places_by_address(&self, showtime: &Showtime) -> Addresses {
         let mut addresses = Addresses::new();
-        if showtime.counts_addresses() {
+        if showtime.tracks_addresses() {
             // The orders are only summed, so iteration order does not matter.
             let orders = showtime.buyers.values().flat_map(|buyer| &buyer.orders);
             for order in orders.filter_map(|order| self.orders.get(order.counter())) {
@@ -33,6 +33,7 @@ impl Shard {
     /// Refuses more places for an address than the sale allows.
     pub(in crate::shard) fn check_address_limit(&self, id: ShowtimeId, email: &str, more: u32) -> Result<(), Refusal> {
         let showtime = self.showtime(id)?;
+        self.check_tour_address_limit(showtime, email, more)?;
         if !showtime.counts_addresses() {
             return Ok(());
         }
@@ -57,7 +58,7 @@ impl Shard {
         let order = self.orders.get(order.counter()).expect("the caller found the order");
         let id = order.showtime;
         let email = &order.email;
-        if self.showtimes[&id].counts_addresses() {
+        if self.showtimes[&id].tracks_addresses() {
             let mailbox = self.showtimes[&id].address_key(email);
             let addresses = &mut self.showtime_mut(id).addresses;
             match change(addresses.get(&mailbox).copied().unwrap_or(0)) {
@@ -83,7 +84,7 @@ impl Shard {
     pub(in crate::shard) fn load_addresses(&mut self) {
         self.load_note_index();
         self.notifications.load_contact_index();
-        let counted = self.showtimes.iter().filter(|(_, showtime)| showtime.counts_addresses());
+        let counted = self.showtimes.iter().filter(|(_, showtime)| showtime.tracks_addresses());
         let addresses: BTreeMap<ShowtimeId, Addresses> =
             counted.map(|(&id, showtime)| (id, self.count_places_by_address(showtime))).collect();
         for (id, showtime) in self.showtimes.iter_mut_for_load() {

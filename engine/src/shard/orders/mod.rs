@@ -29,11 +29,10 @@ mod renew_link;
 
 use super::Shard;
 use super::attributes::SharedCodeUse;
-use super::holds::{Hold, count};
+use super::holds::count;
 use crate::group_state::Events;
 use crate::{
-    Event, ForeignMoney, Money, OrderId, OrderState, OrderView, Outcome, Places, QueueState, Refusal, ShowtimeId,
-    TicketNumber, UserId,
+    Event, ForeignMoney, Money, OrderId, OrderState, OrderView, Outcome, Places, QueueState, Refusal, TicketId, UserId,
 };
 
 /// The maximum amount that an order can capture in one currency. The limit prevents sums from overflowing.
@@ -158,7 +157,7 @@ impl Shard {
         events.push(showtime, Event::HoldExpired { hold: hold_id, places: hold.places.clone() });
         self.emit_blocked_again(showtime, &hold.places.seats, events);
         self.block_occupied_seats(id, &hold.places.seats, events);
-        self.end_admission_if_bought(&hold, events);
+        self.end_admission_if_bought(self.ticket_of_hold(hold_id, &hold), events);
     }
 
     /// Completes an order whose hold is live.
@@ -167,21 +166,18 @@ impl Shard {
         let hold = self.close_hold(hold_id);
         self.showtime_mut(hold.showtime).sell(&hold.places);
         self.mark_completed(id, events);
-        self.end_admission_if_bought(&hold, events);
+        self.end_admission_if_bought(self.ticket_of_hold(hold_id, &hold), events);
     }
 
     /// Ends the buyer's session if this was its last hold and the buyer made a purchase. Holds created without the
     /// queue ticket, such as waitlist offers, do not keep the session open.
-    pub(super) fn end_admission_if_bought(&mut self, hold: &Hold, events: &mut Events) {
-        if let Some(ticket) = hold.ticket {
-            self.end_bought_admission(hold.showtime, hold.user, ticket, events);
-        }
-    }
-
-    /// Ends the admission of a ticket that has a purchase and no remaining hold.
-    fn end_bought_admission(&mut self, id: ShowtimeId, user: UserId, ticket: TicketNumber, events: &mut Events) {
-        if !self.has_hold_for_ticket(id, user, ticket) && self.showtimes[&id].queue.has_bought(ticket) {
-            self.finish_admission(id, ticket, events);
+    pub(super) fn end_admission_if_bought(&mut self, ticket: Option<TicketId>, events: &mut Events) {
+        if let Some(ticket) = ticket
+            && self.showtimes[&ticket.showtime].queue.has_bought(ticket.number)
+            && self.holds_of_ticket(ticket).next().is_none()
+            && !self.may_buy_another_date(ticket)
+        {
+            self.finish_admission(ticket.showtime, ticket.number, events);
         }
     }
 
@@ -222,10 +218,8 @@ impl Shard {
         if order.user.is_counter_customer() {
             return Ok(());
         }
-        let taken = self.taken_by_linked_ids(showtime, order.user);
-        if taken.saturating_add(count(&order.places)) > showtime.sale().seats_per_buyer_max {
-            return Err("the buyer has as many seats as the sale allows");
-        }
+        self.check_buyer_limit(showtime, order.user, count(&order.places), 0)
+            .map_err(|_| "the buyer has as many seats as the sale allows")?;
         self.check_address_limit(order.showtime, &order.email, count(&order.places))
             .map_err(|_| "the address has as many seats as the sale allows")
     }
@@ -235,7 +229,6 @@ impl Shard {
         let order = self.order_mut(id);
         let showtime_id = order.showtime;
         let user = order.user;
-        let ticket = order.ticket;
         let places = order.places.clone();
         let showtime = self.showtime_mut(showtime_id);
         showtime.hold(&places);
@@ -245,9 +238,7 @@ impl Shard {
         self.count_promo_use(id, true);
         self.set_shared_code_use(id, SharedCodeUse::Counted);
         self.mark_completed(id, events);
-        if let Some(ticket) = ticket {
-            self.end_bought_admission(showtime_id, user, ticket, events);
-        }
+        self.end_admission_if_bought(self.order(id).ok().and_then(|order| self.ticket_of_order(order)), events);
     }
 
     /// Marks an order as completed, records the purchase on its queue ticket, and emits the events.
@@ -255,12 +246,11 @@ impl Shard {
         let order = self.order_mut(id);
         order.state = OrderState::Completed;
         let showtime = order.showtime;
-        let ticket = order.ticket;
         let user = order.user;
         let total = order.total;
         let places = order.places.clone();
-        if let Some(ticket) = ticket {
-            self.showtime_mut(showtime).queue.mark_bought(ticket);
+        if let Some(ticket) = self.order(id).ok().and_then(|order| self.ticket_of_order(order)) {
+            self.showtime_mut(ticket.showtime).queue.mark_bought(ticket.number);
         }
         self.issue_receipt(id, total.amount, None);
         events.push(showtime, Event::SeatsPurchased { order: id, places: places.clone() });

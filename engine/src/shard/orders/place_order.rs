@@ -26,7 +26,7 @@ impl Shard {
         if !args.user.is_counter_customer() {
             self.check_address_limit(hold.showtime, &args.email, count(&hold.places))?;
         }
-        self.check_shared_code(hold)?;
+        self.check_shared_code(args.hold, hold)?;
         Ok(hold)
     }
 
@@ -43,7 +43,7 @@ impl Shard {
         if orders_len >= showtime.sale().seats_per_buyer_max as usize + self.state.bounds.spare_orders_max {
             return Err(Refusal::AtCapacity { what: "orders of the buyer".into() });
         }
-        let uses_shared_code = self.check_shared_code(hold)?;
+        let uses_shared_code = self.check_shared_code(args.hold, hold)?;
 
         let now = self.state.now;
         let is_promised = hold.offer.is_some() && self.state.rules().keeps_offer_deadlines;

@@ -80,18 +80,17 @@ impl Shard {
 
         let showtime = order.showtime;
         let hold = order.hold;
-        let ticket = order.ticket;
+        let ticket = self.ticket_of_order(order);
         let before = order.pay_by;
         let pay_by = deadline.max(before);
         self.move_transfer_deadline(id, pay_by);
         self.transactions.change(id, |history| history.awaits_transfer = true);
         events.push(showtime, Event::TransferAwaited { order: id, hold, pay_by });
         if let Some(ticket) = ticket {
-            let is_choice =
-                |hold| self.live_hold(hold).is_some_and(|it| it.ticket == Some(ticket) && it.order.is_none());
-            let is_choosing = self.showtimes[&showtime].buyers[&user].holds.iter().any(is_choice);
-            if !is_choosing {
-                self.finish_admission(showtime, ticket, events);
+            if self.may_buy_another_date(ticket) {
+                self.showtime_mut(ticket.showtime).queue.mark_bought(ticket.number);
+            } else if self.holds_of_ticket(ticket).all(|(_, hold)| hold.order.is_some()) {
+                self.finish_admission(ticket.showtime, ticket.number, events);
             }
         }
         Ok(Outcome::Ordered { order: Box::new(self.order_mut(id).clone()) })

@@ -3,7 +3,7 @@
 use crate::group_state::Events;
 use crate::shard::Shard;
 use crate::shard::deadlines::Due;
-use crate::{AwaitOpening, CancelOrder, Event, Method, Outcome, QueueState, Refusal, ShowtimeId};
+use crate::{AwaitOpening, CancelOrder, Event, Method, Outcome, QueueState, Refusal, ShowtimeId, TicketId};
 
 impl Shard {
     pub(crate) fn await_opening(&mut self, args: &AwaitOpening, events: &mut Events) -> Result<Outcome, Refusal> {
@@ -14,6 +14,8 @@ impl Shard {
         let opens_at = showtime.sale().opens_at;
         let is_drawn = showtime.sale().method == Method::Draw;
         match head.state {
+            // The round before it has been superseded for good.
+            _ if self.tour_of(id).is_some() => return Err(self.wrong_queue_state(self.queue_of(id))),
             QueueState::Scheduled | QueueState::Prequeue if !head.awaits_beacon => return Ok(Outcome::Done),
             // An opening cannot be reverted after a draw, which is final, or once the scheduled time has passed.
             QueueState::Open | QueueState::Paused if !is_drawn && opens_at.is_none_or(|at| at > now) => {}
@@ -60,8 +62,7 @@ impl Shard {
                     undone.push(ticket);
                 }
                 Due::Session(_, ticket) => {
-                    let owner = queue.owner(ticket).unwrap_or_default();
-                    if self.has_hold_for_ticket(id, owner, ticket) {
+                    if self.holds_of_ticket(TicketId { showtime: id, number: ticket }).next().is_some() {
                         continue;
                     }
                     let showtime = self.showtime_mut(id);

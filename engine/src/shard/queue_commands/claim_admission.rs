@@ -11,7 +11,8 @@ impl Shard {
     pub(crate) fn claim_admission(&mut self, args: &ClaimAdmission, events: &mut Events) -> Result<Outcome, Refusal> {
         let showtime = self.showtime(args.showtime)?;
         let standing = standing_of(showtime, args.ticket, args.user)?;
-        if matches!(standing, TicketStanding::Prequeue) || showtime.queue.head.state == QueueState::Closed {
+        let has_lost_place = standing == TicketStanding::Waiting && showtime.queue.head.state == QueueState::Closed;
+        if standing == TicketStanding::Prequeue || has_lost_place || showtime.has_stopped_turns() {
             return Err(self.wrong_queue_state(args.showtime));
         }
         let (segment, claim_by) = match standing {

@@ -9,7 +9,7 @@ use crate::shard::Shard;
 use crate::shard::deadlines::Due;
 use crate::shard::queue::TicketStanding;
 use crate::shard::showtime::Showtime;
-use crate::{Event, ExtendSession, Millis, Outcome, QueueState, Refusal, ShowtimeId, TicketNumber, Timestamp};
+use crate::{Event, ExtendSession, Millis, Outcome, Refusal, ShowtimeId, TicketId, TicketNumber, Timestamp};
 
 impl Shard {
     pub(crate) fn extend_session(&mut self, args: &ExtendSession, events: &mut Events) -> Result<Outcome, Refusal> {
@@ -17,7 +17,7 @@ impl Shard {
         let ticket = args.ticket;
         let showtime = self.showtime(id)?;
         let standing = standing_of(showtime, ticket, args.user)?;
-        if showtime.queue.head.state == QueueState::Closed {
+        if showtime.has_stopped_turns() {
             return Err(self.wrong_queue_state(id));
         }
         let until = match standing {
@@ -70,9 +70,8 @@ impl Shard {
     ) -> bool {
         let showtime = &self.showtimes[&id];
         let TicketStanding::Shopping { until } = showtime.queue.standing(ticket) else { return false };
-        let buyer = showtime.queue.owner(ticket).and_then(|owner| showtime.buyers.get(&owner));
-        let holds = buyer.into_iter().flat_map(|buyer| buyer.holds.iter()).filter_map(|hold| self.live_hold(hold));
-        let held = holds.filter(|hold| hold.ticket == Some(ticket) && hold.order.is_none());
+        let holds = self.holds_of_ticket(TicketId { showtime: id, number: ticket });
+        let held = holds.map(|(_, hold)| hold).filter(|hold| hold.order.is_none());
         let Some(held_until) = held.map(|hold| hold.expires_at).max() else { return false };
         if !self.state.rules().holds_keep_sessions {
             return false;

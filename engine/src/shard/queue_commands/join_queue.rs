@@ -6,7 +6,7 @@ use crate::{Event, JoinQueue, Method, Outcome, QueueState, Refusal};
 
 impl Shard {
     pub(crate) fn join_queue(&mut self, args: &JoinQueue, events: &mut Events) -> Result<Outcome, Refusal> {
-        self.enqueue_buyer(args, false, events)
+        self.enqueue_buyer(&JoinQueue { showtime: self.queue_of(args.showtime), ..*args }, false, events)
     }
 
     /// Joins the queue. `passes_gate` is true if this command also takes the buyer through the sale's gate.
@@ -46,10 +46,9 @@ impl Shard {
             self.check_gate(args.showtime, args.user)?;
         }
         self.require_single_position(args.user, |other| showtime.has_active_ticket(other))?;
-        let max = showtime.sale().seats_per_buyer_max;
-        let taken = self.taken_by_linked_ids(showtime, args.user);
-        if is_rejoining && taken >= max {
-            return Err(Refusal::BuyerLimit { max, taken });
+        self.check_tour_limit(args.showtime, args.user, 1, 0)?;
+        if is_rejoining {
+            self.check_buyer_limit(showtime, args.user, 1, 0)?;
         }
 
         // Mutate and emit events.

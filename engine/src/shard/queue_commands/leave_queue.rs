@@ -7,7 +7,7 @@ use crate::shard::Shard;
 use crate::shard::deadlines::Due;
 use crate::shard::queue::TicketStanding;
 use crate::shard::showtime::Showtime;
-use crate::{Event, HoldId, LeaveQueue, Outcome, Refusal, TicketNumber, UserId};
+use crate::{Event, HoldId, LeaveQueue, Outcome, Refusal, TicketId, TicketNumber, UserId};
 
 /// The state of a queue ticket. Refuses unless `user` owns the ticket.
 pub(crate) fn standing_of(showtime: &Showtime, ticket: TicketNumber, user: UserId) -> Result<TicketStanding, Refusal> {
@@ -30,8 +30,9 @@ impl Shard {
             | TicketStanding::Shopping { .. } => {}
         }
 
-        let holds: Vec<HoldId> =
-            showtime.buyers.get(&args.user).map_or(Vec::new(), |buyer| buyer.holds.iter().collect());
+        let holds = self.holds_of_ticket(TicketId { showtime: args.showtime, number: args.ticket });
+        let mut holds: Vec<HoldId> = holds.filter(|(_, hold)| hold.order.is_none()).map(|(id, _)| id).collect();
+        holds.sort_unstable();
         if let TicketStanding::Called { segment, claim_by } = standing {
             self.remove_recall_deadline(args.showtime, args.ticket, segment, claim_by);
         }
@@ -41,9 +42,7 @@ impl Shard {
         }
         events.push(args.showtime, Event::QueueLeft { ticket: args.ticket });
         for id in holds {
-            if self.live_hold(id).is_some_and(|hold| hold.order.is_none() && hold.ticket == Some(args.ticket)) {
-                self.release_unordered_hold(id, events);
-            }
+            self.release_unordered_hold(id, events);
         }
         self.schedule_step(args.showtime);
         Ok(Outcome::Done)

@@ -5,6 +5,7 @@ use crate::group_state::Events;
 use crate::shard::Shard;
 use crate::shard::deadlines::Due;
 use crate::shard::queue::{Segment, Step, TicketStanding};
+use crate::shard::restore::pause_owner;
 use crate::shard::showtime::Showtime;
 use crate::{
     CloseQueue, CloseUnused, Event, Method, OpenQueue, Outcome, PauseQueue, QueueState, Refusal, ResumeQueue,
@@ -13,7 +14,11 @@ use crate::{
 
 impl Shard {
     pub(crate) fn open_queue(&mut self, args: &OpenQueue, events: &mut Events) -> Result<Outcome, Refusal> {
-        let showtime = self.showtime(args.showtime)?;
+        let named = self.showtime(args.showtime)?;
+        named.require_not_cancelled()?;
+        // A tour's date is closed and reopened on its own.
+        let id = if named.queue.head.state == QueueState::Closed { named.id } else { self.queue_of(named.id) };
+        let showtime = &self.showtimes[&id];
         showtime.require_not_cancelled()?;
         let head = &showtime.queue.head;
         let sale = showtime.sale();
@@ -28,32 +33,44 @@ impl Shard {
                 }
             }
             QueueState::Open => return Ok(Outcome::Done),
-            QueueState::Closed if self.state.rules().may_reopen && !self.is_replaced(args.showtime) => {}
-            QueueState::Paused | QueueState::Closed => return Err(self.wrong_queue_state(args.showtime)),
+            QueueState::Closed if self.is_replaced(id) || self.is_past_round(showtime) => {
+                return Err(self.wrong_queue_state(id));
+            }
+            QueueState::Closed if self.state.rules().may_reopen => {}
+            QueueState::Paused | QueueState::Closed => return Err(self.wrong_queue_state(id)),
         }
 
-        self.end_restore_pause(args.showtime);
+        if self.tour_of_date(id).is_none() {
+            self.end_restore_pause(id);
+        }
         if is_closed {
-            self.reopen_queue(args.showtime, events);
+            self.reopen_queue(id, events);
         } else {
-            self.cancel_schedule(args.showtime, true);
-            self.open_or_await_beacon(args.showtime, events);
+            self.cancel_schedule(id, true);
+            self.open_or_await_beacon(id, events);
         }
         Ok(Outcome::Done)
     }
 
+    /// A tour has one pause, so any of its rounds and dates stands for the current round.
+    fn queue_to_pause(&self, id: ShowtimeId) -> Result<ShowtimeId, Refusal> {
+        self.showtime(id)?;
+        Ok(self.tour_of(id).map_or(id, |tour| self.current_round(tour)))
+    }
+
     pub(crate) fn pause_queue(&mut self, args: &PauseQueue, events: &mut Events) -> Result<Outcome, Refusal> {
-        match self.showtime(args.showtime)?.queue.head.state {
+        let id = self.queue_to_pause(args.showtime)?;
+        match self.showtimes[&id].queue.head.state {
             QueueState::Open => {}
-            QueueState::Paused if self.is_paused_by_restore(args.showtime) => {
-                self.attributes.get_or_default(args.showtime).is_also_paused_by_staff = true;
+            QueueState::Paused if self.is_paused_by_restore(id) => {
+                self.attributes.get_or_default(pause_owner(id)).is_also_paused_by_staff = true;
                 return Ok(Outcome::Done);
             }
             QueueState::Paused => return Ok(Outcome::Done),
-            _ => return Err(self.wrong_queue_state(args.showtime)),
+            _ => return Err(self.wrong_queue_state(id)),
         }
 
-        self.apply_pause(args.showtime, events);
+        self.apply_pause(id, events);
         Ok(Outcome::Done)
     }
 
@@ -64,21 +81,22 @@ impl Shard {
     }
 
     pub(crate) fn resume_queue(&mut self, args: &ResumeQueue, events: &mut Events) -> Result<Outcome, Refusal> {
-        let was_paused_by_restore = self.end_restore_pause(args.showtime);
-        match self.showtime(args.showtime)?.queue.head.state {
+        let id = self.queue_to_pause(args.showtime)?;
+        let was_paused_by_restore = self.end_restore_pause(id);
+        match self.showtimes[&id].queue.head.state {
             QueueState::Paused => {}
             _ if was_paused_by_restore => return Ok(Outcome::Done),
             QueueState::Open => return Ok(Outcome::Done),
-            _ => return Err(self.wrong_queue_state(args.showtime)),
+            _ => return Err(self.wrong_queue_state(id)),
         }
 
         let now = self.state.now;
-        let queue = &mut self.showtime_mut(args.showtime).queue;
+        let queue = &mut self.showtime_mut(id).queue;
         queue.set_state(QueueState::Open);
         // Exclude the pause, in which no buyer was called, from the measured admission rate.
         queue.reset_rate_samples(now);
-        self.schedule_step(args.showtime);
-        events.push(args.showtime, Event::QueueResumed);
+        self.schedule_step(id);
+        events.push(id, Event::QueueResumed);
         Ok(Outcome::Done)
     }
 
@@ -94,7 +112,8 @@ impl Shard {
     pub(crate) fn close_unused(&mut self, args: &CloseUnused, events: &mut Events) -> Result<Outcome, Refusal> {
         let showtime = self.showtime(args.showtime)?;
         let has_buyers = showtime.queue.head.joined > 0 || showtime.waitlist.len() > 0;
-        if has_buyers || showtime.live_holds > 0 || !showtime.orders.is_empty() {
+        let is_in_tour = self.tour_of(args.showtime).is_some();
+        if has_buyers || showtime.live_holds > 0 || !showtime.orders.is_empty() || is_in_tour {
             return Err(Refusal::InUse);
         }
         if matches!(showtime.queue.head.state, QueueState::Paused | QueueState::Closed) {
@@ -119,7 +138,7 @@ impl Shard {
     }
 
     /// Removes the pending deadlines for joining, opening and (unless `closing_stays`) closing.
-    fn cancel_schedule(&mut self, id: ShowtimeId, closing_stays: bool) {
+    pub(crate) fn cancel_schedule(&mut self, id: ShowtimeId, closing_stays: bool) {
         let showtime = &self.showtimes[&id];
         let state = showtime.queue.head.state;
         let sale = showtime.sale();
@@ -141,6 +160,7 @@ impl Shard {
     pub(crate) fn apply_opening(&mut self, id: ShowtimeId, events: &mut Events) {
         let now = self.state.now;
         let sale = self.showtimes[&id].sale().clone();
+        self.supersede_calling_round(id, events);
         if sale.method == Method::Draw || self.showtimes[&id].lottery_due.is_some() {
             self.draw_positions(id, events);
         }
@@ -191,8 +211,10 @@ impl Shard {
         self.schedule_step(id);
     }
 
-    fn apply_closing(&mut self, id: ShowtimeId, events: &mut Events) {
-        self.end_restore_pause(id);
+    pub(crate) fn apply_closing(&mut self, id: ShowtimeId, events: &mut Events) {
+        if self.tour_of(id).is_none() {
+            self.end_restore_pause(id);
+        }
         self.cancel_schedule(id, false);
         if self.showtimes[&id].lottery_due.is_some() {
             self.draw_positions(id, events);
@@ -265,7 +287,11 @@ impl Shard {
 
     /// When the next step is due, computed from the state alone. A step admits buyers or, in a closed queue, ends
     /// waitlist entries.
-    pub(crate) fn compute_step_due(showtime: &Showtime, waitlist_until: Option<Timestamp>) -> Option<Timestamp> {
+    pub(crate) fn compute_step_due(
+        showtime: &Showtime,
+        free: u64,
+        waitlist_until: Option<Timestamp>,
+    ) -> Option<Timestamp> {
         if showtime.queue.head.state == QueueState::Closed {
             if showtime.waitlist.len() == 0 {
                 return None;
@@ -274,24 +300,35 @@ impl Shard {
         }
         match showtime.sale().method {
             Method::Draw | Method::Fifo => {
-                let admission = showtime.queue.next_step(showtime.sale(), showtime.free_seats_for_admission());
+                let admission = showtime.queue.next_step(showtime.sale(), free);
                 admission.into_iter().chain(showtime.next_placing_step()).min()
             }
             Method::Passthrough | Method::Reject => None,
         }
     }
 
+    pub(crate) fn step_due_of(&self, showtime: &Showtime) -> Option<Timestamp> {
+        Self::compute_step_due(showtime, self.free_seats_for(showtime), self.waitlist_kept_until(showtime.id))
+    }
+
     /// Reschedules the next admission step and the lottery. Call this after any change that may affect them.
     pub(crate) fn schedule_step(&mut self, id: ShowtimeId) {
         let rules = self.state.rules();
-        let waitlist_until = self.waitlist_kept_until(id);
+        let step = self.step_due_of(&self.showtimes[&id]);
         let showtime = self.showtimes.get_mut(&id).expect("the caller found the showtime");
-        let step = Self::compute_step_due(showtime, waitlist_until);
         let lots = showtime.compute_lottery_due(rules);
         let step_before = std::mem::replace(&mut showtime.step_due, step);
         let lots_before = std::mem::replace(&mut showtime.lottery_due, lots);
         self.deadlines.replace(step_before, step, Due::Admission(id));
         self.deadlines.replace(lots_before, lots, Due::Lottery(id));
+        self.schedule_calling_round(id);
+    }
+
+    /// Reschedules the round that sells the seats of a tour's date.
+    pub(crate) fn schedule_calling_round(&mut self, date: ShowtimeId) {
+        if let Some(round) = self.tour_of_date(date).and_then(|tour| self.calling_round(tour)) {
+            self.schedule_step(round.id);
+        }
     }
 
     /// Runs an admission step if one is due.
@@ -308,6 +345,7 @@ impl Shard {
     /// has already removed the deadline.
     pub(crate) fn admit(&mut self, id: ShowtimeId, events: &mut Events) {
         let now = self.state.now;
+        let free = self.free_seats_for(&self.showtimes[&id]);
         let showtime = self.showtime_mut(id);
         showtime.step_due = None;
         if showtime.queue.head.state == QueueState::Closed {
@@ -316,7 +354,6 @@ impl Shard {
             return;
         }
         let sale = showtime.sale().clone();
-        let free = showtime.free_seats_for_admission();
         let is_admission_due = showtime.queue.next_step(&sale, free).is_some_and(|at| at <= now);
         if !is_admission_due && showtime.next_placing_step().is_some() {
             showtime.queue.placing_step(now);

@@ -13,7 +13,8 @@ impl Shard {
             let reason = format!("{} bytes are not between 1 and {RANDOMNESS_LEN_MAX}", args.randomness.len());
             return Err(Refusal::out_of_bounds("randomness", reason));
         }
-        let showtime = self.showtime(args.showtime)?;
+        let id = self.queue_of(args.showtime);
+        let showtime = self.showtime(id)?;
         match &showtime.sale().beacon {
             None => return Err(Refusal::out_of_bounds("beacon", "the sale plans none")),
             Some(plan) if plan.round != args.round => {
@@ -28,11 +29,11 @@ impl Shard {
         // order suited them.
         let head = &showtime.queue.head;
         if head.state != QueueState::Prequeue || !head.awaits_beacon {
-            return Err(self.wrong_queue_state(args.showtime));
+            return Err(self.wrong_queue_state(id));
         }
 
-        self.showtime_mut(args.showtime).set_beacon(args.randomness.clone());
-        self.apply_opening(args.showtime, events);
+        self.showtime_mut(id).set_beacon(args.randomness.clone());
+        self.apply_opening(id, events);
         Ok(Outcome::Done)
     }
 }

@@ -74,7 +74,9 @@ impl Shard {
     fn count_demand(&self, id: ShowtimeId, mut count: DemandScan) -> QueryStep<Self> {
         let Some(showtime) = self.showtimes.get(&id) else { return QueryStep::Answer(ShardAnswer::Demand(None)) };
         let mut budget = QueryBudget::new(&self.state.bounds);
-        let has_queue = matches!(showtime.sale().method, Method::Draw | Method::Fifo);
+        // The queue tickets of a tour's buyers are in its rounds.
+        let has_queue =
+            matches!(showtime.sale().method, Method::Draw | Method::Fifo) && self.tour_of_date(id).is_none();
         loop {
             if budget.is_spent() {
                 return QueryStep::More(Box::new(move |shard: &Self| shard.count_demand(id, count)));

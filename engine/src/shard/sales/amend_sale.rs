@@ -19,7 +19,7 @@ impl Shard {
         }
         let showtime = args.showtime;
         let now = self.showtime(args.showtime)?;
-        let actual = sale_digest(now.sale(), now.prices(), now.accessible_hours(), now.counts_addresses());
+        let actual = sale_digest(&self.sale_of(now), now.prices(), now.accessible_hours(), now.counts_addresses());
         if let Some(expected) = args.expected_digest.filter(|expected| *expected != actual) {
             return Err(Refusal::VersionMismatch { expected: expected.into(), actual: actual.into() });
         }

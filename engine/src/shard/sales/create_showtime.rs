@@ -6,7 +6,7 @@ use crate::shard::Shard;
 use crate::shard::deadlines::Due;
 use crate::shard::inventory::block_seats::SEATS_NAMED_MAX;
 use crate::shard::showtime::{Showtime, content_hash};
-use crate::{CreateShowtime, Event, Outcome, Refusal, SEAT_BLOCKED, SeatId, StateMachine};
+use crate::{CreateShowtime, Event, Outcome, Refusal, SEAT_BLOCKED, Sale, SeatId, StateMachine};
 
 impl Shard {
     pub(crate) fn create_showtime(&mut self, args: &CreateShowtime, events: &mut Events) -> Result<Outcome, Refusal> {
@@ -27,22 +27,32 @@ impl Shard {
         if known.is_some() || self.purges.contains(args.showtime) {
             return Err(Refusal::AlreadyExists);
         }
+        self.check_new_member(args.showtime)?;
         if self.showtimes.len() >= self.state.bounds.group_showtimes_max {
             return Err(Refusal::AtCapacity { what: "showtimes".into() });
         }
+        Ok(self.insert_showtime(args, events))
+    }
 
+    /// Creates a showtime that the caller has validated.
+    pub(in crate::shard) fn insert_showtime(&mut self, args: &CreateShowtime, events: &mut Events) -> Outcome {
         let rules = self.state.rules();
         let mut showtime = Showtime::new(args, self.layouts.intern(&args.seat_map, rules), &self.state.bounds);
         showtime.queue.set_rules(rules);
         if rules.folds_gmail_dots {
             showtime.set_created_at_level(self.level());
         }
+        if self.tour_of_date(args.showtime).is_some() {
+            // Code that forgets the tour then finds a queue that admits nobody.
+            showtime.set_sale(args.sale.with_queue_of(&Sale::default()));
+        }
+        let Sale { prequeue_at, opens_at, closes_at, .. } = *showtime.sale();
         let commitment = showtime.commitment();
         self.showtimes.insert(args.showtime, showtime);
         for (at, due) in [
-            (args.sale.prequeue_at, Due::Prequeue(args.showtime)),
-            (args.sale.opens_at, Due::Opening(args.showtime)),
-            (args.sale.closes_at, Due::Closing(args.showtime)),
+            (prequeue_at, Due::Prequeue(args.showtime)),
+            (opens_at, Due::Opening(args.showtime)),
+            (closes_at, Due::Closing(args.showtime)),
         ] {
             self.deadlines.replace(None, at, due);
         }
@@ -50,7 +60,7 @@ impl Shard {
         events.push(args.showtime, Event::ShowtimeCreated { organisation: args.organisation, commitment });
         self.block_plan_seats(args, events);
         self.start_prequeue_if_unscheduled(args.showtime, events);
-        Ok(Outcome::ShowtimeCreated { showtime: args.showtime, commitment })
+        Outcome::ShowtimeCreated { showtime: args.showtime, commitment }
     }
 
     /// Blocks the seats that the seating plan marks as blocked, before any buyer can hold them.

@@ -100,7 +100,7 @@ impl Shard {
         let _ = self.set_prices(&SetPrices { showtime: id, prices }, events);
         let _ = self.update_sale(&UpdateSale { showtime: id, patch: patch_of(&phase) }, events);
         if let Some(gate) = phase.gate {
-            self.set_gate_of_phase(id, gate);
+            self.set_gate_of_phase(self.queue_of(id), gate);
         }
         events.push(id, Event::PricingChanged);
     }

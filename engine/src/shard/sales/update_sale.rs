@@ -3,15 +3,37 @@
 use crate::group_state::Events;
 use crate::shard::Shard;
 use crate::shard::deadlines::Due;
-use crate::{Event, Method, Outcome, QueueState, Refusal, UpdateSale};
+use crate::{Event, Method, Outcome, QueueState, Refusal, Sale, SalePatch, ShowtimeId, UpdateSale};
 
 impl Shard {
     pub(crate) fn update_sale(&mut self, args: &UpdateSale, events: &mut Events) -> Result<Outcome, Refusal> {
         args.patch.validate()?;
-        let showtime = self.showtime(args.showtime)?;
-        let before = showtime.sale().clone();
-        let sale = args.patch.apply(&before);
-        sale.validate()?;
+        let id = args.showtime;
+        let queue = self.queue_of(id);
+        let mut patch = args.patch.clone();
+        let mut round_sale = None;
+        if queue != id {
+            round_sale = Some(self.check_patch(queue, &patch.take_queue_part())?);
+        }
+        let sale = self.check_patch(id, &patch)?;
+
+        if let Some(sale) = round_sale {
+            self.replace_sale(queue, &sale, events);
+        }
+        self.replace_sale(id, &sale, events);
+        Ok(Outcome::SaleUpdated { sale: Box::new(self.sale_of(&self.showtimes[&id])) })
+    }
+
+    /// The settings after a change, unless it comes too late.
+    fn check_patch(&self, id: ShowtimeId, patch: &SalePatch) -> Result<Sale, Refusal> {
+        let showtime = self.showtime(id)?;
+        let before = showtime.sale();
+        let sale = patch.apply(before);
+        if self.tour_of_round(id).is_some() {
+            sale.validate_for_round()?
+        } else {
+            sale.validate()?
+        }
         let head = &showtime.queue.head;
         let is_ahead = matches!(head.state, QueueState::Scheduled | QueueState::Prequeue);
         let has_plan = before.method == Method::Draw && before.beacon.is_some();
@@ -37,8 +59,11 @@ impl Shard {
                 return Err(Refusal::out_of_bounds(field, "it is too late to change it"));
             }
         }
+        Ok(sale)
+    }
 
-        let id = args.showtime;
+    fn replace_sale(&mut self, id: ShowtimeId, sale: &Sale, events: &mut Events) {
+        let before = self.showtimes[&id].sale().clone();
         for (from, to, due) in [
             (before.prequeue_at, sale.prequeue_at, Due::Prequeue(id)),
             (before.opens_at, sale.opens_at, Due::Opening(id)),
@@ -48,10 +73,10 @@ impl Shard {
         }
         let rules = self.state.rules();
         let now = self.state.now;
-        if sale != before {
+        if *sale != before {
             let showtime = self.showtime_mut(id);
             showtime.queue.accrue_credit(now, &before);
-            showtime.queue.clamp_credit(&sale);
+            showtime.queue.clamp_credit(sale);
             if sale.admission.rate_per_minute != before.admission.rate_per_minute {
                 showtime.queue.reset_rate_samples(now);
             }
@@ -65,6 +90,5 @@ impl Shard {
             events.push(id, Event::SaleUpdated);
             self.start_prequeue_if_unscheduled(id, events);
         }
-        Ok(Outcome::SaleUpdated { sale: Box::new(sale) })
     }
 }

@@ -60,6 +60,11 @@ impl Showtime {
         self.counts_addresses.get().is_some()
     }
 
+    /// Whether places are counted by address. A tour's dates always count them, so that its limit can change in one step.
+    pub(crate) fn tracks_addresses(&self) -> bool {
+        self.counts_addresses() || self.id.tour().is_some()
+    }
+
     pub(crate) fn set_counts_addresses(&mut self, counts: bool) {
         self.counts_addresses.set(counts.then_some(true));
     }

@@ -11,7 +11,8 @@ use crate::testing::precedence::name_of;
 use crate::testing::transcript::{MARK, lines, matches_refusal, refusals};
 use std::collections::BTreeSet;
 
-const TRANSCRIPTS: [&str; 27] = [
+const TRANSCRIPTS: [&str; 28] = [
+    include_str!("tours.rs"),
     include_str!("accounting.rs"),
     include_str!("jobs.rs"),
     include_str!("pricing.rs"),

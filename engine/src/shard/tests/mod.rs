@@ -48,6 +48,7 @@ mod show;
 mod sinks;
 mod storage;
 mod sums;
+mod tours;
 mod transactions;
 mod visits;
 mod wait_estimate;
@@ -93,6 +94,18 @@ pub(super) fn eur(amount: i64) -> Money {
 
 pub(super) fn showtime_id() -> ShowtimeId {
     ShowtimeId::new(GROUP, 1)
+}
+
+/// `round1` and `date1` belong to a tour, and with the prefix `mock-` to its rehearsal.
+fn parse_showtime(name: &str) -> ShowtimeId {
+    let tour = if name.starts_with("mock-") { TourId::rehearsal(GROUP, 1) } else { commands::tours::TOUR };
+    let number = || name.trim_start_matches(|it: char| !it.is_ascii_digit()).parse::<u64>().unwrap();
+    match name {
+        "rehearsal" => ShowtimeId::rehearsal(GROUP, 1),
+        _ if name.contains("round") => tour.round(number() as u8 - 1),
+        _ if name.contains("date") => tour.date(number() as u16 - 1),
+        _ => ShowtimeId::new(GROUP, number()),
+    }
 }
 
 /// `@1` is a customer at the counter.
@@ -252,9 +265,8 @@ impl World {
         let price = option("price").map(|price| eur(price.parse().unwrap()));
         let area = option("area").map_or(AreaId(0), |number| AreaId(number.parse().unwrap()));
         let mut ticket = option("ticket").map(|number| TicketNumber(number.parse().unwrap()));
-        let showtime = match option("showtime") {
-            Some(name) if name == "rehearsal" => ShowtimeId::rehearsal(GROUP, 1),
-            Some(number) => ShowtimeId::new(GROUP, number.parse().unwrap()),
+        let showtime = match option("showtime").or_else(|| option("on")) {
+            Some(name) => parse_showtime(&name),
             None => showtime_id(),
         };
         let user = user_id(who);
@@ -268,7 +280,7 @@ impl World {
             "restart" => self.restart(),
             "show" => {
                 self.apply(at, None, ShardCommand::Tick);
-                self.show(words[0], user)
+                self.show(words[0], showtime, user)
             }
             "ask" => {
                 self.apply(at, None, ShardCommand::Tick);
@@ -418,6 +430,7 @@ fn blocks_text(blocks: &[BlockView]) -> String {
 fn outcome_text(outcome: &Outcome) -> String {
     match outcome {
         Outcome::Done => "done".into(),
+        Outcome::ShowtimeCreated { showtime, .. } if showtime.tour().is_some() => "created".into(),
         Outcome::ShowtimeCreated { showtime, .. } => format!("created {}", showtime.counter()),
         Outcome::SaleUpdated { .. } => "updated".into(),
         Outcome::Queued { ticket, joined } => {

@@ -3,8 +3,7 @@
 use super::*;
 
 impl World {
-    pub(super) fn show(&mut self, what: &str, user: UserId) -> String {
-        let showtime = showtime_id();
+    pub(super) fn show(&mut self, what: &str, showtime: ShowtimeId, user: UserId) -> String {
         match what {
             "line" => {
                 let ShardAnswer::Showtime(Some(view)) = self.shard.query(&ShardQuery::Showtime(showtime)) else {

@@ -73,7 +73,7 @@ impl Shard {
     fn is_waitlist_open(&self, id: ShowtimeId) -> bool {
         let showtime = &self.showtimes[&id];
         let settings = self.waitlist_records.settings_of(id);
-        showtime.queue.waiting() == 0
+        self.showtimes[&self.queue_of(id)].queue.waiting() == 0
             || showtime.is_sold_out()
             || settings.has_sold_out
             || settings.terms.is_some_and(|terms| terms.is_open)
@@ -179,7 +179,7 @@ impl Shard {
         });
         Some(WaitlistStatus {
             terms: self.waitlist_records.settings_of(id).terms,
-            is_accepting: showtime.is_waitlist_active() && self.is_waitlist_open(id),
+            is_accepting: showtime.is_waitlist_active() && self.is_waitlist_open(id) && self.has_last_round_opened(id),
             waiting: showtime.waitlist.len() as u64,
             offered: (showtime.waitlist.by_user.len() - showtime.waitlist.len()) as u64,
             demand: demand.collect(),

@@ -206,17 +206,15 @@ impl Shard {
         if !showtime.is_waitlist_active() {
             return Err(self.wrong_queue_state(args.showtime));
         }
-        if !is_open {
+        if !is_open || !self.has_last_round_opened(args.showtime) {
             return Err(Refusal::WaitlistNotOpen);
         }
-        if !showtime.has_active_ticket(args.user) {
-            self.check_gate(args.showtime, args.user)?;
+        let queue = self.queue_of(args.showtime);
+        if !self.showtimes[&queue].has_active_ticket(args.user) {
+            self.check_gate(queue, args.user)?;
         }
         self.require_single_position(args.user, |other| showtime.waitlist.has(other))?;
-        let taken = self.taken_by_linked_ids(showtime, args.user);
-        if !showtime.is_within_buyer_limit(taken, args.quantity) {
-            return Err(Refusal::BuyerLimit { max: sale.seats_per_buyer_max, taken });
-        }
+        self.check_buyer_limit(showtime, args.user, args.quantity, 0)?;
         // While offers are pending, free seats are reserved for the waitlist, so the buyer cannot hold them directly.
         if showtime.offers_due().is_none() && showtime.satisfy(wish).is_some() {
             return Err(Refusal::SeatsFit);
@@ -379,9 +377,8 @@ impl Shard {
                 let offer = OfferId::new(self.state.group, counter);
                 let user = self.entries.get(counter).expect("the entry was just found").user;
                 // The waitlist index counts places per user id. End the entry if the buyer would exceed the limit
-                // across all of their ids.
-                let showtime = &self.showtimes[&id];
-                if !showtime.is_within_buyer_limit(self.taken_by_linked_ids(showtime, user), wish.quantity) {
+                // across all of their ids, or across the dates of a tour.
+                if self.check_buyer_limit(&self.showtimes[&id], user, wish.quantity, 0).is_err() {
                     self.remove_entry(counter);
                     events.push(id, Event::WaitlistExpired { entry: offer, user });
                     continue;

@@ -199,6 +199,7 @@ pub(super) fn outcomes() -> Vec<Outcome> {
         Outcome::Parked { parked: vec![true, false] },
         Outcome::Mended { count: 300, has_more: true },
         Outcome::ChangesApplied { refused: vec![(3, Refusal::InUse)] },
+        Outcome::TourCreated { tour: TourId::new(GroupId(1), 2) },
         Outcome::Scanned {
             results: vec![ScanResult {
                 verdict: ScanVerdict::AlreadyUsed,

@@ -25,13 +25,15 @@ fn setting(expected_version: Option<u64>) -> Option<FirstCommand> {
 
 /// A random first command that is not refused. Its refusals are tested with the command itself.
 fn accepted_first(dice: &mut SeededRng, model: &Model) -> Option<FirstCommand> {
-    let name = dice.pick(&["ScheduleOverlapping", "PublishDraft", "MoveShowtime"]);
+    let name = dice.pick(&["ScheduleOverlapping", "PublishDraft", "MoveShowtime", "CreateTour", "ScheduleInTour"]);
     let command = (ENTRIES.iter().find(|entry| entry.0 == name)?.1.generate)(dice, model);
     model.clone().execute(&command).ok()?;
     match command {
         DirectoryCommand::ScheduleOverlapping(args) => Some(FirstCommand::ScheduleOverlapping(args)),
         DirectoryCommand::PublishDraft(args) => Some(FirstCommand::PublishDraft(args)),
         DirectoryCommand::MoveShowtime(args) => Some(FirstCommand::MoveShowtime(args)),
+        DirectoryCommand::CreateTour(args) => Some(FirstCommand::CreateTour(args)),
+        DirectoryCommand::ScheduleInTour(args) => Some(FirstCommand::ScheduleInTour(args)),
         _ => unreachable!("another command"),
     }
 }

@@ -36,6 +36,7 @@ mod scaling;
 mod settings;
 mod showtimes;
 mod staff;
+mod tours;
 
 use super::script::{self, LineArgs};
 use super::*;
@@ -80,6 +81,7 @@ pub(super) static ENTRIES: LazyLock<Vec<(&str, Entry)>> = LazyLock::new(|| {
         staff::entries(),
         rooms::entries(),
         jobs::entries(),
+        tours::entries(),
     ];
     in_order(topics.into_iter().flatten(), |entry| &entry.samples[0].1)
 });

@@ -411,7 +411,7 @@ fn drop_draft_entry() -> Entry {
     }
 }
 
-fn planned_showtime(planned: &mut Planned) -> &mut ScheduleShowtime {
+pub(super) fn planned_showtime(planned: &mut Planned) -> &mut ScheduleShowtime {
     let Planned::Showtime(args) = planned else { unreachable!("a draft") };
     args
 }
@@ -424,7 +424,7 @@ fn draft_duplicate_showtime(directory: &mut Directory) {
 }
 
 /// Schedules showtimes at different times until the limit is reached.
-fn fill_with_showtimes(directory: &mut Directory) {
+pub(super) fn fill_with_showtimes(directory: &mut Directory) {
     let groups = std::mem::replace(&mut directory.group_count, 2);
     fill_to_limit(directory, |number| {
         let DirectoryCommand::ScheduleShowtime(args) = schedule(1, 100, 1) else { unreachable!("another command") };
@@ -446,7 +446,7 @@ fn draft_an_event(directory: &mut Directory) {
 }
 
 /// A showtime at this time.
-fn schedule_at(starts_at: u64) -> DirectoryCommand {
+pub(super) fn schedule_at(starts_at: u64) -> DirectoryCommand {
     let DirectoryCommand::ScheduleShowtime(args) = schedule(1, 100, 11) else { unreachable!("another command") };
     DirectoryCommand::ScheduleShowtime(ScheduleShowtime { starts_at: Timestamp(starts_at), ..args })
 }
@@ -466,7 +466,7 @@ fn schedule_accessible(command: DirectoryCommand) -> DirectoryCommand {
     DirectoryCommand::ScheduleAccessible(ScheduleAccessible { hours: 48, planned: planned(command) })
 }
 
-fn schedule_overlapping(command: DirectoryCommand, replaced: Vec<ShowtimeId>) -> DirectoryCommand {
+pub(super) fn schedule_overlapping(command: DirectoryCommand, replaced: Vec<ShowtimeId>) -> DirectoryCommand {
     let planned = planned(command);
     DirectoryCommand::ScheduleOverlapping(ScheduleOverlapping {
         beside: Vec::new(),
@@ -479,7 +479,7 @@ fn schedule_overlapping(command: DirectoryCommand, replaced: Vec<ShowtimeId>) ->
     })
 }
 
-fn publish_draft(draft: ShowtimeId) -> DirectoryCommand {
+pub(super) fn publish_draft(draft: ShowtimeId) -> DirectoryCommand {
     let date = |starts_at| PlannedDate { starts_at: Timestamp(starts_at), sale: Sale::default(), draw_secret: [9; 32] };
     DirectoryCommand::PublishDraft(PublishDraft {
         by: ADMIN,
@@ -494,11 +494,11 @@ fn publish_draft(draft: ShowtimeId) -> DirectoryCommand {
 }
 
 /// Level 3 allows one showtime at a time per venue. All showtimes scheduled here have the same start as the first one.
-fn raise_to_3(directory: &mut Directory) {
+pub(super) fn raise_to_3(directory: &mut Directory) {
     run(directory, DirectoryCommand::RaiseLevel(RaiseLevel { to: 3, history: 1 })).unwrap();
 }
 
-fn planned(planned: DirectoryCommand) -> Planned {
+pub(super) fn planned(planned: DirectoryCommand) -> Planned {
     match planned {
         DirectoryCommand::ScheduleShowtime(args) => Planned::Showtime(args),
         DirectoryCommand::PublishDraft(args) => Planned::Draft(args),

@@ -50,7 +50,7 @@ fn beacon(dice: &mut SeededRng) -> Option<BeaconPlan> {
     dice.one_in(4).then(|| BeaconPlan { source: "drand".into(), round: 7 + dice.below(2) })
 }
 
-fn sale(dice: &mut SeededRng) -> Sale {
+pub(super) fn sale(dice: &mut SeededRng) -> Sale {
     Sale {
         method: match dice.below(20) {
             0 => Method::Reject,
@@ -154,7 +154,10 @@ impl Targets {
     /// Picks entities, usually existing ones: active tickets, active holds and recent orders.
     pub(super) fn pick(dice: &mut SeededRng, model: &Model, command: &str, showtime: ShowtimeId) -> Self {
         let seats = model.shows.get(&showtime).map_or(16, |show| show.layout.seat_attributes.len().max(1) as u64);
-        let tickets = model.shows.get(&showtime).map_or(&[][..], |show| &show.tickets);
+        let rounds =
+            model.tour_of(showtime).filter(|_| !showtime.is_round() && dice.one_in(4)).map(|it| model.rounds(it));
+        let queue = rounds.map_or(model.queue_of(showtime), |rounds| dice.pick(&rounds));
+        let tickets = model.shows.get(&queue).map_or(&[][..], |show| &show.tickets);
         let mut user = UserId(u128::from(1 + dice.below(tickets.len() as u64 + 3)));
         let mut ticket = TicketNumber(dice.below(tickets.len() as u64 + 2));
         if !dice.one_in(8) {

@@ -37,6 +37,7 @@ mod relays;
 pub(super) mod rooms;
 mod sale;
 mod shop_data;
+pub(super) mod tours;
 mod transactions;
 
 use super::*;
@@ -114,6 +115,7 @@ pub(super) static ENTRIES: LazyLock<Vec<(&str, Entry)>> = LazyLock::new(|| {
         identity::entries(),
         rooms::entries(),
         jobs::entries(),
+        tours::entries(),
     ];
     in_order(topics.into_iter().flatten(), |entry| &entry.samples[0].1)
 });
@@ -192,7 +194,8 @@ fn random_among(
         if model.level < 2 && ["RecordScans", "TransferPass", "ReturnPasses", "RefundPasses"].contains(name) {
             continue;
         }
-        if model.shows.get(&showtime).is_some_and(|show| (entry.may_have_effect)(model, show)) || dice.one_in(12) {
+        let may_have_effect = |id| model.shows.get(&id).is_some_and(|show| (entry.may_have_effect)(model, show));
+        if may_have_effect(showtime) || may_have_effect(model.queue_of(showtime)) || dice.one_in(12) {
             let of = Targets::pick(dice, model, name, showtime);
             return (entry.generate)(dice, model, &of);
         }

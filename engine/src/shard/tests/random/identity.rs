@@ -33,10 +33,14 @@ impl MachineAndModel {
             ]);
         }
         let showtimes = [1, 2, 9].map(|number| ShowtimeId::new(GROUP, number));
-        queries.extend(showtimes.map(IdentityQuery::Gate));
-        queries.extend(showtimes.map(IdentityQuery::SharedCode));
-        queries.extend((0..3).flat_map(|code| showtimes.map(|id| IdentityQuery::AccessCode(id, code))));
-        queries.extend(showtimes.map(|id| IdentityQuery::UnusedCodes(id, 1, 3)));
+        for id in self.model.shows.keys().copied().filter(|id| id.tour().is_some()).chain(showtimes) {
+            queries.extend([
+                IdentityQuery::Gate(id),
+                IdentityQuery::SharedCode(id),
+                IdentityQuery::UnusedCodes(id, 1, 3),
+            ]);
+            queries.extend((0..3).map(|code| IdentityQuery::AccessCode(id, code)));
+        }
         for number in 1..=6 {
             let user = UserId(number.into());
             queries.extend([IdentityQuery::Traces(user), IdentityQuery::Account(account_id(user.0 - 1))]);

@@ -12,6 +12,7 @@ mod queries;
 mod rare;
 mod rehearsal;
 mod shop_data;
+mod tours;
 
 use super::commands::{self, ENTRIES, any};
 use super::{GROUP, load, precedence, seat_names, time};
@@ -114,7 +115,9 @@ impl MachineAndModel {
         }
         let refund = self.predict_refund(at, &envelope.command);
         let reply = self.shard.apply(at, std::slice::from_ref(envelope)).remove(0);
+        let before = (!self.model.tours.is_empty()).then(|| self.model.clone());
         let wanted = self.model.apply(at, envelope);
+        before.map_or(Ok(()), |before| tours::check_invariants(&before, &self.model, &envelope.command))?;
         if let (Some(reported), false, false) = (refund, reply.replayed, reply.result == Err(Refusal::RequestIdReused))
         {
             let due = |order: &OrderView| order.refund_due.amount;
@@ -134,6 +137,7 @@ impl MachineAndModel {
         require_equal("oldest fact", &self.shard.events(1, 1).err(), &self.model.events(1).err())?;
         self.shard.audit()?;
         self.compare_state()?;
+        self.compare_tours()?;
         self.compare_shop_data()?;
         if self.has_box_office {
             self.compare_box_office()?;
@@ -254,6 +258,7 @@ struct CommandGenerator {
     favours_box_office: bool,
     favours_options: bool,
     favours_rare: bool,
+    favours_tours: bool,
 }
 
 impl CommandGenerator {
@@ -320,6 +325,7 @@ impl CommandGenerator {
             favours_box_office: false,
             favours_options: false,
             favours_rare: false,
+            favours_tours: false,
         }
     }
 
@@ -355,6 +361,7 @@ impl CommandGenerator {
             }
             None if self.favours_rare && !dice.one_in(4) => commands::random_of_mix(dice, model, rare::MIX),
             None if self.favours_identity && dice.one_in(4) => commands::identity::random(dice, model),
+            None if self.favours_tours && !dice.one_in(4) => commands::random_of_mix(dice, model, tours::MIX),
             None if self.favours_box_office && !dice.one_in(4) => {
                 commands::random_of_mix(dice, model, &[box_office::OWN, box_office::RELATED].concat())
             }

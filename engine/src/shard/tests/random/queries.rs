@@ -36,6 +36,7 @@ impl MachineAndModel {
         args(ShardQuery::Beacons, ShardAnswer::Beacons(model.planned_beacons()))?;
         args(ShardQuery::Showtimes, ShardAnswer::Showtimes(model.shows.keys().copied().collect()))?;
         for (&showtime, show) in &model.shows {
+            let queue = &model.shows[&model.queue_of(showtime)];
             let view = Some(Box::new(model.showtime_view(showtime)));
             args(ShardQuery::Showtime(showtime), ShardAnswer::Showtime(view))?;
             let seats = Some(Box::new(model.seats_view(showtime)));
@@ -45,7 +46,7 @@ impl MachineAndModel {
             let terms = Some(Box::new(model.terms(showtime)));
             args(ShardQuery::Particulars(showtime), ShardAnswer::Particulars(terms))?;
             args(ShardQuery::Draw(showtime), ShardAnswer::Draw(Some(model.draw_view(showtime))))?;
-            args(ShardQuery::Entrants(showtime), ShardAnswer::Entrants(show.final_entrants()))?;
+            args(ShardQuery::Entrants(showtime), ShardAnswer::Entrants(queue.final_entrants()))?;
             let views = model.ticket_views(showtime);
             self.compare_profile(showtime, &views)?;
             for view in &views {
@@ -74,9 +75,9 @@ impl MachineAndModel {
                 let wanted = views.into_iter().find(|view| view.place == Some(place));
                 args(ShardQuery::TicketAt { showtime, place }, ShardAnswer::Ticket(wanted))?;
             }
-            args(ShardQuery::Calls(showtime), ShardAnswer::Calls(show.call_history()))?;
+            args(ShardQuery::Calls(showtime), ShardAnswer::Calls(queue.call_history()))?;
             args(ShardQuery::AccessibleHours(showtime), ShardAnswer::AccessibleHours(show.accessible_hours))?;
-            args(ShardQuery::DrawTimes(showtime), ShardAnswer::DrawTimes(show.draw_times()))?;
+            args(ShardQuery::DrawTimes(showtime), ShardAnswer::DrawTimes(queue.draw_times()))?;
             args(ShardQuery::CountsAddresses(showtime), ShardAnswer::CountsAddresses(show.counts_addresses))?;
             for channel in ["press", "nobody"].map(String::from) {
                 let kept = model.channel_seats(showtime, &channel);
@@ -91,7 +92,10 @@ impl MachineAndModel {
             blocks.sort_by_key(|block| block.seats[0]);
             require_equal("blocks", &blocks, &model.block_views(showtime))?;
             for user in (1..=3).map(UserId) {
-                let view = model.buyer_view(showtime, user);
+                let views = model.ticket_views(model.queue_of_user(showtime, user, |_| true));
+                let last = views.into_iter().rfind(|view| view.user == user);
+                args(ShardQuery::TicketOf { showtime, user }, ShardAnswer::Ticket(last))?;
+                let view = model.buyer_answer(showtime, user);
                 args(ShardQuery::Buyer { showtime, user }, ShardAnswer::Buyer(Some(view)))?;
             }
         }

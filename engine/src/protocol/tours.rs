@@ -1,0 +1,262 @@
+//! Tours: dates of one event that share a shard, their queues and a limit. All commands need level 6.
+//!
+//! A *round* is a showtime without seats, which has a queue, a draw and a gate. The dates have the seats. Commands and
+//! queries about a date's queue or gate act on the *current* round: the one that calls buyers, or else the next.
+//! `docs/engine/tours.md` has the rules.
+
+use crate::{
+    EventId, Gate, Money, OrganisationId, QueueState, Refusal, Sale, SalePatch, ScheduleOverlapping, ShowtimeId,
+    ShowtimeState, Timestamp, TourId, VenueDetails,
+};
+use serde::{Deserialize, Serialize};
+
+/// The maximum number of dates of a tour, without replaced and archived ones.
+pub const TOUR_DATES_MAX: usize = 100;
+/// The maximum number of rounds of a tour.
+pub const TOUR_ROUNDS_MAX: usize = 20;
+
+/// How many places one person may hold and buy on all dates together. Each date's own limits apply as well.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct TourLimit {
+    /// The limit, 1 to 10,000. `None` if there is none.
+    pub seats_max: Option<u32>,
+    /// Whether it also applies to each email address.
+    pub counts_addresses: bool,
+}
+
+impl TourLimit {
+    /// Creates the limit.
+    pub const fn new(seats_max: Option<u32>, counts_addresses: bool) -> Self {
+        Self { seats_max, counts_addresses }
+    }
+
+    /// Checks the limit against its bounds.
+    pub fn validate(&self) -> Result<(), Refusal> {
+        SalePatch { seats_per_buyer_max: self.seats_max, ..SalePatch::default() }.validate()
+    }
+}
+
+/// The settings of a new round.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct NewRound {
+    /// The name that buyers see, at most [`PHASE_NAME_LEN_MAX`](crate::PHASE_NAME_LEN_MAX) characters. It may be empty.
+    pub name: String,
+    /// The method, times, pace and beacon. The method must be a draw or FIFO.
+    pub sale: Sale,
+    /// Who may join.
+    pub gate: Gate,
+    /// See [`CreateShowtime::draw_secret`](crate::CreateShowtime::draw_secret). A retry may carry another secret.
+    pub draw_secret: [u8; 32],
+}
+
+impl NewRound {
+    /// Creates the settings.
+    pub const fn new(name: String, sale: Sale, gate: Gate, draw_secret: [u8; 32]) -> Self {
+        Self { name, sale, gate, draw_secret }
+    }
+
+    /// Checks the settings against their bounds.
+    pub fn validate(&self) -> Result<(), Refusal> {
+        check_round_name(&self.name)?;
+        if let crate::SaleAudience::Provider(name) = &self.gate.admits {
+            super::validation::check_text("provider", name, 1, 40)?;
+        }
+        self.sale.validate_for_round()
+    }
+}
+
+pub(crate) fn check_round_name(name: &str) -> Result<(), Refusal> {
+    let max = crate::PHASE_NAME_LEN_MAX;
+    if name.chars().count() > max || name.contains(char::is_control) {
+        return Err(Refusal::out_of_bounds("name", format!("must be one line of at most {max} characters")));
+    }
+    Ok(())
+}
+
+/// Creates or changes a tour in its shard. A tour that does not exist is refused with `NoSuchShowtime`.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct ChangeTour {
+    /// The id that the directory has assigned, or that of a rehearsal.
+    pub tour: TourId,
+    /// The change.
+    pub change: TourChange,
+}
+
+impl ChangeTour {
+    /// Creates the command.
+    pub const fn new(tour: TourId, change: TourChange) -> Self {
+        Self { tour, change }
+    }
+}
+
+/// A change to a tour.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum TourChange {
+    /// Creates the tour with its first rounds, unless it exists. A rehearsal has one round, which is temporary.
+    Create(OrganisationId, TourLimit, Vec<NewRound>),
+    /// Adds a round, and returns [`Outcome::ShowtimeCreated`](crate::Outcome::ShowtimeCreated).
+    AddRound(NewRound),
+    /// Replaces the limit. Buyers who are above a lowered limit keep their places.
+    SetLimit(TourLimit),
+    /// Renames a round.
+    RenameRound(ShowtimeId, String),
+}
+
+/// Assigns the id and the group of a tour without dates. Returns [`Outcome::TourCreated`](crate::Outcome::TourCreated).
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct CreateTour {
+    /// The event of all its dates.
+    pub event: EventId,
+    /// Until when the tour gets a dedicated group, if one is available. A retry may carry another time.
+    pub dedicated_until: Option<Timestamp>,
+}
+
+impl CreateTour {
+    /// Creates the command.
+    pub const fn new(event: EventId, dedicated_until: Option<Timestamp>) -> Self {
+        Self { event, dedicated_until }
+    }
+}
+
+/// Like [`ScheduleOverlapping`], but the showtimes become dates of a tour, in its group.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct ScheduleInTour {
+    /// The tour.
+    pub tour: TourTarget,
+    /// The scheduling command, by which alone a retry is recognised. Its `is_hot` is ignored.
+    pub schedule: ScheduleOverlapping,
+}
+
+impl ScheduleInTour {
+    /// Creates the command.
+    pub const fn new(tour: TourTarget, schedule: ScheduleOverlapping) -> Self {
+        Self { tour, schedule }
+    }
+}
+
+/// The tour that gets new dates.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum TourTarget {
+    /// A new tour, with its [`CreateTour::dedicated_until`].
+    New(Option<Timestamp>),
+    /// A tour of the same event.
+    Existing(TourId),
+}
+
+/// What the directory knows about a tour.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct TourListing {
+    /// Its id.
+    pub tour: TourId,
+    /// The owner.
+    pub organisation: OrganisationId,
+    /// The event.
+    pub event: EventId,
+    /// The dates, earliest first.
+    pub dates: Vec<TourDate>,
+}
+
+/// When and where a date of a tour takes place.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct TourDate {
+    /// The date.
+    pub showtime: ShowtimeId,
+    /// A replaced date is archived.
+    pub state: ShowtimeState,
+    /// The start time.
+    pub starts_at: Timestamp,
+    /// The venue.
+    pub venue: VenueDetails,
+}
+
+/// The part of the [public status](crate::SaleStatus) that a tour's rounds and dates share.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct TourStatus {
+    /// The tour.
+    pub tour: TourId,
+    /// Its limit.
+    pub limit: TourLimit,
+    /// The round that calls buyers, or else the next, or else the last.
+    pub current_round: ShowtimeId,
+    /// All rounds, in the order of their creation.
+    pub rounds: Vec<RoundStatus>,
+    /// The dates that are on sale, in order of id.
+    pub dates: Vec<DateStatus>,
+}
+
+/// One round of a tour.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct RoundStatus {
+    /// The round.
+    pub round: ShowtimeId,
+    /// Its name, which may be empty.
+    pub name: String,
+    /// The state of its queue.
+    pub state: QueueState,
+    /// Who may join.
+    pub gate: Gate,
+    /// When buyers can join. `None` once the round has closed.
+    pub prequeue_at: Option<Timestamp>,
+    /// When it opens. `None` once it has closed.
+    pub opens_at: Option<Timestamp>,
+}
+
+/// What a date of a tour has left.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct DateStatus {
+    /// The date.
+    pub showtime: ShowtimeId,
+    /// Its free places.
+    pub available: u32,
+    /// Its held places, which may become free.
+    pub held: u32,
+    /// See [`PriceList::range`](crate::PriceList::range).
+    pub prices: Option<[Money; 2]>,
+    /// Whether it has a waitlist.
+    pub has_waitlist: bool,
+}
+
+impl Sale {
+    pub(crate) fn validate_for_round(&self) -> Result<(), Refusal> {
+        self.validate()?;
+        if !matches!(self.method, crate::Method::Draw | crate::Method::Fifo) {
+            return Err(Refusal::out_of_bounds("method", "a tour needs a queue: draw or fifo"));
+        }
+        Ok(())
+    }
+
+    /// These settings, with the method, opening, pace and beacon of a round.
+    pub fn with_queue_of(&self, round: &Self) -> Self {
+        let Self { method, prequeue_at, opens_at, admission, .. } = *round;
+        Self { method, prequeue_at, opens_at, admission, beacon: round.beacon.clone(), ..self.clone() }
+    }
+}
+
+impl SalePatch {
+    /// Removes and returns the changes that concern a round.
+    pub fn take_queue_part(&mut self) -> Self {
+        Self {
+            method: self.method.take(),
+            prequeue_at: self.prequeue_at.take(),
+            opens_at: self.opens_at.take(),
+            rate_per_minute: self.rate_per_minute.take(),
+            active_max: self.active_max.take(),
+            claim_ttl: self.claim_ttl.take(),
+            session_ttl: self.session_ttl.take(),
+            beacon: self.beacon.take(),
+            ..Self::default()
+        }
+    }
+}

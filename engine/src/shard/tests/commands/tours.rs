@@ -1,0 +1,98 @@
+//! The command that creates and changes tours.
+
+use super::*;
+
+pub(in crate::shard::tests) const TOUR: TourId = TourId::new(GROUP, 1);
+
+fn tour_command(tour: TourId, change: TourChange) -> ShardCommand {
+    ShardCommand::ChangeTour(Box::new(ChangeTour::new(tour, change)))
+}
+
+pub(in crate::shard::tests) fn join_command(showtime: ShowtimeId) -> ShardCommand {
+    ShardCommand::ApplyChanges(ApplyChanges::new(showtime, ApplyChanges::NO_JOB, vec![ShowtimeChange::JoinTour]))
+}
+
+/// Parses `fifo opens=10s`, with `invited` for a gate.
+fn parse_round(words: &[&str]) -> NewRound {
+    let settings: Vec<_> = words.iter().copied().filter(|it| it.contains('=') && !it.starts_with("limit=")).collect();
+    let sale = Sale { method: method(words[0]), opens_at: Some(Timestamp(0)), ..Sale::default() };
+    let admits = if words.contains(&"invited") { SaleAudience::Invited } else { SaleAudience::Anybody };
+    NewRound::new(String::new(), patch(&settings).apply(&sale), Gate { admits, needs_work: false }, [9; 32])
+}
+
+fn parse_limit(words: &[&str]) -> TourLimit {
+    TourLimit::new(value_of(words, "limit").map(|it| it.parse().unwrap()), words.contains(&"addresses"))
+}
+
+fn creation() -> TourChange {
+    TourChange::Create(OrganisationId(1), TourLimit::new(Some(4), true), vec![parse_round(&["fifo", "invited"])])
+}
+
+fn random_round(dice: &mut SeededRng, opens_at: u64) -> NewRound {
+    let method = dice.pick(&[Method::Fifo, Method::Draw]);
+    let sale = any::sale(dice);
+    let beacon = sale.beacon.clone().filter(|_| opens_at > 0);
+    let sale = Sale { method, beacon, opens_at: Some(Timestamp(opens_at)), closes_at: None, ..sale };
+    NewRound::new("Presale".into(), sale, Gate::default(), [opens_at as u8; 32])
+}
+
+fn random_limit(dice: &mut SeededRng) -> TourLimit {
+    TourLimit::new(dice.pick(&[None, Some(2), Some(4), Some(4), Some(7)]), dice.one_in(2))
+}
+
+pub(in crate::shard::tests) fn random_creation(dice: &mut SeededRng) -> ShardCommand {
+    let openings = dice.pick(&[&[0][..], &[0, 15_000], &[300, 30_000], &[0, 10_000, 40_000]]);
+    let rounds = openings.iter().map(|&at| random_round(dice, at)).collect();
+    tour_command(TOUR, TourChange::Create(OrganisationId(1), random_limit(dice), rounds))
+}
+
+pub(super) fn entries() -> Vec<Entry> {
+    let changes = [
+        creation(),
+        TourChange::AddRound(parse_round(&["draw", "opens=9000s"])),
+        TourChange::SetLimit(TourLimit::default()),
+        TourChange::RenameRound(TOUR.round(1), text()),
+    ];
+    vec![Entry {
+        verb: "tour",
+        read: |Line { words, showtime, .. }| {
+            let tour = showtime.tour().unwrap_or(TOUR);
+            let rest = &words[1..];
+            tour_command(
+                tour,
+                match words[0] {
+                    "create" => TourChange::Create(OrganisationId(1), parse_limit(rest), vec![parse_round(rest)]),
+                    "round" => TourChange::AddRound(parse_round(rest)),
+                    "limit" => TourChange::SetLimit(parse_limit(rest)),
+                    "rename" => TourChange::RenameRound(showtime, rest.join(" ")),
+                    _ => return join_command(showtime),
+                },
+            )
+        },
+        samples: (10_600..).zip(changes.map(|change| tour_command(TOUR, change))).collect(),
+        valid_cases: vec![(tour_command(TOUR, TourChange::AddRound(parse_round(&["fifo"]))), |world| {
+            script(world, "5s org raise 6; 5s org tour create fifo");
+        })],
+        refusal_cases: |_| {
+            vec![
+                row!(ChangeTour, "OutOfBounds", |args| args.change = TourChange::AddRound(parse_round(&["reject"]))),
+                row!(ChangeTour, "NoSuchShowtime", |args| args.tour = TourId::new(GROUP, 9)),
+                row!(ChangeTour, "AtCapacity", "5s org repeat 5 tour round fifo", |_ask| {}),
+            ]
+        },
+        weight: 0,
+        may_have_effect: |_, _| true,
+        generate: |dice, model, of| {
+            let soon = model.now.0 + dice.below(20_000);
+            let tour = if dice.one_in(20) { TourId::new(GROUP, 9) } else { TOUR };
+            match dice.below(6) {
+                0 => random_creation(dice),
+                1 => tour_command(tour, TourChange::AddRound(random_round(dice, soon))),
+                2 => tour_command(tour, TourChange::SetLimit(random_limit(dice))),
+                3 => tour_command(tour, TourChange::RenameRound(of.showtime, any::name(dice))),
+                4 => ShardCommand::CreateShowtime(CreateShowtime { showtime: tour.date(3), ..any::create(dice, 1) }),
+                _ => join_command(TOUR.date(3)),
+            }
+        },
+    }]
+}

@@ -1,0 +1,108 @@
+//! Random runs with a tour, and the rules that every step of a tour must keep.
+
+use super::commands::tours::{TOUR, join_command, random_creation};
+use super::*;
+
+pub(super) const MIX: &[(&str, usize)] = &[
+    ("JoinQueue", 8),
+    ("ClaimAdmission", 8),
+    ("HoldSeats", 8),
+    ("HoldWithLatestTicket", 4),
+    ("ChangeHold", 2),
+    ("PlaceOrder", 6),
+    ("RecordPayment", 6),
+    ("EnterWaitlist", 2),
+    ("OpenQueue", 1),
+    ("ChangeTour", 1),
+];
+
+impl MachineAndModel {
+    /// Compares what the public status says of each tour.
+    pub(super) fn compare_tours(&self) -> Result<(), String> {
+        for (&tour, wanted) in &self.model.tours {
+            let query = ShardQuery::PublicStatus(tour.first_round(), Timestamp(0));
+            let ShardAnswer::PublicStatus(Some(status)) = self.shard.query(&query) else {
+                return Err("the tour has no status".into());
+            };
+            let found = status.sale.tour.ok_or("the status has no tour")?;
+            require_equal("limit", &found.limit, &wanted.limit)?;
+            require_equal("current round", &found.current_round, &self.model.current_round(tour))?;
+            let names: Vec<_> = found.rounds.iter().map(|it| it.name.clone()).collect();
+            require_equal("names", &names, &wanted.round_names)?;
+            let available = |id| self.model.showtime_view(id).availability.iter().map(|it| it.available).sum::<u32>();
+            let dates: Vec<_> = self.model.dates_on_sale(tour).into_iter().map(|id| (id, available(id))).collect();
+            require_equal("dates", &found.dates.iter().map(|it| (it.showtime, it.available)).collect(), &dates)?;
+        }
+        Ok(())
+    }
+}
+
+/// The invariants in `docs/engine/tours.md`. The machine equals the model, which recounts everything.
+pub(super) fn check_invariants(before: &Model, after: &Model, command: &ShardCommand) -> Result<(), String> {
+    let require = |holds: bool, what: &str| if holds { Ok(()) } else { Err(what.to_owned()) };
+    let limit = after.tours[&TOUR].limit;
+    let max = limit.seats_max.unwrap_or(u32::MAX);
+    // Merging two buyers adds up what they have.
+    if !matches!(command, ShardCommand::People(_)) {
+        let users = after.holds.values().map(|it| it.user).chain(after.orders.iter().map(|it| it.user));
+        for user in users.filter(|user| !user.is_counter_customer()) {
+            let allowed = before.taken_in_tour(TOUR, user).max(max);
+            require(after.taken_in_tour(TOUR, user) <= allowed, "a buyer's total rose above the limit")?;
+        }
+    }
+    for order in after.orders.iter().filter(|it| limit.counts_addresses && it.email != ERASED_ADDRESS) {
+        let taken = |model: &Model| -> u32 {
+            model.dates(TOUR).into_iter().map(|date| model.taken_by_address(date, &order.email)).sum()
+        };
+        require(taken(after) <= taken(before).max(max), "an address's total rose above the limit")?;
+    }
+    let events = after.events(before.last_sequence() + 1).unwrap_or_default();
+    for round in after.rounds(TOUR) {
+        let show = &after.shows[&round];
+        let has_place = |it: &&crate::shard::model::ModelTicket| {
+            use ModelTicketState::*;
+            matches!(it.at, InLine | Requeued | Called(_) | Shopping(_))
+        };
+        let users: Vec<_> = show.tickets.iter().filter(has_place).map(|it| it.user).collect();
+        require(BTreeSet::from_iter(&users).len() == users.len(), "a buyer has two places in a round")?;
+        if events.last().is_some_and(|it| it.showtime == Some(round) && matches!(it.event, Event::QueueAdmitted { .. }))
+        {
+            let choosing = show.active() - show.tickets.iter().filter(|it| it.is_holding).count() as u64;
+            require(choosing <= show.free, "more buyers were called than there are free seats")?;
+        }
+        let could_call = show.state == QueueState::Open && show.free_capacity() > 0 && !show.waiting().is_empty();
+        require(!could_call || after.next_due().is_some(), "buyers wait, but no step is due")?;
+        let earlier = before.shows.get(&round).map_or(&[][..], |it| &it.queue_order);
+        require(show.queue_order.starts_with(earlier), "a place has changed")?;
+    }
+    let calling = after.rounds(TOUR).into_iter().map(|round| after.shows[&round].state);
+    require(calling.filter(|it| matches!(it, QueueState::Open | QueueState::Paused)).count() <= 1, "two rounds call")?;
+    require(after.dates(TOUR).iter().all(|date| after.shows[date].tickets.is_empty()), "a date has a queue")
+}
+
+#[test]
+fn machine_and_model_agree_on_tours() {
+    let mut tally = Coverage::default();
+    for seed in (4..).filter(|seed| (2..198).contains(&(seed % 200))).take(command_count(20_000) as usize / 500) {
+        let mut generator =
+            CommandGenerator { favours_tours: true, favours_relays: None, ..CommandGenerator::new(seed) };
+        generator.favours_identity = seed.is_multiple_of(4);
+        generator.favours_options = seed.is_multiple_of(5);
+        let mut planned = vec![ShardCommand::RaiseLevel(RaiseLevel { to: LEVEL_MAX, history: 1 })];
+        planned.push(random_creation(&mut generator.dice));
+        for index in 0..generator.dice.pick(&[1, 2, 2, 3]) {
+            let showtime = TOUR.date(index);
+            planned
+                .push(ShardCommand::CreateShowtime(CreateShowtime { showtime, ..any::create(&mut generator.dice, 1) }));
+            planned.push(join_command(showtime));
+        }
+        planned.reverse();
+        generator.planned = planned;
+        run(generator, seed, 250, &mut tally);
+    }
+    for (command, refusal) in [("HoldSeats", "BuyerLimit"), ("JoinQueue", "BuyerLimit"), ("PlaceOrder", "AddressLimit")]
+    {
+        assert!(tally.reasons.contains(&(command.into(), refusal.into())), "{command} never got {refusal}");
+    }
+    assert!(tally.done["RecordPayment"] >= 100, "{tally:?}");
+}

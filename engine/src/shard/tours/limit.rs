@@ -1,0 +1,62 @@
+//! The limits per buyer and per email address. A tour stores no totals: it adds up the counts of its dates.
+
+use crate::shard::Shard;
+use crate::shard::showtime::Showtime;
+use crate::{Refusal, ShowtimeId, TourId, TourLimit, UserId};
+
+impl Shard {
+    fn limit_of(&self, id: ShowtimeId) -> Option<(TourId, TourLimit)> {
+        let tour = id.tour()?;
+        Some((tour, self.tours.all.get(&tour)?.limit))
+    }
+
+    /// The number of places that a buyer holds or has bought on all dates, across all of their ids.
+    pub(super) fn taken_in_tour(&self, tour: TourId, user: UserId) -> u32 {
+        let dates = self.showtimes.range(tour.date_ids());
+        dates.map(|date| self.taken_by_linked_ids(date, user)).fold(0, u32::saturating_add)
+    }
+
+    /// Refuses `more` places in exchange for `returned` ones, if they exceed the limit of the showtime or of its tour.
+    pub(in crate::shard) fn check_buyer_limit(
+        &self,
+        showtime: &Showtime,
+        user: UserId,
+        more: u32,
+        returned: u32,
+    ) -> Result<(), Refusal> {
+        self.check_tour_limit(showtime.id, user, more, returned)?;
+        let max = showtime.sale().seats_per_buyer_max;
+        check_places(self.taken_by_linked_ids(showtime, user), more, returned, max)
+    }
+
+    pub(in crate::shard) fn check_tour_limit(
+        &self,
+        id: ShowtimeId,
+        user: UserId,
+        more: u32,
+        returned: u32,
+    ) -> Result<(), Refusal> {
+        let Some((tour, TourLimit { seats_max: Some(max), .. })) = self.limit_of(id) else { return Ok(()) };
+        check_places(self.taken_in_tour(tour, user), more, returned, max)
+    }
+
+    /// Refuses more places for an address than a date's tour allows.
+    pub(in crate::shard) fn check_tour_address_limit(
+        &self,
+        date: &Showtime,
+        email: &str,
+        more: u32,
+    ) -> Result<(), Refusal> {
+        let Some((tour, TourLimit { seats_max: Some(max), counts_addresses: true })) = self.limit_of(date.id) else {
+            return Ok(());
+        };
+        let address = date.address_key(email);
+        let counts = self.showtimes.range(tour.date_ids()).filter_map(|date| date.addresses.get(&address));
+        let taken = counts.copied().fold(0, u32::saturating_add);
+        if taken.saturating_add(more) > max { Err(Refusal::AddressLimit { max, taken }) } else { Ok(()) }
+    }
+}
+
+fn check_places(taken: u32, more: u32, returned: u32, max: u32) -> Result<(), Refusal> {
+    if (taken - returned).saturating_add(more) > max { Err(Refusal::BuyerLimit { max, taken }) } else { Ok(()) }
+}

@@ -1,0 +1,218 @@
+//! Tours: `ChangeTour`, and which round stands for a date.
+//!
+//! A tour's rounds and dates are the showtimes in the range of its id, so the tour stores no list of them. [`rounds`] has
+//! the order of the rounds, [`turns`] what a queue ticket may hold, [`limit`] the limits, and [`status`] the queries.
+
+mod limit;
+mod rounds;
+mod status;
+mod turns;
+
+use super::Shard;
+use super::queue_commands::report_presence::IDLE_TIMEOUT;
+use super::showtime::{Showtime, Temporary};
+use crate::group_state::Events;
+use crate::protocol::tours::check_round_name;
+use crate::protocol::validation::check_capacity;
+use crate::storage::stored_map::StoredMap;
+use crate::storage::table::Table;
+use crate::{
+    ChangeTour, CreateShowtime, Event, NewRound, OrganisationId, Outcome, QueueState, REHEARSAL_LIFE_MAX, Refusal,
+    ShowtimeId, TOUR_ROUNDS_MAX, TourChange, TourId, TourLimit,
+};
+use serde::{Deserialize, Serialize};
+
+#[derive(Debug, Default)]
+pub(super) struct Tours {
+    pub(super) all: StoredMap<TourId, Tour>,
+    /// The round of the queue ticket of each live or ordered hold on a tour's date, by hold counter.
+    pub(super) hold_rounds: Table<ShowtimeId>,
+}
+
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub(super) struct Tour {
+    limit: TourLimit,
+    /// In the order of the rounds' ids.
+    round_names: Vec<String>,
+    /// The message to the buyers in all rounds.
+    pub(super) message: Option<String>,
+}
+
+impl Shard {
+    /// The tour of a round or a date.
+    pub(super) fn tour_of(&self, id: ShowtimeId) -> Option<TourId> {
+        id.tour().filter(|tour| self.tours.all.contains_key(tour))
+    }
+
+    pub(super) fn tour_of_date(&self, id: ShowtimeId) -> Option<TourId> {
+        if id.is_round() { None } else { self.tour_of(id) }
+    }
+
+    pub(super) fn tour_of_round(&self, id: ShowtimeId) -> Option<TourId> {
+        if id.is_round() { self.tour_of(id) } else { None }
+    }
+
+    /// The showtime whose queue and gate stand for this one: a tour's current round for its dates.
+    pub(super) fn queue_of(&self, id: ShowtimeId) -> ShowtimeId {
+        match self.tour_of_date(id) {
+            Some(tour) if self.showtimes.contains_key(&id) => self.current_round(tour),
+            _ => id,
+        }
+    }
+
+    /// The showtimes whose seats a queue sells: a tour's dates for its rounds.
+    pub(super) fn sales_of_queue(&self, id: ShowtimeId) -> impl Iterator<Item = &Showtime> {
+        self.showtimes.range(self.tour_of_round(id).map_or(id..=id, TourId::date_ids))
+    }
+
+    /// The dates whose seats the rounds sell now.
+    fn dates_on_sale(&self, tour: TourId) -> impl Iterator<Item = &Showtime> {
+        self.showtimes.unclosed(tour.date_ids()).filter(|date| date.queue.head.state == QueueState::Open)
+    }
+
+    pub(super) fn change_tour(&mut self, args: &ChangeTour, events: &mut Events) -> Result<Outcome, Refusal> {
+        let tour = args.tour;
+        match &args.change {
+            &TourChange::Create(organisation, limit, ref rounds) => {
+                return self.create_tour(tour, organisation, limit, rounds, events);
+            }
+            TourChange::AddRound(round) => {
+                round.validate()?;
+                let count = self.tour(tour)?.round_names.len();
+                let organisation = self.permanent_showtime(tour.first_round())?.organisation();
+                self.check_room_for_rounds(count, 1)?;
+                return Ok(self.add_round(tour, organisation, round, events));
+            }
+            &TourChange::SetLimit(limit) => {
+                limit.validate()?;
+                self.tour(tour)?;
+                self.tour_mut(tour).limit = limit;
+            }
+            TourChange::RenameRound(round, name) => {
+                check_round_name(name)?;
+                let mut ids = (0..=u8::MAX).map(|index| tour.round(index)).take(self.tour(tour)?.round_names.len());
+                let index = ids.position(|id| id == *round).ok_or(Refusal::NoSuchShowtime)?;
+                self.tour_mut(tour).round_names[index].clone_from(name);
+            }
+        }
+        events.push(self.current_round(tour), Event::SaleUpdated);
+        Ok(Outcome::Done)
+    }
+
+    fn tour(&self, tour: TourId) -> Result<&Tour, Refusal> {
+        self.tours.all.get(&tour).ok_or(Refusal::NoSuchShowtime)
+    }
+
+    pub(super) fn tour_mut(&mut self, tour: TourId) -> &mut Tour {
+        self.tours.all.get_mut(tour).expect("the caller found the tour")
+    }
+
+    fn create_tour(
+        &mut self,
+        tour: TourId,
+        organisation: OrganisationId,
+        limit: TourLimit,
+        rounds: &[NewRound],
+        events: &mut Events,
+    ) -> Result<Outcome, Refusal> {
+        let first = tour.first_round();
+        if first.tour() != Some(tour) || tour.group() != self.state.group {
+            return Err(Refusal::out_of_bounds("tourId", "it is not the id of a tour in this group"));
+        }
+        if rounds.is_empty() || first.is_rehearsal() && rounds.len() > 1 {
+            return Err(Refusal::out_of_bounds("rounds", "a tour needs a round, and a rehearsal has only one"));
+        }
+        limit.validate()?;
+        rounds.iter().try_for_each(NewRound::validate)?;
+        if self.tour(tour).is_ok() {
+            return Ok(Outcome::Done);
+        }
+        if self.showtimes.range(first..=*tour.date_ids().end()).next().is_some() || self.purges.contains(first) {
+            return Err(Refusal::AlreadyExists);
+        }
+        self.check_room_for_rounds(0, rounds.len())?;
+
+        self.tours.all.insert(tour, Tour { limit, round_names: Vec::new(), message: None });
+        for round in rounds {
+            self.add_round(tour, organisation, round, events);
+        }
+        if first.is_rehearsal() {
+            let purge_at = self.state.now + REHEARSAL_LIFE_MAX;
+            self.schedule_purge(first, None, Temporary { idle_timeout: Some(IDLE_TIMEOUT), purge_at });
+        }
+        Ok(Outcome::Done)
+    }
+
+    fn check_room_for_rounds(&self, count: usize, more: usize) -> Result<(), Refusal> {
+        check_capacity("rounds of the tour", count + more, TOUR_ROUNDS_MAX + 1)?;
+        check_capacity("showtimes", self.showtimes.len() + more, self.state.bounds.group_showtimes_max + 1)
+    }
+
+    fn add_round(
+        &mut self,
+        tour: TourId,
+        organisation: OrganisationId,
+        new: &NewRound,
+        events: &mut Events,
+    ) -> Outcome {
+        let names = &mut self.tour_mut(tour).round_names;
+        let id = tour.round(names.len() as u8);
+        names.push(new.name.clone());
+        let round = CreateShowtime::without_seats(id, organisation, new.sale.clone(), new.draw_secret);
+        if !id.is_rehearsal() {
+            self.identity.gates.get_or_default([id.0]).gate = new.gate.clone();
+        }
+        self.insert_showtime(&round, events)
+    }
+
+    /// Refuses a new showtime with the id of a round, or of a date whose tour is missing.
+    pub(super) fn check_new_member(&self, id: ShowtimeId) -> Result<(), Refusal> {
+        let is_orphan = id.tour().is_some() && self.tour_of(id).is_none() && !id.is_rehearsal();
+        if is_orphan || self.tour_of_round(id).is_some() {
+            return Err(Refusal::out_of_bounds("showtimeId", "it is not the id of a date of a tour"));
+        }
+        Ok(())
+    }
+
+    /// Puts a date on sale. Buyers see the state of its round instead of its own, so no opening is announced.
+    pub(super) fn join_tour(&mut self, id: ShowtimeId, events: &mut Events) {
+        if self.tour_of_date(id).is_none() || self.showtimes[&id].queue.head.state != QueueState::Scheduled {
+            return;
+        }
+        let now = self.state.now;
+        let date = self.showtime_mut(id);
+        let sale = date.sale().clone();
+        date.queue.open(now, &sale);
+        events.push(id, Event::SaleUpdated);
+    }
+
+    /// Closes the dates that a restored directory lacks, so that no buyer is called for seats that no page shows. This is
+    /// not a replicated command.
+    pub fn close_unlisted_dates(&mut self, is_listed: impl Fn(ShowtimeId) -> bool) {
+        let dates = self.tours.all.keys().flat_map(|&tour| self.dates_on_sale(tour));
+        let unlisted: Vec<_> = dates.map(|date| date.id).filter(|&id| !is_listed(id) && !id.is_rehearsal()).collect();
+        for id in unlisted {
+            self.apply_closing(id, &mut Events::default());
+        }
+    }
+
+    /// Verifies that each tour has its rounds, that at most one of them calls, and that no date has a queue.
+    pub(super) fn audit_tours(&self) -> Result<(), String> {
+        for (&tour, stored) in self.tours.all.iter() {
+            let ids = (0..=u8::MAX).map(|index| tour.round(index)).take(stored.round_names.len());
+            if stored.round_names.is_empty() || !self.showtimes.range(tour.round_ids()).map(|it| it.id).eq(ids) {
+                return Err(format!("the rounds of {tour} do not match their names"));
+            }
+            if self.showtimes.range(tour.round_ids()).filter(|round| round.is_calling()).count() > 1 {
+                return Err(format!("two rounds of {tour} call buyers"));
+            }
+            if self.showtimes.range(tour.date_ids()).any(|date| date.queue.head.joined > 0) {
+                return Err(format!("a date of {tour} has a queue of its own"));
+            }
+        }
+        match self.tours.hold_rounds.iter().find(|(_, round)| self.tour_of_round(**round).is_none()) {
+            Some((counter, _)) => Err(format!("the round of hold {counter} is missing")),
+            None => Ok(()),
+        }
+    }
+}

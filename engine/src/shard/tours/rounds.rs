@@ -1,0 +1,75 @@
+//! The order of a tour's rounds. One round calls buyers, and the opening of another supersedes it.
+//!
+//! A superseded round is closed for good. Unlike a queue that staff have closed, it freezes no deadlines: buyers who were
+//! called can still claim their turn, and buy.
+
+use crate::group_state::Events;
+use crate::shard::Shard;
+use crate::shard::showtime::Showtime;
+use crate::{Event, QueueState, ShowtimeId, TourId};
+
+impl Showtime {
+    pub(in crate::shard) fn is_calling(&self) -> bool {
+        matches!(self.queue.head.state, QueueState::Open | QueueState::Paused)
+    }
+
+    /// Every other way of closing a round leaves a record of the closing.
+    pub(in crate::shard) fn is_superseded(&self) -> bool {
+        self.queue.head.state == QueueState::Closed && self.id.is_round() && self.closing.get().is_none()
+    }
+
+    /// Whether the queue is closed even to buyers who were called.
+    pub(in crate::shard) fn has_stopped_turns(&self) -> bool {
+        self.queue.head.state == QueueState::Closed && !self.is_superseded()
+    }
+}
+
+impl Shard {
+    pub(in crate::shard) fn calling_round(&self, tour: TourId) -> Option<&Showtime> {
+        self.showtimes.unclosed(tour.round_ids()).find(|round| round.is_calling())
+    }
+
+    /// The round that opens next. A round without an opening time comes last.
+    pub(in crate::shard) fn next_round(&self, tour: TourId) -> Option<&Showtime> {
+        let upcoming = self.showtimes.unclosed(tour.round_ids()).filter(|round| !round.is_calling());
+        upcoming.min_by_key(|round| (round.sale().opens_at.is_none(), round.sale().opens_at))
+    }
+
+    /// The round that calls buyers, or else the next, or else the last that staff can reopen.
+    pub(in crate::shard) fn current_round(&self, tour: TourId) -> ShowtimeId {
+        let live = self.calling_round(tour).or_else(|| self.next_round(tour));
+        let round = live.or_else(|| self.showtimes.range(tour.round_ids()).rfind(|round| !round.is_superseded()));
+        round.map_or(tour.first_round(), |round| round.id)
+    }
+
+    /// Call this before a queue begins to call buyers.
+    pub(in crate::shard) fn supersede_calling_round(&mut self, opening: ShowtimeId, events: &mut Events) {
+        let Some(round) = self.tour_of_round(opening).and_then(|tour| self.calling_round(tour)) else { return };
+        let id = round.id;
+        self.cancel_schedule(id, false);
+        self.showtime_mut(id).queue.set_state(QueueState::Closed);
+        self.schedule_step(id);
+        events.push(id, Event::QueueClosed);
+    }
+
+    /// Whether reopening this closed queue would take the turn of a later round.
+    pub(in crate::shard) fn is_past_round(&self, closed: &Showtime) -> bool {
+        let Some(tour) = self.tour_of_round(closed.id) else { return false };
+        let is_ahead =
+            closed.closing.get().is_some_and(|it| it.was_ahead) && closed.sale().opens_at > Some(self.state.now);
+        closed.is_superseded() || !is_ahead && self.calling_round(tour).is_some()
+    }
+
+    /// The number of free seats that limits a queue's admission.
+    pub(in crate::shard) fn free_seats_for(&self, queue: &Showtime) -> u64 {
+        match self.tour_of_round(queue.id) {
+            Some(tour) => self.dates_on_sale(tour).map(Showtime::free_seats_for_admission).sum(),
+            None => queue.free_seats_for_admission(),
+        }
+    }
+
+    /// Whether a date's waitlist may take entries: it must not overtake the buyers of a later round.
+    pub(in crate::shard) fn has_last_round_opened(&self, date: ShowtimeId) -> bool {
+        self.tour_of(date).is_none_or(|tour| self.next_round(tour).is_none() && self.calling_round(tour).is_some())
+    }
+}
