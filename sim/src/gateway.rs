@@ -12,7 +12,7 @@ use crate::trace::Trace;
 use crate::web;
 use crate::workload::{
     Client, Shop, bound, buy, close, correspond, keep_accounts, keep_catalogue, manage_prices, organise, relay,
-    run_counter,
+    run_counter, sell_tour,
 };
 use futures::FutureExt as _;
 use std::cell::{Cell, RefCell};
@@ -101,6 +101,8 @@ impl Gateway {
                 tokio::spawn(keep_catalogue(registrar, options, shop, dice));
                 let (caretaker, options, shop, dice) = named("caretaker");
                 tokio::spawn(bound(caretaker, options, shop, dice));
+                let (promoter, _, shop, dice) = named("promoter");
+                tokio::spawn(sell_tour(promoter, shop, dice));
             }
             if self.options.relays > 0 {
                 let (correspondent, options, shop, dice) = named("correspondent");

@@ -322,7 +322,7 @@ impl World {
         })?;
         // The catalogue workload may have begun its last action after the sale closed.
         self.run_until("all replicas are equal again, and the last cancellation has ended", self.timeout(), |world| {
-            world.shop.cancellation.try_lock().is_ok() && world.has_converged()
+            world.shop.cancellation.try_write().is_ok() && world.has_converged()
         })
     }
 

@@ -4,12 +4,13 @@
 //! 2.
 //!
 //! From level 3, a buyer who missed the call keeps their position by rejoining, and is called first. No buyer is called
-//! while nothing is free, and an outage never ends a turn. See [`room`] for idle buyers.
+//! while nothing is free, and an outage never ends a turn. See [`room`] for idle buyers, and [`tours`] for rounds.
 
 mod moments;
 mod room;
 #[cfg(test)]
 pub(super) mod tests;
+mod tours;
 
 use super::draw::shuffled_index;
 use super::inventory::Inventory;
@@ -22,7 +23,7 @@ use room::{BuyerActivity, Reports};
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{
     Event, EventRecord, GroupId, HoldId, Level, Method, Outcome, Places, QueueState, Refusal, Sale, ShardAnswer,
-    ShardCommand, ShardQuery, ShowtimeId, TicketNumber, TicketState, Timestamp, UserId,
+    ShardCommand, ShardQuery, ShowtimeId, TicketId, TicketNumber, TicketState, Timestamp, UserId,
 };
 
 /// From this level, a missed call keeps its position, idle buyers use no capacity, and a sold-out queue pauses.
@@ -347,7 +348,11 @@ pub struct Lines {
     times: BTreeMap<GroupId, Timestamp>,
     lines: BTreeMap<ShowtimeId, QueueModel>,
     /// The ticket with which each hold was made.
-    tickets: BTreeMap<HoldId, Option<TicketNumber>>,
+    tickets: BTreeMap<HoldId, Option<TicketId>>,
+    /// The dates of tours whose seats their rounds sell.
+    dates_on_sale: BTreeSet<ShowtimeId>,
+    /// The dates of tours, also those that are not on sale.
+    dates: BTreeSet<ShowtimeId>,
     /// Seats and holds.
     stock: Inventory,
     moments: Vec<Moment>,
@@ -356,12 +361,15 @@ pub struct Lines {
 impl Lines {
     /// The tickets that have an active hold.
     fn holders(&self, showtime: ShowtimeId) -> BTreeSet<TicketNumber> {
-        self.stock.live_holds(showtime).filter_map(|hold| self.tickets.get(&hold).copied().flatten()).collect()
+        let holds = Self::sales_of(showtime, &self.dates).flat_map(|sale| self.stock.live_holds(sale));
+        let tickets = holds.filter_map(|hold| self.tickets.get(&hold).copied().flatten());
+        tickets.filter(|ticket| ticket.showtime == showtime).map(|ticket| ticket.number).collect()
     }
 
     /// The free seats that limit admission. `None` if admission ignores availability.
     fn free(&self, showtime: ShowtimeId) -> Option<u64> {
-        (self.stock.level(showtime.group()) >= LEVEL_OF_PRESENCE).then(|| self.stock.free_places(showtime))
+        (self.stock.level(showtime.group()) >= LEVEL_OF_PRESENCE)
+            .then(|| Self::sales_of(showtime, &self.dates_on_sale).map(|sale| self.stock.free_places(sale)).sum())
     }
 
     fn entry(&mut self, played: &Played) -> Result<(), String> {
@@ -429,13 +437,14 @@ impl Lines {
             self.moments.extend(record.showtime.is_none().then_some(Moment::OutageBridged));
             let lines = self.lines.iter_mut().filter(|(id, _)| moved.concerns(**id));
             // Call and session deadlines are frozen while a queue is closed. Reopening the queue shifts them.
-            let lines = lines.filter(|(_, line)| line.state != QueueState::Closed || moved.is_reopening());
+            let lines = lines.filter(|(id, line)| !line.has_stopped_turns(**id) || moved.is_reopening());
             for ticket in lines.flat_map(|(_, line)| &mut line.tickets).filter(|ticket| is_inside(ticket.state)) {
                 ticket.until = moved.deadline(ticket.until);
             }
         }
         let Some(showtime) = record.showtime else { return Ok(()) };
         let level = self.stock.level(group);
+        self.track_tour(showtime, record, reported)?;
         let free = self.free(showtime);
         let is_call = matches!(record.event, Event::QueueAdmitted { .. } | Event::QueueRecalled { .. });
         let holders = if is_call { self.holders(showtime) } else { BTreeSet::new() };
@@ -453,7 +462,9 @@ impl Lines {
         let Ask::Shard(command) = &reported.ask else { return Ok(()) };
         for record in &reported.events {
             match (&**command, &record.event) {
-                (ShardCommand::CreateShowtime(request), Event::ShowtimeCreated { .. }) => {
+                (ShardCommand::CreateShowtime(request), Event::ShowtimeCreated { .. })
+                    if request.showtime.tour().is_none() =>
+                {
                     self.lines.insert(request.showtime, QueueModel::new(request.sale.clone(), record.at));
                 }
                 (ShardCommand::UpdateSale(request), Event::SaleUpdated) => {
@@ -468,7 +479,7 @@ impl Lines {
                 (command, Event::SeatsHeld { hold, user, .. }) => {
                     if let Some((showtime, _, ticket)) = self.shopper(command).filter(|(_, asker, _)| asker == user) {
                         self.check_shopper(showtime, *user, ticket)?;
-                        self.tickets.insert(*hold, ticket);
+                        self.tickets.insert(*hold, ticket.map(|number| TicketId { showtime, number }));
                         if let Some((line, number)) = self.lines.get_mut(&showtime).zip(ticket) {
                             line.ticket(number)?.record_hold(record.at);
                         }
@@ -478,7 +489,8 @@ impl Lines {
                     if *added != Places::default() =>
                 {
                     let ticket = self.tickets.get(&request.hold).copied().flatten();
-                    self.check_shopper(record.showtime.unwrap_or_default(), request.user, ticket)?;
+                    let queue = ticket.map(|it| it.showtime).or(record.showtime).unwrap_or_default();
+                    self.check_shopper(queue, request.user, ticket.map(|it| it.number))?;
                 }
                 (ShardCommand::ClaimAdmission(request), Event::AdmissionClaimed { .. }) => {
                     let line = self.lines.get_mut(&request.showtime).ok_or("the showtime is unknown")?;
@@ -494,11 +506,11 @@ impl Lines {
         Ok(())
     }
 
-    /// The showtime, buyer and queue ticket of a command that creates a hold.
+    /// The queue, buyer and queue ticket of a command that creates a hold.
     fn shopper(&self, command: &ShardCommand) -> Option<(ShowtimeId, UserId, Option<TicketNumber>)> {
         let HoldRequest { showtime, user, .. } = hold_request(command)?;
         if let ShardCommand::HoldSeats(request) = command {
-            return Some((showtime, user, request.ticket));
+            return Some((self.queue_of_turn(showtime, user, request.ticket), user, request.ticket));
         }
         let latest = self.lines.get(&showtime)?.tickets.iter().rposition(|ticket| ticket.user == user);
         Some((showtime, user, latest.map(|index| TicketNumber(index as u64 + 1))))
@@ -564,6 +576,7 @@ impl Checker for Lines {
                     let place = view.place.unwrap_or_else(|| line.place(number));
                     let is_closed = line.state == QueueState::Closed && self.stock.level(showtime.group()) >= 2;
                     let state = match ticket.state {
+                        TicketState::Called if !line.has_stopped_turns(showtime) => TicketState::Called,
                         TicketState::Prequeue | TicketState::Waiting | TicketState::Called if is_closed => {
                             TicketState::Closed
                         }

@@ -55,6 +55,7 @@ pub mod served;
 pub mod sessions;
 pub mod tickets;
 pub(crate) mod timely;
+mod tour_limit;
 pub mod views;
 pub mod waitlist;
 

@@ -6,7 +6,7 @@ use super::{
     acknowledged, address_limit, admitted, agreement, audits, cash_up, chains, contract, delivered, draw, durability,
     elections, families, formed, inventory, kept, line, linearizable, log_time, logs, money, monotony, one_answer,
     one_holder, outcomes, owners, paid_once, passes, promo_codes, provider, reads, receipts, removals, replay, seats,
-    served, sessions, tickets, views, waitlist,
+    served, sessions, tickets, tour_limit, views, waitlist,
 };
 use crate::moment::Moment;
 use crate::player::Player;
@@ -90,6 +90,7 @@ pub fn all() -> Panel {
         Box::new(paid_once::PaidOnce::default()),
         Box::new(sessions::Sessions::default()),
         Box::new(families::Families::default()),
+        Box::new(tour_limit::TourLimits::default()),
     ];
     Panel { player: Player::sampling(), checkers }
 }

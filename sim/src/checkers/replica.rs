@@ -92,6 +92,7 @@ fn contains_record(answer: &DirectoryAnswer) -> bool {
         DirectoryAnswer::AccessibleHours(hours) => hours.is_some(),
         DirectoryAnswer::Billing(billing) => billing.is_some(),
         DirectoryAnswer::Company(company) => company.is_some(),
+        DirectoryAnswer::Tour(tour) => tour.is_some(),
         DirectoryAnswer::Events { .. }
         | DirectoryAnswer::Profiles(_)
         | DirectoryAnswer::Level(_)
@@ -110,6 +111,7 @@ fn contains_record(answer: &DirectoryAnswer) -> bool {
         | DirectoryAnswer::PassKeys(_)
         | DirectoryAnswer::Organisations(_)
         | DirectoryAnswer::Drafts(_)
+        | DirectoryAnswer::Tours(_)
         | DirectoryAnswer::Venues(_)
         | DirectoryAnswer::Succession { .. }
         | DirectoryAnswer::Nodes(_)

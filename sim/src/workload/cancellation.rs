@@ -67,7 +67,7 @@ async fn cancel_and_refund(client: &Client, showtime: ShowtimeId, orders: Vec<Or
     }
 }
 
-async fn refund_order(client: &Client, id: OrderId, dice: &mut Dice) {
+pub(super) async fn refund_order(client: &Client, id: OrderId, dice: &mut Dice) {
     while let Some(found) = order(client, id).await {
         let is_live = matches!(found.state, OrderState::PendingPayment | OrderState::Completed);
         match due(&found).first() {

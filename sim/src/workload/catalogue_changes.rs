@@ -156,7 +156,7 @@ impl CatalogueEditor {
         if shop.stage() == Stage::Still {
             return;
         }
-        let _running = shop.cancellation.try_lock();
+        let _running = shop.cancellation.try_read();
         let mut draw_secret = [0; 32];
         draw_secret[..16].copy_from_slice(&self.dice.wide().to_le_bytes());
         let prices = super::setup::prices(&self.catalogue.seat_map);

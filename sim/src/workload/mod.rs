@@ -22,6 +22,7 @@ mod pricing;
 mod retention;
 mod setup;
 mod shop;
+mod tour;
 mod transfers;
 
 pub use crate::options::market::{Market, Opening};
@@ -39,6 +40,7 @@ pub use setup::ORGANISATION;
 #[cfg(test)]
 pub(crate) use setup::prices;
 pub use shop::{SaleCatalogue, Shop, Stage};
+pub(crate) use tour::sell_tour;
 
 #[doc(hidden)]
 pub use crate::compat::workload::*;

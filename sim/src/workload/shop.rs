@@ -46,7 +46,7 @@ pub struct Shop {
     /// Whether ticket types and promo codes are on offer.
     has_ticket_types: Arc<AtomicBool>,
     /// Locked while the catalogue workload creates, cancels and refunds a showtime. A crash of its gateway unlocks it.
-    pub(crate) cancellation: Arc<tokio::sync::Mutex<()>>,
+    pub(crate) cancellation: Arc<tokio::sync::RwLock<()>>,
     /// The hold most recently shared with other buyers.
     shared_hold: Arc<Mutex<Option<HoldId>>>,
     /// Events sent to sinks that the checkers have not seen yet.

@@ -1,0 +1,272 @@
+//! Tour workload. A few buyers with shared codes and addresses compete for the few seats of three dates, in a presale and a
+//! general sale. Some pay late, when the next round has opened. One date is added during the sale, and one is cancelled.
+
+use super::cancellation::refund_order;
+use super::closing::{due, order};
+use super::setup::prices;
+use super::{Client, SaleCatalogue, Shop, Stage};
+use crate::clock::EPOCH;
+use crate::dice::Dice;
+use crate::venue::layout;
+use futures::future::join_all;
+use std::sync::Arc;
+use std::time::Duration;
+use tokio::time::sleep;
+use vestibule_engine::{
+    ActivateShowtime, Admission, ApplyChanges, CancelShowtime, ChangeTour, ClaimAdmission, CreateShowtime, CreateTour,
+    CreateVenue, Credentials, DirectoryCommand, Gate, HoldSeats, IdentityCommand, Method, Millis, NewRound, OpenQueue,
+    OrderId, Outcome, PaymentId, PaymentOutcome, PlaceOrder, Planned, RecordPayment, RecordRefund, Sale, SaleAudience,
+    ScheduleInTour, ScheduleOverlapping, ScheduleShowtime, SeatChoice, SeatId, SeatMap, ShardAnswer, ShardCommand,
+    ShardQuery, ShowtimeChange, ShowtimeId, TicketNumber, TicketState, Timestamp, TourChange, TourId, TourLimit,
+    TourTarget, UserId, VenueId,
+};
+
+/// The percentage of runs with staff that have a tour.
+const SHARE: u64 = 40;
+/// The start of a range of user ids that no other client uses.
+const FIRST_BUYER: u128 = 920_000;
+const BUYERS: u128 = 7;
+/// Fewer than there are buyers, so that some share one.
+const CODES: u128 = 5;
+const ADDRESSES: u128 = 5;
+const SEATS: u32 = 3;
+const LIMIT: u32 = 2;
+const BY: UserId = UserId(1);
+const POLL_INTERVAL: Duration = Duration::from_millis(250);
+const POLLS_MAX: usize = 30;
+
+struct Tour {
+    client: Client,
+    id: TourId,
+    catalogue: Arc<SaleCatalogue>,
+    venue: VenueId,
+    map: Arc<SeatMap>,
+}
+
+/// Sells one tour in some runs. Below level 6, the cluster refuses it.
+pub(crate) async fn sell_tour(client: Client, shop: Shop, mut dice: Dice) {
+    if !dice.percent(SHARE) {
+        return;
+    }
+    while shop.stage() < Stage::Still {
+        sleep(dice.millis(500..=3_000)).await;
+        let (Some(catalogue), true) = (shop.catalogue(), shop.stage() < Stage::Still) else { continue };
+        // The run must not end before the refunds are paid.
+        let _running = shop.cancellation.try_read();
+        if let Some(tour) = Tour::create(&client, catalogue, &mut dice).await {
+            return tour.sell(&mut dice).await;
+        }
+    }
+}
+
+fn sale(method: Method) -> Sale {
+    Sale {
+        method,
+        admission: Admission {
+            rate_per_minute: 600,
+            active_max: 4,
+            claim_ttl: Millis(1_000),
+            session_ttl: Millis(2_000),
+        },
+        hold_ttl: Millis(1_500),
+        payment_ttl: Millis(1_000),
+        ..Sale::default()
+    }
+}
+
+fn round(method: Method, admits: SaleAudience, dice: &mut Dice) -> NewRound {
+    let mut secret = [0; 32];
+    secret[..16].copy_from_slice(&dice.wide().to_le_bytes());
+    NewRound::new(String::new(), sale(method), Gate { admits, needs_work: false }, secret)
+}
+
+impl Tour {
+    async fn create(client: &Client, catalogue: Arc<SaleCatalogue>, dice: &mut Dice) -> Option<Self> {
+        let create = DirectoryCommand::CreateTour(CreateTour::new(catalogue.event, None));
+        let Outcome::TourCreated { tour: id } = client.directory(create).await?.ok()? else { return None };
+        let mut map = layout(100);
+        map.areas.clear();
+        map.sections.truncate(1);
+        map.sections[0].rows.truncate(1);
+        map.sections[0].rows[0].seats.truncate(SEATS as usize);
+        let map = Arc::new(map);
+        let organisation = catalogue.organisation;
+        let [name, city, country] = ["The Club", "Here", "There"].map(str::to_owned);
+        let request = CreateVenue { by: BY, organisation, name, city, country, map: map.clone() };
+        let Outcome::VenueCreated { venue, .. } =
+            client.directory(DirectoryCommand::CreateVenue(request)).await?.ok()?
+        else {
+            return None;
+        };
+        let tour = Self { client: client.clone(), id, catalogue, venue, map };
+        let presale = round(Method::Draw, SaleAudience::Invited, dice);
+        tour.change(TourChange::Create(organisation, TourLimit::new(Some(LIMIT), true), vec![presale])).await?;
+        Some(tour)
+    }
+
+    async fn send(&self, command: ShardCommand) -> Option<Outcome> {
+        self.client.shard(self.id.group(), command).await?.ok()
+    }
+
+    async fn change(&self, change: TourChange) -> Option<Outcome> {
+        self.send(ShardCommand::ChangeTour(Box::new(ChangeTour::new(self.id, change)))).await
+    }
+
+    async fn add_date(&self, day: u32) -> Option<ShowtimeId> {
+        let sale = sale(Method::Fifo);
+        let schedule = ScheduleShowtime {
+            by: BY,
+            event: self.catalogue.event,
+            venue: self.venue,
+            seat_map_version: None,
+            starts_at: Timestamp((EPOCH + Duration::from_secs(86_400) * (400 + day)).as_millis() as u64),
+            prices: prices(&self.map),
+            sale: sale.clone(),
+            draw_secret: [0; 32],
+        };
+        let overlapping = ScheduleOverlapping {
+            beside: Vec::new(),
+            replaced: Vec::new(),
+            names_all: false,
+            original: None,
+            hours: None,
+            is_hot: false,
+            planned: Planned::Showtime(schedule),
+        };
+        let request = ScheduleInTour::new(TourTarget::Existing(self.id), overlapping);
+        let scheduled = self.client.directory(DirectoryCommand::ScheduleInTour(Box::new(request))).await?.ok()?;
+        let Outcome::ShowtimeStored { showtime: record } = scheduled else { return None };
+        let showtime = record.showtime;
+        let organisation = record.organisation;
+        let seat_map = self.map.clone();
+        let create =
+            CreateShowtime { showtime, organisation, seat_map, prices: record.prices, sale, draw_secret: [0; 32] };
+        self.send(ShardCommand::CreateShowtime(create)).await?;
+        self.client
+            .directory(DirectoryCommand::ActivateShowtime(ActivateShowtime { showtime, expected_version: None }))
+            .await;
+        let join = ApplyChanges::new(showtime, ApplyChanges::NO_JOB, vec![ShowtimeChange::JoinTour]);
+        self.send(ShardCommand::ApplyChanges(join)).await.map(|_| showtime)
+    }
+
+    async fn sell(&self, dice: &mut Dice) {
+        let first = self.add_date(0).await;
+        self.add_date(1).await;
+        let presale = self.id.first_round();
+        self.send(ShardCommand::People(Box::new(IdentityCommand::AddCodes(presale, (0..CODES).collect())))).await;
+        self.change(TourChange::AddRound(round(Method::Draw, SaleAudience::Anybody, dice))).await;
+
+        let buyers: Vec<_> = (0..BUYERS).map(|number| self.buy(number, Dice::new(dice.number(), "fan"))).collect();
+        let pauses = [400..=700, 500..=1_500, 300..=1_500, 1_000..=2_500].map(|range| dice.millis(range));
+        let organise = async {
+            sleep(pauses[0]).await;
+            self.send(ShardCommand::OpenQueue(OpenQueue { showtime: presale })).await;
+            sleep(pauses[1]).await;
+            self.send(ShardCommand::OpenQueue(OpenQueue { showtime: self.id.round(1) })).await;
+            sleep(pauses[2]).await;
+            self.add_date(2).await;
+            sleep(pauses[3]).await;
+            let cancel =
+                ShardCommand::CancelShowtime(CancelShowtime { showtime: first?, reason: "a storm".to_owned() });
+            while self.client.shard(self.id.group(), cancel.clone()).await.is_none() {
+                sleep(POLL_INTERVAL).await;
+            }
+            first
+        };
+        let (orders, cancelled) = futures::join!(join_all(buyers), organise);
+        for id in orders.into_iter().flatten() {
+            self.settle(id, cancelled, dice).await;
+        }
+    }
+
+    /// Pays back what an order is owed: a late payment that was refused, or the tickets of the cancelled date.
+    async fn settle(&self, id: OrderId, cancelled: Option<ShowtimeId>, dice: &mut Dice) {
+        while let Some(found) = order(&self.client, id).await {
+            if Some(found.showtime) == cancelled {
+                return refund_order(&self.client, id, dice).await;
+            }
+            let Some(&amount) = due(&found).first() else { return };
+            let refund = RecordRefund {
+                order: id,
+                refund: PaymentId(dice.number()),
+                outcome: PaymentOutcome::Succeeded,
+                amount,
+            };
+            self.send(ShardCommand::RecordRefund(refund)).await;
+        }
+    }
+
+    /// Joins both rounds, and shops in each turn. Returns the buyer's orders.
+    async fn buy(&self, number: u128, mut dice: Dice) -> Vec<OrderId> {
+        let user = UserId(FIRST_BUYER + number);
+        let email = format!("fan{}@example.org", number % ADDRESSES);
+        let turns = [0, 1].map(|index| {
+            let mut dice = Dice::new(dice.number(), "turn");
+            let code = (index == 0).then_some(number % CODES);
+            let email = &email;
+            async move {
+                sleep(dice.millis(0..=600)).await;
+                let Some(ticket) = self.wait_for_turn(self.id.round(index), user, code).await else {
+                    return Vec::new();
+                };
+                let purchases = [0..=300, 200..=1_500].map(|delay| {
+                    self.purchase(user, ticket, email, dice.millis(delay), Dice::new(dice.number(), "purchase"))
+                });
+                join_all(purchases).await.into_iter().flatten().collect()
+            }
+        });
+        join_all(turns).await.concat()
+    }
+
+    async fn wait_for_turn(&self, showtime: ShowtimeId, user: UserId, code: Option<u128>) -> Option<TicketNumber> {
+        let credentials = Credentials { code, ..Credentials::default() };
+        let join = IdentityCommand::Qualify { showtime, user, credentials, joins: true };
+        let Outcome::Queued { ticket, .. } = self.send(ShardCommand::People(Box::new(join))).await? else {
+            return None;
+        };
+        let number = ticket.number;
+        for _ in 0..POLLS_MAX {
+            sleep(POLL_INTERVAL).await;
+            let read = self.client.read(showtime.group(), ShardQuery::Ticket { showtime, number }, true).await;
+            let Some(ShardAnswer::Ticket(Some(ticket))) = read else { continue };
+            match ticket.state {
+                TicketState::Prequeue | TicketState::Waiting => {}
+                TicketState::Called => {
+                    let claim = ClaimAdmission { showtime, user, ticket: number };
+                    return self.send(ShardCommand::ClaimAdmission(claim)).await.map(|_| number);
+                }
+                _ => return None,
+            }
+        }
+        None
+    }
+
+    /// Holds seats on a random date, orders them, and pays at once, too late or never.
+    async fn purchase(
+        &self,
+        user: UserId,
+        ticket: TicketNumber,
+        email: &str,
+        delay: Duration,
+        mut dice: Dice,
+    ) -> Option<OrderId> {
+        sleep(delay).await;
+        let showtime = self.id.date(dice.within(0..=2) as u16);
+        let first = dice.within(0..=u64::from(SEATS) - 1) as u32;
+        let seats = (first..SEATS).take(dice.within(1..=2) as usize).map(SeatId).collect();
+        let hold = HoldSeats { showtime, user, ticket: Some(ticket), channel: None, choice: SeatChoice::Named(seats) };
+        let Outcome::Held { hold } = self.send(ShardCommand::HoldSeats(hold)).await? else { return None };
+        let place = PlaceOrder { hold: hold.hold, user, email: email.to_owned() };
+        let Outcome::Ordered { order } = self.send(ShardCommand::PlaceOrder(place)).await? else { return None };
+        match dice.within(0..=9) {
+            0 => return Some(order.order),
+            1..=5 => sleep(dice.millis(1_500..=4_000)).await,
+            _ => {}
+        }
+        let payment = PaymentId(dice.number());
+        let paid =
+            RecordPayment { order: order.order, payment, outcome: PaymentOutcome::Succeeded, amount: order.total };
+        self.send(ShardCommand::RecordPayment(paid)).await;
+        Some(order.order)
+    }
+}
