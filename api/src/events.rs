@@ -126,6 +126,8 @@ pub struct CloudEvent<'a> {
 #[serde(rename_all = "camelCase")]
 struct Data<'a> {
     showtime_id: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    tour_id: Option<String>,
     #[serde(flatten)]
     whose: Option<PrivateData>,
     #[serde(flatten)]
@@ -232,6 +234,7 @@ impl<'a> EventEnvelope<'a> {
             data.whose = None;
         }
         data.showtime_id.clone_from(&showtime_id);
+        data.tour_id = record.showtime?.tour().map(|tour| tour.to_string());
         (!is_public || is_public_event(&record.event)).then(|| Self {
             id: Since::new(history, record.sequence).to_string(),
             sequence: record.sequence,

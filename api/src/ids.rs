@@ -22,6 +22,7 @@ macro_rules! named {
 named! {
     ShowtimeId: "showtime", NoSuchShowtime;
     RoomId: "room", NoSuchRoom;
+    TourId: "tour", NotFound;
     TicketId: "ticket", NoSuchTicket;
     HoldId: "hold", NoSuchHold;
     OfferId: "entry", NoSuchEntry;

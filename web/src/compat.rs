@@ -198,6 +198,8 @@ pub struct OfficeDetails {
 
 fn page_details(old: Details) -> PageDetails {
     PageDetails {
+        tour: None,
+        tour_nav: None,
         run: Default::default(),
         is_sandbox_exposed: false,
         member_keys: Vec::new(),
@@ -223,12 +225,13 @@ fn page_details(old: Details) -> PageDetails {
         only_accessible: old.only_accessible,
         areas: old.areas,
         site_url: old.office.site,
-        session: SessionDetails { ticket: old.session, extension_seconds: old.session_seconds },
+        session: SessionDetails { round: None, ticket: old.session, extension_seconds: old.session_seconds },
         form: FormState { version: old.seen, conflicts: old.theirs, ..FormState::default() },
         jobs: Vec::new(),
         pager: None,
         organiser: OrganiserDetails {
             console: ConsoleDetails {
+                tour_dates: None,
                 admission_input: old.pace,
                 successor: old.successor,
                 payments_max: old.office.payments_max,

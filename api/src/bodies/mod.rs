@@ -51,6 +51,7 @@ pub mod shop_orders;
 pub mod showtimes;
 pub mod statements;
 pub mod teams;
+pub mod tours;
 pub mod venues;
 pub mod waitlist;
 pub mod webhooks;

@@ -4,6 +4,7 @@
 use super::queue::StatusBody;
 use super::queue_pace::QueuePace;
 use super::sale_status::SaleFields;
+use super::tours::TourBody;
 use crate::hex::hex;
 use crate::words::Hex;
 use serde::Serialize;
@@ -34,6 +35,10 @@ struct WaitingFields {
     /// An opaque value that changes with the showtime's other details, such as its date, and when it sells out.
     /// Prices, phases and entry rules do not change it.
     details_version: String,
+    /// Present for the rounds and dates of a tour.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    tour: Option<TourBody>,
 }
 
 impl<'a> QueueStatusBody<'a> {
@@ -42,7 +47,7 @@ impl<'a> QueueStatusBody<'a> {
         let details_version = details_version.to_string();
         Self {
             status: StatusBody::new(view, history),
-            waiting: WaitingFields { draw_seed, pace: QueuePace::of(view), details_version },
+            waiting: WaitingFields { draw_seed, pace: QueuePace::of(view), details_version, tour: None },
             sale: None,
         }
     }
@@ -52,6 +57,13 @@ impl<'a> QueueStatusBody<'a> {
     pub fn with_sale(mut self, view: &ShowtimeView, sale: &SaleStatus, terms_version: u32) -> Self {
         self.waiting.pace = QueuePace::after_calls(view, sale.queue.called, sale.queue.claimed);
         self.sale = Some(SaleFields::new(view, sale, terms_version));
+        self
+    }
+
+    /// Adds the tour of a round or a date.
+    #[must_use]
+    pub fn with_tour(mut self, tour: Option<TourBody>) -> Self {
+        self.waiting.tour = tour;
         self
     }
 }

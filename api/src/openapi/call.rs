@@ -345,6 +345,7 @@ fn path_param(name: &str, path: &str) -> PathParam {
         TicketId::PARAM => id("The queue ticket.", "ticket_00080000000010000000000001", TicketId::ABSENT),
         HoldId::PARAM => id("The hold.", "hold_0008000000003", HoldId::ABSENT),
         "room" => id("The room.", "room5f3a9c01d2e4b", Code::NoSuchRoom),
+        "tour" => id("The tour.", "tour_000c000002000", Code::NotFound),
         "entry" => id("The waitlist entry.", "offer_0008000000006", Code::NoSuchEntry),
         OrderId::PARAM => id("The order.", "order_0008000000005", OrderId::ABSENT),
         PassId::PARAM => id("The pass.", "pass_000800000000500000007", PassId::ABSENT),

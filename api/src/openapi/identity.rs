@@ -350,7 +350,7 @@ fn entry_rules() -> Vec<Call> {
         call(
             "addInvitationCodes",
             "POST /showtimes/{showtime}/invitation-codes",
-            "Adds invitation codes, up to 200,000 in total.",
+            "Adds invitation codes, up to 2,000,000 in total, or 200,000 below cluster version 6.",
         )
         .takes_idempotency_key()
         .takes::<CodesInput>(json!({"count": 100}))

@@ -27,6 +27,7 @@ mod scopes;
 mod settings;
 #[cfg(test)]
 mod tests;
+mod tours;
 mod waitlist;
 mod webhook_events;
 
@@ -90,6 +91,7 @@ const GROUPS: &[&[Group]] = &[
     amend::GROUPS,
     pricing::GROUPS,
     runs::GROUPS,
+    tours::GROUPS,
     settings::GROUPS,
     rooms::GROUPS,
     pass_transfers::GROUPS,

@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use utoipa::openapi::schema::{ArrayBuilder, KnownFormat, ObjectBuilder, Schema, SchemaFormat, SchemaType, Type};
 use utoipa::openapi::{Ref, RefOr};
 
-/// The schema's name, the event types, and the fields of `data` besides `showtimeId`. `?` marks an optional field.
+/// The schema's name, the event types, and the fields of `data` besides `showtimeId` and `tourId`. `?` marks an optional field.
 const PAYLOADS: &[(&str, &[&str], &str)] = &[
     ("HoldCreated", &["inventory.hold.created"], "holdId userId seatIds areas? expiresAt"),
     ("HoldChanged", &["inventory.hold.changed"], "holdId userId seatIds areas? removed"),
@@ -89,7 +89,7 @@ pub(super) fn schemas() -> impl Iterator<Item = (String, RefOr<Schema>)> {
     PAYLOADS.iter().map(|&(name, kinds, fields)| {
         let (envelope, data) = match kinds {
             [TRIAL_TYPE] => (object("id at"), object(fields)),
-            _ => (object("id sequence at showtimeId chain"), object(&format!("showtimeId {fields}"))),
+            _ => (object("id sequence at showtimeId chain"), object(&format!("showtimeId tourId? {fields}"))),
         };
         let envelope =
             envelope.property("type", one_of(kinds)).required("type").property("data", data).required("data");

@@ -21,6 +21,7 @@ mod runs;
 mod settings;
 mod showtimes;
 mod teams;
+mod tours;
 mod transfers;
 mod venues;
 mod waitlist;

@@ -29,6 +29,8 @@ ids! {
     OrganisationId
     /// `room…`
     RoomId
+    /// `tour_…`
+    TourId
     /// `venue_…`
     VenueId
     /// `event_…`

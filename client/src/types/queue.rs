@@ -232,6 +232,8 @@ pub struct QueueDetails {
     pub pace: Option<QueuePace>,
     /// An opaque value that changes with the showtime's other details, and when it sells out. Older gateways send none.
     pub details_version: Option<String>,
+    /// The tour of a round or a date.
+    pub tour: Option<super::Tour>,
     /// The people who wait to be called. Older gateways send neither this nor the fields below.
     pub waiting: Option<u64>,
     /// Those of them who missed their call and have rejoined. They are called first.

@@ -3,6 +3,7 @@
 use super::error::CallError;
 use super::sender::ClusterCalls;
 use crate::Consistency;
+use vestibule_engine::GroupReservation;
 use vestibule_engine::{
     CataloguePart, Directory, DirectoryAnswer, DirectoryQuery, DraftRecord, GroupId, OrganisationId, PassKey,
     ShowtimeId, ShowtimeRecord, Timestamp, VenueDetails, VenueId,
@@ -69,6 +70,17 @@ impl ClusterCalls {
         let answer =
             self.query_if_supported::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable).await?;
         Ok(if let Some(DirectoryAnswer::Company(company)) = answer { company } else { None })
+    }
+
+    /// The reservation of a group, if it has one (linearizable read).
+    pub async fn group_reservation(&self, group: GroupId) -> Result<Option<GroupReservation>, CallError> {
+        let query = DirectoryQuery::GroupPlan;
+        let answer = self.query_if_supported::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable);
+        Ok(if let Some(DirectoryAnswer::GroupPlan(plan)) = answer.await? {
+            plan.kept.get(&group).copied()
+        } else {
+            None
+        })
     }
 
     /// The showtimes that this one replaced, and the one that replaced it. Both are empty if the node is too old for

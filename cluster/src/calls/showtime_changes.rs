@@ -11,8 +11,28 @@ use vestibule_engine::{
     Profile, ProfileOf, RefundProgress, SalesView, Shard, ShardAnswer, ShardQuery, ShowtimeId, ShowtimeSchedule,
     ShowtimeTerms, Timestamp,
 };
+use vestibule_engine::{TourId, TourListing};
 
 impl ClusterCalls {
+    /// A tour's event and dates. `None` if there is no such tour.
+    pub async fn tour_listing(
+        &self,
+        id: TourId,
+        consistency: Consistency,
+    ) -> Result<Option<Box<TourListing>>, CallError> {
+        let answer =
+            self.query_if_supported::<Directory>(GroupId::DIRECTORY, &DirectoryQuery::Tour(id), consistency).await?;
+        Ok(if let Some(DirectoryAnswer::Tour(listing)) = answer { listing } else { None })
+    }
+
+    /// An event's tours, oldest first.
+    pub async fn tours_of_event(&self, id: EventId) -> Result<Vec<TourId>, CallError> {
+        let query = DirectoryQuery::Tours(id);
+        let answer =
+            self.query_if_supported::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable).await?;
+        Ok(if let Some(DirectoryAnswer::Tours(tours)) = answer { tours } else { Vec::new() })
+    }
+
     /// When and where a showtime takes place.
     pub async fn showtime_schedule(
         &self,

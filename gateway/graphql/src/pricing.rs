@@ -1,6 +1,6 @@
 //! The schema's types for ticket types, phases and quotes. Their comments are the schema's descriptions.
 
-use crate::types::{DateTime, Money};
+use crate::types::{DateTime, Entry, Money};
 use async_graphql::{Enum, SimpleObject};
 use serde::{Deserialize, Deserializer};
 use std::collections::BTreeMap;
@@ -86,32 +86,6 @@ pub(crate) struct Phase {
     max_seats_per_buyer: Option<u32>,
     /// How many buyers are called per minute.
     rate_per_minute: Option<u32>,
-}
-
-/// What a buyer needs to join a sale.
-#[derive(SimpleObject, Deserialize)]
-#[serde(rename_all = "camelCase")]
-pub(crate) struct Entry {
-    admits: Admits,
-    /// For `PROVIDER`, the identity provider's name.
-    provider: Option<String>,
-    /// Whether `requestEntry` requires a solved challenge.
-    proof_of_work: bool,
-}
-
-/// Who may join a sale.
-#[derive(Enum, Deserialize, Clone, Copy, PartialEq, Eq)]
-#[serde(rename_all = "camelCase")]
-pub(crate) enum Admits {
-    Anybody,
-    /// Buyers with a confirmed email address.
-    Confirmed,
-    /// Buyers with an invitation code.
-    Invited,
-    /// Buyers who signed in with an identity provider.
-    Provider,
-    /// Buyers for whom the organiser's shop vouches.
-    Shop,
 }
 
 /// What an order of a hold would cost.

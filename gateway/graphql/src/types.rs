@@ -118,6 +118,52 @@ pub(crate) struct Queue {
     availability: Vec<Availability>,
     /// How long to wait before polling again.
     refresh_interval_seconds: i32,
+    /// Set for the rounds and dates of a tour.
+    tour: Option<Tour>,
+}
+
+/// Dates that share their queues and a limit. An admission is valid for all of them.
+#[derive(SimpleObject, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct Tour {
+    tour_id: ID,
+    /// The limit per person for all dates together.
+    max_seats_per_buyer: Option<i32>,
+    /// The round that a buyer joins through any date.
+    current_round_id: ID,
+    rounds: Vec<Round>,
+    /// The dates that are on sale, earliest first.
+    dates: Vec<TourDate>,
+}
+
+/// One queue of a tour.
+#[derive(SimpleObject, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct Round {
+    /// It stands for a showtime's id in queries and mutations of the queue.
+    round_id: ID,
+    name: String,
+    state: QueueState,
+    entry: Entry,
+    prequeue_at: Option<DateTime>,
+    opens_at: Option<DateTime>,
+}
+
+/// A date of a tour, and what it has left.
+#[derive(SimpleObject, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct TourDate {
+    showtime_id: ID,
+    starts_at: DateTime,
+    time_zone: Option<String>,
+    venue: String,
+    city: String,
+    available: i32,
+    /// Held places may become available again.
+    held: i32,
+    min_price: Option<Money>,
+    max_price: Option<Money>,
+    waitlist: bool,
 }
 
 /// The availability of a price category.
@@ -461,4 +507,30 @@ pub(crate) struct Pass {
     holder: String,
     /// Whether the pass has been scanned at the door.
     used: bool,
+}
+
+/// What a buyer needs to join a sale.
+#[derive(SimpleObject, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct Entry {
+    admits: Admits,
+    /// For `PROVIDER`, the identity provider's name.
+    provider: Option<String>,
+    /// Whether `requestEntry` requires a solved challenge.
+    proof_of_work: bool,
+}
+
+/// Who may join a sale.
+#[derive(Enum, Deserialize, Clone, Copy, PartialEq, Eq)]
+#[serde(rename_all = "camelCase")]
+pub(crate) enum Admits {
+    Anybody,
+    /// Buyers with a confirmed email address.
+    Confirmed,
+    /// Buyers with an invitation code.
+    Invited,
+    /// Buyers who signed in with an identity provider.
+    Provider,
+    /// Buyers for whom the organiser's shop vouches.
+    Shop,
 }

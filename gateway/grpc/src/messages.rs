@@ -87,6 +87,46 @@ pub(crate) fn queue(body: &Value) -> Option<proto::Queue> {
     })
 }
 
+pub(crate) fn tour_of_queue(body: &Value) -> Option<proto::GetTourResponse> {
+    Some(proto::GetTourResponse { tour: if body["tour"].is_null() { None } else { Some(tour(&body["tour"])?) } })
+}
+
+fn tour(body: &Value) -> Option<proto::Tour> {
+    Some(proto::Tour {
+        tour_id: text(&body["tourId"])?,
+        max_seats_per_buyer: count(&body["maxSeatsPerBuyer"]),
+        current_round_id: text(&body["currentRoundId"])?,
+        rounds: list(&body["rounds"], round)?,
+        dates: list(&body["dates"], tour_date)?,
+    })
+}
+
+fn round(body: &Value) -> Option<proto::Round> {
+    Some(proto::Round {
+        round_id: text(&body["roundId"])?,
+        name: text(&body["name"])?,
+        state: proto::QueueState::from_str_name(&variant("QUEUE_STATE", &body["state"])?)?.into(),
+        entry: Some(entry(&body["entry"])?),
+        prequeue_at: time(&body["prequeueAt"]),
+        opens_at: time(&body["opensAt"]),
+    })
+}
+
+fn tour_date(body: &Value) -> Option<proto::TourDate> {
+    Some(proto::TourDate {
+        showtime_id: text(&body["showtimeId"])?,
+        starts_at: Some(time(&body["startsAt"])?),
+        time_zone: text(&body["timeZone"]),
+        venue: text(&body["venue"])?,
+        city: text(&body["city"])?,
+        available: count(&body["available"])?,
+        held: count(&body["held"])?,
+        min_price: money(&body["minPrice"]),
+        max_price: money(&body["maxPrice"]),
+        waitlist: body["waitlist"].as_bool()?,
+    })
+}
+
 fn availability(body: &Value) -> Option<proto::Availability> {
     Some(proto::Availability {
         category: text(&body["category"])?,

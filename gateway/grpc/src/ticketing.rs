@@ -63,6 +63,11 @@ impl Ticketing for Api {
         reply(&caller, statuses.map(|statuses| statuses.map(to_message).boxed()))
     }
 
+    async fn get_tour(&self, request: Request<proto::GetTourRequest>) -> Reply<proto::GetTourResponse> {
+        let (caller, request) = self.split(request);
+        unary(&caller, Call::get("/showtimes/{}/queue", &[&request.showtime_id]), messages::tour_of_queue).await
+    }
+
     async fn request_entry(&self, request: Request<proto::RequestEntryRequest>) -> Reply<()> {
         let (caller, request) = self.split(request);
         let body = json!({"code": request.code, "altcha": request.altcha});

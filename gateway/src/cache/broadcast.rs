@@ -68,6 +68,8 @@ impl<T: Clone> Broadcaster<T> {
 pub(crate) struct StatusEvent {
     pub(crate) history: u64,
     pub(crate) chain: [u8; 32],
+    /// Set for a tour's rounds and dates, whose status also changes with the events of the others.
+    pub(crate) sequence: Option<u64>,
     pub(crate) rate_achieved: u32,
     pub(crate) details_version: u32,
     pub(crate) terms_version: u32,
@@ -76,7 +78,14 @@ pub(crate) struct StatusEvent {
 
 impl PartialEq for StatusEvent {
     fn eq(&self, other: &Self) -> bool {
-        (self.history, self.chain, self.rate_achieved, self.details_version, self.terms_version)
-            == (other.history, other.chain, other.rate_achieved, other.details_version, other.terms_version)
+        (self.history, self.chain, self.sequence, self.rate_achieved, self.details_version, self.terms_version)
+            == (
+                other.history,
+                other.chain,
+                other.sequence,
+                other.rate_achieved,
+                other.details_version,
+                other.terms_version,
+            )
     }
 }

@@ -2,6 +2,7 @@
 
 mod mutable_details;
 mod pricing;
+mod tour;
 mod waiting;
 
 pub(super) use mutable_details::initial_terms;
@@ -28,13 +29,14 @@ use tokio::time::Instant;
 use vestibule_api::bodies::queue_pace::QueuePace;
 use vestibule_api::bodies::queue_status::QueueStatusBody;
 use vestibule_api::bodies::seating::Seating;
+use vestibule_api::bodies::tours::TourBody;
 use vestibule_api::media::Media;
 use vestibule_api::since::Since;
 use vestibule_cluster::seams::Clock;
 use vestibule_cluster::{ClusterCalls, Consistency};
 use vestibule_engine::{
     Currency, Event, EventId, EventRecord, GroupId, Money, OrganisationId, PublicStatus, QueueState, RoomId,
-    SaleStatus, SeatsView, Sequence, ShowtimeId, ShowtimeRecord, ShowtimeView, Timestamp, VenueId,
+    SaleStatus, SeatsView, Sequence, ShowtimeId, ShowtimeRecord, ShowtimeView, Timestamp, TourListing, VenueId,
 };
 
 /// Stale-while-revalidate: during a refresh, the old status is served for up to this multiple of its TTL.
@@ -81,6 +83,8 @@ pub(crate) struct Showtime {
     /// The clients of the live streams.
     pub(crate) broadcasters: Broadcasters,
     mutable: MutableDetails,
+    /// Only the rounds and dates of a tour have one.
+    listing: Mutex<Option<Arc<TourListing>>>,
     pricing: PricingCache,
     pub(super) cluster: ClusterCalls,
     clock: Arc<dyn Clock>,
@@ -119,6 +123,8 @@ struct Loading {
 pub(crate) struct Status {
     pub(crate) view: Arc<ShowtimeView>,
     pub(crate) sale: Arc<SaleStatus>,
+    /// The times and venues of the dates in `sale.tour`.
+    listing: Option<Arc<TourListing>>,
     /// The history to which the view's sequence belongs; 0 while it has no number.
     pub(crate) history: u64,
     pub(crate) body: SharedBody,
@@ -158,6 +164,7 @@ impl Showtime {
             info: ShowtimeInfo { room, ..record.into() },
             mutable: MutableDetails::new(record, &layout.name, &layout.city),
             pricing: PricingCache::default(),
+            listing: Mutex::default(),
             layout,
             broadcasters: Broadcasters::new(),
             cluster,
@@ -244,12 +251,15 @@ impl Showtime {
         let draw_seed = self.draw_seed(&view, history, position.index).await?;
         let details_version = self.details_version(&view, history);
         let terms_version = waiting::terms_version(&view, &sale);
-        let body =
-            QueueStatusBody::new(&view, history, draw_seed, details_version).with_sale(&view, &sale, terms_version);
+        let listing = self.listing_for(&sale).await;
+        let tour = sale.tour.as_deref().zip(listing.as_deref()).map(|(tour, listing)| TourBody::new(tour, listing));
+        let body = QueueStatusBody::new(&view, history, draw_seed, details_version);
+        let body = body.with_sale(&view, &sale, terms_version).with_tour(tour);
         let body = SharedBody::new(serde_json::to_vec(&body).map_err(ServiceError::internal)?);
         let status = Status {
             view: Arc::new(view),
             sale: Arc::new(sale),
+            listing,
             history,
             body,
             details_version,

@@ -7,7 +7,7 @@ use super::holders::HolderCache;
 use super::layout::Layout;
 use super::read_your_writes::SeatWrite;
 use super::showtime::Showtime;
-use super::temporary::{read_rehearsal, run_as_showtime};
+use super::temporary::{read_from_group, read_round, run_as_showtime};
 use crate::common::config::GatewayConfig;
 use crate::common::error::{ServiceError, no_such_showtime};
 use crate::common::metrics::Metrics;
@@ -62,6 +62,14 @@ pub(crate) struct ShowtimeCache {
     holders: Arc<HolderCache>,
 }
 
+/// The queues without seats that a lookup accepts.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Seatless {
+    None,
+    Rounds,
+    All,
+}
+
 fn bounded<K: std::hash::Hash + Eq, V>(max: usize) -> Mutex<LruCache<K, V>> {
     Mutex::new(LruCache::new(NonZeroUsize::new(max).unwrap_or(NonZeroUsize::MIN)))
 }
@@ -95,23 +103,31 @@ impl ShowtimeCache {
         }
     }
 
-    /// A showtime that is on sale, or was. A room's run counts as missing.
+    /// A showtime that is on sale, or was. A tour's round and a room's run count as missing.
     pub(crate) fn showtime(
         self: &Arc<Self>,
         id: ShowtimeId,
     ) -> impl Future<Output = Result<Arc<Showtime>, ServiceError>> {
-        self.find_showtime(id, false)
+        self.find_showtime(id, Seatless::None)
     }
 
-    /// Like [`showtime`](Self::showtime), but also finds a room's run. Use it where only the queue matters.
+    /// Like [`showtime`](Self::showtime), but also finds a tour's round.
+    pub(crate) fn showtime_or_round(
+        self: &Arc<Self>,
+        id: ShowtimeId,
+    ) -> impl Future<Output = Result<Arc<Showtime>, ServiceError>> {
+        self.find_showtime(id, Seatless::Rounds)
+    }
+
+    /// Like [`showtime`](Self::showtime), but also finds a round or a room's run. Use it where only the queue matters.
     pub(crate) fn showtime_or_run(
         self: &Arc<Self>,
         id: ShowtimeId,
     ) -> impl Future<Output = Result<Arc<Showtime>, ServiceError>> {
-        self.find_showtime(id, true)
+        self.find_showtime(id, Seatless::All)
     }
 
-    async fn find_showtime(self: &Arc<Self>, id: ShowtimeId, allows_run: bool) -> Result<Arc<Showtime>, ServiceError> {
+    async fn find_showtime(self: &Arc<Self>, id: ShowtimeId, accepts: Seatless) -> Result<Arc<Showtime>, ServiceError> {
         let showtime = match self.lookup_showtime(id)? {
             Some(showtime) => showtime,
             None => {
@@ -119,7 +135,7 @@ impl ShowtimeCache {
                 self.showtimes_loading.join(id, || async move { cache.load_showtime(id).await }).await?
             }
         };
-        if !allows_run && showtime.info.room.is_some() {
+        if accepts != Seatless::All && showtime.info.room.is_some() || accepts == Seatless::None && id.is_round() {
             return Err(no_such_showtime());
         }
         showtime.refresh_schedule_if_stale().await;
@@ -182,6 +198,11 @@ impl ShowtimeCache {
         let (record, layout, room) = if let Some(record) = found {
             let layout = self.layout_version(record.venue, record.seat_map_version).await?;
             (*record, layout, None)
+        } else if let Some(tour) = id.tour()
+            && id.is_round()
+            && let Some((record, venue)) = read_round(&self.cluster, tour, id).await?
+        {
+            (record, Arc::new(Layout::new(&venue)?), None)
         } else if let Some(room) =
             self.cluster.rooms(&DirectoryQuery::RoomOfRun(id), Consistency::Linearizable).await?.pop()
         {
@@ -189,7 +210,7 @@ impl ShowtimeCache {
             (record, Arc::new(Layout::new(&venue)?), Some(room.room))
         } else if id.is_rehearsal()
             && self.check_group(id.group(), no_such_showtime).await.map(|()| true)?
-            && let Some((record, venue)) = read_rehearsal(&self.cluster, id).await?
+            && let Some((record, venue)) = read_from_group(&self.cluster, id).await?
         {
             (record, Arc::new(Layout::new(&venue)?), None)
         } else {

@@ -1,11 +1,11 @@
-//! Placeholder records for the runs of rooms and for rehearsals, which have none in the directory. They exist only in this
+//! Placeholder records for the runs of rooms, the rounds of tours and rehearsals, which have none in the directory. They exist only in this
 //! cache, so that the code and pages for showtimes can serve both.
 
 use crate::common::error::ServiceError;
-use vestibule_cluster::ClusterCalls;
+use vestibule_cluster::{ClusterCalls, Consistency};
 use vestibule_engine::{
     CreateShowtime, EventId, Millis, RoomRecord, ShardAnswer, ShardQuery, ShowtimeId, ShowtimeRecord, ShowtimeState,
-    Timestamp, VenueId, VenueRecord,
+    Timestamp, TourId, VenueId, VenueRecord,
 };
 
 /// How far ahead a rehearsal's show starts. Its queue tickets must outlast it.
@@ -17,8 +17,20 @@ pub(super) fn run_as_showtime(room: &RoomRecord) -> (ShowtimeRecord, VenueRecord
     placeholders(room.put_run().as_showtime(), &room.settings.name, room.ends_at())
 }
 
-/// Reads a rehearsal from its group, which must exist.
-pub(super) async fn read_rehearsal(
+/// Reads a round from the directory's listing of its tour and from its group. The cache then reads its schedule.
+pub(super) async fn read_round(
+    cluster: &ClusterCalls,
+    tour: TourId,
+    id: ShowtimeId,
+) -> Result<Option<(ShowtimeRecord, VenueRecord)>, ServiceError> {
+    let Some(listing) = cluster.tour_listing(tour, Consistency::Linearizable).await? else { return Ok(None) };
+    let Some((mut record, venue)) = read_from_group(cluster, id).await? else { return Ok(None) };
+    record.event = listing.event;
+    Ok(Some((record, venue)))
+}
+
+/// Reads a rehearsal or a round from its group, which must exist.
+pub(super) async fn read_from_group(
     cluster: &ClusterCalls,
     id: ShowtimeId,
 ) -> Result<Option<(ShowtimeRecord, VenueRecord)>, ServiceError> {
@@ -26,6 +38,11 @@ pub(super) async fn read_rehearsal(
     let Some((view, _)) = cluster.find_in_shard(id.group(), &ShardQuery::Showtime(id), 0, pick).await? else {
         return Ok(None);
     };
+    let starts_at = view.updated_at + REHEARSAL_STARTS_IN;
+    if id.is_round() {
+        let round = CreateShowtime::without_seats(id, view.organisation, view.sale, [0; 32]);
+        return Ok(Some(placeholders(round, "", starts_at)));
+    }
     let pick = |answer| if let ShardAnswer::SeatMap(map) = answer { map } else { None };
     let found = cluster.find_in_shard(id.group(), &ShardQuery::SeatMap(id), 0, pick).await?;
     Ok(found.map(|(seat_map, _)| {
@@ -33,7 +50,7 @@ pub(super) async fn read_rehearsal(
         let organisation = view.organisation;
         let sale = view.sale;
         let showtime = CreateShowtime { showtime: id, organisation, seat_map, prices, sale, draw_secret: [0; 32] };
-        placeholders(showtime, "Rehearsal", view.updated_at + REHEARSAL_STARTS_IN)
+        placeholders(showtime, "Rehearsal", starts_at)
     }))
 }
 

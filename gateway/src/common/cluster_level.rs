@@ -51,6 +51,7 @@ pub(crate) enum Feature {
     Reductions,
     /// The audit log can take an entry for each reading of entry codes.
     AuditedReads,
+    Tours,
 }
 
 impl Feature {
@@ -71,7 +72,8 @@ impl Feature {
             | Self::Batches
             | Self::AccessCodes
             | Self::Reductions
-            | Self::AuditedReads => 6,
+            | Self::AuditedReads
+            | Self::Tours => 6,
         }
     }
 }

@@ -21,6 +21,7 @@ const MESSAGES: &[(&str, &str)] = &[
     ("corrections of the invoice", "an invoice's address can be corrected at most {max} times: contact the organiser"),
     ("counter entries of the order", "an order can have at most {max} counter entries: refund it and sell again"),
     ("currencies of the order", "an order can receive at most {max} foreign currencies: pay in its own currency"),
+    ("dates of the tour", "a tour can have at most {max} dates: sell the others as another tour"),
     ("doors", "a showtime can have at most {max} doors: use the name of an existing door"),
     ("drafts", "an organisation can have at most {max} drafts: publish or delete one"),
     (ENDPOINTS, "an organisation can have at most {max} webhook endpoints: remove one"),
@@ -58,6 +59,7 @@ const MESSAGES: &[(&str, &str)] = &[
     ("roles of the user", "a user can have at most {max} roles: revoke one"),
     ("rooms", "a cluster can have at most {max} rooms: delete one"),
     ("rooms of the organisation", "an organisation can have at most {max} rooms: delete one"),
+    ("rounds of the tour", "a tour can have at most {max} rounds: reschedule one that has not opened"),
     ("scanners", "an organisation can have at most {max} paired scanners: remove one"),
     (
         "settings of the organisation",
@@ -74,6 +76,7 @@ const MESSAGES: &[(&str, &str)] = &[
     ("subjects", "one action can cover at most {max} resources: select fewer"),
     ("texts of a profile", "a profile can have at most {max} texts: clear one"),
     ("token keys", "a cluster can have at most {max} token keys: retire one"),
+    ("tours", "a cluster can have at most {max} tours: use another cluster"),
     ("transactions of the order", "an order can have at most {max} transactions: settle the rest outside the order"),
     ("unmatched payments", "a cluster can list at most {max} unmatched payments: compare the rest by hand"),
     ("unsubscribed addresses", "a cluster can record at most {max} unsubscriptions: contact the organiser"),

@@ -36,7 +36,9 @@ use std::str::FromStr;
 use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_api::rights::Scope;
-use vestibule_engine::{ACCOUNT_SESSION_TTL, GroupId, HoldId, OrderId, ResourceId, Role, ShowtimeId, TicketId, UserId};
+use vestibule_engine::{
+    ACCOUNT_SESSION_TTL, GroupId, HoldId, OrderId, ResourceId, Role, ShowtimeId, TicketId, TourId, UserId,
+};
 
 /// The maximum lifetime of a cookie in browsers, and of a token at any gateway: 400 days.
 const SESSION_SECS: u64 = 400 * 24 * 60 * 60;
@@ -89,11 +91,12 @@ impl Session {
         Ok(verified.filter(|verified| matches!(verified.caller.grant, Grant::Access { .. })))
     }
 
-    /// The user of this showtime's place cookie, if its token is valid.
+    /// The user of this showtime's place cookie, or else of one for its tour, if the token is valid.
     async fn place(&self, app: &AppState, showtime: ShowtimeId) -> Result<Option<Verified>, Problem> {
-        let Some((_, token)) = self.places.iter().find(|(of, _)| *of == showtime) else { return Ok(None) };
+        let related = self.places.iter().filter(|(of, _)| of.is_same_sale(showtime));
+        let Some((named, token)) = related.min_by_key(|(of, _)| *of != showtime) else { return Ok(None) };
         let verified = verify_cookie(app, token, false).await?;
-        Ok(verified.filter(|v| matches!(v.caller.grant, Grant::DeviceLink { showtime: of, .. } if of == showtime)))
+        Ok(verified.filter(|v| matches!(v.caller.grant, Grant::DeviceLink { showtime: of, .. } if of == *named)))
     }
 
     /// The caller in a showtime that the path does not name.
@@ -132,6 +135,7 @@ async fn verify_cookie(app: &AppState, token: &str, is_change: bool) -> Result<O
 fn path_resource(params: &PathParams) -> Option<ResourceId> {
     let resource = |(name, value): (&str, &str)| match name {
         "showtime" => value.parse().ok().map(ResourceId::Showtime),
+        "tour" => value.parse::<TourId>().ok().map(|tour| ResourceId::Showtime(tour.first_round())),
         "ticket" => value.parse::<TicketId>().ok().map(ResourceId::Ticket),
         "hold" => value.parse::<HoldId>().ok().map(ResourceId::Hold),
         "order" => value.parse::<OrderId>().ok().map(ResourceId::Order),

@@ -133,6 +133,7 @@ fn event_of(status: &Status) -> StatusEvent {
     StatusEvent {
         history: status.history,
         chain: view.chain,
+        sequence: status.tour().map(|_| view.sequence),
         rate_achieved: view.rate_achieved,
         details_version: status.details_version,
         terms_version: status.terms_version,

@@ -124,6 +124,10 @@ table! {
     POST "/organiser/showtimes/{showtime}/pricing/type" Organisation(Sales, "ticket-types") => organiser::pricing::save_type;
     POST "/organiser/showtimes/{showtime}/pricing/tax" Organisation(Money, "tax") => organiser::pricing::save_rate;
     POST "/organiser/showtimes/{showtime}/pricing/code" Organisation(Sales, "promo-code") => organiser::pricing::save_code;
+    GET "/organiser/tours/{tour}" Organisation(Sales) => organiser::rounds::show_page;
+    POST "/organiser/tours/{tour}/limit" Organisation(Sales, "tour") => organiser::rounds::save_limit;
+    POST "/organiser/tours/{tour}/rounds" Organisation(Sales, "round") => organiser::rounds::add_round;
+    POST "/organiser/tours/{tour}/rounds/{showtime}" Organisation(Sales, "round") => organiser::rounds::save_round;
     GET "/organiser/showtimes/{showtime}/phases" Organisation(Sales) => organiser::phases::show_page;
     POST "/organiser/showtimes/{showtime}/phases" Organisation(Sales, "phases") => organiser::phases::save;
     GET "/organiser/showtimes/{showtime}/days" Organisation(Sales) => organiser::entry_days::show_page;

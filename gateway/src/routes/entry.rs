@@ -24,7 +24,7 @@ type HandlerResult = Result<Response, Problem>;
 
 /// `GET /showtimes/{id}/entry`
 pub(super) async fn show(State(app): State<Arc<AppState>>, Id(id): Id<ShowtimeId>) -> HandlerResult {
-    app.ctx.cache.showtime(id).await?;
+    app.ctx.cache.showtime_or_round(id).await?;
     json(StatusCode::OK, &EntryBody::from(app.queue.get_gate(id, false).await?.gate))
 }
 
@@ -77,7 +77,7 @@ pub(super) async fn challenge(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
 ) -> HandlerResult {
-    app.ctx.cache.showtime(id).await?;
+    app.ctx.cache.showtime_or_round(id).await?;
     json(StatusCode::OK, &app.queue.create_proof_of_work_challenge(id, caller.buyer()?).await?)
 }
 
@@ -105,7 +105,7 @@ pub(super) async fn list_codes(
     caller: Caller,
     query: Query,
 ) -> HandlerResult {
-    app.ctx.get_own_showtime(caller, id).await?;
+    app.queue.get_own_gated(caller, id).await?;
     let mut page = Page::of(&query);
     let mut items = None;
     if let Some(limit) = page.limit {
@@ -124,7 +124,7 @@ pub(super) async fn withdraw_codes(
     caller: Caller,
     Body(input): Body<WithdrawCodesInput>,
 ) -> HandlerResult {
-    app.ctx.get_own_showtime(caller, id).await?;
+    app.queue.get_own_gated(caller, id).await?;
     let salt = app.queue.code_salt(id).await?;
     let mut codes: Vec<_> =
         input.codes.iter().flat_map(|code| crate::services::invitation_code_ids(salt, code)).collect();

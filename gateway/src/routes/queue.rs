@@ -6,7 +6,7 @@ use crate::http::extract::{Id, NoBody};
 use crate::http::links::place_link;
 use crate::http::problem::Problem;
 use crate::http::responses::{json, json_bytes, replayed, with_age};
-use crate::services::{AppState, DrawInclusionProof, QueueJoinResult, WriteResult};
+use crate::services::{AppState, DrawInclusionProof, QueueJoinResult, WriteResult, ticket_id};
 use crate::tokens::Caller;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
@@ -48,8 +48,8 @@ pub(super) async fn join(
     let written = app.queue.join_queue(caller, showtime, &key).await?;
     let QueueJoinResult { ticket, joined } = written.value;
 
-    let id = TicketId { showtime, number: ticket.number };
-    let starts_at = app.queue.showtime_start(showtime).await;
+    let id = ticket_id(&ticket);
+    let starts_at = app.queue.showtime_start(id.showtime).await;
     let token = app.ctx.tokens.issue_ticket(caller, id, written.index, starts_at).await?;
     let opens_in = app.queue.time_until_opening(&ticket).await;
     let body = TicketBody::new(&ticket, opens_in, Some(token));
@@ -154,7 +154,7 @@ pub(super) async fn receipt(
     json(StatusCode::OK, &ReceiptBody::new(*inclusion, place))
 }
 
-/// The ticket, if it belongs to the showtime in the path.
+/// The ticket, if it belongs to the showtime in the path, or to its tour.
 pub(super) fn require_ticket_in(showtime: ShowtimeId, ticket: TicketId) -> Result<TicketId, ServiceError> {
-    if ticket.showtime == showtime { Ok(ticket) } else { Err(no_such_ticket()) }
+    if ticket.showtime.is_same_sale(showtime) { Ok(ticket) } else { Err(no_such_ticket()) }
 }

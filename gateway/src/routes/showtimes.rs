@@ -3,7 +3,7 @@
 use super::drafts;
 use super::events::showtime_of_event;
 use super::pagination::Page;
-use crate::common::error::no_such_event;
+use crate::common::error::{no_such_event, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::etag::{expected_version, with_version};
 use crate::http::extract::{Body, Id, OptionalBody, Query, read_body, read_json};
@@ -13,7 +13,7 @@ use crate::http::responses::{json, json_bytes, replayed, with_age};
 use crate::http::session::OptionalOrganiser;
 use crate::services::{
     AppState, DedicatedGroupStatus, Draft, ExpectedDemand, FullSaleSettings, NewShowtime, Precondition, PublishOptions,
-    SaleChange, SaleSnapshot,
+    SaleChange, SaleSnapshot, TourChoice,
 };
 use crate::tokens::Caller;
 use axum::extract::{Request, State};
@@ -28,7 +28,7 @@ use vestibule_api::bodies::settings::{OwnShowtimeBody, OwnShowtimeList, PriceLis
 use vestibule_api::bodies::showtimes::{MadeShowtime, OwnGroupBody, OwnGroupInput, ShowtimeBody, ShowtimeInput};
 use vestibule_api::money::{amounts, price_list};
 use vestibule_api::time::Time;
-use vestibule_engine::ShowtimeId;
+use vestibule_engine::{ShowtimeId, TourId};
 
 /// `POST /showtimes`. With `draft`, the showtime is not put on sale yet, and all fields are optional.
 pub(super) async fn create(
@@ -41,7 +41,16 @@ pub(super) async fn create(
     if drafts::is_draft(&body) {
         return drafts::create(&app, caller, key, read_json(&body)?).await;
     }
-    let input: ShowtimeInput = read_json(&body)?;
+    put_on_sale(&app, caller, &key, read_json(&body)?, None).await
+}
+
+pub(super) async fn put_on_sale(
+    app: &AppState,
+    caller: Caller,
+    key: &IdempotencyKey,
+    input: ShowtimeInput,
+    tour: Option<TourId>,
+) -> Result<Response, Problem> {
     let new = NewShowtime {
         event: input.event_id.parse().map_err(|_| no_such_event())?,
         venue: input.venue_id.parse().map_err(|_| Problem::new(Code::NoSuchVenue, "no such venue"))?,
@@ -50,9 +59,10 @@ pub(super) async fn create(
         sale: input.sale.into(),
         overlaps: drafts::parse_overlaps(input.alongside.as_deref(), &input.replaces)?,
         crowd: ExpectedDemand { expected_buyers: input.expected_buyers, own_group: input.own_group },
+        tour,
     };
 
-    let written = app.sales.put_on_sale(caller, &key, new).await?;
+    let written = app.sales.put_on_sale(caller, key, new).await?;
 
     let body = MadeShowtime::new(written.value.showtime, None);
     Ok(replayed(json(StatusCode::CREATED, &body)?, written.replayed))
@@ -164,6 +174,10 @@ pub(super) async fn show_sale(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
 ) -> Result<Response, Problem> {
+    if id.is_round() {
+        let status = app.queue.get_own_gated(caller, id).await?.status_now().await?;
+        return json(StatusCode::OK, &SaleBody::new(&status.view.sale, None));
+    }
     let (body, version) = match SaleSnapshot::current(&app.sales, caller, id).await {
         Err(error) if error.is_not_found() => {
             let draft = app.sales.get_own_draft(caller, id).await?;
@@ -185,6 +199,13 @@ pub(super) async fn update_sale(
 ) -> Result<Response, Problem> {
     let mut change = SaleChange::from(input);
     change.check()?;
+    if id.is_round() {
+        if headers.contains_key(header::IF_MATCH) {
+            return Err(out_of_bounds("If-Match", "a round's settings have no ETag").into());
+        }
+        let written = app.tours.update_round(caller, id, &key, change).await?;
+        return Ok(replayed(json(StatusCode::OK, &SaleBody::new(&written.value, None))?, written.replayed));
+    }
     if app.ctx.get_own_showtime(caller, id).await.is_err_and(|error| error.is_not_found()) {
         return drafts::update_sale(&app, caller, key, &headers, app.sales.get_own_draft(caller, id).await?, change)
             .await;
@@ -227,6 +248,7 @@ pub(super) async fn publish(
         overlaps: named,
         offers_transfers: false,
         is_presale: false,
+        tour: TourChoice::AsOriginal,
     };
     let written = app.sales.publish_draft(caller, &key, id, seen.flatten(), &answers).await?;
     let snapshot = SaleSnapshot::cached(&app.sales, written.value).await?;

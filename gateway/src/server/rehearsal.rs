@@ -34,5 +34,5 @@ pub(super) fn of_request(app: &AppState, route: &str, headers: &HeaderMap) -> Op
 
 /// Whether a request with the token of `rehearsal`, or with none, may name this showtime.
 pub(super) fn may_access(rehearsal: Option<ShowtimeId>, named: ShowtimeId) -> bool {
-    rehearsal.map_or(!named.is_rehearsal(), |rehearsal| rehearsal == named)
+    rehearsal.map_or(!named.is_rehearsal(), |rehearsal| rehearsal.is_same_sale(named))
 }

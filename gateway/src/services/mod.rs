@@ -77,6 +77,7 @@ pub(crate) use checkout::order_documents::OrderDocumentKind;
 pub(crate) use checkout::pass_keys::OrderPasses;
 pub(crate) use checkout::place_order::NewOrder;
 pub(crate) use context::buyer_state_cache::BuyerState;
+pub(crate) use context::jobs::{RoundPlan, TourPlan};
 pub(crate) use context::order_prices::current_lines;
 pub(crate) use context::orders::OrderWithShowtime;
 pub(crate) use context::write_result::WriteResult;
@@ -108,7 +109,7 @@ pub use payments::provider_comparison::{ReconcileAction, ReconciledItem, Reconci
 pub(crate) use payments::refund_routing::{NextRefundStatus, counter_payout_max, is_staff_entry, is_staff_method};
 pub(crate) use payments::refunds::{RefundPreview, RefundSelection, refundable_amount};
 pub(crate) use pricing::ticket_type_spec::TicketTypeSpec;
-pub(crate) use queue::admission::QueueJoinResult;
+pub(crate) use queue::admission::{QueueJoinResult, ticket_id};
 pub(crate) use queue::beacons::run_beacon_delivery;
 pub(crate) use queue::draw::DrawInclusionProof;
 pub(crate) use queue::entry_gate::{GateProofs, invitation_code_id};
@@ -132,6 +133,7 @@ pub(crate) use sales::reschedule::{RescheduleRequest, resets_check_ins_by_defaul
 pub(crate) use sales::sale_settings::{FullSaleSettings, SaleChange};
 pub(crate) use sales::timetable::{Misfit, Slot};
 pub(crate) use sales::timetable_preview::{Edit, InheritedTerms, Preview};
+pub(crate) use sales::tour_publication::TourChoice;
 pub(crate) use sales::transfer_deadlines::default_transfer_terms;
 
 pub(crate) use back_office::cash_up::entry_kind;

@@ -22,6 +22,7 @@ use super::receipts::ReceiptService;
 use super::rooms::RoomService;
 use super::sales::SalesService;
 use super::sales::runs::RunService;
+use super::sales::tours::TourService;
 use super::sessions::SessionService;
 use crate::cache::PageCache;
 use crate::common::clock::CorrectedClock;
@@ -50,6 +51,7 @@ pub(crate) struct AppStateFields {
     pub(crate) pricing: Arc<PricingService>,
     pub(crate) sales: Arc<SalesService>,
     pub(crate) runs: RunService,
+    pub(crate) tours: TourService,
     pub(crate) rooms: Arc<RoomService>,
     pub(crate) inventory: Arc<InventoryService>,
     pub(crate) payments: Arc<PaymentService>,
@@ -108,6 +110,7 @@ impl AppState {
         let receipts = ReceiptService::new(&ctx, &notifications, &back_office);
         Self::from(AppStateFields {
             access_codes: AccessCodeService::new(&ctx, &queue),
+            tours: TourService::new(&ctx, &sales),
             jobs: JobService {
                 ctx: Arc::clone(&ctx),
                 accounts: Arc::clone(&accounts),

@@ -123,16 +123,16 @@ impl Caller {
         }
     }
 
-    /// Whether the token grants access to its owner's holdings in this showtime.
+    /// Whether the token grants access to its owner's holdings in this showtime. A token for a tour covers all its dates.
     pub(crate) fn covers_showtime(&self, asked: ShowtimeId) -> bool {
-        self.restricted_to().is_none_or(|showtime| showtime == asked)
+        self.restricted_to().is_none_or(|showtime| showtime.is_same_sale(asked))
     }
 
     /// The user who may act on this ticket. A ticket or admission token must be for this very ticket.
     pub(crate) fn holder_of(&self, ticket: TicketId) -> Result<UserId, ServiceError> {
         match self.grant {
             Grant::Access { .. } => Ok(self.user),
-            Grant::DeviceLink { showtime, .. } if showtime == ticket.showtime => Ok(self.user),
+            Grant::DeviceLink { showtime, .. } if showtime.is_same_sale(ticket.showtime) => Ok(self.user),
             Grant::DeviceLink { .. } => Err(no_such_ticket()),
             Grant::Ticket { showtime, number, .. } | Grant::Admission { showtime, number } => {
                 if (TicketId { showtime, number }) == ticket { Ok(self.user) } else { Err(no_such_ticket()) }

@@ -53,6 +53,8 @@ pub(crate) struct Show {
     /// Why the showtime was rescheduled or cancelled.
     pub(crate) reason: String,
     pub(crate) is_canceled: bool,
+    /// Whether the email is about a turn in which the buyer has yet to choose among dates.
+    pub(crate) has_other_dates: bool,
     /// The iCalendar UID. `sequence` is the revision number.
     pub(crate) uid: String,
     pub(crate) sequence: u32,
@@ -108,6 +110,7 @@ impl Show {
             moved: billing.moved.as_ref().map(|moved| (moved.before, moved.at)),
             reason: reason.cloned().unwrap_or_default(),
             is_canceled: cancellation.is_some(),
+            has_other_dates: false,
             uid,
             sequence: u32::try_from(info.version).unwrap_or(u32::MAX / 2) + u32::from(cancellation.is_some()),
         }
@@ -257,6 +260,7 @@ impl BookingDetails {
             moved: None,
             reason: String::new(),
             is_canceled: false,
+            has_other_dates: false,
             uid: "sample".to_owned(),
             sequence: 0,
         };

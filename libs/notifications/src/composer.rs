@@ -150,11 +150,12 @@ impl Composer {
             "" => self.url(&format!("/showtimes/{}", id.showtime)),
             code => self.url(&format!("/place/{code}")),
         };
+        let (date, has_other_dates) = reader.first_date_of(id.showtime).await?;
         let booking = BookingDetails {
             organisation: reader.organisation(reader.organisation_of(id.showtime).await?).await?,
             language,
             now: self.now(),
-            show: Show::new(&*reader.showtime_info(id.showtime).await?, String::new()),
+            show: Show { has_other_dates, ..Show::new(&*reader.showtime_info(date).await?, String::new()) },
             name: None,
             number: None,
             paid: None,

@@ -266,9 +266,9 @@ impl Email {
             said,
             show: [
                 Some(show.title.clone()),
-                Some(date),
+                (!show.has_other_dates).then_some(date),
                 booking.doors_sentence().filter(|_| is_at_door),
-                Some(location.clone()),
+                (!show.has_other_dates).then(|| location.clone()),
             ]
             .into_iter()
             .flatten()

@@ -173,6 +173,15 @@ impl CachedReader {
         self.pictures.get((organisation, event, name.to_owned()), Box::pin(read)).await.ok().flatten()
     }
 
+    /// The first date whose seats a queue sells, and whether there are others.
+    pub(crate) async fn first_date_of(&self, queue: ShowtimeId) -> Result<(ShowtimeId, bool), CallError> {
+        let Some(tour) = queue.tour() else { return Ok((queue, false)) };
+        let listing = self.cluster.tour_listing(tour, Linearizable).await?.ok_or_else(|| missing(tour))?;
+        let mut dates = listing.dates.iter().filter(|date| date.state == vestibule_engine::ShowtimeState::Active);
+        let first = dates.next().ok_or_else(|| missing("a date of the tour"))?;
+        Ok((first.showtime, dates.next().is_some()))
+    }
+
     pub(crate) async fn showtime_info(&self, id: ShowtimeId) -> Result<Arc<ShowtimeInfo>, CallError> {
         let read = async {
             let answer = self.cluster.ask_directory(&DirectoryQuery::Showtime(id), Linearizable).await?;

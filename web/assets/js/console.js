@@ -8,7 +8,7 @@ const REFRESH_SECONDS = 1; // seconds
 async function refresh() {
   const fresh = document.hidden ? null : await fetchPage(location.pathname);
   // If the session has ended, the server sends a page without statistics.
-  if (fresh?.ok && fresh.page.querySelector("[data-live=figures]")) replaceLiveParts(fresh.page, ["state", "figures", "orders", "course"]);
+  if (fresh?.ok && fresh.page.querySelector("[data-live=figures]")) replaceLiveParts(fresh.page, ["state", "figures", "orders", "course", "dates"]);
   else if (fresh && !fresh.ok && fresh.page.querySelector("form[action^='/sign-in']")) location.reload();
   setTimeout(refresh, REFRESH_SECONDS * 1000);
 }

@@ -205,6 +205,8 @@ async function poll(failed = 0) {
 
 /** @param {any} status */
 function showAvailability(status) {
+  // Only tours load this module. If that fails, the list stays as the page had it.
+  if (status.tour) import("./tour.js").then(({ showTour }) => showTour(lastStatus.tour), console.warn);
   if (!queued && status.waiting !== undefined) showWaiting(status.waiting);
   for (const { category, available } of status.availability ?? []) {
     for (const element of all("[data-available]")) {

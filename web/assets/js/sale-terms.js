@@ -28,10 +28,10 @@ function isolated(text) {
   return element.outerHTML;
 }
 
-/** Writes a time in the venue's zone, as the server does. @param {string} time */
-function formatDate(time) {
+/** The values for the server's pattern of a date. @param {string} time @param {string | undefined} timeZone */
+export function dateParts(time, timeZone) {
   const format = new Intl.DateTimeFormat(document.documentElement.lang === "de" ? "de" : "en-GB", {
-    timeZone: parts()?.dataset.zone,
+    timeZone,
     timeZoneName: "short",
     weekday: "short",
     day: "numeric",
@@ -40,7 +40,12 @@ function formatDate(time) {
     hour: "2-digit",
     minute: "2-digit",
   });
-  return part("date", Object.fromEntries(format.formatToParts(Date.parse(time)).map((it) => [it.type, it.value.replace(/\.$/, "")])));
+  return Object.fromEntries(format.formatToParts(Date.parse(time)).map((it) => [it.type, it.value.replace(/\.$/, "")]));
+}
+
+/** Writes a time in the venue's zone, as the server does. @param {string} time */
+function formatDate(time) {
+  return part("date", dateParts(time, parts()?.dataset.zone));
 }
 
 /** Applies the phases whose countdown has ended, so that nobody waits for their next poll to join. @param {any} status */

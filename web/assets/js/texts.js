@@ -13,7 +13,7 @@ export function text(name, values = {}) {
 }
 
 /** @param {string} words @param {Record<string, string | number>} values */
-function fill(words, values) {
+export function fill(words, values) {
   return words.trim().replace(/\{(\w+)\}/g, (place, key) => String(values[key] ?? place));
 }
 

@@ -15,7 +15,7 @@ const SUCCESS_KEYS: &str =
 const ERROR_KEYS: &str = "short long common credentials password code passkey often in-use last-way last-admin member exists full \
     no-mail has-shows name provider within-year showtimes months count codes invitation used entry network passwords-busy other-teams";
 const ACTIONS: &str = "invite withdraw join role remove leave sign-out add-key remove-key confirm-key retention close reopen venue event \
-    draft publish move prices cancel-show sale queue message block unblock code area readdress link resend refund transfer \
+    draft publish tour round move prices cancel-show sale queue message block unblock code area readdress link resend refund transfer \
     cancel-order bank statement statement-undo reversal sync resolve-payment seller tax billing-address mail webhook entry erase \
     ticket-types promo-code promo-code-end other-dates phases entry-days correct-plan export-person code-revoke \
     notice-attendees \

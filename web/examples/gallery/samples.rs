@@ -56,6 +56,8 @@ mod seat_selection;
 mod settings;
 #[path = "ticket_choices.rs"]
 mod ticket_choices;
+#[path = "tours.rs"]
+mod tours;
 #[path = "waitlist.rs"]
 mod waitlist;
 
@@ -209,6 +211,7 @@ pub(crate) fn all(language: Language) -> Vec<Sample> {
     lists::add_all(&mut samples);
     runs::add_all(&mut samples);
     queue_banner::add_sale_terms(&mut samples);
+    tours::add_all(&mut samples);
     // Without a number, pages would show the order's id.
     for Sample { page, details, .. } in &mut samples {
         if details.ticket.number.is_empty() {

@@ -1,6 +1,6 @@
 //! Contract test: compares the client with the OpenAPI document, in both directions.
 //!
-//! Every client call (`every_call`, `identity_calls`) is made against a recording server (`recorder`). Requests are validated against the
+//! Every client call (`every_call`, `identity_calls`, `tour_calls`) is made against a recording server (`recorder`). Requests are validated against the
 //! document, and responses are generated from it (`schema`). `comparison` lists the differences, which must equal
 //! [`EXCEPTIONS`] exactly.
 
@@ -10,6 +10,7 @@ mod identity_calls;
 mod macros;
 mod recorder;
 mod schema;
+mod tour_calls;
 
 use comparison::Comparison;
 use serde_json::{Value, json};
@@ -113,6 +114,7 @@ async fn differences(document: &Value) -> BTreeSet<String> {
     let mut comparison = Comparison::new(document).await;
     every_call::run_all(&mut comparison).await;
     identity_calls::run_all(&mut comparison).await;
+    tour_calls::run_all(&mut comparison).await;
     comparison.finish(&public_calls(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src")))
 }
 

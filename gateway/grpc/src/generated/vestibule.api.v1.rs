@@ -179,6 +179,78 @@ pub struct Queue {
     #[prost(uint64, tag = "11")]
     pub refresh_interval_seconds: u64,
 }
+/// Names a round or a date of a tour.
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct GetTourRequest {
+    #[prost(string, tag = "1")]
+    pub showtime_id: ::prost::alloc::string::String,
+}
+/// The tour of a showtime.
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct GetTourResponse {
+    /// Absent unless the showtime belongs to a tour.
+    #[prost(message, optional, tag = "1")]
+    pub tour: ::core::option::Option<Tour>,
+}
+/// Dates that share their queues and a limit. An admission is valid for all of them.
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct Tour {
+    #[prost(string, tag = "1")]
+    pub tour_id: ::prost::alloc::string::String,
+    /// The limit per person for all dates together.
+    #[prost(uint32, optional, tag = "2")]
+    pub max_seats_per_buyer: ::core::option::Option<u32>,
+    /// The round that a buyer joins through any date.
+    #[prost(string, tag = "3")]
+    pub current_round_id: ::prost::alloc::string::String,
+    #[prost(message, repeated, tag = "4")]
+    pub rounds: ::prost::alloc::vec::Vec<Round>,
+    /// The dates that are on sale, earliest first.
+    #[prost(message, repeated, tag = "5")]
+    pub dates: ::prost::alloc::vec::Vec<TourDate>,
+}
+/// One queue of a tour.
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct Round {
+    /// It stands for a showtime's id in the calls of the queue.
+    #[prost(string, tag = "1")]
+    pub round_id: ::prost::alloc::string::String,
+    #[prost(string, tag = "2")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(enumeration = "QueueState", tag = "3")]
+    pub state: i32,
+    #[prost(message, optional, tag = "4")]
+    pub entry: ::core::option::Option<Entry>,
+    #[prost(message, optional, tag = "5")]
+    pub prequeue_at: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(message, optional, tag = "6")]
+    pub opens_at: ::core::option::Option<::prost_types::Timestamp>,
+}
+/// A date of a tour, and what it has left.
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct TourDate {
+    #[prost(string, tag = "1")]
+    pub showtime_id: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "2")]
+    pub starts_at: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(string, optional, tag = "3")]
+    pub time_zone: ::core::option::Option<::prost::alloc::string::String>,
+    #[prost(string, tag = "4")]
+    pub venue: ::prost::alloc::string::String,
+    #[prost(string, tag = "5")]
+    pub city: ::prost::alloc::string::String,
+    #[prost(uint32, tag = "6")]
+    pub available: u32,
+    /// Held places may become available again.
+    #[prost(uint32, tag = "7")]
+    pub held: u32,
+    #[prost(message, optional, tag = "8")]
+    pub min_price: ::core::option::Option<Money>,
+    #[prost(message, optional, tag = "9")]
+    pub max_price: ::core::option::Option<Money>,
+    #[prost(bool, tag = "10")]
+    pub waitlist: bool,
+}
 /// The availability of a price category.
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct Availability {
@@ -1103,6 +1175,11 @@ pub mod ticketing_server {
             &self,
             request: tonic::Request<super::ShowtimeRequest>,
         ) -> std::result::Result<tonic::Response<Self::WatchQueueStream>, tonic::Status>;
+        /// Returns the tour of a round or a date.
+        async fn get_tour(
+            &self,
+            request: tonic::Request<super::GetTourRequest>,
+        ) -> std::result::Result<tonic::Response<super::GetTourResponse>, tonic::Status>;
         /// Qualifies the buyer for a restricted sale.
         async fn request_entry(
             &self,
@@ -1549,6 +1626,49 @@ pub mod ticketing_server {
                                 max_encoding_message_size,
                             );
                         let res = grpc.server_streaming(method, req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/vestibule.api.v1.Ticketing/GetTour" => {
+                    #[allow(non_camel_case_types)]
+                    struct GetTourSvc<T: Ticketing>(pub Arc<T>);
+                    impl<T: Ticketing> tonic::server::UnaryService<super::GetTourRequest>
+                    for GetTourSvc<T> {
+                        type Response = super::GetTourResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::GetTourRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as Ticketing>::get_tour(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = GetTourSvc(inner);
+                        let codec = tonic_prost::ProstCodec::default();
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(method, req).await;
                         Ok(res)
                     };
                     Box::pin(fut)

@@ -21,7 +21,7 @@ use vestibule_engine::{
 const REFRESH_AFTER: Duration = Duration::from_secs(10);
 /// Beyond this age, callers wait up to [`WAIT_MAX`] for the refresh.
 const STALE_AFTER: Duration = Duration::from_secs(15);
-const WAIT_MAX: Duration = Duration::from_millis(300);
+pub(super) const WAIT_MAX: Duration = Duration::from_millis(300);
 
 /// A cached value and its read time. The initial value comes from the showtime's record.
 struct Cached<T> {
@@ -117,7 +117,9 @@ impl Showtime {
     }
 
     pub(crate) async fn read_schedule(&self, consistency: Consistency) -> Result<(), ServiceError> {
+        let listed = self.read_listing(consistency).await;
         let found = match self.info.room {
+            None if self.id().is_round() => Ok(self.round_schedule()),
             None => self.cluster.showtime_schedule(self.id(), consistency).await,
             Some(_) => self.cluster.rooms(&DirectoryQuery::RoomOfRun(self.id()), consistency).await.map(|mut rooms| {
                 let room = rooms.pop()?;
@@ -132,7 +134,7 @@ impl Showtime {
         if let Some(schedule) = found?.filter(|schedule| moved_at(schedule) >= moved_at(&copy.value)) {
             copy.value = schedule.into();
         }
-        Ok(())
+        listed
     }
 
     /// Forces a schedule refresh on the next access.
@@ -165,7 +167,9 @@ impl Showtime {
         let may_differ = {
             let copy = self.mutable.terms.lock();
             let known = &copy.value;
-            let has_other_prices = !view.availability.iter().map(|counts| &counts.price).eq(&known.prices);
+            // A round shows the prices of its dates, and has none of its own.
+            let has_other_prices =
+                !self.id().is_round() && !view.availability.iter().map(|counts| &counts.price).eq(&known.prices);
             let may_be_cancelled = view.state == QueueState::Closed && known.cancellation.is_none();
             let has_changed = view.updated_at > known.updated_at && (may_be_cancelled || copy.age() > REFRESH_AFTER);
             copy.read_at.is_none() || has_other_prices || has_changed

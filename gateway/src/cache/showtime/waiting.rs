@@ -28,6 +28,10 @@ impl Showtime {
     /// A hash of what the waiting page shows, but its script cannot update from the status.
     pub(super) fn details_version(&self, view: &ShowtimeView, history: u64) -> u32 {
         let sale = &view.sale;
+        if self.id().is_round() {
+            // The script lists a tour's dates itself, so that neither a new date nor a sell-out reloads a page.
+            return fingerprint(&[&codec::encode(&(history, sale.method, sale.admission.claim_ttl))]) as u32;
+        }
         let categories = &view.availability;
         let left: usize = categories.iter().map(|counts| counts.available as usize).sum();
         let is_sold_out = left == 0 && categories.iter().all(|counts| counts.held == 0);

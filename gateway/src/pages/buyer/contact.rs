@@ -22,7 +22,7 @@ fn path(ticket: TicketId) -> String {
 
 /// `GET /showtimes/{id}/contact?ticket=`
 pub(crate) async fn show_page(Id(id): Id<ShowtimeId>, visit: Visit, query: Query) -> Result<Response, Problem> {
-    let ticket = query.parsed::<TicketId>("ticket").ok().flatten().filter(|ticket| ticket.showtime == id);
+    let ticket = query.parsed::<TicketId>("ticket").ok().flatten().filter(|ticket| ticket.showtime.is_same_sale(id));
     let Some(ticket) = ticket.filter(|_| visit.caller.is_some()) else {
         return visit.redirect(&path_of(id), None, None);
     };
@@ -35,7 +35,10 @@ pub(crate) async fn show_page(Id(id): Id<ShowtimeId>, visit: Visit, query: Query
 pub(crate) async fn save(Id(id): Id<ShowtimeId>, visit: Visit, form: Form) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let caller = visit.require_caller()?;
-    let ticket = form.parsed::<TicketId>("ticket").filter(|ticket| ticket.showtime == id).ok_or_else(no_such_ticket)?;
+    let ticket = form
+        .parsed::<TicketId>("ticket")
+        .filter(|ticket| ticket.showtime.is_same_sale(id))
+        .ok_or_else(no_such_ticket)?;
     let typed = |name| Some(form.text(name)).filter(|text| !text.is_empty() && !form.has("remove"));
     let methods = ContactMethods { email: typed("email"), phone: typed("phone"), push: None };
     let mut forms = Forms::default();
@@ -72,7 +75,7 @@ async fn render_page(
     if forms.values.is_empty() {
         forms.values.clone_from(&forms.saved);
     }
-    let showtime = app.ctx.cache.showtime(ticket.showtime).await?;
+    let showtime = app.ctx.cache.showtime_or_round(ticket.showtime).await?;
     let cached_event = load_event(&app, &showtime).await;
     visit.add_showtime_info(&showtime, cached_event.as_deref());
     visit.path = path(ticket);

@@ -7,13 +7,14 @@ use crate::http::problem::Problem;
 use crate::pages::shared::showtime_context::load_event;
 use crate::pages::shared::view_models::{moment, show};
 use crate::pages::shared::visit::{FrameSettings, Visit};
+use crate::services::ticket_id;
 use axum::response::Response;
 use http::StatusCode;
 use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_api::bodies::draw::PublicDraw;
 use vestibule_api::hex::hex;
-use vestibule_engine::{Method, ShowtimeId, TicketId, TicketView};
+use vestibule_engine::{Method, ShowtimeId, TicketView};
 use vestibule_web::Page;
 use vestibule_web::views::{DrawPage, DrawState, Entrants, MovedDraw, MyNumber, Randomness};
 
@@ -47,7 +48,7 @@ pub(crate) async fn show_draw(Id(id): Id<ShowtimeId>, mut visit: Visit) -> Resul
             },
         },
         mine: ticket.map(|ticket| MyNumber {
-            ticket: TicketId { showtime: id, number: ticket.number }.to_string(),
+            ticket: ticket_id(&ticket).to_string(),
             number: ticket.number.0,
             place: ticket.place,
             takes_part: draw.entrants.is_some_and(|entrants| ticket.number.0 <= entrants.count),
@@ -62,7 +63,8 @@ async fn ticket_of(visit: &Visit, showtime: &Arc<Showtime>) -> Result<Option<Tic
     let Some(caller) = visit.caller else { return Ok(None) };
     let status = showtime.status().await?;
     let index_min = visit.index_min(showtime.group());
-    Ok(visit.app.queue.get_buyer_state(caller, showtime, &status, index_min).await?.ticket.clone())
+    let ticket = visit.app.queue.get_buyer_state(caller, showtime, &status, index_min).await?.ticket.clone();
+    Ok(ticket.filter(|ticket| ticket.showtime == status.queue()))
 }
 
 fn state(draw: &PublicDraw) -> DrawState {

@@ -2,7 +2,7 @@
 //!
 //! - `catalogue` lists events. `showtime` picks `queue`, `seats` or `checkout`, whose forms go to `queue_forms`,
 //!   `hold_forms` and `payment_forms`.
-//! - Waiting: `draw`, `contact` (turn notifications), `device_link`, and `room_queue` for a room's run.
+//! - Waiting: `draw`, `contact` (turn notifications), `device_link`, `tour` for rounds, and `room_queue` for a room's run.
 //! - The waitlist: `waitlist` (joining and leaving), `waitlist_offer` (the emailed link), and `waitlist_access`
 //!   (invitations on other pages, and the authorisation of forms by a link).
 //! - Between a room's site and its queue: `room_entry`, and `queue_it` for Queue-it's connectors.
@@ -38,6 +38,7 @@ pub(super) mod short_link;
 pub(super) mod showtime;
 mod ticket_choices;
 pub(super) mod tickets;
+mod tour;
 pub(super) mod waitlist;
 mod waitlist_access;
 pub(super) mod waitlist_offer;

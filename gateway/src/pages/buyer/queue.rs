@@ -8,16 +8,14 @@ use crate::pages::shared::sale_terms::{current_prices, sale_terms};
 use crate::pages::shared::showtime_context::{ShowtimeContext, available_count, path_of};
 use crate::pages::shared::view_models::{moment, secs_until};
 use crate::pages::shared::visit::{FrameSettings, Visit};
-use crate::services::AppState;
+use crate::services::{AppState, ticket_id};
 use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
 use vestibule_api::bodies::queue_pace::is_full;
 use vestibule_api::pace::poll_after_secs;
 use vestibule_api::since::history_name;
-use vestibule_engine::{
-    Method, Millis, QueueState, ShowtimeState, ShowtimeView, TicketId, TicketState, TicketView, Timestamp,
-};
+use vestibule_engine::{Method, Millis, QueueState, ShowtimeState, ShowtimeView, TicketState, TicketView, Timestamp};
 use vestibule_web::Page;
 use vestibule_web::views::{
     Delay, LiveQueue, Lots, Message, OtherShowtime, Place, QueuePage, QueuePageDetails, QueueViewState, Show,
@@ -47,19 +45,24 @@ pub(super) async fn view(
     let ticket = context.standing.ticket.as_ref().filter(|ticket| is_in_queue(ticket));
     let (state, renew_after) = match (&context.standing.ticket, status.state) {
         _ if status.method() == Method::Reject => (NOT_YET, Some(IDLE_REFRESH_SECS)),
+        (Some(ticket), _) if ticket.state == TicketState::Called && context.status.is_past_round() => {
+            queued_state(context, ticket)
+        }
         (_, QueueState::Closed) => {
             let closed_at = status.sale.closes_at.filter(|at| *at <= context.now).map(|at| context.moment(at));
             (QueueViewState::Closed { closed_at }, Some(IDLE_REFRESH_SECS).filter(|_| may_reopen(context)))
         }
         // A called buyer may enter even if the sale is sold out, to get any seats that are released.
         (Some(ticket), _) if ticket.state == TicketState::Called => queued_state(context, ticket),
+        // The list of dates says when a tour has sold out, and a new date needs no new page.
+        (Some(ticket), _) if is_in_queue(ticket) && context.showtime.id().is_round() => queued_state(context, ticket),
         (ticket, QueueState::Open | QueueState::Paused) if context.is_sold_out() => (
             sold_out(&context.status, ticket.as_ref(), alternative_showtimes(app, context).await),
             Some(IDLE_REFRESH_SECS),
         ),
         (Some(ticket), _) if is_in_queue(ticket) => queued_state(context, ticket),
         (Some(ticket), _) if ticket.state == TicketState::Expired => {
-            let id = TicketId { showtime: ticket.showtime, number: ticket.number };
+            let id = ticket_id(ticket);
             let waiting = context.status.sale.queue.waiting;
             let waiting = (!app.queue.keeps_queue_position(id).await?).then_some(waiting);
             (QueueViewState::Missed { rejoin: true, waiting, left: Some(available_count(status)) }, None)
@@ -79,7 +82,7 @@ pub(super) async fn view(
         prices: current_prices(&context.status),
         message: status.message.clone().map(|text| Message { text, at: None }),
         link,
-        ticket: ticket.map(|ticket| TicketId { showtime: ticket.showtime, number: ticket.number }.to_string()),
+        ticket: ticket.map(|ticket| ticket_id(ticket).to_string()),
     };
     Ok((view, renew_after))
 }
@@ -115,7 +118,7 @@ pub(super) fn details(context: &ShowtimeContext) -> QueuePageDetails {
     details.kept = may_reopen(context) && ticket.is_some_and(has_place);
     details.is_busy = status.state != QueueState::Open || is_full(status);
     details.has_beacon = status.sale.beacon.is_some();
-    details.hold_seconds = status.sale.hold_ttl.0 / 1_000;
+    details.hold_seconds = if status.showtime.is_round() { 0 } else { status.sale.hold_ttl.0 / 1_000 };
     details.is_only_date = context.cached_event.as_ref().is_some_and(|event| {
         !event.on_offer().any(|other| other.showtime != context.showtime.id() && other.starts_at > context.now)
     });
@@ -283,6 +286,10 @@ fn clamped(secs: u64, max: u32) -> u32 {
 /// Other showtimes of the event that have free seats, the next one first.
 async fn alternative_showtimes(app: &AppState, context: &ShowtimeContext) -> Vec<OtherShowtime> {
     let mut others = Vec::new();
+    if context.status.tour().is_some() {
+        // The page lists the tour's dates anyway.
+        return others;
+    }
     let showtimes = context.cached_event.iter().flat_map(|cached_event| &cached_event.showtimes);
     let later = showtimes.filter(|other| other.showtime != context.showtime.id() && other.starts_at > context.now);
     for other in later.take(2 * OTHERS_MAX) {

@@ -1,6 +1,7 @@
 //! Form handlers of the queue page.
 
 use super::showtime::{FormRefusal, render_form_error};
+use super::tour::waiting_path;
 use crate::common::error::no_such_ticket;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
@@ -10,7 +11,7 @@ use crate::pages::shared::join_receipt;
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::showtime_context::path_of;
 use crate::pages::shared::visit::{Confirmation, Visit};
-use crate::services::{QueueJoinResult, WriteResult};
+use crate::services::{QueueJoinResult, WriteResult, ticket_id};
 use crate::tokens::Caller;
 use axum::response::Response;
 use vestibule_api::Code;
@@ -27,11 +28,13 @@ pub(crate) async fn join(Id(id): Id<ShowtimeId>, mut visit: Visit, form: Form) -
     let app = visit.app.clone();
     match with_retry(|| app.queue.join_queue(caller, id, &form.key)).await {
         Ok(WriteResult { value: QueueJoinResult { ticket, joined }, mut index, replayed }) => {
+            let mut path = waiting_path(&ticket, id);
             if form.has("enter") && ticket.state == TicketState::Called {
-                let ticket = TicketId { showtime: id, number: ticket.number };
+                let ticket = ticket_id(&ticket);
                 // If the claim fails, the next page has a button to retry it.
                 if let Ok(done) = app.queue.claim_admission(caller, ticket, &form.key.step("claim")).await {
                     index = done.index;
+                    path = path_of(id);
                     set_admission_cookie(&mut visit, caller, ticket, done.value).await;
                 }
             } else if is_new_guest
@@ -41,7 +44,7 @@ pub(crate) async fn join(Id(id): Id<ShowtimeId>, mut visit: Visit, form: Form) -
             {
                 visit.add_cookie(cookie);
             }
-            visit.redirect(&path_of(id), Some((id.group(), index)), None)
+            visit.redirect(&path, Some((id.group(), index)), None)
         }
         // Without a queue, the visitor goes straight to seat selection.
         Err(problem) if problem.code() == Code::NoLine => visit.redirect(&path_of(id), None, None),
@@ -103,6 +106,6 @@ async fn set_admission_cookie(visit: &mut Visit, caller: Caller, ticket: TicketI
 }
 
 fn parse_ticket_id(showtime: ShowtimeId, form: &Form) -> Result<TicketId, Problem> {
-    let ticket = form.parsed::<TicketId>("ticket").filter(|ticket| ticket.showtime == showtime);
+    let ticket = form.parsed::<TicketId>("ticket").filter(|ticket| ticket.showtime.is_same_sale(showtime));
     Ok(ticket.ok_or_else(no_such_ticket)?)
 }

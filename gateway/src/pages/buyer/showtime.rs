@@ -6,7 +6,7 @@
 
 use super::orders::order_path;
 use super::waitlist_access::offer_ended_path_of;
-use super::{checkout, expired_hold, queue, room_queue, seats};
+use super::{checkout, expired_hold, queue, room_queue, seats, tour};
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::http::session::code_cookie;
@@ -16,9 +16,10 @@ use crate::pages::shared::retry::is_transient;
 use crate::pages::shared::showtime_context::{
     ShowtimeContext, available_count, load_event, path_of, pay_path_of, stale_notice,
 };
+use crate::pages::shared::tour::tour_view;
 use crate::pages::shared::visit::{FrameSettings, Visit, error_notice};
 use crate::pages::shared::{queue_banner, view_models};
-use crate::services::{is_unused, quantity};
+use crate::services::{is_unused, quantity, ticket_id};
 use axum::response::Response;
 use futures::FutureExt;
 use futures::future::BoxFuture;
@@ -26,7 +27,7 @@ use http::StatusCode;
 use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_cluster::Consistency;
-use vestibule_engine::{HoldId, OrderState, OrderView, QueueState, ShowtimeId, TicketId};
+use vestibule_engine::{HoldId, OrderState, OrderView, QueueState, ShowtimeId};
 use vestibule_web::Page;
 use vestibule_web::views::{Bought, Loss, Notice};
 
@@ -166,8 +167,23 @@ fn render_page<'a>(
             return visit.redirect(&offer_ended_path_of(id), None, None);
         }
         let keeps_place = queue_banner::keeps_place(&context.standing, &context.status, context.now);
-        visit.track_queue(id, keeps_place || queue_banner::is_in_progress(&context.standing));
-        let held = context.current_hold();
+        // In a tour, the banner follows the buyer's round, which leads to all dates.
+        let queue_id = context.standing.ticket.as_ref().map_or(id, |ticket| ticket.showtime);
+        visit.current_showtime = Some(queue_id);
+        visit.track_queue(queue_id, keeps_place || queue_banner::is_in_progress(&context.standing));
+        visit.details.tour = tour_view(&context.status);
+        if refused.is_none()
+            && notice.is_none()
+            && let Some(path) = tour::redirect_path(&context)
+        {
+            return visit.redirect(&path, None, None);
+        }
+        if let Some(ticket) = tour::turn_in_round(&context) {
+            let notice = refused.and_then(|refused| error_notice(&refused.problem));
+            return tour::choose_date(visit, &context, ticket, notice).boxed().await;
+        }
+        // The holds of a round are on its dates.
+        let held = if id.is_round() { None } else { context.current_hold() };
         if let Some(hold) = held {
             context.showtime.ensure_prices(hold.hold, &hold.places, hold.total).await;
         }
@@ -204,8 +220,8 @@ fn render_page<'a>(
                 visit.mention_reduced_prices(&context.showtime).await;
                 let form = refused.as_ref().map(|refused| refused.form);
                 let ticket = context.standing.ticket.as_ref();
-                visit.details.session.ticket =
-                    ticket.map(|ticket| TicketId { showtime: id, number: ticket.number }.to_string());
+                visit.details.session.ticket = ticket.map(|ticket| ticket_id(ticket).to_string());
+                visit.details.session.round = queue_id.is_round().then(|| queue_id.to_string());
                 visit.details.session.extension_seconds = context.status.view.sale.admission.session_ttl.0 / 1_000;
                 (Page::Seats(seats::view(&app, &context, held, query, form).await?), None)
             }
@@ -226,7 +242,7 @@ fn render_page<'a>(
             && context.standing.holds.is_empty()
             && context.standing.orders.is_empty();
         let is_choosing = is_new || matches!(view, Page::Seats(_));
-        if is_choosing && context.showtime.info.room.is_none() && context.status.stale_age().is_none() {
+        if is_choosing && !id.is_round() && context.status.stale_age().is_none() {
             visit.add_sale_schedule(&context.showtime, context.cached_event.as_deref()).boxed().await;
         }
         if is_new && context.status.stale_age().is_none() && context.status.view.state != QueueState::Closed {

@@ -114,7 +114,7 @@ pub(super) async fn list(mut visit: Visit, headers: &HeaderMap, status: StatusCo
     cards.sort_by_key(|(starts_at, _)| (*starts_at < now, *starts_at));
     let mut tickets = MyTickets { orders: cards.into_iter().map(|(_, card)| card).collect(), ..MyTickets::default() };
     for id in holdings.places.iter().filter(|id| !waiting.contains(id)) {
-        let Ok(showtime) = app.ctx.cache.showtime(*id).await else { continue };
+        let Ok(showtime) = app.ctx.cache.showtime_or_round(*id).await else { continue };
         let cached_event = load_event(&app, &showtime).await;
         let is_off = showtime.status().await.is_ok() && showtime.terms().cancellation.is_some();
         tickets.places.extend((!is_off).then(|| show(&showtime, cached_event.as_deref())));

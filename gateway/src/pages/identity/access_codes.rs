@@ -70,6 +70,10 @@ fn path_of(id: ShowtimeId) -> String {
 
 /// `GET /organiser/showtimes/{id}/access-codes`
 pub(crate) async fn show_page(Id(id): Id<ShowtimeId>, caller: Caller, visit: Visit, query: Query) -> PageResult {
+    let queue = with_retry(|| visit.app.queue.queue_of(id)).await?;
+    if queue != id {
+        return visit.redirect_to(&path_of(queue));
+    }
     let mut forms = form_with_confirmation(&query);
     let mut found = None;
     if let Some(code) = query.text("code").map(str::trim).filter(|code| !code.is_empty()) {
@@ -145,7 +149,7 @@ async fn render(
     found: Option<CodeUse>,
 ) -> PageResult {
     let app = visit.app.clone();
-    let (showtime, event) = with_retry(|| app.sales.reload_own_showtime(caller, id)).await?;
+    let (showtime, event) = with_retry(|| app.access_codes.reload_own_sale(caller, id)).await?;
     let gate = with_retry(|| app.queue.get_gate(id, true)).await?.gate;
     let shared = with_retry(|| app.access_codes.get_shared_code(caller, id)).await?;
     if let Some(code) = shared.code {

@@ -48,7 +48,7 @@ const CATEGORIES: [(&str, &str); 3] = [
         "events",
         "event draft publish move prices cancel-show sale queue message block unblock code area entry room room-secret \
          room-run room-delete ticket-types promo-code other-dates phases entry-days correct-plan release-code \
-         revoke-code shared-code",
+         revoke-code shared-code tour round",
     ),
     ("team", "invite withdraw join role remove leave sign-out reset-factors add-key confirm-key remove-key"),
 ];

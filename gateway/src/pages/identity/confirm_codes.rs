@@ -38,7 +38,7 @@ pub(super) async fn render(
     is_for_all_dates: bool,
 ) -> PageResult {
     let app = visit.app.clone();
-    let (showtime, event) = with_retry(|| app.sales.reload_own_showtime(caller, id)).await?;
+    let (showtime, event) = with_retry(|| app.access_codes.reload_own_sale(caller, id)).await?;
     visit.add_schedule_change(&showtime, Some(&event));
     let view = ConfirmCodes {
         show: show(&showtime, Some(&event)),

@@ -14,6 +14,7 @@ use crate::pages::shared::form::Form;
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::sale_terms::sale_terms;
 use crate::pages::shared::showtime_context::{load_event, path_of};
+use crate::pages::shared::tour::tour_view;
 use crate::pages::shared::view_models::{moment, show};
 use crate::pages::shared::visit::Visit;
 use crate::services::{CodeListError, GateProofs, NewCodes, parse_code_list};
@@ -28,6 +29,10 @@ use vestibule_web::views::{Forms, Topic};
 
 /// `GET /organiser/showtimes/{id}/entry`
 pub(crate) async fn show_gate(Id(id): Id<ShowtimeId>, caller: Caller, mut visit: Visit, query: Query) -> PageResult {
+    let queue = with_retry(|| visit.app.queue.queue_of(id)).await?;
+    if queue != id {
+        return visit.redirect_to(&format!("/organiser{}", entry_path_of(queue)));
+    }
     visit.details.form.imported_count = query.text("imported").and_then(|count| count.parse().ok());
     render_gate(id, caller, visit, form_with_confirmation(&query), Vec::new()).await
 }
@@ -35,13 +40,15 @@ pub(crate) async fn show_gate(Id(id): Id<ShowtimeId>, caller: Caller, mut visit:
 /// `POST /organiser/showtimes/{id}/entry`
 pub(crate) async fn change_gate(Id(id): Id<ShowtimeId>, caller: Caller, visit: Visit, request: Request) -> PageResult {
     let app = visit.app.clone();
-    with_retry(|| app.ctx.get_own_showtime(caller, id)).await?;
+    with_retry(|| app.queue.get_own_gated(caller, id)).await?;
     let (form, file) = Form::with_file(request, &app).await?;
     let own: Vec<&str> = form.text("confirmed-codes").lines().collect();
     let mut others = Vec::new();
     if form.has("all") {
-        let (_, event) = with_retry(|| app.sales.reload_own_showtime(caller, id)).await?;
-        others.extend(event.other_dates(id, app.ctx.clock.now()).map(|it| it.showtime));
+        let (_, event) = with_retry(|| app.access_codes.reload_own_sale(caller, id)).await?;
+        let dates = event.other_dates(id, app.ctx.clock.now()).map(|it| it.showtime);
+        // A tour's dates have no codes of their own.
+        others.extend(dates.filter(|date| date.tour().is_none()));
     }
     let made = match form.text("do") {
         "gate" => {
@@ -123,7 +130,7 @@ async fn render_gate(
     made: Vec<String>,
 ) -> PageResult {
     let app = visit.app.clone();
-    let (showtime, cached_event) = with_retry(|| app.sales.reload_own_showtime(caller, id)).await?;
+    let (showtime, cached_event) = with_retry(|| app.access_codes.reload_own_sale(caller, id)).await?;
     let view = with_retry(|| app.queue.get_gate(id, true)).await?;
     let admits = match &view.gate.admits {
         SaleAudience::Provider(name) => format!("provider:{name}"),
@@ -149,7 +156,8 @@ pub(crate) async fn show_entry(Id(id): Id<ShowtimeId>, visit: Visit, query: Quer
     forms.wrong.extend(query.text("used-up").map(|_| ("page".to_owned(), "code-used-up")));
     if query.text("refused").is_some() {
         let view = with_retry(|| visit.app.queue.get_gate(id, false)).await?;
-        if view.gate.admits == SaleAudience::Invited && visit.has_passed_gate(id, &view) {
+        let queue = with_retry(|| visit.app.queue.queue_of(id)).await?;
+        if view.gate.admits == SaleAudience::Invited && visit.has_passed_gate(queue, &view) {
             forms.wrong.insert("page".to_owned(), "code-lost");
         }
     }
@@ -182,7 +190,15 @@ pub(crate) async fn pass_gate(
             return render_entry(id, visit, form_with_error(&form, &["invitation"], to_field_error(problem)?)).await;
         }
     }
-    if app.ctx.cache.showtime(id).await?.status().await.is_ok_and(|status| status.view.state == QueueState::Scheduled) {
+    if app
+        .ctx
+        .cache
+        .showtime_or_round(id)
+        .await?
+        .status()
+        .await
+        .is_ok_and(|status| status.view.state == QueueState::Scheduled)
+    {
         let next = if has_code { format!("{}?accepted=1", entry_path_of(id)) } else { path_of(id) };
         return visit.redirect_to(&next);
     }
@@ -220,7 +236,7 @@ async fn missing_requirement(
 async fn render_entry(id: ShowtimeId, mut visit: Visit, mut forms: Forms) -> PageResult {
     let app = visit.app.clone();
     let here = visit.path.clone();
-    let showtime = app.ctx.cache.showtime(id).await?;
+    let showtime = app.ctx.cache.showtime_or_round(id).await?;
     let mut gate = with_retry(|| app.queue.get_gate(id, false)).await?.gate;
     if gate == Gate::default() {
         // Bypass the cache, so that a stale entry cannot redirect a visitor back to the page that just refused them.
@@ -247,6 +263,7 @@ async fn render_entry(id: ShowtimeId, mut visit: Visit, mut forms: Forms) -> Pag
         let terms = sale_terms(&status, Some(app.ctx.clock.now()), |at| moment(at, show.starts_at.zone.as_deref()));
         visit.details.queue.follows_entry = true;
         visit.details.queue.terms = Some(terms);
+        visit.details.tour = tour_view(&status);
     }
     let topic = Topic::Entry { show, asks: requirements_view(&app, &gate), lacks, challenge };
     visit.render_identity_page_with(status, topic, forms, Some(&here)).await

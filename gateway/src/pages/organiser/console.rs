@@ -4,6 +4,7 @@
 use super::edit_conflicts::{Field, field_fingerprints, merge_concurrent_changes};
 use super::sales_chart::build_sales_chart;
 use super::stats::sale_stats;
+use super::tour_stats::TourStats;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::pages::shared::form::Form;
@@ -14,13 +15,16 @@ use crate::pages::shared::visit::{FrameSettings, Visit, error_notice};
 use crate::services::QueueControl;
 use crate::tokens::Caller;
 use axum::response::Response;
+use futures::FutureExt;
 use http::StatusCode;
+use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_api::bodies::rooms::RoomInput;
 use vestibule_api::bodies::sale::AdmissionInput;
+use vestibule_cluster::Consistency;
 use vestibule_engine::{Method, QueueState, SalePatch, ShowtimeId, ShowtimeView, Timestamp};
 use vestibule_web::Page;
-use vestibule_web::views::{Console, QueueAction, SavedField, Undo};
+use vestibule_web::views::{Console, QueueAction, SavedField, SerialisedView, Undo};
 
 /// The value of `?did=` after a sale was published.
 pub(super) const PUBLISHED: &str = "publish";
@@ -100,13 +104,25 @@ async fn render_page(
     let cached_event = load_event(&app, &showtime).await;
     visit.add_stage_layout(&showtime, cached_event.as_deref());
     // Read from the leader: organisers who control a sale need current statistics.
+    if id.is_round() {
+        // If this fails, a date that was just added or moved appears a little later.
+        let _ = showtime.read_schedule(Consistency::AppliedMin(0)).await;
+    }
     let status = with_retry(|| showtime.status_now()).await?;
-    let figures = with_retry(|| sale_stats(&app, caller, &showtime, cached_event.as_deref(), &status)).await?;
+    let mut figures = with_retry(|| sale_stats(&app, caller, &showtime, cached_event.as_deref(), &status)).await?;
+    let mut sales = vec![Arc::clone(&showtime)];
+    if id.is_round() {
+        let dates = with_retry(|| TourStats::load(&app, caller, cached_event.as_deref(), &status).boxed()).await?;
+        dates.sum_into(&mut figures);
+        sales = dates.showtimes();
+        visit.details.organiser.console.tour_dates = Some(SerialisedView::part(&dates));
+    }
     // If this fails, only the curve of admissions is missing.
     let calls = app.back_office.get_queue_call_history(id).await.ok().flatten();
-    let zone = cached_event.as_deref().and_then(|cached_event| cached_event.zone(showtime.info.venue));
+    let show = show(&showtime, cached_event.as_deref());
+    let zone = show.starts_at.zone.as_deref();
     // If this fails, the page omits the chart but keeps its statistics and controls.
-    let course = build_sales_chart(&app, &showtime, &status, &figures, calls.as_ref(), zone).await.ok().flatten();
+    let course = build_sales_chart(&app, &sales, &status, &figures, calls.as_ref(), zone).await.ok().flatten();
     let venue = (showtime.layout.index.seat_count() > 0).then(|| showtime.info.venue.to_string());
     let let_in = calls.map_or(0, |calls| calls.in_last_minute(app.ctx.clock.now()));
     let (pace, message) = fields(&status.view);
@@ -116,7 +132,7 @@ async fn render_page(
     let message = rejected_message.map(str::to_owned).or_else(|| typed("text"));
     let successor = app.sales.get_showtime_replacements(id).await.ok().and_then(|(_, successor)| successor);
     let page = Page::Console(Console {
-        show: show(&showtime, cached_event.as_deref()),
+        show: show.clone(),
         // In the first second after the opening, slightly more are admitted than the rate allows for a minute.
         let_in: figures.line.as_ref().map_or(0, |line| let_in.min(line.rate_max.into())),
         figures,
@@ -161,7 +177,9 @@ async fn render_page(
 fn restorable_opening(view: &ShowtimeView, now: Timestamp) -> Option<Option<Timestamp>> {
     let is_open = matches!(view.state, QueueState::Open | QueueState::Paused);
     let opens_at = view.sale.opens_at;
-    (is_open && view.sale.method != Method::Draw && opens_at.is_none_or(|at| at > now)).then_some(opens_at)
+    // The opening of a round has ended the round before it.
+    let is_reversible = view.sale.method != Method::Draw && view.showtime.tour().is_none();
+    (is_open && is_reversible && opens_at.is_none_or(|at| at > now)).then_some(opens_at)
 }
 
 /// Parses the last change from the URL that [`redirect_with_undo`] built.

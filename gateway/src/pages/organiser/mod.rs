@@ -3,6 +3,7 @@
 //! - `sign_in` exchanges a link for a session. `showtimes` is the start page, and `planner` the wizard for a new sale.
 //! - Running a sale: `console` with its `sales_chart`, `seats` (blocked seats), `terms` (settings), `transfer_terms`
 //!   (bank transfer deadlines), `return_terms` and `waitlist`.
+//! - Tours: `rounds` (their limit and rounds). Their dashboard is the `console` of a round, with `tour_stats`.
 //! - Changing a showtime: `change` (reschedule, reprice, cancel), `about` (public profiles) and `cancelled`
 //!   (redirects).
 //! - Orders: `orders` (search), `order_export`, `order`, `order_sale`, `order_transactions`, `receipts` and
@@ -48,6 +49,7 @@ pub(super) mod report;
 mod return_terms;
 mod room_form;
 pub(super) mod rooms;
+pub(super) mod rounds;
 mod run_page;
 mod sales_chart;
 pub(super) mod scanner;
@@ -60,6 +62,7 @@ mod stats;
 pub(super) mod tax;
 pub(super) mod terms;
 mod timetable;
+mod tour_stats;
 mod transfer_terms;
 pub(super) mod venues;
 pub(super) mod waitlist;

@@ -4,6 +4,7 @@ use crate::cache::{Showtime, Status};
 use crate::http::problem::Problem;
 use crate::pages::shared::view_models::moment;
 use crate::services::AppState;
+use futures::future::try_join_all;
 use std::sync::Arc;
 use vestibule_engine::{Calls, QueueState, Timestamp};
 use vestibule_web::views::{SaleState, SaleStatsView, SalesChart};
@@ -19,10 +20,10 @@ const DAY: u64 = 24 * 60 * 60 * 1_000;
 /// The speed of the sale is measured over the last quarter of the curve.
 const RATE_WINDOW_POINTS: usize = 12;
 
-/// Builds the chart; `None` before the sale opens.
+/// Builds the chart for one showtime, or for all dates of a tour; `None` before the sale opens.
 pub(super) async fn build_sales_chart(
     app: &AppState,
-    showtime: &Arc<Showtime>,
+    sales: &[Arc<Showtime>],
     status: &Status,
     figures: &SaleStatsView,
     calls: Option<&Calls>,
@@ -39,7 +40,7 @@ pub(super) async fn build_sales_chart(
     let opened_at = calls.map(|calls| calls.since).into_iter().chain(sale.opens_at).min();
     let mut from =
         opened_at.map_or(until.0.saturating_sub(MANUAL_OPENING_LOOKBACK), |opened_at| opened_at.0).min(latest);
-    let (mut sold, mut step) = sold_between(app, showtime, from, until.0).await?;
+    let (mut sold, mut step) = sold_between(app, sales, from, until.0).await?;
     // Narrows the range down to the first order: each pass is 48 times finer than the one before.
     for _ in 0..2 {
         let first = (0..).zip(&sold).find_map(|(point, &count)| (count > 0).then_some(point));
@@ -48,7 +49,7 @@ pub(super) async fn build_sales_chart(
             break;
         }
         from = begin;
-        let (counts, interval) = sold_between(app, showtime, from, until.0).await?;
+        let (counts, interval) = sold_between(app, sales, from, until.0).await?;
         sold = counts;
         step = interval;
     }
@@ -65,7 +66,7 @@ pub(super) async fn build_sales_chart(
     let step = u32::try_from(step).unwrap_or(u32::MAX);
     let full_at = millis_until_sold_out(&sold, step, figures).map(|after| Timestamp(until.0.saturating_add(after)));
     // Beyond a day, a forecast would mean nothing.
-    let end = sale.closes_at.unwrap_or(showtime.starts_at()).0.min(now.0 + DAY);
+    let end = sale.closes_at.or(sales.iter().map(|it| it.starts_at()).max()).unwrap_or(now).0.min(now.0 + DAY);
     let is_in_time = |at: &Timestamp| at.0 < end;
     let full_at = full_at.filter(is_in_time).map(|at| moment(at, zone));
     let for_sale = figures.seats.saturating_sub(figures.blocked);
@@ -79,11 +80,17 @@ pub(super) async fn build_sales_chart(
 
 /// How much was ordered between each point and the next, and the time between points. Earlier orders count for the
 /// first point.
-async fn sold_between(app: &AppState, showtime: &Showtime, from: u64, until: u64) -> Result<(Vec<u64>, u64), Problem> {
+async fn sold_between(
+    app: &AppState,
+    sales: &[Arc<Showtime>],
+    from: u64,
+    until: u64,
+) -> Result<(Vec<u64>, u64), Problem> {
     let step = (until - from).div_ceil(POINTS).max(1);
-    let begins = (0..=POINTS).map(|point| Timestamp(from + point * step)).collect();
+    let begins: Vec<_> = (0..=POINTS).map(|point| Timestamp(from + point * step)).collect();
     let mut sold = vec![0; POINTS as usize + 1];
-    for part in app.back_office.sales_by_period(showtime, begins).await?.sold {
+    let views = try_join_all(sales.iter().map(|it| app.back_office.sales_by_period(it, begins.clone()))).await?;
+    for part in views.into_iter().flat_map(|view| view.sold) {
         if let Some(count) = sold.get_mut(part.day as usize) {
             *count += part.quantity;
         }

@@ -2,7 +2,8 @@
 
 use crate::cache::{CachedEvent, Showtime, Status};
 use crate::http::problem::Problem;
-use crate::pages::shared::view_models::{moment, money};
+use crate::pages::shared::showtime_context::is_sold_out;
+use crate::pages::shared::view_models::{moment, money, show};
 use crate::services::{Amounts, AppState};
 use crate::tokens::Caller;
 use std::sync::Arc;
@@ -35,7 +36,7 @@ pub(super) async fn sale_stats(
     let state = match view.state {
         QueueState::Scheduled | QueueState::Prequeue => SaleState::Soon,
         QueueState::Closed => SaleState::Closed,
-        _ if available + held == 0 => SaleState::SoldOut,
+        _ if is_sold_out(view) && available + held == 0 => SaleState::SoldOut,
         QueueState::Paused => SaleState::Paused,
         QueueState::Open => SaleState::Selling,
     };
@@ -51,10 +52,7 @@ pub(super) async fn sale_stats(
     });
     Ok(SaleStatsView {
         state,
-        opens_at: view
-            .sale
-            .opens_at
-            .map(|at| moment(at, cached_event.and_then(|cached_event| cached_event.zone(showtime.info.venue)))),
+        opens_at: view.sale.opens_at.map(|at| moment(at, show(showtime, cached_event).starts_at.zone.as_deref())),
         sold,
         held,
         blocked,

@@ -50,6 +50,7 @@ impl Visit {
     pub(crate) fn add_schedule_change(&mut self, showtime: &Showtime, cached_event: Option<&CachedEvent>) {
         let zone = cached_event.and_then(|cached_event| cached_event.zone(showtime.info.venue));
         if let Some(running_time) = cached_event.and_then(CachedEvent::running_time).filter(|it| it.minutes >= 24 * 60)
+            && !showtime.is_undated_round()
         {
             let ends_at = running_time.end(showtime.starts_at(), &time_zones::named(zone));
             self.details.run.last_days.insert(showtime.id().to_string(), moment(ends_at, zone));

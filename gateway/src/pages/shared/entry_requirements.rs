@@ -48,6 +48,7 @@ impl Visit {
 
     /// Adds the sale's entry requirements to the page, unless this browser has already met them.
     pub(crate) async fn add_entry_requirements(&mut self, id: ShowtimeId) {
+        let Ok(id) = self.app.queue.queue_of(id).await else { return };
         let Ok(Ok(view)) = tokio::time::timeout(TIMEOUT, self.app.queue.get_gate(id, false)).await else { return };
         if self.has_passed_gate(id, &view) {
             return;
@@ -60,6 +61,7 @@ impl Visit {
 
     /// Records in a cookie that the visitor passed the gate. The cookie only hides the hint; it grants no access.
     pub(crate) async fn record_gate_passed(&mut self, id: ShowtimeId) -> Result<(), Problem> {
+        let id = self.app.queue.queue_of(id).await?;
         let passed = format!("{id}.{}", self.app.queue.get_gate(id, false).await?.version);
         self.add_cookie(session::set_cookie("passed", &passed, PASSED_COOKIE_TTL_SECS, &self.app.ctx.site())?);
         self.passed_gate = Some(passed);

@@ -4,7 +4,7 @@
 //! - Forms: `form` holds the submitted fields, and `form_reader` parses them. `address_form` and `invoice_form` are forms
 //!   that buyers and staff share.
 //! - View models: `view_models`, `showtime_context`, `about` (event and seller), `sale_schedule`, `entry_requirements`,
-//!   `position`, `pager`, `pass_rows` and `receipt_views`.
+//!   `position`, `tour`, `pager`, `pass_rows` and `receipt_views`.
 //! - Parts of every page: `queue_banner` for buyers, and `performance_nav` for staff.
 //! - Others: `local_time` (the venue's time zone), `saved_buyer`, `join_receipt` and `email_frame`.
 
@@ -30,6 +30,7 @@ pub(super) mod sale_schedule;
 pub(super) mod sale_terms;
 pub(super) mod saved_buyer;
 pub(super) mod showtime_context;
+pub(super) mod tour;
 mod upload;
 pub(super) mod view_models;
 pub(super) mod visit;

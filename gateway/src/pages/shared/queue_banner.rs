@@ -9,12 +9,10 @@ use super::view_models::{moment, money, secs_until, show};
 use crate::cache::Status;
 use crate::http::problem::Problem;
 use crate::http::session::Session;
-use crate::services::{AppState, BuyerState};
+use crate::services::{AppState, BuyerState, ticket_id};
 use futures::future::join_all;
 use std::time::Duration;
-use vestibule_engine::{
-    GroupId, OrderState, OrderView, QueueState, ShowtimeId, TicketId, TicketState, TicketView, Timestamp,
-};
+use vestibule_engine::{GroupId, OrderState, OrderView, QueueState, ShowtimeId, TicketState, TicketView, Timestamp};
 use vestibule_web::views::{Show, Turn, UnpaidOrder};
 
 /// Timeout for reading a queue's status for the banner.
@@ -71,7 +69,7 @@ async fn load_queue_status(
     index_min: u64,
 ) -> Result<Option<Turn>, Problem> {
     let Some(caller) = session.caller_in(app, id).await? else { return Ok(None) };
-    let showtime = app.ctx.cache.showtime(id).await?;
+    let showtime = app.ctx.cache.showtime_or_round(id).await?;
     let status = showtime.status().await?;
     if showtime.terms().cancellation.is_some() {
         return Ok(None);
@@ -82,7 +80,9 @@ async fn load_queue_status(
     if let Some(hold) = standing.holds.iter().rfind(|hold| hold.order.is_none()) {
         return Ok(Some(Turn::Inside { show, holds: true, left: left(Some(hold.expires_at)) }));
     }
-    let ticket = standing.ticket.as_ref().filter(|_| status.view.state != QueueState::Closed);
+    // The turns of a past round go on.
+    let has_turns = status.view.state != QueueState::Closed || status.is_past_round();
+    let ticket = if has_turns { standing.ticket.as_ref() } else { None };
     // A buyer who is waiting for a bank transfer may have joined the queue again, which is more urgent.
     let has_new_turn = |order: &OrderView| ticket.is_some_and(|it| has_turn(it) && order.ticket != Some(it.number));
     if let Some(order) = next_unpaid_order(&standing).filter(|order| !has_new_turn(order)) {
@@ -101,8 +101,7 @@ async fn load_queue_status(
         }
         (TicketState::Prequeue | TicketState::Waiting, _) => Some(Turn::Before { show }),
         (TicketState::Called, _) => {
-            let id = TicketId { showtime: id, number: ticket.number };
-            Some(Turn::Called { show, ticket: id.to_string(), left: left(ticket.claim_by) })
+            Some(Turn::Called { show, ticket: ticket_id(ticket).to_string(), left: left(ticket.claim_by) })
         }
         (TicketState::Shopping, _) => Some(Turn::Inside { show, holds: false, left: left(ticket.session_expires_at) }),
         (TicketState::Expired, _) => Some(Turn::Missed { show }),

@@ -1,5 +1,6 @@
 //! What buyers see of a performance's end, phases, tiers and entry days.
 
+use super::tour::{is_ahead, live_rounds};
 use super::view_models::{moment, money};
 use super::visit::Visit;
 use crate::cache::{CachedEvent, Showtime};
@@ -35,6 +36,14 @@ impl Visit {
             );
         }
         if let Ok(Ok(status)) = timeout(TIMEOUT, showtime.status()).await {
+            // Rounds say who can buy, which matters more than a phase's prices.
+            for round in status.tour().into_iter().flat_map(live_rounds).filter(|round| !round.name.is_empty()).rev() {
+                if !is_ahead(round) {
+                    schedule.phase.clone_from(&round.name);
+                } else if let Some(opens_at) = round.opens_at {
+                    schedule.next = Some((round.name.clone(), local(opens_at)));
+                }
+            }
             let bands = &status.view.availability;
             let ended = bands.iter().filter(|it| status.sale.ended.contains(&it.category));
             schedule.ended = ended.map(|it| it.name.clone()).collect();

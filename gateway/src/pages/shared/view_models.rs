@@ -32,13 +32,19 @@ pub(crate) fn show(showtime: &Showtime, cached_event: Option<&CachedEvent>) -> S
         let starts_at = moment(billing.starts_at, None);
         return Show { showtime: info.showtime.to_string(), event: None, title, starts_at, venue: None, city: None };
     }
+    let zone = match info.showtime.is_round() {
+        true => billing.venue.time_zone.as_deref(),
+        false => cached_event.and_then(|cached_event| cached_event.zone(info.venue)),
+    };
+    // Pages show no date for a show without a venue.
+    let venue = (!showtime.is_undated_round()).then_some(&billing.venue);
     Show {
         showtime: info.showtime.to_string(),
         event: Some(info.event.to_string()),
         title: cached_event.map(|cached_event| cached_event.event.details.title.clone()).unwrap_or_default(),
-        starts_at: moment(billing.starts_at, cached_event.and_then(|cached_event| cached_event.zone(info.venue))),
-        venue: Some(billing.venue.name.clone()),
-        city: Some(billing.venue.city.clone()),
+        starts_at: moment(billing.starts_at, zone),
+        venue: venue.map(|it| it.name.clone()),
+        city: venue.map(|it| it.city.clone()),
     }
 }
 

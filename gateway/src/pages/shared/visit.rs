@@ -2,7 +2,7 @@
 
 use super::html::html;
 use super::join_receipt;
-use super::performance_nav::load_performance_nav;
+use super::performance_nav::{load_performance_nav, load_tour_nav};
 use super::problem::error_view;
 use super::queue_banner::load_queue_statuses;
 use super::retry::with_retry;
@@ -298,6 +298,7 @@ impl Visit {
             if let Some(caller) = self.staff_caller {
                 self.details.is_sandbox_exposed = self.app.payments.sandbox_exposure.is_exposed();
                 self.details.performance = Box::pin(load_performance_nav(&self.app, caller, &self.path)).await;
+                self.details.tour_nav = Box::pin(load_tour_nav(&self.app, caller, &self.path)).await;
             }
             let has_fixed_query = self.path.split_once('?').is_none_or(|(_, query)| query == "pay=1");
             let mut frame = Frame::new(self.language, self.path, key);

@@ -13,8 +13,8 @@ use vestibule_api::rights::Scope;
 use vestibule_cluster::{CallError, Consistency};
 use vestibule_engine::{
     AccountChange, Denial, Erasure, ErasureLevel, ExactAddress, GroupId, IdentityAnswer, IdentityCommand,
-    IdentityQuery, MemberRole, Millis, OrganisationId, Outcome, StaffAnswer, StaffCommand, StaffQuery, Timestamp,
-    UserId,
+    IdentityQuery, MemberRole, Millis, OrganisationId, Outcome, ShowtimeId, StaffAnswer, StaffCommand, StaffQuery,
+    Timestamp, UserId,
 };
 
 /// The delay after a show starts until its invitation codes and gate records are erased. If the organisation has a
@@ -65,6 +65,14 @@ fn due_erasure(starts_at: Timestamp, months: Option<u16>, now: Timestamp) -> Opt
         _ if now < starts_at + UNPAID_RETENTION => None,
         Some(_) => Some(ErasureLevel::Unpaid),
         None => Some(ErasureLevel::Entries),
+    }
+}
+
+/// A showtime's start. A round keeps its codes and contacts as long as the last date of its tour.
+fn last_start(starts: &BTreeMap<ShowtimeId, Timestamp>, id: ShowtimeId) -> Option<Timestamp> {
+    match id.tour() {
+        Some(tour) if id.is_round() => starts.range(tour.date(0)..=tour.date(u16::MAX)).map(|(_, at)| *at).max(),
+        _ => starts.get(&id).copied(),
     }
 }
 
@@ -264,9 +272,9 @@ impl AccountService {
             self.organisations.list_showtime_starts(Timestamp(0)).await?
         };
         for (id, organisation, written) in shows {
-            let due = starts.get(&id).and_then(|at| {
+            let due = last_start(&starts, id).and_then(|at| {
                 due_erasure(
-                    *at,
+                    at,
                     organisation.and_then(|organisation| months.get(&organisation).copied()),
                     self.ctx.clock.now(),
                 )

@@ -46,7 +46,7 @@ impl QueueTicket {
     fn of(caller: Caller, id: ShowtimeId) -> Result<Self, ServiceError> {
         let refuse = |reason| Err(ServiceError::NotAdmitted(reason));
         match caller.grant {
-            Grant::Admission { showtime, number } if showtime == id => Ok(Self::Given(Some(number))),
+            Grant::Admission { showtime, number } if showtime.is_same_sale(id) => Ok(Self::Given(Some(number))),
             Grant::Admission { .. } => refuse("this admission token is for another showtime"),
             Grant::DeviceLink { .. } if !caller.covers_showtime(id) => refuse("this token is for another queue"),
             Grant::Access { .. } | Grant::DeviceLink { .. } if caller.by_cookie => Ok(Self::Latest),

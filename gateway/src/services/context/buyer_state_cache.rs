@@ -31,6 +31,8 @@ pub(crate) struct BuyerState {
     pub(crate) orders: Vec<OrderView>,
     /// The number of seats and places held and bought.
     pub(crate) taken: u32,
+    /// The same on all dates of the showtime's tour.
+    pub(crate) taken_in_tour: u32,
     /// The waitlist entry.
     pub(crate) entry: Option<Box<WaitlistEntry>>,
 }
@@ -63,6 +65,8 @@ impl CachedBuyerState {
         }
         let Some(ticket) = &self.state.ticket else { return age < NOT_QUEUED_TTL };
         let waits = match ticket.state {
+            // The status of a tour's date may be that of another round.
+            _ if ticket.showtime != status.queue() => false,
             TicketState::Prequeue => matches!(status.view.state, QueueState::Scheduled | QueueState::Prequeue),
             TicketState::Waiting => {
                 status.view.state != QueueState::Prequeue

@@ -10,9 +10,9 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use vestibule_cluster::{Applied, CallError, Consistency};
 use vestibule_engine::{
-    ApplyChanges, BeginJob, DirectoryCommand, EventId, FinishJob, FirstCommand, Job, JobOption, OrganisationId,
-    Outcome, Refusal, RequestId, ShardCommand, ShowtimeChange, ShowtimeId, TicketType, TierChoices, Timestamp,
-    TypeLimits, UserId, VenueId,
+    ApplyChanges, BeginJob, DirectoryCommand, EventId, FinishJob, FirstCommand, Gate, Job, JobOption, OrganisationId,
+    Outcome, Refusal, RequestId, Sale, ShardCommand, ShowtimeChange, ShowtimeId, TicketType, TierChoices, Timestamp,
+    TourLimit, TypeLimits, UserId, VenueId,
 };
 
 /// What a job does. It is stored as JSON, so names stay, and a new field needs a default.
@@ -95,6 +95,24 @@ pub(in crate::services) struct Publication {
     /// By the position of the ticket type.
     #[serde(skip_serializing_if = "TierChoices::is_empty")]
     pub(in crate::services) tier_choices: TierChoices,
+    /// The tour to create. Only the job of its first dates has it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(in crate::services) tour: Option<TourPlan>,
+}
+
+/// The settings of a new tour.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub(crate) struct TourPlan {
+    pub(crate) limit: TourLimit,
+    pub(crate) rounds: Vec<RoundPlan>,
+}
+
+/// The settings of a new round. Its draw secret is made when the round is, so that no job stores it.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub(crate) struct RoundPlan {
+    pub(crate) name: String,
+    pub(crate) sale: Sale,
+    pub(crate) gate: Gate,
 }
 
 #[derive(Debug, Clone, Copy, Serialize, Deserialize)]

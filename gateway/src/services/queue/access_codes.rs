@@ -2,6 +2,7 @@
 
 use super::entry_gate::{invitation_code_id, invitation_code_ids};
 use super::service::QueueService;
+use crate::cache::{CachedEvent, Showtime};
 use crate::common::audit_notes;
 use crate::common::cluster_level::Feature;
 use crate::common::error::{ServiceError, out_of_bounds};
@@ -49,6 +50,19 @@ pub(crate) struct AccessCodeService {
 impl AccessCodeService {
     pub(in crate::services) fn new(ctx: &Arc<Context>, queue: &Arc<QueueService>) -> Self {
         Self { ctx: Arc::clone(ctx), queue: Arc::clone(queue) }
+    }
+
+    /// A showtime or a round of the caller's organisation and its event, both refreshed from the cluster.
+    pub(crate) async fn reload_own_sale(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+    ) -> Result<(Arc<Showtime>, Arc<CachedEvent>), ServiceError> {
+        let showtime = self.queue.get_own_gated(caller, id).await?;
+        showtime.read_schedule(Consistency::Linearizable).await?;
+        showtime.read_terms(Consistency::Linearizable).await?;
+        let event = self.ctx.event_cache.refresh(&self.ctx.cluster, showtime.info.event).await?;
+        Ok((showtime, event))
     }
 
     /// Like [`QueueService::add_invitation_codes`], and gives the `others` the same codes. Repeating it is safe.
@@ -101,7 +115,7 @@ impl AccessCodeService {
         id: ShowtimeId,
         typed: &str,
     ) -> Result<FoundCode, ServiceError> {
-        self.ctx.get_own_showtime(caller, id).await?;
+        self.queue.get_own_gated(caller, id).await?;
         self.find_code(id, typed).await?.ok_or(ServiceError::NoSuchAccessCode)
     }
 
@@ -141,7 +155,7 @@ impl AccessCodeService {
     }
 
     pub(crate) async fn get_shared_code(&self, caller: Caller, id: ShowtimeId) -> Result<SharedCodeView, ServiceError> {
-        self.ctx.get_own_showtime(caller, id).await?;
+        self.queue.get_own_gated(caller, id).await?;
         if !self.ctx.level.supports(Feature::AccessCodes).await? {
             return Ok(SharedCodeView::default());
         }

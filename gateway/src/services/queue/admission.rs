@@ -19,6 +19,11 @@ pub(crate) struct QueueJoinResult {
     pub(crate) joined: bool,
 }
 
+/// A ticket's id. In a tour it names a round, whichever date the buyer has joined from.
+pub(crate) const fn ticket_id(ticket: &TicketView) -> TicketId {
+    TicketId { showtime: ticket.showtime, number: ticket.number }
+}
+
 impl QueueService {
     /// Adds the caller to the queue, or returns their existing queue ticket.
     pub(crate) async fn join_queue(
@@ -48,8 +53,16 @@ impl QueueService {
 
         let ticket = &written.value.ticket;
         self.presence.record_ticket(ticket);
-        self.ctx.cache.record_ticket_change(TicketId { showtime, number: ticket.number }, written.index);
+        self.ctx.cache.record_ticket_change(ticket_id(ticket), written.index);
         Ok(written)
+    }
+
+    /// The showtime whose queue and gate stand for this one: the current round for a tour's date.
+    pub(crate) async fn queue_of(&self, id: ShowtimeId) -> Result<ShowtimeId, ServiceError> {
+        if id.tour().is_none() || id.is_round() {
+            return Ok(id);
+        }
+        Ok(self.ctx.cache.showtime(id).await?.status().await?.queue())
     }
 
     /// A showtime's start time, or 0 if the showtime cannot be loaded.
@@ -80,7 +93,7 @@ impl QueueService {
         if !matches!(caller.grant, Grant::Access { .. } | Grant::DeviceLink { .. }) {
             return Err(ServiceError::WrongToken("an access token is required"));
         }
-        let id = TicketId { showtime: ticket.showtime, number: ticket.number };
+        let id = ticket_id(ticket);
         let position = self.ctx.cache.ticket_log_index(id);
         let starts_at = showtime.starts_at();
         Ok(PlaceGrant { owner: caller, ticket: id, position, starts_at })

@@ -113,12 +113,21 @@ impl QueueService {
             return Err(ServiceError::internal("unexpected response to the ticket query"));
         };
         let consistency = Consistency::AppliedMin(position.index);
-        let query = ShardQuery::Buyer { showtime, user };
-        let (ShardAnswer::Buyer(buyer), _) = self.ctx.cluster.ask_shard(group, &query, consistency).await? else {
-            return Err(ServiceError::internal("unexpected response to the buyer query"));
+        let read_buyer = async |showtime| match self
+            .ctx
+            .cluster
+            .ask_shard(group, &ShardQuery::Buyer { showtime, user }, consistency)
+            .await?
+        {
+            (ShardAnswer::Buyer(buyer), _) => Ok(buyer.unwrap_or_default()),
+            _ => Err(ServiceError::internal("unexpected response to the buyer query")),
         };
-        let BuyerView { holds, orders, taken } = buyer.unwrap_or_default();
-        let mut state = BuyerState { ticket, taken, ..BuyerState::default() };
+        let BuyerView { holds, orders, taken } = read_buyer(showtime).await?;
+        let taken_in_tour = match showtime.tour() {
+            Some(tour) if !showtime.is_round() => read_buyer(tour.first_round()).await?.taken,
+            _ => taken,
+        };
+        let mut state = BuyerState { ticket, taken, taken_in_tour, ..BuyerState::default() };
         for hold in holds {
             // A hold that has ended meanwhile is left out.
             if let (ShardAnswer::Hold(HoldAnswer::Live(hold)), _) =

@@ -44,7 +44,7 @@ impl QueueService {
         round: u64,
         randomness: Vec<u8>,
     ) -> Result<Vec<u8>, ServiceError> {
-        let status = self.ctx.cache.showtime(showtime).await?.status().await?;
+        let status = self.ctx.cache.showtime_or_round(showtime).await?.status().await?;
         let plan = status.view.sale.beacon.as_ref().filter(|plan| plan.round == round);
         let Some(chain) = plan.and_then(|plan| Chain::of(&plan.source)) else { return Ok(randomness) };
         let (checked, randomness) =

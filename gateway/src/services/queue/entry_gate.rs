@@ -1,19 +1,21 @@
 //! Entry gates restrict who may take part in a sale. The gateway submits a buyer's credentials, and the engine decides.
 
 use super::service::QueueService;
+use crate::cache::Showtime;
 use crate::common::error::{ServiceError, no_such_showtime, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::services::accounts::second_factors::format_code;
 use crate::services::sessions::login::hash_code;
 use crate::services::sessions::service::CachedSession;
 use crate::tokens::{AuthSource, Caller};
+use std::sync::Arc;
 use unicode_normalization::UnicodeNormalization;
 use vestibule_api::hex::hex;
 use vestibule_auth::proof_of_work;
 use vestibule_cluster::{Applied, CallError, Consistency};
 use vestibule_engine::{
     CODES_AT_ONCE_MAX, Credentials, Denial, Fingerprint, Gate, GateView, IdentityAnswer, IdentityCommand,
-    IdentityQuery, Refusal, SaleAudience, ShardCommand, ShowtimeId, UserId, codec, fingerprint, fold_code,
+    IdentityQuery, Refusal, SaleAudience, ShardCommand, ShowtimeId, TourId, UserId, codec, fingerprint, fold_code,
 };
 
 /// The lifetime of a proof-of-work challenge.
@@ -45,11 +47,24 @@ pub(crate) fn invitation_code_ids(showtime: ShowtimeId, code: &str) -> Vec<Finge
     ids
 }
 
+/// One id for all rounds and dates of a tour, since a request to a date may reach any round.
+fn sale_key(id: ShowtimeId) -> ShowtimeId {
+    id.tour().map_or(id, TourId::first_round)
+}
+
 pub(super) fn has_valid_length(code: &str) -> bool {
     (CUSTOM_CODE_LEN_MIN..=100).contains(&code.chars().filter(|it| it.is_alphanumeric()).count())
 }
 
 impl QueueService {
+    /// A showtime or a round of the caller's organisation. Both have a gate and access codes.
+    pub(crate) async fn get_own_gated(&self, caller: Caller, id: ShowtimeId) -> Result<Arc<Showtime>, ServiceError> {
+        let organiser = caller.organiser()?;
+        let showtime = self.ctx.cache.showtime_or_round(id).await?;
+        organiser.require_owner(showtime.info.organisation)?;
+        Ok(showtime)
+    }
+
     /// A sale's gate, up to two seconds stale unless `bypass_cache` is set.
     pub(crate) async fn get_gate(&self, id: ShowtimeId, bypass_cache: bool) -> Result<GateView, ServiceError> {
         let consistency = if bypass_cache { Consistency::Linearizable } else { Consistency::AppliedMin(0) };
@@ -66,7 +81,7 @@ impl QueueService {
 
     /// Sets the gate for a sale of the caller's organisation.
     pub(crate) async fn set_gate(&self, caller: Caller, id: ShowtimeId, gate: Gate) -> Result<GateView, ServiceError> {
-        self.ctx.get_own_showtime(caller, id).await?;
+        self.get_own_gated(caller, id).await?;
         self.check_provider(&gate)?;
         self.sessions.send_identity_command(id.group(), IdentityCommand::SetGate(id, gate)).await?;
         self.get_gate(id, true).await
@@ -82,7 +97,8 @@ impl QueueService {
 
     /// The id with which a sale's access codes are hashed. A replacement keeps that of the sale that it replaced.
     pub(crate) async fn code_salt(&self, id: ShowtimeId) -> Result<ShowtimeId, ServiceError> {
-        Ok(self.ctx.cache.showtime_or_run(id).await?.status().await?.sale.code_owner.unwrap_or(id))
+        let status = self.ctx.cache.showtime_or_run(id).await?.status().await?;
+        Ok(status.sale.code_owner.unwrap_or(sale_key(id)))
     }
 
     /// Adds the invitation codes in `own` and generates `count` more. Returns the generated codes, since only
@@ -95,7 +111,7 @@ impl QueueService {
         count: usize,
         key: &IdempotencyKey,
     ) -> Result<Vec<String>, ServiceError> {
-        self.ctx.get_own_showtime(caller, id).await?;
+        self.get_own_gated(caller, id).await?;
         if !(1..=CODES_AT_ONCE_MAX).contains(&own.len().saturating_add(count)) {
             return Err(out_of_bounds(
                 if count > 0 { "count" } else { "codes" },
@@ -130,7 +146,7 @@ impl QueueService {
         from: Fingerprint,
         limit: usize,
     ) -> Result<(Vec<Fingerprint>, Option<Fingerprint>), ServiceError> {
-        self.ctx.get_own_showtime(caller, id).await?;
+        self.get_own_gated(caller, id).await?;
         let query = IdentityQuery::UnusedCodes(id, from, limit.min(CODES_AT_ONCE_MAX) as u32);
         match self.ctx.cluster.ask_people(id.group(), query, Consistency::Linearizable).await? {
             IdentityAnswer::UnusedCodes(codes, next) => Ok((codes, next)),
@@ -145,7 +161,7 @@ impl QueueService {
         id: ShowtimeId,
         codes: Vec<Fingerprint>,
     ) -> Result<(), ServiceError> {
-        self.ctx.get_own_showtime(caller, id).await?;
+        self.get_own_gated(caller, id).await?;
         if !(1..=CODES_AT_ONCE_MAX).contains(&codes.len()) {
             return Err(out_of_bounds(
                 "codes",
@@ -158,7 +174,7 @@ impl QueueService {
     }
 
     async fn proof_of_work_secret(&self, id: ShowtimeId, user: UserId) -> Result<String, ServiceError> {
-        Ok(hex(&self.ctx.tokens.derive(&[b"work", &id.0.to_be_bytes(), &user.0.to_be_bytes()]).await?))
+        Ok(hex(&self.ctx.tokens.derive(&[b"work", &sale_key(id).0.to_be_bytes(), &user.0.to_be_bytes()]).await?))
     }
 
     /// Creates a proof-of-work challenge bound to this user and sale.
@@ -224,7 +240,7 @@ impl QueueService {
             if proofs.is_address_throttled && !has_worked && !caller.has_credentials() {
                 return Err(ServiceError::ProofOfWorkRequired);
             }
-            self.code_attempts.count((user, showtime), code).map_err(ServiceError::AccessCodesThrottled)?;
+            self.code_attempts.count((user, sale_key(showtime)), code).map_err(ServiceError::AccessCodesThrottled)?;
         }
         let attempt = GateAttempt { showtime, user, has_worked, codes: &codes, join_key };
         let (account, session) = match caller.via {

@@ -60,25 +60,31 @@ impl QueueService {
         showtime: ShowtimeId,
         received: &[ActiveBuyer],
     ) -> Result<(), ServiceError> {
-        let status = self.ctx.cache.showtime_or_run(showtime).await?.status().await?.view;
+        let queue = self.queue_of(showtime).await?;
+        let status = self.ctx.cache.showtime_or_run(queue).await?.status().await?.view;
         let has_queue = matches!(status.method(), Method::Draw | Method::Fifo);
         let is_inside = |buyer: &ActiveBuyer| matches!(buyer.ticket, KnownTicketState::Inside(_));
         // Send nothing when no buyer is admitted, so that idle groups can become quiescent.
         if !has_queue || status.state == QueueState::Closed || status.active == 0 && !received.iter().any(is_inside) {
             return Ok(());
         }
-        let tickets = Vec::from_iter(self.admitted_tickets(&status, received).await);
+        let tickets = Vec::from_iter(self.admitted_tickets(showtime, &status, received).await);
         // An empty list signals that this gateway is still tracking presence.
         let lists = if tickets.is_empty() { vec![&tickets[..]] } else { tickets.chunks(HEARD_MAX).collect() };
         for received in lists {
-            let command = ShardCommand::ReportPresence(ReportPresence { showtime, heard: received.to_vec() });
+            let command = ShardCommand::ReportPresence(ReportPresence { showtime: queue, heard: received.to_vec() });
             self.ctx.cluster.shard_idempotent(showtime.group(), command).await?.outcome()?;
         }
         Ok(())
     }
 
     /// The queue tickets of the admitted buyers. Tickets whose state is uncertain are read from the shard.
-    async fn admitted_tickets(&self, status: &ShowtimeView, received: &[ActiveBuyer]) -> BTreeSet<TicketNumber> {
+    async fn admitted_tickets(
+        &self,
+        seen_on: ShowtimeId,
+        status: &ShowtimeView,
+        received: &[ActiveBuyer],
+    ) -> BTreeSet<TicketNumber> {
         let (unsure, sure): (Vec<ActiveBuyer>, Vec<ActiveBuyer>) =
             received.iter().partition(|buyer| match buyer.ticket {
                 KnownTicketState::Unknown => true,
@@ -90,7 +96,7 @@ impl QueueService {
             match self.ctx.cluster.ask_shard(status.showtime.group(), &query, Consistency::AppliedMin(0)).await {
                 Ok((ShardAnswer::Ticket(ticket), _)) => {
                     let known = ticket.as_ref().map_or(KnownTicketState::Outside, KnownTicketState::of);
-                    self.presence.set_ticket_state((status.showtime, buyer.user), known);
+                    self.presence.set_ticket_state((seen_on, buyer.user), known);
                     known
                 }
                 _ => buyer.ticket,

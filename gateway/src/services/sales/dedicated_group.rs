@@ -10,7 +10,7 @@ use crate::common::error::ServiceError;
 use crate::common::idempotency::IdempotencyKey;
 use crate::tokens::Caller;
 use vestibule_cluster::CallError;
-use vestibule_engine::{KeepGroup, QueueState, Refusal, ShowtimeId, Timestamp};
+use vestibule_engine::{KeepGroup, QueueState, Refusal, ShowtimeId, Timestamp, TourId};
 
 /// Whether a showtime has a dedicated group, or could get one.
 #[derive(Debug, Clone, Copy)]
@@ -32,6 +32,11 @@ pub(crate) enum DedicatedPlacement {
     Moves,
 }
 
+/// A tour reserves its group as a whole, under the id of its first round, and never moves.
+fn reserving_id(id: ShowtimeId) -> ShowtimeId {
+    id.tour().map_or(id, TourId::first_round)
+}
+
 impl SalesService {
     /// The dedicated-group status for a showtime of the caller's organisation.
     pub(crate) async fn get_dedicated_group(
@@ -41,10 +46,12 @@ impl SalesService {
     ) -> Result<DedicatedGroupStatus, ServiceError> {
         let (_, showtime) = self.ctx.get_own_showtime(caller, id).await?;
         let company = self.ctx.cluster.group_occupancy(id).await?.ok_or(CallError::Upgrading)?;
-        let until = company.kept.filter(|kept| kept.showtime == id).map(|kept| kept.until);
+        let until = company.kept.filter(|kept| kept.showtime == reserving_id(id)).map(|kept| kept.until);
         let is_taken = company.kept.is_some() && until.is_none();
+        let may_move = id.tour().is_none();
         let placement = match company.elsewhere {
-            Some(elsewhere) if is_taken || elsewhere < company.others => {
+            _ if is_taken && !may_move => Err(RelocationBlocker::NoGroupAvailable),
+            Some(elsewhere) if may_move && (is_taken || elsewhere < company.others) => {
                 self.find_relocation_blocker(&showtime).await?.map_or(Ok(DedicatedPlacement::Moves), Err)
             }
             None if until.is_none() => Err(RelocationBlocker::NoGroupAvailable),
@@ -83,9 +90,11 @@ impl SalesService {
             let new = Relocation::begin(self, &showtime, organiser.user, key).await?.run().await??;
             return self.get_dedicated_group(caller, new).await;
         }
-        let view = showtime.status_now().await?.view;
-        let until = own.then(|| KeepGroup::usual_end(self.ctx.clock.now(), view.sale.opens_at, showtime.starts_at()));
-        match self.reserve_group(id, until).await? {
+        let sale = showtime.status_now().await?;
+        let rounds = sale.tour().into_iter().flat_map(|tour| &tour.rounds);
+        let opens_at = rounds.map(|round| round.opens_at).fold(sale.view.sale.opens_at, Ord::max);
+        let until = own.then(|| KeepGroup::usual_end(self.ctx.clock.now(), opens_at, showtime.starts_at()));
+        match self.reserve_group(reserving_id(id), until).await? {
             Ok(_) => self.get_dedicated_group(caller, id).await,
             // Another showtime reserved the group first.
             Err(Refusal::InUse | Refusal::AtCapacity { .. }) => Err(RelocationBlocker::NoGroupAvailable.into()),

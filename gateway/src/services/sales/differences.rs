@@ -202,7 +202,8 @@ impl<'a> Comparison<'a> {
     }
 
     fn add_named(&mut self, setting: Setting, name: String, [current, new]: [Facts; 2], planned: Planned) -> bool {
-        if !(self.wanted.includes)(setting, &name) {
+        let is_shared = setting.belongs_to_rounds() && self.to.record.showtime.tour().is_some();
+        if is_shared || !(self.wanted.includes)(setting, &name) {
             return false;
         }
         if current == new {

@@ -7,9 +7,10 @@
 use super::draft_outline::{AccessibleHours, DATES_MAX, Outline, PublishBlocker};
 use super::expected_demand::ExpectedDemand;
 use super::overlap::OverlapResolution;
-use super::provisioning::{SchedulingOptions, prices_in_layout_order};
+use super::provisioning::{SchedulingOptions, generate_draw_secret, prices_in_layout_order};
 use super::sale_settings::SaleChange;
 use super::service::SalesService;
+use super::tour_publication::TourChoice;
 use crate::cache::Layout;
 use crate::common::cluster_level::Feature;
 use crate::common::error::{ServiceError, no_such_showtime, out_of_bounds};
@@ -17,7 +18,7 @@ use crate::common::idempotency::IdempotencyKey;
 use crate::common::running_time::RunningTime;
 use crate::common::{audit_notes, time_zones};
 use crate::services::catalogue::events::check_event_details;
-use crate::services::context::jobs::Publication;
+use crate::services::context::jobs::{Publication, TourPlan};
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::services::pricing::ticket_type_spec::TicketTypeSpec;
 use crate::tokens::{Caller, Organiser};
@@ -65,6 +66,7 @@ pub(crate) struct PublishOptions {
     /// How to treat overlapping showtimes at the venue. `None` skips the overlap check.
     pub(crate) overlaps: Option<OverlapResolution>,
     pub(crate) is_presale: bool,
+    pub(crate) tour: TourChoice,
 }
 
 fn parse_draft(record: DraftRecord) -> Result<Draft, ServiceError> {
@@ -241,14 +243,16 @@ impl SalesService {
             return Err(PublishBlocker::MissingVenue.to_error());
         };
         organiser.require_owner(layout.organisation)?;
-        if let Some(at) = outline.sale.opens_at.filter(|at| *at <= now && !options.opens_now) {
+        options.tour.plan().map(TourPlan::validate).transpose()?;
+        let tour = options.tour.joined(outline.original, options.overlaps.as_ref());
+        if let Some(at) = outline.sale.opens_at.filter(|at| *at <= now && !options.opens_now && tour.is_none()) {
             return Err(ServiceError::OpeningPassed(at));
         }
         self.check_overlap_resolution(caller, options.overlaps.as_ref(), (venue, &outline.dates)).await?;
         let date = |&starts_at: &Timestamp| PlannedDate {
             starts_at,
             sale: outline.sale_for_date(starts_at),
-            draw_secret: self.generate_draw_secret(),
+            draw_secret: generate_draw_secret(&self.ctx),
         };
         let publish = PublishDraft {
             by: organiser.user,
@@ -295,6 +299,7 @@ impl SalesService {
             length_minutes: running_time.map(|it| it.minutes),
             local_length_minutes: running_time.and_then(|it| it.local_minutes),
             tier_choices,
+            tour: options.tour.plan().cloned(),
             ..Publication::default()
         };
         let how = SchedulingOptions {
@@ -302,6 +307,7 @@ impl SalesService {
             overlaps: named,
             original,
             is_hot: outline.crowd.is_hot(),
+            tour,
             publication: &publication,
         };
         let applied = self.schedule_showtimes(request, Planned::Draft(publish), &layout, how).await?;

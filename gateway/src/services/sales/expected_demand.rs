@@ -1,10 +1,11 @@
 //! Expected demand: decides whether a sale is hot (high-demand) and reserves a dedicated group for it.
 
 use super::service::SalesService;
+use super::tour_publication::reservation_end;
 use crate::common::error::ServiceError;
 use serde::{Deserialize, Serialize};
 use std::time::Duration;
-use vestibule_engine::{DirectoryCommand, KeepGroup, Outcome, Refusal, RequestId, ShowtimeId, Timestamp};
+use vestibule_engine::{DirectoryCommand, KeepGroup, Outcome, Refusal, RequestId, ShowtimeId, Timestamp, TourId};
 
 /// How long a sale update waits for the directory.
 const DIRECTORY_TIMEOUT: Duration = Duration::from_secs(1);
@@ -53,4 +54,15 @@ impl SalesService {
         };
         let _ = tokio::time::timeout(DIRECTORY_TIMEOUT, renew).await;
     }
+}
+
+/// Extends a tour's reservation, if it has one, to a week after this opening. Like any update, this is best effort.
+pub(super) async fn extend_tour_reservation(sales: &SalesService, tour: TourId, opens_at: Option<Timestamp>) {
+    let extend = async {
+        let kept = sales.ctx.cluster.group_reservation(tour.group()).await.ok()??;
+        let until = reservation_end(sales.ctx.clock.now(), opens_at);
+        (kept.showtime == tour.first_round() && kept.until < until).then_some(())?;
+        sales.reserve_group(kept.showtime, Some(until)).await.ok()
+    };
+    let _ = tokio::time::timeout(DIRECTORY_TIMEOUT, extend).await;
 }

@@ -31,6 +31,8 @@ pub(super) mod showtime_changes;
 pub(super) mod time_zone;
 pub(super) mod timetable;
 pub(super) mod timetable_preview;
+pub(super) mod tour_publication;
+pub(super) mod tours;
 pub(super) mod transfer_deadlines;
 pub(super) mod versions;
 

@@ -33,8 +33,18 @@ impl Provisioner {
         showtime: ShowtimeId,
         publication: &Publication,
     ) -> Result<(), ServiceError> {
+        let new_tour = showtime.tour().zip(publication.tour.as_ref());
+        if let Some((tour, plan)) = new_tour
+            && showtime.is_round()
+        {
+            let listing = self.ctx.cluster.tour_listing(tour, Consistency::Linearizable).await?;
+            return plan.create(&self.ctx, tour, listing.ok_or_else(no_such_showtime)?.organisation).await;
+        }
         let record = self.ctx.cluster.showtime_record(showtime).await?.ok_or_else(no_such_showtime)?;
         if record.state == ShowtimeState::Provisioning {
+            if let Some((tour, plan)) = new_tour {
+                plan.create(&self.ctx, tour, record.organisation).await?;
+            }
             let (mut changes, replaced) = self.create_in_shard(fence, &record).await?;
             changes.extend(self.own_settings(&record, publication).await?);
             self.apply_settings(fence, &record, changes, &replaced, publication).await?;
@@ -44,6 +54,10 @@ impl Provisioner {
             // Without a job, the controller may have activated the showtime, but it applies no settings.
             self.apply_settings(fence, &record, self.own_settings(&record, publication).await?, &[], publication)
                 .await?;
+        }
+        // This comes last, so that no buyer is called for seats that no page shows yet.
+        if showtime.tour().is_some() && matches!(fence, Fence::Job(_)) {
+            require_applied(self.ctx.apply_changes(fence, showtime, vec![ShowtimeChange::JoinTour]).await?)?;
         }
         self.ctx.cache.record_created(showtime);
         self.ctx.event_cache.evict(record.event);
@@ -144,13 +158,13 @@ impl Provisioner {
         require_applied(copy_settings(&self.ctx, fence, (original, record.showtime), &wanted).await?)
     }
 
-    /// Takes over the access codes of the first replaced sale in the same group that has any.
+    /// Takes over the access codes of the first replaced sale in the same group that has any. In a tour, the rounds have them.
     async fn shared_codes(
         &self,
         id: ShowtimeId,
         replaced: &[ShowtimeId],
     ) -> Result<Option<ShowtimeChange>, ServiceError> {
-        for &old in replaced.iter().filter(|old| old.group() == id.group()) {
+        for &old in replaced.iter().filter(|old| old.group() == id.group() && id.tour().is_none()) {
             if !self.ctx.level.supports(Feature::SharedReplacements).await? {
                 break;
             }

@@ -5,9 +5,12 @@ use super::expected_demand::ExpectedDemand;
 use super::overlap::OverlapResolution;
 use super::sale_settings::SaleChange;
 use super::service::SalesService;
+use super::tour_publication::TourChoice;
 use crate::cache::Layout;
+use crate::common::cluster_level::Feature;
 use crate::common::error::{ServiceError, no_such_event, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
+use crate::services::context::Context;
 use crate::services::context::jobs::{Publication, Task};
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::tokens::Caller;
@@ -16,8 +19,8 @@ use std::time::Duration;
 use vestibule_api::time::time_text;
 use vestibule_cluster::{Applied, CallError, Consistency};
 use vestibule_engine::{
-    EventId, FirstCommand, Money, Outcome, Planned, Refusal, RequestId, Sale, ScheduleAccessible, ScheduleOverlapping,
-    ScheduleShowtime, ShowtimeId, ShowtimeRecord, Timestamp, VenueId,
+    EventId, FirstCommand, Money, Outcome, Planned, Refusal, RequestId, Sale, ScheduleAccessible, ScheduleInTour,
+    ScheduleOverlapping, ScheduleShowtime, ShowtimeId, ShowtimeRecord, Timestamp, TourId, TourTarget, VenueId,
 };
 
 /// The details of a new showtime.
@@ -30,6 +33,8 @@ pub(crate) struct NewShowtime {
     /// How to treat overlapping showtimes at the venue. `None` skips the overlap check.
     pub(crate) overlaps: Option<OverlapResolution>,
     pub(crate) crowd: ExpectedDemand,
+    /// The tour that gets this date.
+    pub(crate) tour: Option<TourId>,
 }
 
 /// Options sent to the directory along with the sale settings of new showtimes.
@@ -42,6 +47,8 @@ pub(super) struct SchedulingOptions<'a> {
     pub(super) original: Option<ShowtimeId>,
     /// Whether each showtime gets a dedicated group.
     pub(super) is_hot: bool,
+    /// The existing tour that they join. A new one is in `publication`.
+    pub(super) tour: Option<TourId>,
     pub(super) publication: &'a Publication,
 }
 
@@ -60,6 +67,9 @@ impl SalesService {
         organiser.require_owner(layout.organisation)?;
         let prices = prices_in_layout_order(&layout, new.prices)?;
         new.sale.check()?;
+        if new.tour.is_some() {
+            new.sale.check_for_tour_date()?;
+        }
         let accessible = new.sale.accessible_opens_hours;
         let by_address = new.sale.limit_by_address;
         let sale = new_sale_settings(new.starts_at, new.sale, self.ctx.clock.now())?;
@@ -74,7 +84,7 @@ impl SalesService {
             starts_at: new.starts_at,
             prices,
             sale,
-            draw_secret: self.generate_draw_secret(),
+            draw_secret: generate_draw_secret(&self.ctx),
         });
         let publication = Publication { limits_by_address: by_address == Some(true), ..Publication::default() };
         let options = SchedulingOptions {
@@ -82,6 +92,7 @@ impl SalesService {
             overlaps: new.overlaps.as_ref(),
             original: None,
             is_hot: new.crowd.is_hot(),
+            tour: new.tour.map_or(TourChoice::Separate, TourChoice::Existing).joined(None, new.overlaps.as_ref()),
             publication: &publication,
         };
         let applied = self.schedule_showtimes(request, schedule, &layout, options).await?;
@@ -103,7 +114,7 @@ impl SalesService {
         request: RequestId,
         planned: Planned,
         layout: &Layout,
-        SchedulingOptions { accessible, overlaps: named, original, is_hot, publication }: SchedulingOptions<'_>,
+        SchedulingOptions { accessible, overlaps: named, original, is_hot, tour, publication }: SchedulingOptions<'_>,
     ) -> Result<Applied, ServiceError> {
         let task = Task::Publish(publication.clone());
         let send = async |first: FirstCommand| match self
@@ -114,13 +125,19 @@ impl SalesService {
             Some(applied) => Ok::<_, ServiceError>(applied),
             None => Ok(self.ctx.cluster.directory(request, first.to_command()).await?),
         };
-        if named.is_some() || original.is_some() || is_hot {
+        let new_tour = publication.tour.as_ref().map(|plan| plan.target(is_hot, self.ctx.clock.now()));
+        let target = tour.map(TourTarget::Existing).or(new_tour);
+        if named.is_some() || original.is_some() || is_hot || target.is_some() {
             let OverlapResolution { alongside: beside, replaces: replaced } = named.cloned().unwrap_or_default();
             let names_all = named.is_some();
             let replaces = !replaced.is_empty();
             let hours = initial_opens_hours(layout, accessible);
             let planned = planned.clone();
             let overlapping = ScheduleOverlapping { beside, replaced, names_all, original, hours, is_hot, planned };
+            if let Some(target) = target {
+                self.ctx.level.require(Feature::Tours).await?;
+                return send(FirstCommand::ScheduleInTour(Box::new(ScheduleInTour::new(target, overlapping)))).await;
+            }
             match send(FirstCommand::ScheduleOverlapping(overlapping)).await {
                 // Until all nodes support the command, overlaps are unchecked, nothing is inherited from other
                 // showtimes, and there are no dedicated groups.
@@ -149,20 +166,20 @@ impl SalesService {
         send(command).await
     }
 
-    /// Generates a draw's secret, which must stay hidden from buyers until the queue opens.
-    pub(super) fn generate_draw_secret(&self) -> [u8; 32] {
-        let mut secret = [0; 32];
-        secret[..16].copy_from_slice(&self.ctx.ids.draw().to_be_bytes());
-        secret[16..].copy_from_slice(&self.ctx.ids.draw().to_be_bytes());
-        secret
-    }
-
     /// Evicts a venue's cached layout after a version mismatch, so that a retry reads the current one.
     pub(super) fn evict_stale_layout(&self, venue: VenueId, result: &Result<Outcome, Refusal>) {
         if matches!(result, Err(Refusal::VersionMismatch { .. })) {
             self.ctx.cache.evict_layout(venue);
         }
     }
+}
+
+/// Generates a draw's secret, which must stay hidden from buyers until the queue opens.
+pub(super) fn generate_draw_secret(ctx: &Context) -> [u8; 32] {
+    let mut secret = [0; 32];
+    secret[..16].copy_from_slice(&ctx.ids.draw().to_be_bytes());
+    secret[16..].copy_from_slice(&ctx.ids.draw().to_be_bytes());
+    secret
 }
 
 /// The settings of a new sale. By default it ends when the show begins.

@@ -1,6 +1,7 @@
 //! Queue control, sale updates and lookups for an organiser's own showtimes.
 
 use super::date_settings::DateSettings;
+use super::expected_demand::extend_tour_reservation;
 use super::service::SalesService;
 use crate::cache::{Showtime, Status};
 use crate::common::audit_notes;
@@ -237,7 +238,9 @@ pub(super) async fn send_sale_patch(
             if let Some(before) = &before {
                 note_sale_changes(&before.view.sale, &sale);
             }
-            if let Some(opens_at) = opens_at {
+            if let Some((opens_at, tour)) = opens_at.zip(id.tour()) {
+                extend_tour_reservation(sales, tour, opens_at).await;
+            } else if let Some(opens_at) = opens_at {
                 sales
                     .update_group_reservation(
                         id,

@@ -12,6 +12,7 @@
 
 use super::overlap::OverlapResolution;
 use super::provisioning::SchedulingOptions;
+use super::provisioning::generate_draw_secret;
 use super::service::SalesService;
 use crate::cache::{Showtime, mark_as_relocated, relocated_from};
 use crate::common::error::{ServiceError, no_such_showtime};
@@ -253,7 +254,7 @@ impl<'a> Relocation<'a> {
             starts_at,
             prices: old.terms().prices.clone(),
             sale,
-            draw_secret: mark_as_relocated(sales.generate_draw_secret(), old.id()),
+            draw_secret: mark_as_relocated(generate_draw_secret(&sales.ctx), old.id()),
         });
         let accessible = Some(sales.accessible_hours(old).await?);
         let how = SchedulingOptions {
@@ -261,6 +262,7 @@ impl<'a> Relocation<'a> {
             overlaps: Some(&named),
             original: None,
             is_hot: true,
+            tour: None,
             publication: &Publication::default(),
         };
         let applied =

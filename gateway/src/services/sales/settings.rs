@@ -79,6 +79,11 @@ impl Setting {
         Handling { in_copy, in_replacement, anchor }
     }
 
+    /// Whether a tour's date takes this setting from the rounds, so that changing it would change all dates.
+    pub(super) const fn belongs_to_rounds(self) -> bool {
+        matches!(self, Self::Access | Self::Opening | Self::Admission | Self::Message)
+    }
+
     /// The name in the API. A band, type, code, hold or area follows it after a colon.
     pub(super) const fn name(self) -> &'static str {
         match self {

@@ -3,6 +3,7 @@
 use crate::support::World;
 use crate::support::protocols::{assert_has_api_fields, presale};
 use crate::support::shop::text;
+use crate::support::tour::Tour;
 use prost::Message;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
@@ -132,4 +133,16 @@ async fn concession_is_quoted_ordered_and_named_at_the_door() {
     assert_eq!((pass.ticket_type_name(), pass.condition()), ("Student", "Student ID"));
     let released = v1::CheckInResult::decode(&reply[..]).unwrap();
     assert_eq!(released.result(), v1::ScanVerdict::Valid);
+}
+
+#[tokio::test(start_paused = true)]
+async fn tour_is_found_through_any_of_its_dates() {
+    let world = World::new().with_grpc();
+    let tour = Tour::with_presale(&world).await;
+    let request = current::GetTourRequest { showtime_id: tour.dates[1].clone() };
+    let found: current::GetTourResponse = world.rpc("GetTour").grpc(&request).await.message().await;
+    let found = found.tour.unwrap();
+    assert_eq!(found.max_seats_per_buyer, Some(4));
+    assert_eq!(Vec::from_iter(found.rounds.iter().map(|it| it.round_id.clone())), tour.rounds);
+    assert_eq!((found.dates[2].available, found.dates[2].min_price.clone()), (15, Some(eur(2_500))));
 }

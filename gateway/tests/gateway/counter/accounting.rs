@@ -59,7 +59,7 @@ async fn clerk_cannot_pay_out_a_card_order_or_exceed_the_limit_in_steps() {
         &it.read("/audit-log").await["items"][0].to_string(),
         &["given-away", "2500 EUR", "Broken seat"],
     );
-    exchange(&it, &clerk, &order, ("Circle-A-3", 0, "refund")).await.expect(StatusCode::OK);
+    exchange(&it, &clerk, &order, ("Circle-A-4", 0, "refund")).await.expect(StatusCode::OK);
     exchange(&it, &clerk, &order, ("Stalls-A-2", 2_500, "waive")).await.expect_problem(403, "wrong_role");
 }
 

@@ -69,7 +69,7 @@ async fn limit_on_reductions_covers_sales_and_exchanges_of_clerks() {
     sell_with_code(&it, &it.world.organizer().await, "Stalls-A-2", 2_500).await.expect(StatusCode::CREATED);
 
     let sold = sell_with_code(&it, &clerk, "Circle-A-1", 1_250).await.expect(StatusCode::CREATED);
-    let order = Order { id: text(&sold["orderId"]), token: clerk.clone(), ..it.order("B-2").await };
+    let order = Order { id: text(&sold["orderId"]), token: clerk.clone() };
     exchange(&it, &clerk, &order, ("Stalls-B-1", 1_250, "cash")).await.expect_problem(403, "wrong_role");
 }
 

@@ -12,5 +12,7 @@ pub(crate) mod runs;
 mod sale_phases;
 mod selling_prices;
 mod timetables;
+mod tour_pages;
+mod tours;
 mod unusual_settings;
 mod weekly_times;

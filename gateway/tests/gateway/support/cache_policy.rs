@@ -4,7 +4,7 @@ use super::one_command::route_of;
 use http::{HeaderMap, Method, header};
 
 /// The routes whose responses can be the same for everybody. `docs/operations/proxy.md` lists them for operators.
-const PUBLIC_ROUTES: [&str; 12] = [
+const PUBLIC_ROUTES: [&str; 13] = [
     "GET /assets/{hash}/{*path}",
     "GET /sw.js",
     "GET /pictures/{event}/{name}/{size}",
@@ -17,6 +17,7 @@ const PUBLIC_ROUTES: [&str; 12] = [
     "GET /api/v1/showtimes/{showtime}/queue/draw",
     "GET /api/v1/showtimes/{showtime}/seats",
     "GET /api/v1/rooms/{room}/status",
+    "GET /api/v1/tours/{tour}",
 ];
 
 pub fn check(method: &Method, path: &str, headers: &HeaderMap) {

@@ -17,6 +17,7 @@ pub mod performance;
 pub mod protocols;
 pub mod restore;
 pub mod shop;
+pub mod tour;
 
 pub use cluster::{InjectedFault, LocalCluster};
 

@@ -32,4 +32,11 @@ impl LocalCluster {
             shard.end_all_sessions();
         }
     }
+
+    /// Pauses the sales, as `ctl restore` does by default.
+    pub fn pause_restored_sales(&self) {
+        for shard in self.machines.lock().shards.values_mut() {
+            shard.mark_restored(self.clock.now(), true);
+        }
+    }
 }

@@ -42,6 +42,7 @@ use vestibule_engine::{
     CorruptRow, Directory, GroupId, NodeNumber, RestoreStatus, Row, Sequence, Shard, ShardAnswer, ShardQuery,
     ShowtimeId, StateMachine, Timestamp, begin_history, codec,
 };
+use vestibule_engine::{DirectoryAnswer, DirectoryQuery};
 
 /// How many rows are written at a time.
 const PAGE_LEN: usize = 256;
@@ -89,10 +90,16 @@ impl Verified {
         self.groups.iter().map(|group| group.log_time).max().unwrap_or_default()
     }
 
-    /// The highest counter in the ids of all showtimes.
+    /// The showtimes that the directory knows.
+    fn listed_showtimes(&self) -> BTreeSet<ShowtimeId> {
+        self.groups.iter().take(1).flat_map(|directory| &directory.showtimes).copied().collect()
+    }
+
+    /// The highest counter in the ids of showtimes. Rehearsals and the members of tours take no id from that counter.
     fn last_showtime(&self) -> u64 {
         let showtimes = self.groups.iter().flat_map(|group| &group.showtimes);
-        showtimes.map(|showtime| showtime.counter()).max().unwrap_or(0)
+        let counted = showtimes.filter(|showtime| !showtime.is_rehearsal() && showtime.tour().is_none());
+        counted.map(|showtime| showtime.counter()).max().unwrap_or(0)
     }
 }
 
@@ -136,10 +143,28 @@ fn load<R: Read>(reader: &mut BackupReader<R>, group: GroupId) -> Result<(Box<dy
     Ok((loaded.map_err(|error| unsound(error.to_string()))?, end))
 }
 
+/// The showtimes that the directory lists.
+fn listed_showtimes(directory: &dyn Machine) -> Result<Vec<ShowtimeId>, String> {
+    let mut listed = Vec::new();
+    let mut after = None;
+    loop {
+        let query = codec::encode(&DirectoryQuery::Starts { from: Timestamp(0), after });
+        let page = match codec::decode(&directory.query(&query).map_err(|error| error.to_string())?) {
+            Ok(DirectoryAnswer::Starts(page)) => page,
+            other => return Err(format!("unexpected response to the starts query: {other:?}")),
+        };
+        listed.extend(page.starts.iter().map(|start| start.showtime));
+        after = page.next;
+        if after.is_none() {
+            return Ok(listed);
+        }
+    }
+}
+
 /// The showtimes of a group.
 fn showtimes(machine: &dyn Machine, group: GroupId) -> Result<Vec<ShowtimeId>, String> {
     if group == GroupId::DIRECTORY {
-        return Ok(Vec::new());
+        return listed_showtimes(machine);
     }
     let answer = machine.query(&codec::encode(&ShardQuery::Showtimes)).map_err(|error| error.to_string())?;
     match codec::decode(&answer) {
@@ -322,6 +347,8 @@ fn rows_for_new_cluster<R: Read>(
             shard.skip_orders(skipped);
             shard.defer_to_directory();
             shard.end_all_sessions();
+            let listed = verified.listed_showtimes();
+            shard.close_unlisted_dates(|date| listed.contains(&date));
             shard.mark_restored(verified.restore_status().complete_until, options.pauses_sales);
             shard.rows()
         })

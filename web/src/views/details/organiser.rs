@@ -88,6 +88,8 @@ pub struct ChangeDetails {
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct ConsoleDetails {
+    /// For a tour's round: the figures of each date.
+    pub tour_dates: Option<crate::views::SerialisedView>,
     /// The unsaved input of the two admission limit fields.
     pub admission_input: Option<[String; 2]>,
     /// The id of the showtime that has replaced this one.
@@ -352,6 +354,10 @@ pub struct PlannerDetails {
     pub has_bank_account: bool,
     /// The submitted values of the fields that the steps' released view models lack, by field name.
     pub submitted: BTreeMap<String, String>,
+    /// Review step: whether the cluster can sell in rounds.
+    pub has_rounds: bool,
+    /// Review step: the id of the event's tour that the dates can join.
+    pub joinable_tour: Option<String>,
     /// What a copy takes over from its original.
     pub inherited: Option<crate::views::SerialisedView>,
     /// What the draft would take over from each overlapping showtime by replacing it.

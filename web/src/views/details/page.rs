@@ -83,6 +83,12 @@ pub struct PageDetails {
     /// The links to the other pages of a list of events or performances, if it has several.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub pager: Option<crate::views::SerialisedView>,
+    /// The dates and rounds of a tour, for buyers.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub tour: Option<crate::views::SerialisedView>,
+    /// The tour that an organiser page is about, for its tabs.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub tour_nav: Option<crate::views::SerialisedView>,
     /// Ends, phases, entry days and totals.
     pub run: super::RunDetails,
 }
@@ -105,6 +111,8 @@ pub struct Brand {
 pub struct SessionDetails {
     /// The id of the queue ticket whose session can be extended.
     pub ticket: Option<String>,
+    /// In a tour, the id of that ticket's round, whose page lists the dates.
+    pub round: Option<String>,
     /// The length of the extended session, counted from the request.
     pub extension_seconds: u64,
 }

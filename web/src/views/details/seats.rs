@@ -18,6 +18,8 @@ pub struct SeatDetails {
     pub hold_seconds: u64,
     /// The maximum number of tickets per person.
     pub person_max: u32,
+    /// Whether `person_max` and `bought` are for all dates of a tour.
+    pub limit_spans_dates: bool,
     /// The visitor's number of tickets, excluding the basket.
     pub bought: u32,
     /// The visitor's search criteria, encoded by the gateway. Forms send them back unchanged.

@@ -4,6 +4,7 @@ use super::preferences::{self, OfferRequest};
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use crate::pages::shared::showtime_context::ShowtimeContext;
+use crate::pages::shared::tour::Allowance;
 use crate::pages::shared::view_models::{items_at, seat_kinds, total};
 use crate::services::{AppState, SeatOfferReason, SeatPreferences, quantity};
 use vestibule_engine::{Places, SeatId};
@@ -34,8 +35,10 @@ pub(in crate::pages) async fn details(
     }
     details.has_spaces = !layout.accessible.is_empty();
     details.hold_seconds = sale.hold_ttl.0 / 1_000;
-    details.person_max = sale.seats_per_buyer_max;
-    details.bought = context.standing.taken.saturating_sub(held.map_or(0, |hold| quantity(&hold.places)));
+    let allowance = Allowance::of_date(&context.status, &context.standing);
+    details.person_max = allowance.max;
+    details.limit_spans_dates = allowance.spans_dates;
+    details.bought = allowance.taken.saturating_sub(held.map_or(0, |hold| quantity(&hold.places)));
     let best = &view.best;
     let named = |name: &String| Some(name.clone()).filter(|name| !name.is_empty());
     details.wishes = preferences::to_query_string(&SeatPreferences {

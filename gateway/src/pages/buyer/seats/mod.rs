@@ -10,6 +10,7 @@ use crate::http::problem::Problem;
 use crate::pages::shared::form::Form;
 use crate::pages::shared::sale_terms::current_prices;
 use crate::pages::shared::showtime_context::{ShowtimeContext, pay_path_of};
+use crate::pages::shared::tour::Allowance;
 use crate::pages::shared::view_models::{items_at, money, secs_until, total};
 use crate::services::AppState;
 use vestibule_api::Code;
@@ -89,7 +90,7 @@ pub(super) async fn view(
     });
     let ticket = context.standing.ticket.as_ref();
     let in_hold = held.map_or(0, |hold| crate::services::quantity(&hold.places));
-    let of_buyer = status.sale.seats_per_buyer_max.saturating_sub(context.standing.taken) + in_hold;
+    let of_buyer = Allowance::of_date(&context.status, &context.standing).left() + in_hold;
     let max_seats = status.sale.seats_per_hold_max.min(of_buyer);
     Ok(Seats {
         show: context.show.clone(),

@@ -24,4 +24,5 @@ mod schedule;
 mod show;
 mod step;
 mod ticket_types;
+mod tour;
 pub(super) mod venue;

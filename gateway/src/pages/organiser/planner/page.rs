@@ -2,7 +2,7 @@
 
 use super::context::PlannerContext;
 use super::step::Step;
-use super::{changes, drawing, limits, overlaps, prices, review, schedule, show, ticket_types, venue};
+use super::{changes, drawing, limits, overlaps, prices, review, schedule, show, ticket_types, tour, venue};
 use crate::http::problem::Problem;
 use crate::pages::organiser::fields::PlannerErrors;
 use crate::pages::organiser::timetable::inherited_part;
@@ -51,6 +51,7 @@ impl PlannerContext {
             let seller = self.app.catalogue.get_seller_profile(self.caller).await;
             visit.details.organiser.planner.has_bank_account = seller.is_ok_and(|seller| seller.contains_key("iban"));
             overlaps::add_overlaps(&self, &mut visit.details.organiser.planner).await;
+            tour::add_choices(&self, &mut visit.details.organiser.planner).await?;
             let inherited = self.app.runs.preview_draft(&self.outline, self.outline.original).await?;
             let zone = self.outline.effective_time_zone(&self.venues);
             visit.details.organiser.planner.inherited = inherited_part(&inherited, false, zone);

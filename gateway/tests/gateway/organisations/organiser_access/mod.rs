@@ -227,6 +227,13 @@ fn body_of(right: &Right, event: &str, venue: &str, hook: &str, hold: &str) -> V
         }
         ("PATCH", "/showtimes/{showtime}/entry") | ("POST", "/retention") => json!({}),
         ("POST", "/showtimes/{showtime}/invitation-codes") => json!({"count": 1}),
+        ("POST", "/tours") => json!({"eventId": event, "rounds": [{}]}),
+        ("PATCH", "/tours/{tour}") | ("POST", "/tours/{tour}/rounds") => json!({}),
+        ("PATCH", "/tours/{tour}/rounds/{showtime}") => json!({"name": "Presale"}),
+        ("POST", "/tours/{tour}/showtimes") => json!({
+            "eventId": event, "venueId": venue, "startsAt": "2026-12-28T19:30:00Z",
+            "prices": {"Stalls": support::eur(100), "Circle": support::eur(100)},
+        }),
         ("PATCH", "/members/{member}") => json!({"role": "staff"}),
         _ => Value::Null,
     }
@@ -261,14 +268,17 @@ async fn organisations_are_isolated() {
         text(&fixture.staff("POST", &counter_holds, json!({"seats": ["Stalls-B-1"]})).await.json()["holdId"]);
     let own = world.organizer().await;
     let other = world.gateway.organizer_token("Opera").await.unwrap().token;
+    let tour = world.ok(&own, "POST /tours", json!({"eventId": event, "rounds": [{}]})).await;
 
     let mut seen = BTreeSet::new();
     // Only an API key can vouch for buyers: see `entry`.
     for right in rights().into_iter().filter(|right| right.who == Who::House && right.path != "/api/v1/buyers") {
-        let path = right.path.replace("{showtime}", showtime).replace("{event}", event).replace("{venue}", venue);
+        let path = right.path.replace("rounds/{showtime}", &format!("rounds/{}", text(&tour["currentRoundId"])));
+        let path = path.replace("{showtime}", showtime).replace("{event}", event).replace("{venue}", venue);
         let path = path
             .replace("{order}", order["orderId"].as_str().unwrap())
             .replace("{hold}", &counter_hold)
+            .replace("{tour}", &text(&tour["tourId"]))
             .replace("{member}", &member)
             .replace("{invitation}", &text(&invitation["invitationId"]))
             .replace("{key}", &key)
@@ -314,7 +324,9 @@ async fn organisations_are_isolated() {
         assert_eq!(request(Some(&guest)).await, StatusCode::FORBIDDEN, "{name} as a guest");
         // Paths without an id create something new, or list the caller's own.
         let status = request(Some(&other)).await;
-        if right.path.replace("{kind}/{language}", "").contains('{') || name == "POST /api/v1/showtimes" {
+        if right.path.replace("{kind}/{language}", "").contains('{')
+            || ["POST /api/v1/showtimes", "POST /api/v1/tours"].contains(&name.as_str())
+        {
             assert!(
                 [StatusCode::FORBIDDEN, StatusCode::NOT_FOUND].contains(&status),
                 "{name} of another organisation: {status}"

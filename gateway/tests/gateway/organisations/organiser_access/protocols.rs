@@ -199,6 +199,7 @@ async fn operations(world: &World) -> Vec<Operation> {
         Operation::public(format!("GET /showtimes/{queue}/phases"), guest)
             .graphql(format!("query {{ phases(showtimeId: '{queue}') {{ currentName }} }}"))
             .grpc("GetPhases", &of_queue),
+        Operation::public(format!("GET /showtimes/{queue}/queue"), guest).grpc("GetTour", &of_queue),
         Operation::public(format!("GET /showtimes/{show}/seats"), guest)
             .graphql(format!("query {{ seats(showtimeId: '{show}') {{ held }} }}"))
             .grpc("GetSeats", &of_seats),

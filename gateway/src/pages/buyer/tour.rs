@@ -1,0 +1,83 @@
+//! A buyer's way through a tour. They wait on the page of their round, choose a date there, and buy on the date's page.
+
+use crate::http::problem::Problem;
+use crate::pages::shared::position::is_in_queue;
+use crate::pages::shared::showtime_context::{ShowtimeContext, path_of};
+use crate::pages::shared::tour::Allowance;
+use crate::pages::shared::view_models::secs_until;
+use crate::pages::shared::visit::{FrameSettings, Visit};
+use crate::services::ticket_id;
+use axum::response::Response;
+use http::StatusCode;
+use serde::Serialize;
+use vestibule_engine::{QueueState, ShowtimeId, TicketState, TicketView};
+use vestibule_web::views::{Notice, Show};
+use vestibule_web::{Page, PageView};
+
+const REFRESH_SECS: u32 = 30;
+
+#[derive(Serialize)]
+struct ChooseDate<'a> {
+    show: &'a Show,
+    ticket: String,
+    session_left: Option<u64>,
+    allowance: Option<Allowance>,
+    /// The dates on which the buyer holds seats.
+    baskets: Vec<String>,
+}
+
+impl PageView for ChooseDate<'_> {
+    const TEMPLATE: &'static str = "tour/choose-date.html";
+}
+
+/// The page on which the owner of a ticket waits. `from` is the showtime through which they came.
+pub(super) fn waiting_path(ticket: &TicketView, from: ShowtimeId) -> String {
+    let path = path_of(ticket.showtime);
+    if ticket.showtime == from { path } else { format!("{path}?date={from}") }
+}
+
+/// The visitor's ticket, if they are in their turn on the page of a round.
+pub(super) fn turn_in_round(context: &ShowtimeContext) -> Option<&TicketView> {
+    let status = &context.status;
+    let has_turns = status.view.state != QueueState::Closed || status.is_past_round();
+    let ticket = context.standing.ticket.as_ref()?;
+    (context.showtime.id().is_round() && has_turns && ticket.state == TicketState::Shopping).then_some(ticket)
+}
+
+/// The page that a visitor needs instead of this one, if any.
+pub(super) fn redirect_path(context: &ShowtimeContext) -> Option<String> {
+    let tour = context.status.tour()?;
+    let id = context.showtime.id();
+    if !id.is_round() {
+        let waits = context.status.view.state != QueueState::Closed
+            && context.current_hold().is_none()
+            && !context.can_choose_seats();
+        let ticket = context.standing.ticket.as_ref().filter(|ticket| is_in_queue(ticket))?;
+        return waits.then(|| waiting_path(ticket, id));
+    }
+    match (turn_in_round(context), &tour.dates[..]) {
+        (Some(_), [only]) => Some(path_of(only.showtime)),
+        (Some(_), _) => None,
+        // A waitlist offer or an access code gives a hold without a turn.
+        (None, _) if context.standing.ticket.as_ref().is_some_and(is_in_queue) => None,
+        (None, _) => context.current_hold().map(|hold| path_of(hold.showtime)),
+    }
+}
+
+pub(super) async fn choose_date(
+    visit: Visit,
+    context: &ShowtimeContext,
+    ticket: &TicketView,
+    notice: Option<Notice>,
+) -> Result<Response, Problem> {
+    let baskets = context.standing.holds.iter().filter(|hold| hold.order.is_none());
+    let view = ChooseDate {
+        show: &context.show,
+        ticket: ticket_id(ticket).to_string(),
+        session_left: ticket.session_expires_at.map(|at| secs_until(at, context.now)),
+        allowance: Allowance::of_tour(&context.status, &context.standing),
+        baskets: baskets.map(|hold| hold.showtime.to_string()).collect(),
+    };
+    let settings = FrameSettings { heading: None, refresh_secs: Some(REFRESH_SECS), notice };
+    visit.render(StatusCode::OK, &Page::from_view(&view), settings).await
+}

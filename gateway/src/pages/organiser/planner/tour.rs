@@ -1,0 +1,87 @@
+//! The review step's questions about a tour: whether the dates share a queue, and whether it begins with a presale.
+
+use super::context::PlannerContext;
+use crate::common::cluster_level::Feature;
+use crate::http::problem::Problem;
+use crate::pages::organiser::fields::PlannerErrors;
+use crate::pages::shared::form::Form;
+use crate::services::{RoundPlan, SaleChange, TourChoice, TourPlan};
+use vestibule_engine::{Gate, Method, Sale, SaleAudience, SalePatch, ShowtimeId, TourId, TourLimit};
+use vestibule_web::Words;
+use vestibule_web::views::{PlannerDetails, PlannerFieldError};
+
+/// The tour that the draft's dates can join: that of its original, or else the event's latest.
+async fn joinable_tour(context: &PlannerContext) -> Result<Option<TourId>, Problem> {
+    if let Some(tour) = context.outline.original.and_then(ShowtimeId::tour) {
+        return Ok(Some(tour));
+    }
+    let Some(event) = context.draft.as_ref().and_then(|draft| draft.event) else { return Ok(None) };
+    let tours = context.app.tours.list_tours(context.caller, event).await?;
+    Ok(tours.iter().filter_map(|status| status.tour()).rfind(|tour| !tour.dates.is_empty()).map(|tour| tour.tour))
+}
+
+async fn can_have_rounds(context: &PlannerContext) -> Result<bool, Problem> {
+    let has_queue = matches!(context.outline.sale.method, Method::Draw | Method::Fifo);
+    Ok(has_queue && context.app.ctx.level.supports(Feature::Tours).await?)
+}
+
+pub(super) async fn add_choices(context: &PlannerContext, details: &mut PlannerDetails) -> Result<(), Problem> {
+    details.joinable_tour = joinable_tour(context).await?.map(|tour| tour.to_string());
+    details.has_rounds = can_have_rounds(context).await?;
+    Ok(())
+}
+
+/// Reads the answers. `words` name the rounds.
+pub(super) async fn parse_choice(
+    context: &PlannerContext,
+    form: &Form,
+    words: Words,
+    errors: &mut PlannerErrors,
+) -> Result<TourChoice, Problem> {
+    if let Some(tour) = form.parsed("tour") {
+        return Ok(TourChoice::Existing(tour));
+    }
+    if !(form.has("together") || form.has("presale") && can_have_rounds(context).await?) {
+        return Ok(TourChoice::Separate);
+    }
+    let sale = Sale { closes_at: None, waitlist: false, ..context.outline.sale.clone() };
+    let mut limit = TourLimit::default();
+    if form.has("together") {
+        limit = TourLimit::new(Some(sale.seats_per_buyer_max), true);
+    }
+    let mut first = RoundPlan { name: String::new(), sale, gate: Gate::default() };
+    let mut general = None;
+    if form.has("presale") {
+        first.name = words.word("round-presale");
+        first.gate.admits = SaleAudience::Invited;
+        general = parse_general_sale(context, form, &first.sale, errors)?;
+    }
+    let general = general.map(|sale| RoundPlan { name: words.word("round-general"), sale, gate: Gate::default() });
+    Ok(TourChoice::New(TourPlan { limit, rounds: [first].into_iter().chain(general).collect() }))
+}
+
+/// The general sale has the presale's pace, and always a draw. Buyers can join it at once.
+fn parse_general_sale(
+    context: &PlannerContext,
+    form: &Form,
+    presale: &Sale,
+    errors: &mut PlannerErrors,
+) -> Result<Option<Sale>, Problem> {
+    if form.text("general").is_empty() {
+        return Ok(None);
+    }
+    let earliest = presale.opens_at.unwrap_or_default().max(context.now);
+    let latest = context.outline.dates.iter().max().copied();
+    let opens_at = context.clock().parse_earlier(form.text("general"));
+    let Some(opens_at) = opens_at.filter(|at| *at > earliest && Some(*at) < latest) else {
+        errors.insert("general".to_owned(), PlannerFieldError::Number);
+        return Ok(None);
+    };
+    let settings = SalePatch {
+        method: Some(Method::Draw),
+        prequeue_at: Some(None),
+        opens_at: Some(Some(opens_at)),
+        ..SalePatch::default()
+    };
+    Ok(Some(SaleChange { settings, ..SaleChange::default() }.round_patch(presale)?.apply(presale)))
+}

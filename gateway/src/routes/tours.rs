@@ -1,0 +1,152 @@
+//! API handlers for tours and their rounds.
+
+use super::entry::parse_gate;
+use super::showtimes::put_on_sale;
+use crate::cache::Status;
+use crate::common::error::{ServiceError, no_such_event, no_such_showtime, out_of_bounds};
+use crate::common::idempotency::IdempotencyKey;
+use crate::http::extract::{Body, Id};
+use crate::http::problem::Problem;
+use crate::http::responses::{json, json_bytes, replayed, with_age};
+use crate::services::{AppState, ExpectedDemand, RoundPlan, SaleChange, TourPlan};
+use crate::tokens::Caller;
+use axum::extract::State;
+use axum::response::Response;
+use http::{HeaderValue, StatusCode};
+use std::sync::Arc;
+use vestibule_api::Code;
+use vestibule_api::bodies::showtimes::ShowtimeInput;
+use vestibule_api::bodies::tours::{
+    TourBody, TourInput, TourLimitInput, TourList, TourRoundBody, TourRoundInput, TourRoundNameInput,
+};
+use vestibule_engine::{EventId, Gate, Method, Sale, ShowtimeId, TourId, TourLimit};
+
+type HandlerResult = Result<Response, Problem>;
+
+fn as_missing_tour(error: ServiceError) -> Problem {
+    if error.is_not_found() { Problem::new(Code::NotFound, "there is no such tour") } else { error.into() }
+}
+
+fn tour_body(status: &Status) -> Result<TourBody, Problem> {
+    let body = status.tour().zip(status.tour_listing()).map(|(tour, listing)| TourBody::new(tour, listing));
+    body.ok_or_else(|| Problem::new(Code::Unavailable, "the dates of the tour are not loaded yet"))
+}
+
+async fn own_tour(app: &AppState, caller: Caller, tour: TourId) -> Result<Status, Problem> {
+    app.tours.get_own_tour(caller, tour).await.map_err(as_missing_tour)
+}
+
+async fn round_body(app: &AppState, caller: Caller, tour: TourId, id: ShowtimeId) -> Result<TourRoundBody, Problem> {
+    let status = own_tour(app, caller, tour).await?;
+    let round = status.tour().and_then(|tour| tour.rounds.iter().find(|it| it.round == id));
+    Ok(round.ok_or_else(no_such_showtime)?.into())
+}
+
+fn parse_round(input: TourRoundInput) -> Result<RoundPlan, Problem> {
+    let defaults = Sale { method: Method::Draw, ..Sale::default() };
+    let sale = SaleChange::from(input.sale).round_patch(&defaults)?.apply(&defaults);
+    let gate = input.entry.map(|entry| parse_gate(entry, Gate::default())).transpose()?.unwrap_or_default();
+    Ok(RoundPlan { name: input.name, sale, gate })
+}
+
+/// `POST /tours`
+pub(super) async fn create(
+    State(app): State<Arc<AppState>>,
+    caller: Caller,
+    key: IdempotencyKey,
+    Body(input): Body<TourInput>,
+) -> HandlerResult {
+    let event = input.event_id.parse().map_err(|_| no_such_event())?;
+    let plan = TourPlan {
+        limit: TourLimit::new(input.max_seats_per_buyer, input.limit_by_address),
+        rounds: input.rounds.into_iter().map(parse_round).collect::<Result<_, _>>()?,
+    };
+    let demand = ExpectedDemand { expected_buyers: input.expected_buyers, own_group: input.own_group };
+    let written = app.tours.create_tour(caller, &key, event, plan, demand).await?;
+    let body = tour_body(&own_tour(&app, caller, written.value).await?)?;
+    Ok(replayed(json(StatusCode::CREATED, &body)?, written.replayed))
+}
+
+/// `GET /events/{event}/tours`
+pub(super) async fn list(State(app): State<Arc<AppState>>, Id(event): Id<EventId>, caller: Caller) -> HandlerResult {
+    let tours = app.tours.list_tours(caller, event).await?;
+    json(StatusCode::OK, &tours.iter().map(tour_body).collect::<Result<TourList, _>>()?)
+}
+
+/// `GET /tours/{tour}`
+pub(super) async fn show(State(app): State<Arc<AppState>>, Id(tour): Id<TourId>) -> HandlerResult {
+    let status = app.tours.get_tour(tour).await.map_err(as_missing_tour)?;
+    let body = serde_json::to_vec(&tour_body(&status)?).map_err(Problem::internal)?;
+    Ok(with_age(json_bytes(StatusCode::OK, body.into(), HeaderValue::from_static("public, max-age=1")), &status))
+}
+
+/// `PATCH /tours/{tour}`
+pub(super) async fn change(
+    State(app): State<Arc<AppState>>,
+    Id(tour): Id<TourId>,
+    caller: Caller,
+    key: IdempotencyKey,
+    Body(input): Body<TourLimitInput>,
+) -> HandlerResult {
+    let mut limit = own_tour(&app, caller, tour).await?.tour().map(|it| it.limit).unwrap_or_default();
+    limit.seats_max = input.max_seats_per_buyer.unwrap_or(limit.seats_max);
+    limit.counts_addresses = input.limit_by_address.unwrap_or(limit.counts_addresses);
+    let written = app.tours.set_limit(caller, tour, &key, limit).await?;
+    Ok(replayed(json(StatusCode::OK, &tour_body(&own_tour(&app, caller, tour).await?)?)?, written.replayed))
+}
+
+/// `POST /tours/{tour}/rounds`
+pub(super) async fn add_round(
+    State(app): State<Arc<AppState>>,
+    Id(tour): Id<TourId>,
+    caller: Caller,
+    key: IdempotencyKey,
+    Body(input): Body<TourRoundInput>,
+) -> HandlerResult {
+    own_tour(&app, caller, tour).await?;
+    let written = app.tours.add_round(caller, tour, &key, &parse_round(input)?).await?;
+    let body = round_body(&app, caller, tour, written.value).await?;
+    Ok(replayed(json(StatusCode::CREATED, &body)?, written.replayed))
+}
+
+/// `GET /tours/{tour}/rounds/{showtime}`
+pub(super) async fn show_round(
+    State(app): State<Arc<AppState>>,
+    Id(tour): Id<TourId>,
+    Id(round): Id<ShowtimeId>,
+    caller: Caller,
+) -> HandlerResult {
+    json(StatusCode::OK, &round_body(&app, caller, tour, round).await?)
+}
+
+/// `PATCH /tours/{tour}/rounds/{showtime}`
+pub(super) async fn rename_round(
+    State(app): State<Arc<AppState>>,
+    Id(tour): Id<TourId>,
+    Id(round): Id<ShowtimeId>,
+    caller: Caller,
+    key: IdempotencyKey,
+    Body(input): Body<TourRoundNameInput>,
+) -> HandlerResult {
+    own_tour(&app, caller, tour).await?;
+    let written = app.tours.rename_round(caller, tour, &key, round, &input.name).await?;
+    Ok(replayed(json(StatusCode::OK, &round_body(&app, caller, tour, round).await?)?, written.replayed))
+}
+
+/// `POST /tours/{tour}/showtimes`
+pub(super) async fn add_date(
+    State(app): State<Arc<AppState>>,
+    Id(tour): Id<TourId>,
+    caller: Caller,
+    key: IdempotencyKey,
+    Body(input): Body<ShowtimeInput>,
+) -> HandlerResult {
+    own_tour(&app, caller, tour).await?;
+    if input.draft {
+        return Err(out_of_bounds("draft", "to draft a date, copy one of the tour's dates").into());
+    }
+    if input.expected_buyers.is_some() || input.own_group.is_some() {
+        return Err(out_of_bounds("ownGroup", "a tour's dates are in the tour's group").into());
+    }
+    put_on_sale(&app, caller, &key, input, Some(tour)).await
+}

@@ -1,0 +1,80 @@
+//! The part of a publication that concerns a tour: which tour new dates join, and the steps that create it.
+
+use super::overlap::OverlapResolution;
+use super::provisioning::generate_draw_secret;
+use crate::common::error::{ServiceError, out_of_bounds};
+use crate::services::context::Context;
+use crate::services::context::jobs::{RoundPlan, TourPlan};
+use vestibule_engine::{
+    ChangeTour, KeepGroup, NewRound, OrganisationId, ShardCommand, ShowtimeId, TOUR_ROUNDS_MAX, Timestamp, TourChange,
+    TourId, TourTarget,
+};
+
+/// Whether new dates share a queue.
+#[derive(Debug, Clone, Default)]
+pub(crate) enum TourChoice {
+    /// A copy of a tour's date joins that tour.
+    #[default]
+    AsOriginal,
+    /// Each date gets its own queue.
+    Separate,
+    Existing(TourId),
+    New(TourPlan),
+}
+
+impl TourChoice {
+    /// The existing tour that the dates join. The successor of a tour's date always does, or its buyers' limit would reset.
+    pub(super) fn joined(&self, original: Option<ShowtimeId>, overlaps: Option<&OverlapResolution>) -> Option<TourId> {
+        let replaced = overlaps.iter().flat_map(|it| &it.replaces).find_map(|id| id.tour());
+        match self {
+            Self::AsOriginal => replaced.or(original.and_then(ShowtimeId::tour)),
+            Self::Separate => replaced,
+            Self::Existing(tour) => Some(*tour),
+            Self::New(_) => None,
+        }
+    }
+
+    pub(super) fn plan(&self) -> Option<&TourPlan> {
+        if let Self::New(plan) = self { Some(plan) } else { None }
+    }
+}
+
+impl RoundPlan {
+    pub(super) fn with_secret(&self, draw_secret: [u8; 32]) -> NewRound {
+        NewRound::new(self.name.clone(), self.sale.clone(), self.gate.clone(), draw_secret)
+    }
+}
+
+impl TourPlan {
+    /// A stored job must not be refused later.
+    pub(super) fn validate(&self) -> Result<(), ServiceError> {
+        if !(1..=TOUR_ROUNDS_MAX).contains(&self.rounds.len()) {
+            return Err(out_of_bounds("rounds", format!("expected 1 to {TOUR_ROUNDS_MAX} rounds")));
+        }
+        self.limit.validate()?;
+        Ok(self.rounds.iter().try_for_each(|round| round.with_secret([0; 32]).validate())?)
+    }
+
+    /// Until when the tour keeps a dedicated group.
+    pub(super) fn dedicated_until(&self, now: Timestamp) -> Timestamp {
+        reservation_end(now, self.rounds.iter().filter_map(|round| round.sale.opens_at).max())
+    }
+
+    pub(super) fn target(&self, is_hot: bool, now: Timestamp) -> TourTarget {
+        TourTarget::New(is_hot.then(|| self.dedicated_until(now)))
+    }
+
+    /// Creates the tour and its rounds in their shard. Idempotent.
+    pub(super) async fn create(&self, ctx: &Context, tour: TourId, owner: OrganisationId) -> Result<(), ServiceError> {
+        let rounds = self.rounds.iter().map(|round| round.with_secret(generate_draw_secret(ctx))).collect();
+        let create = ChangeTour::new(tour, TourChange::Create(owner, self.limit, rounds));
+        ctx.cluster.shard_idempotent(tour.group(), ShardCommand::ChangeTour(Box::new(create))).await?.outcome()?;
+        (0..).zip(&self.rounds).for_each(|(index, _)| ctx.cache.record_created(tour.round(index)));
+        Ok(())
+    }
+}
+
+/// A week after a round opens, or from now if staff open it.
+pub(super) fn reservation_end(now: Timestamp, opens_at: Option<Timestamp>) -> Timestamp {
+    KeepGroup::usual_end(now, Some(opens_at.unwrap_or(now)), Timestamp(u64::MAX))
+}

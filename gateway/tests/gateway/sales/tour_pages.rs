@@ -1,0 +1,189 @@
+//! Tours through the pages, without JavaScript.
+
+use super::concurrent_edits::{created, planned, with};
+use crate::support::World;
+use crate::support::browser::{Browser, ORIGIN, signed_in};
+use crate::support::notifications::assert_contains_all;
+use crate::support::shop::{HOUR, ORGANISATION, SECOND, lines, text};
+use crate::support::tour::{CODE, IN_AN_HOUR, OPEN_NOW, Tour};
+use serde_json::{Value, json};
+
+fn path_of(id: &str) -> String {
+    format!("/showtimes/{id}")
+}
+
+/// Submits the first form whose action ends with `name`.
+async fn submit(browser: &mut Browser<'_>, name: &str, fields: &[(&str, &str)]) {
+    let html = browser.page.html.replace("&#x2f;", "/");
+    let mut actions = html.split(" action=\"").skip(1).filter_map(|rest| rest.split('"').next());
+    let action = actions.find(|action| action.ends_with(name)).unwrap_or_else(|| panic!("no form {name}: {html}"));
+    browser.submit(action, fields).await;
+}
+
+/// Joins through a date, and starts the turn.
+async fn start_turn<'a>(tour: &Tour<'a>, date: usize) -> Browser<'a> {
+    let mut browser = Browser::new(tour.world);
+    browser.open(&path_of(&tour.dates[date])).await;
+    submit(&mut browser, "/join", &[]).await;
+    tour.world.advance(2 * SECOND).await;
+    if browser.open(&path_of(&tour.rounds[0])).await.kind() == "called" {
+        submit(&mut browser, "/claim", &[]).await;
+    }
+    browser
+}
+
+async fn buy(browser: &mut Browser<'_>, date: &str, seats: &[&str]) {
+    let path = path_of(date);
+    browser.open(&path).await.expect(200, "seats");
+    browser.submit(&format!("{path}/hold"), &Vec::from_iter(seats.iter().map(|seat| ("seats", *seat)))).await;
+    browser.open(&format!("{path}?pay=1")).await;
+    submit(browser, "/order", &[("name", "Ann Byrne"), ("email", "ann@example.org"), ("card", "tok_ok")]).await;
+    browser.page.expect(200, "paid");
+}
+
+/// The review step of a draft with these dates, and the path that publishes it.
+async fn review<'a>(world: &'a World, starts: Value) -> (Browser<'a>, String) {
+    let token = world.organizer().await;
+    let sale = json!({"method": "draw", "prequeueAt": OPEN_NOW, "opensAt": IN_AN_HOUR, "maxSeatsPerBuyer": 4, "maxSeatsPerHold": 4});
+    let body = with(&planned(world, &token).await, json!({"draft": true, "startsAt": starts, "sale": sale}));
+    let draft = created(world, &token, &body).await;
+    let mut staff = signed_in(world, ORGANISATION).await;
+    staff.open(&format!("/organiser/drafts/{draft}/review")).await.expect(200, "planner");
+    (staff, format!("/organiser/drafts/{draft}/publish"))
+}
+
+/// The tour that the organiser's page links to.
+async fn linked_tour(world: &World, staff: &Browser<'_>) -> Value {
+    let path = staff.page.link("/organiser/tours/").replace("/organiser", "");
+    world.ok("", &format!("GET {path}"), Value::Null).await
+}
+
+#[tokio::test(start_paused = true)]
+async fn buyer_chooses_two_dates_in_one_turn() {
+    let world = World::new().with_public_url(ORIGIN);
+    let tour = Tour::open(&world).await;
+    let mut ann = start_turn(&tour, 1).await;
+    assert_contains_all(&ann.page.expect(200, "dates").html, &["You can buy up to 4 tickets", &tour.dates[2]]);
+    buy(&mut ann, &tour.dates[0], &["Stalls-A-1", "Stalls-A-2", "Stalls-A-3"]).await;
+    assert_contains_all(&ann.page.html, &["left to choose tickets", &tour.rounds[0]]);
+    assert!(!ann.open(&path_of(&tour.rounds[0])).await.expect(200, "dates").contains("up to 4 tickets"));
+    buy(&mut ann, &tour.dates[2], &["Circle-A-1"]).await;
+    assert_ne!(ann.open(&path_of(&tour.dates[1])).await.kind(), "seats");
+}
+
+#[tokio::test(start_paused = true)]
+async fn waiting_page_lists_the_dates_and_says_when_all_have_sold_out() {
+    let world = World::new().with_public_url(ORIGIN);
+    let tour = Tour::with_rounds(&world, json!([{"sale": {"prequeueAt": OPEN_NOW, "opensAt": IN_AN_HOUR}}])).await;
+    let mut ann = Browser::new(&world);
+    ann.open(&path_of(&tour.dates[1])).await;
+    submit(&mut ann, "/join", &[]).await;
+    assert_contains_all(&ann.page.expect(200, "before").html, &["20 December", "22 December", "€25", "€50"]);
+    assert!(ann.page.contains(r#"data-gone="all" hidden"#));
+
+    // Every date's page leads to the same place.
+    ann.open(&path_of(&tour.dates[2])).await.expect(200, "before");
+    assert!(ann.path.starts_with(&path_of(&tour.rounds[0])), "{}", ann.path);
+
+    for date in 0..3 {
+        tour.block_all(date).await;
+    }
+    world.advance(2 * SECOND).await;
+    assert!(ann.open(&path_of(&tour.rounds[0])).await.contains(r#"data-gone="all">"#), "{}", ann.page.html);
+}
+
+#[tokio::test(start_paused = true)]
+async fn buyer_without_a_code_is_offered_the_general_sale() {
+    let world = World::new().with_public_url(ORIGIN);
+    let tour = Tour::with_presale(&world).await;
+    let mut bob = Browser::new(&world);
+    let general = path_of(&tour.rounds[1]);
+    assert_contains_all(&bob.open(&path_of(&tour.dates[0])).await.html, &["Presale", "General sale", &tour.rounds[1]]);
+    bob.open(&general).await;
+    submit(&mut bob, "/join", &[]).await;
+    bob.page.expect(200, "before");
+
+    let mut ann = Browser::new(&world);
+    ann.open(&format!("{}/entry", path_of(&tour.dates[0]))).await;
+    submit(&mut ann, "/entry", &[("invitation", CODE)]).await;
+    world.advance(HOUR).await;
+    world.advance(2 * SECOND).await;
+    assert!(ann.open(&path_of(&tour.rounds[0])).await.contains("This round has ended"), "{}", ann.page.html);
+    assert_eq!(ann.page.link(&general), general);
+}
+
+#[tokio::test(start_paused = true)]
+async fn review_step_publishes_a_tour_with_two_rounds() {
+    let world = World::new().with_public_url(ORIGIN);
+    let (mut staff, publish) = review(&world, json!(["2026-12-20T19:30:00Z", "2026-12-21T19:30:00Z"])).await;
+    let fields = |general| [("together", "1"), ("presale", "1"), ("general", general)];
+    assert!(staff.submit(&publish, &fields("2026-11-20T09:30")).await.contains("after the presale opens"));
+    staff.submit(&publish, &fields("2026-11-22T10:00")).await.expect(200, "console");
+    let tour = linked_tour(&world, &staff).await;
+    assert_eq!([&tour["maxSeatsPerBuyer"], &tour["limitByAddress"]], [&json!(4), &json!(true)]);
+    assert_eq!(
+        lines(&tour["rounds"], &["/name", "/entry/admits", "/state"]),
+        ["Presale invited prequeue", "General sale anybody prequeue"]
+    );
+    assert_eq!(tour["dates"].as_array().unwrap().len(), 2);
+}
+
+#[tokio::test(start_paused = true)]
+async fn single_date_with_rounds_is_never_called_a_tour() {
+    let world = World::new().with_public_url(ORIGIN);
+    let (mut staff, publish) = review(&world, json!("2026-12-20T19:30:00Z")).await;
+    staff.submit(&publish, &[("presale", "1"), ("general", "2026-11-22T10:00")]).await.expect(200, "console");
+    let tour = linked_tour(&world, &staff).await;
+    let date = path_of(&text(&tour["dates"][0]["showtimeId"]));
+    let round = path_of(&text(&tour["rounds"][1]["roundId"]));
+    let rounds = staff.page.link("/organiser/tours/");
+    for path in [format!("/organiser{date}"), format!("/organiser{round}"), rounds, date, round] {
+        let page = staff.open(&path).await;
+        assert_eq!(page.status, 200, "{path}");
+        let mut texts = page.html.split('<').filter_map(|part| Some(part.split_once('>')?.1.to_lowercase()));
+        assert_eq!(texts.find(|text| text.contains("tour")), None, "{path}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn dashboard_shows_each_date_and_adds_one() {
+    let world = World::new().with_public_url(ORIGIN);
+    let tour = Tour::open(&world).await;
+    let ann = tour.admit().await;
+    tour.buy(&ann, 1, 3, "ann@example.org").await;
+    world.advance(5 * SECOND).await;
+    let mut staff = signed_in(&world, ORGANISATION).await;
+    let page = staff.open(&format!("/organiser{}", path_of(&tour.rounds[0]))).await.expect(200, "console");
+    assert_contains_all(&page.html, &[&tour.dates[0], &tour.dates[2], r#"<td class="n">3</td>"#]);
+
+    submit(&mut staff, "/copy", &[]).await;
+    let draft = staff.path.split('/').nth(3).unwrap().to_owned();
+    tour.staff(&format!("PATCH /showtimes/{draft}"), json!({"startsAt": "2026-12-28T19:30:00Z"})).await;
+    staff.open(&format!("/organiser/drafts/{draft}/review")).await;
+    staff.submit_ticked(&format!("/organiser/drafts/{draft}/publish")).await.expect(200, "console");
+    assert_eq!(tour.status(&tour.rounds[0]).await["tour"]["dates"][3]["startsAt"], "2026-12-28T19:30:00Z");
+}
+
+#[tokio::test(start_paused = true)]
+async fn rounds_page_adds_and_changes_rounds_and_the_limit() {
+    let world = World::new().with_public_url(ORIGIN);
+    let tour = Tour::open(&world).await;
+    let mut staff = signed_in(&world, ORGANISATION).await;
+    let path = format!("/organiser/tours/{}", tour.id);
+    staff.open(&path).await;
+    let add = format!("{path}/rounds");
+    let round =
+        |opens| [("name-new", "Last call"), ("method-new", "draw"), ("opens-new", opens), ("admits-new", "anybody")];
+    assert!(staff.submit(&add, &round("2026-11-19T10:00")).await.contains("Choose a time in the future"));
+    assert_eq!(staff.submit(&add, &round("2026-11-25T10:00")).await.status, 200);
+
+    let id = text(&linked_tour(&world, &staff).await["rounds"][1]["roundId"]);
+    let edits = [(&*format!("name-{id}"), "Final release"), (&*format!("opens-{id}"), "2026-11-26T10:00")];
+    assert_eq!(staff.submit(&format!("{add}/{id}"), &edits).await.status, 200);
+    assert_eq!(staff.submit(&format!("{path}/limit"), &[("tour-limit", "many")]).await.status, 422);
+    staff.submit(&format!("{path}/limit"), &[("tour-limit", "6")]).await;
+
+    let saved = tour.status(&id).await["tour"].take();
+    assert_eq!(lines(&saved["rounds"], &["/name", "/opensAt"])[1], "Final release 2026-11-26T10:00:00Z");
+    assert_eq!([&saved["maxSeatsPerBuyer"], &saved["limitByAddress"]], [&json!(6), &json!(false)]);
+}
