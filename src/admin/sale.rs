@@ -98,7 +98,7 @@ pub(crate) fn sale_with_hold_ttl(seconds: u32) -> Sale {
 }
 
 /// 18:30 UTC, this many days from now.
-fn start_time(days: u64) -> anyhow::Result<SystemTime> {
+pub(crate) fn start_time(days: u64) -> anyhow::Result<SystemTime> {
     let today = SystemTime::now().duration_since(UNIX_EPOCH)?.as_secs() / DAY;
     Ok(UNIX_EPOCH + Duration::from_secs((today + days) * DAY + 18 * 3_600 + 1_800))
 }

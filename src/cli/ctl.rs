@@ -138,6 +138,17 @@ pub(crate) enum CtlCommand {
         #[command(flatten)]
         until: WaitArgs,
     },
+    /// Sets how many events each shard keeps for a relay that has stalled. A join is one event.
+    Limits {
+        #[command(flatten)]
+        nodes: Nodes,
+        /// The number of events. Each takes up to 512 bytes of memory. A new group begins with 4,000,000.
+        #[arg(long, value_parser = clap::value_parser!(u64).range(1_000..=100_000_000))]
+        events: u64,
+        /// Change only this group [default: all shards].
+        #[arg(long, value_parser = clap::value_parser!(u32).range(1..=1024))]
+        group: Option<u32>,
+    },
     /// Spreads the groups evenly over the active nodes and their zones.
     Rebalance {
         #[command(flatten)]

@@ -4,6 +4,7 @@ pub(crate) mod backup;
 mod backup_status;
 pub(crate) mod certs;
 mod cluster_status;
+mod limits;
 mod reconcile;
 mod recover;
 pub(crate) mod restore;
@@ -68,6 +69,7 @@ pub(crate) async fn run(command: CtlCommand) -> anyhow::Result<ExitCode> {
         }
         CtlCommand::Transfer { nodes, group, to, json } => cluster_admin::transfer(nodes, group, &to, json).await,
         CtlCommand::Groups { nodes, count, until } => cluster_admin::groups(nodes, count, until).await,
+        CtlCommand::Limits { nodes, events, group } => limits::set_events_max(&nodes, events, group).await,
         CtlCommand::RetainNodes { nodes, names, until, .. } => cluster_admin::retain_nodes(nodes, &names, until).await,
         CtlCommand::Rebalance { nodes, wait_for, until, .. } => cluster_admin::rebalance(nodes, &wait_for, until).await,
         CtlCommand::Organisations(OrganisationsCommand::Create { nodes, name, admin, language, json }) => {

@@ -32,6 +32,7 @@ pub(crate) async fn add_details(client: &Client, token: &Token) -> anyhow::Resul
     if events.iter().any(|event| event.text.title == "The Long Night") {
         create_run(client, token).await?;
         create_festival(client, token).await?;
+        super::tour::create_tour(client, token).await?;
     }
     Ok(())
 }

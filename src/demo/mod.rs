@@ -8,6 +8,7 @@ mod room;
 mod runs;
 mod show_details;
 mod shows;
+mod tour;
 mod waitlist;
 
 use crate::admin::cluster_admin;

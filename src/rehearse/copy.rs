@@ -11,6 +11,9 @@ use vestibule_cluster::seams::{Clock, IdSource, SystemClock, SystemIds};
 use vestibule_cluster::succession::Inheritance;
 use vestibule_cluster::{Cluster, Consistency};
 use vestibule_engine::{
+    ApplyChanges, ChangeTour, Gate, NewRound, OrganisationId, ShowtimeChange, TourChange, TourId, TourLimit,
+};
+use vestibule_engine::{
     CountAddresses, Directory, DirectoryAnswer, DirectoryQuery, Envelope, GroupId, GroupRecord, Level, Method, Millis,
     OpenQueue, PurgeShowtime, PutRehearsal, Refusal, RequestId, Sale, Shard, ShardAnswer, ShardCommand, ShardQuery,
     ShowtimeId, Timestamp,
@@ -34,6 +37,8 @@ pub(super) struct Rehearsal {
     pub(super) cluster: Arc<dyn Cluster>,
     pub(super) id: ShowtimeId,
     pub(super) copy: PutRehearsal,
+    /// For a tour's date, the command that copies its current round and the tour's limit.
+    round: Option<ShardCommand>,
     /// The commands that copy the remaining settings.
     settings: Vec<ShardCommand>,
     /// The number of other showtimes in the copy's group.
@@ -52,7 +57,10 @@ impl Rehearsal {
         let now = SystemClock.now();
         let found = read_directory(&*cluster, DirectoryQuery::Showtime(original)).await;
         let found = found.map_err(|error| cluster.isolation().map_or(error, |isolation| anyhow!("{isolation}")))?;
-        let DirectoryAnswer::Showtime(Some(record)) = found else { bail!("there is no showtime {original}") };
+        let DirectoryAnswer::Showtime(Some(record)) = found else {
+            ensure!(!original.is_round(), "{original} is a round: name one of its tour's dates");
+            bail!("there is no showtime {original}")
+        };
         let title = match read_directory(&*cluster, DirectoryQuery::Event(record.event)).await? {
             DirectoryAnswer::Event(Some(event)) => event.details.title,
             _ => original.to_string(),
@@ -75,18 +83,30 @@ impl Rehearsal {
         ensure!(view.sale.method != Method::Reject, "{original} rejects all buyers: choose another queue method first");
         ensure!(seat_map.seat_count() > 0, "{original} has only standing places, but simulated buyers choose seats");
 
-        let id = ShowtimeId::rehearsal(group, SystemIds.draw() as u64);
+        let tour = TourId::rehearsal(group, SystemIds.draw() as u64);
+        let tour_limit = read_tour_limit(&*cluster, original, now).await?;
+        let id = if tour_limit.is_some() { tour.date(0) } else { ShowtimeId::rehearsal(group, random_counter()) };
         let inheritance = Inheritance::of_copy(&*cluster, original, TIMEOUT).await?;
         let mut settings: Vec<_> = inheritance.blocks(id, &seat_map).collect();
         if read(ShardQuery::CountsAddresses(original)).await? == ShardAnswer::CountsAddresses(true) {
             settings.push(ShardCommand::CountAddresses(CountAddresses { showtime: id, counts: true }));
         }
         // An announced opening would stop rebalancing in the whole cluster, so the copy opens by command.
-        let sale =
+        let mut sale =
             Sale { prequeue_at: None, opens_at: None, closes_at: None, beacon: None, waitlist: false, ..view.sale };
+        let mut round = None;
+        if let Some(limit) = tour_limit {
+            // Simulated buyers ask for at most what a hold may have.
+            sale.seats_per_hold_max = sale.seats_per_hold_max.min(limit.seats_max.unwrap_or(u32::MAX));
+            let rounds = vec![NewRound::new(String::new(), sale.clone(), Gate::default(), [0; 32])];
+            let create = ChangeTour::new(tour, TourChange::Create(OrganisationId(0), limit, rounds));
+            round = Some(ShardCommand::ChangeTour(Box::new(create)));
+            let join = ApplyChanges::new(id, ApplyChanges::NO_JOB, vec![ShowtimeChange::JoinTour]);
+            settings.push(ShardCommand::ApplyChanges(join));
+        }
         let prices = view.availability.iter().map(|category| category.price).collect();
         let copy = PutRehearsal { showtime: id, seat_map, prices, sale, draw_secret: [0; 32], purge_after: LEASE };
-        Ok(Self { cluster, id, copy, settings, neighbours, planned_at: now, title, starts_at: record.starts_at })
+        Ok(Self { cluster, id, copy, round, settings, neighbours, planned_at: now, title, starts_at: record.starts_at })
     }
 
     /// Whether buyers join before the opening, which then draws their positions.
@@ -97,7 +117,7 @@ impl Rehearsal {
     /// Creates the copy, and opens it unless it is a draw.
     pub(super) async fn create(&self) -> anyhow::Result<()> {
         let create = ShardCommand::PutRehearsal(Box::new(self.copy.clone()));
-        for command in [create].iter().chain(&self.settings) {
+        for command in self.round.iter().chain([&create]).chain(&self.settings) {
             self.send(command.clone()).await?.context("the cluster refused the copy")?;
         }
         ensure!(self.seats().await?.free > 0, "all seats of the showtime are blocked, so there is nothing to sell");
@@ -125,10 +145,12 @@ impl Rehearsal {
 
     /// Purges the copy, and waits until it is gone.
     pub(super) async fn purge(&self) -> anyhow::Result<()> {
+        // A round's purge includes its dates.
+        let showtime = self.id.tour().map_or(self.id, TourId::first_round);
         // The only possible refusal says that the copy does not exist.
-        let _ = self.send(ShardCommand::PurgeShowtime(PurgeShowtime { showtime: self.id })).await?;
+        let _ = self.send(ShardCommand::PurgeShowtime(PurgeShowtime { showtime })).await?;
         let wait = async {
-            let query = ShardQuery::Showtime(self.id);
+            let query = ShardQuery::Showtime(showtime);
             while read(&*self.cluster, self.id.group(), query.clone()).await? != ShardAnswer::Showtime(None) {
                 tokio::time::sleep(Duration::from_millis(100)).await;
             }
@@ -152,6 +174,22 @@ pub(super) struct SeatTotals {
 
 async fn read(cluster: &dyn Cluster, group: GroupId, query: ShardQuery) -> anyhow::Result<ShardAnswer> {
     Ok(cluster.query::<Shard>(group, &query, Consistency::Linearizable, TIMEOUT).await?.0)
+}
+
+/// A random part for the id of a rehearsal, too short to name a tour.
+fn random_counter() -> u64 {
+    SystemIds.draw() as u64 & ((1 << 40) - 1)
+}
+
+/// `None` unless the showtime is a date of a tour.
+async fn read_tour_limit(cluster: &dyn Cluster, date: ShowtimeId, now: Timestamp) -> anyhow::Result<Option<TourLimit>> {
+    if date.tour().is_none() {
+        return Ok(None);
+    }
+    match read(cluster, date.group(), ShardQuery::PublicStatus(date, now)).await? {
+        ShardAnswer::PublicStatus(Some(status)) => Ok(status.sale.tour.map(|tour| tour.limit)),
+        _ => bail!("{date} is still being put on sale: try again in a moment"),
+    }
 }
 
 async fn read_directory(cluster: &dyn Cluster, query: DirectoryQuery) -> anyhow::Result<DirectoryAnswer> {

@@ -42,6 +42,8 @@ const ORDER_REQUESTS: f64 = 10.0;
 const NODE_BYTES: f64 = 100e6;
 const SEAT_BYTES: f64 = 85.0 + 143.0 + (800.0 + 1_000.0) / 2.0;
 const QUEUE_TICKET_BYTES: f64 = 47.0;
+/// The record that a buyer has passed a gate, with their code.
+const GATE_BYTES: f64 = 245.0;
 /// The stored reply and event of one join, fitted to the peak of `just bench-million`. A group retains at most
 /// a million replies and four million events.
 const RETAINED_BYTES: f64 = 900.0;
@@ -105,8 +107,9 @@ fn estimate(args: CapacityArgs) -> Estimate {
 
     // A show has three replicas, so it cannot use more nodes.
     let nodes = machines(a_second(|cost| cost.nodes)).clamp(3, 3 * args.shows);
-    let show_bytes = (seats * SEAT_BYTES + buyers * QUEUE_TICKET_BYTES) / shows
-        + (buyers / shows).min(RETAINED_MAX) * RETAINED_BYTES;
+    let buyer_bytes = QUEUE_TICKET_BYTES + if args.gate { GATE_BYTES } else { 0.0 };
+    let show_bytes =
+        (seats * SEAT_BYTES + buyers * buyer_bytes) / shows + (buyers / shows).min(RETAINED_MAX) * RETAINED_BYTES;
     let state_bytes = show_bytes * (3 * args.shows).div_ceil(nodes) as f64;
     // One spare gateway is added below, to tolerate a failure.
     let megabits = round_up(a_second(|cost| cost.bytes) * 8.0 / 1e6);
@@ -213,6 +216,7 @@ mod tests {
             megabits: 1_000,
             connections: 20_000,
             cdn: false,
+            gate: false,
             json: false,
         })
     }

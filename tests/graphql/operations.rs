@@ -4,6 +4,7 @@ use crate::client::Server;
 use crate::isolation::{Operation, assert_isolated, shop_buyer};
 use crate::support::protocols::{assert_has_api_fields, presale};
 use crate::support::shop::text;
+use crate::support::tour::Tour;
 use crate::support::{World, eur, venue};
 use expect_test::expect_file;
 use serde_json::{Value, json};
@@ -224,4 +225,15 @@ async fn concession_is_quoted_and_ordered_with_consent() {
     send(format!("mutation {{ placeOrder({choice}, {buyer}, {total}) {{ state }} }}")).await;
     let export = it.ok("POST /address-records/export", json!({"email": "ann@example.org"})).await;
     assert_eq!(export["marketingConsents"][0]["text"], "Send me news");
+}
+
+#[tokio::test(start_paused = true)]
+async fn queue_of_a_date_has_its_tour() {
+    let world = World::new().with_graphql();
+    let tour = Tour::with_presale(&world).await;
+    let fields = "tour { maxSeatsPerBuyer rounds { name state entry { admits } } dates { available } }";
+    let data = world.graphql().data(&format!("{{ queue(showtimeId: '{}') {{ {fields} }} }}", tour.dates[1])).await;
+    let found = &data["queue"]["tour"];
+    assert_eq!(found["rounds"][0], json!({"name": "Presale", "state": "OPEN", "entry": {"admits": "INVITED"}}));
+    assert_eq!([&found["maxSeatsPerBuyer"], &found["dates"][2]["available"]], [4, 15]);
 }
