@@ -11,12 +11,9 @@ use vestibule_cluster::seams::{Clock, IdSource, SystemClock, SystemIds};
 use vestibule_cluster::succession::Inheritance;
 use vestibule_cluster::{Cluster, Consistency};
 use vestibule_engine::{
-    ApplyChanges, ChangeTour, Gate, NewRound, OrganisationId, ShowtimeChange, TourChange, TourId, TourLimit,
-};
-use vestibule_engine::{
-    CountAddresses, Directory, DirectoryAnswer, DirectoryQuery, Envelope, GroupId, GroupRecord, Level, Method, Millis,
-    OpenQueue, PurgeShowtime, PutRehearsal, Refusal, RequestId, Sale, Shard, ShardAnswer, ShardCommand, ShardQuery,
-    ShowtimeId, Timestamp,
+    ChangeTour, CountAddresses, Directory, DirectoryAnswer, DirectoryQuery, Envelope, Gate, GroupId, GroupRecord,
+    Level, Method, Millis, NewRound, OpenQueue, OrganisationId, PurgeShowtime, PutRehearsal, Refusal, RequestId, Sale,
+    Shard, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, Timestamp, TourChange, TourId, TourLimit,
 };
 
 const TIMEOUT: Duration = Duration::from_secs(10);
@@ -101,8 +98,6 @@ impl Rehearsal {
             let rounds = vec![NewRound::new(String::new(), sale.clone(), Gate::default(), [0; 32])];
             let create = ChangeTour::new(tour, TourChange::Create(OrganisationId(0), limit, rounds));
             round = Some(ShardCommand::ChangeTour(Box::new(create)));
-            let join = ApplyChanges::new(id, ApplyChanges::NO_JOB, vec![ShowtimeChange::JoinTour]);
-            settings.push(ShardCommand::ApplyChanges(join));
         }
         let prices = view.availability.iter().map(|category| category.price).collect();
         let copy = PutRehearsal { showtime: id, seat_map, prices, sale, draw_secret: [0; 32], purge_after: LEASE };

@@ -38,11 +38,11 @@ fn stored_rehearsals(cluster: &Cluster) -> Vec<ShowtimeId> {
     })
 }
 
-fn wait_for_level_5(cluster: &Cluster) {
-    eventually("every group is at level 5", || {
+fn wait_for_level(cluster: &Cluster, level: u64) {
+    eventually("every group has reached the level", || {
         let nodes = cluster.status();
         let mut groups = nodes.iter().flat_map(|node| node["groups"].as_array()).flatten().peekable();
-        (groups.peek().is_some() && groups.all(|group| group["level"].as_u64() >= Some(5))).then_some(())
+        (groups.peek().is_some() && groups.all(|group| group["level"].as_u64() >= Some(level))).then_some(())
     });
 }
 
@@ -62,7 +62,7 @@ fn long_rehearsal_of_2000_buyers_holds_and_leaves_no_trace() {
     let cluster = Cluster::start_with_gateway_args(3, 2, args);
     let token = cluster.token();
     let showtime = cluster.sell(&token, &["--hold-seconds", "60"]);
-    wait_for_level_5(&cluster);
+    wait_for_level(&cluster, 5);
     let mail_server = TcpListener::bind("127.0.0.1:0").expect("a port");
     let _relay = Relay::start(&cluster, &mail_table(mail_server.local_addr().expect("an address").port()));
     let paths = ["/events", &format!("/showtimes/{showtime}/report"), "/ledger", "/orders"];
@@ -92,11 +92,37 @@ fn long_rehearsal_of_2000_buyers_holds_and_leaves_no_trace() {
 }
 
 #[test]
+fn date_of_a_tour_is_rehearsed_with_its_round() {
+    let cluster = Cluster::start(1, 1);
+    let token = cluster.token();
+    let single = cluster.sell(&token, &[]);
+    wait_for_level(&cluster, 6);
+    let original = cluster.call(&token, "GET", &format!("/showtimes/{single}"), &Value::Null);
+    let status = cluster.call(&token, "GET", &format!("/showtimes/{single}/queue"), &Value::Null);
+    let bands = status["availability"].as_array().expect("a list").iter();
+    let prices: Value = bands.map(|it| (it["category"].as_str().expect("a name"), it["price"].clone())).collect();
+    let rounds = json!([{"sale": {"method": "draw", "admission": {"ratePerMinute": 60_000}}}]);
+    let tour = json!({"eventId": original["eventId"], "maxSeatsPerBuyer": 2, "rounds": rounds});
+    let tour = cluster.call(&token, "POST", "/tours", &tour);
+    let date = json!({"eventId": original["eventId"], "venueId": original["venueId"], "startsAt": "2099-01-01T19:00:00Z", "prices": prices});
+    let path = format!("/tours/{}/showtimes", tour["tourId"].as_str().expect("an id"));
+    let date = cluster.call(&token, "POST", &path, &date);
+
+    let folder = tempfile::tempdir().expect("a temporary directory");
+    let report = folder.path().join("report.html");
+    let date = date["showtimeId"].as_str().expect("an id");
+    let args = rehearse(&cluster, date, &report, "--buyers 30 --ramp-seconds 1 --force");
+    let (status, summary) = Process::start("rehearse", &args).finish();
+    assert!(status.success() && summary.starts_with("The cluster held"), "{summary}");
+    assert_eq!(stored_rehearsals(&cluster), Vec::new());
+}
+
+#[test]
 #[ignore = "long: just long"]
 fn long_killed_rehearsal_is_purged_by_the_cluster() {
     let cluster = Cluster::start(1, 1);
     let showtime = cluster.sell(&cluster.token(), &[]);
-    wait_for_level_5(&cluster);
+    wait_for_level(&cluster, 5);
     let folder = tempfile::tempdir().expect("a temporary directory");
     let args = rehearse(&cluster, &showtime, &folder.path().join("report.html"), "--buyers 3000 --ramp-seconds 600");
     let mut command = Process::start("rehearse", &args);
@@ -115,7 +141,7 @@ fn rehearsal_is_refused_near_a_real_opening_unless_forced_and_can_be_interrupted
     let cluster = Cluster::start(1, 1);
     let token = cluster.token();
     let showtime = cluster.sell(&token, &["--method", "draw"]);
-    wait_for_level_5(&cluster);
+    wait_for_level(&cluster, 5);
     let folder = tempfile::tempdir().expect("a temporary directory");
     let report = folder.path().join("report.html");
     let unknown = ShowtimeId::new(GroupId(1), 99).to_string();
@@ -147,7 +173,7 @@ fn rehearsal_is_refused_near_a_real_opening_unless_forced_and_can_be_interrupted
 fn rehearsal_is_aborted_when_a_gateway_stops_serving_the_real_showtime() {
     let mut cluster = Cluster::start(1, 1);
     let showtime = cluster.sell(&cluster.token(), &[]);
-    wait_for_level_5(&cluster);
+    wait_for_level(&cluster, 5);
     let folder = tempfile::tempdir().expect("a temporary directory");
     let args = rehearse(&cluster, &showtime, &folder.path().join("report.html"), "--buyers 3000 --ramp-seconds 600");
     let command = Process::start("rehearse", &args);
@@ -164,7 +190,7 @@ fn rehearsal_is_refused_beside_a_busy_sale_that_was_opened_by_hand() {
     let cluster = Cluster::start(1, 1);
     let token = cluster.token();
     let showtime = cluster.sell(&token, &["--method", "fifo"]);
-    wait_for_level_5(&cluster);
+    wait_for_level(&cluster, 5);
     cluster.call(&token, "PATCH", &format!("/showtimes/{showtime}/sale"), &json!({"admission": {"ratePerMinute": 1}}));
     for _ in 0..110 {
         let guest = cluster.call(&token, "POST", "/auth/guest", &json!({}));

@@ -200,6 +200,7 @@ fn page_details(old: Details) -> PageDetails {
     PageDetails {
         tour: None,
         tour_nav: None,
+        remaining_turn: None,
         run: Default::default(),
         is_sandbox_exposed: false,
         member_keys: Vec::new(),

@@ -36,6 +36,11 @@ pub struct SalePhase {
 }
 
 impl SalePhase {
+    /// Whether it changes who may join, or the admission rate. In a tour, only rounds do.
+    pub const fn changes_queue(&self) -> bool {
+        self.gate.is_some() || self.rate_per_minute.is_some()
+    }
+
     /// The new full price of each category. `None` where it stays as it is.
     pub fn prices_by_category(&self, categories: &[CategoryCounts]) -> Vec<Option<Money>> {
         let price_of = |it: &CategoryCounts| self.prices.get(&it.category).map(|&amount| Money { amount, ..it.price });

@@ -204,6 +204,8 @@ pub struct RoundStatus {
     pub name: String,
     /// The state of its queue.
     pub state: QueueState,
+    /// Whether the opening of another round has closed it. It can then not be reopened.
+    pub is_superseded: bool,
     /// Who may join.
     pub gate: Gate,
     /// When buyers can join. `None` once the round has closed.

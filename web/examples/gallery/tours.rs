@@ -85,6 +85,11 @@ fn add_buyer_pages(samples: &mut Vec<Sample>) {
     let seats = &mut copy_sample(samples, "seats", "tour-seats").details;
     seats.tour = Some(SerialisedView::part(&tour()));
     seats.session.round = Some(PRESALE.to_owned());
+
+    copy_sample(samples, "queue-outside", "tour-limit-reached").details.queue.has_reached_limit = true;
+    let turn = json!({"round": PRESALE, "left": 420, "allowance": {"max": 4, "taken": 2}});
+    copy_sample(samples, "order-tickets", "tour-paid").details.remaining_turn = Some(SerialisedView::part(&turn));
+    copy_sample(samples, "called-off", "tour-canceled").details.tour = Some(SerialisedView::part(&tour()));
 }
 
 fn add_dashboards(samples: &mut Vec<Sample>) {
@@ -127,6 +132,11 @@ fn add_reviews(samples: &mut Vec<Sample>) {
     }
     let added = copy_sample(samples, "plan-review", "tour-review-added");
     added.details.organiser.planner.joinable_tour = Some("tour_3".to_owned());
+    for step in ["schedule", "review"] {
+        let copy = copy_sample(samples, &format!("plan-{step}"), &format!("tour-copy-{step}"));
+        copy.details.organiser.planner.adds_tour_date = true;
+        copy.details.organiser.planner.inherits_blocks = Some(true);
+    }
 }
 
 pub(super) fn add_all(samples: &mut Vec<Sample>) {

@@ -70,6 +70,7 @@ fn add_buyer_pages(samples: &mut Vec<Sample>) {
     add(samples, "waiting-paused", waiting(true), entry, true);
     for (name, page) in [
         ("not-yet", WaitlistPage::NotYet),
+        ("after-rounds", WaitlistPage::AfterRounds),
         ("closed", WaitlistPage::Closed),
         ("left", WaitlistPage::Left),
         ("offer-ended", WaitlistPage::OfferEnded),

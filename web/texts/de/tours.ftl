@@ -11,6 +11,7 @@ tour-limit = { $max ->
 tour-tick = Markieren Sie Ihre Wunschtermine, dann sehen Sie hier, wenn sie ausverkauft sind.
 tour-sold-out = Die Tickets sind ausverkauft.
 tour-sold-out-next = Sie behalten Ihren Platz, falls weitere in den Verkauf kommen.
+tour-no-dates = Zurzeit sind keine Tickets im Verkauf.
 tour-ticked-sold-out = Ihre Wunschtermine sind ausverkauft.
 tour-ticked-sold-out-next = Sie behalten Ihren Platz und können einen anderen Termin wählen.
 tour-choose = Termin wählen
@@ -23,8 +24,18 @@ tour-limit-reached = { $count ->
     [one] Sie haben bereits Ihr Ticket. Pro Person gibt es für alle Termine zusammen nur eines.
    *[other] Sie haben bereits { $count } Tickets. Mehr gibt es pro Person für alle Termine zusammen nicht.
 }
+tour-no-more = Sie haben das Ticketlimit für diesen Verkauf erreicht.
 tour-basket = Tickets für Sie reserviert
 tour-other-date = Anderen Termin wählen
+tour-may-buy-more = { $count ->
+    [one] Sie können noch ein Ticket kaufen.
+   *[other] Sie können noch { $count } Tickets kaufen.
+}
+tour-bought = { $count ->
+    [one] Sie haben ein Ticket.
+   *[other] Sie haben { $count } Tickets.
+}
+tour-see-dates = Andere Termine ansehen
 tour-finish = Einkauf beenden
 tour-finish-next = Gekaufte Tickets behalten Sie. Für weitere müssten Sie sich neu anstellen.
 rounds = Verkaufsrunden
@@ -57,6 +68,11 @@ tour-add-date = Termin hinzufügen
 tour-add-date-hint = Er beginnt als Kopie des letzten Termins. Nach dem Veröffentlichen können die Wartenden ihn kaufen, ohne sich neu anzustellen.
 rounds-tab = Runden und Limit
 rounds-lead = Jede Runde hat ihre eigene Warteschlange, Zielgruppe und Auslosung. Beginnt eine Runde, lässt die vorige niemanden mehr ein. Wer schon eingelassen ist, kann den Kauf abschließen.
+rounds-phases = Eine Phase ändert zu einer festgelegten Zeit die Preise oder das Ticketlimit dieses Termins. Wer kaufen darf und wie schnell eingelassen wird, bestimmen die Runden:
+rounds-set-opening = Den Verkaufsbeginn bestimmen die Runden:
+rounds-all-dates = (alle Termine)
+rounds-count-addresses = Das Gesamtlimit gilt bereits für jede E-Mail-Adresse:
+round-superseded = Diese Runde endete mit dem Beginn der nächsten.
 round-number = Runde { $number }
 round-state-scheduled = Geplant
 round-state-prequeue = Anstellen möglich
@@ -82,6 +98,7 @@ plan-together = { $count ->
 plan-together-hint = Alle stellen sich in einer Warteschlange an und wählen den Termin, wenn sie an der Reihe sind. Jede Person und jede E-Mail-Adresse kann insgesamt { $max } kaufen. Termine an anderen Orten können Sie nach dem Veröffentlichen ergänzen. Nachträglich einschalten lässt sich dies nicht.
 plan-join-tour = Zum bereits veröffentlichten Verkauf hinzufügen
 plan-join-tour-hint = Es gelten dessen Warteschlange, Verkaufsbeginn, Zugangscodes und Ticketlimit. Niemand muss sich neu anstellen.
+plan-copy-tour = Übernommen werden Preisphasen, Rabattcodes, Einlasstage, Rückgabe, Überweisungen und Warteliste des Originals.
 plan-with-tour = Mit dem bereits veröffentlichten Verkauf
 plan-meet-tour = Die Wartenden behalten ihren Platz und können den neuen Termin kaufen, wenn sie an der Reihe sind.
 plan-presale-rounds = { $count ->

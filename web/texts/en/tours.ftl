@@ -11,6 +11,7 @@ tour-limit = { $max ->
 tour-tick = Tick the dates you want, and we’ll tell you here if they sell out.
 tour-sold-out = Tickets have sold out.
 tour-sold-out-next = You keep your place, in case more go on sale.
+tour-no-dates = No tickets are on sale at the moment.
 tour-ticked-sold-out = The dates you ticked have sold out.
 tour-ticked-sold-out-next = You keep your place, and can still choose another date.
 tour-choose = Choose a date
@@ -23,8 +24,18 @@ tour-limit-reached = { $count ->
     [one] You already have your ticket. The limit is one per person for all dates together.
    *[other] You already have { $count } tickets, which is the limit per person for all dates together.
 }
+tour-no-more = You’ve reached the ticket limit for this sale.
 tour-basket = Tickets held for you
 tour-other-date = Choose another date
+tour-may-buy-more = { $count ->
+    [one] You can buy one more ticket.
+   *[other] You can buy { $count } more tickets.
+}
+tour-bought = { $count ->
+    [one] You have one ticket.
+   *[other] You have { $count } tickets.
+}
+tour-see-dates = See the other dates
 tour-finish = End my turn
 tour-finish-next = Tickets that you’ve bought stay yours. To buy more, you’d have to queue again.
 rounds = Sale rounds
@@ -57,6 +68,11 @@ tour-add-date = Add a date
 tour-add-date-hint = It starts as a copy of the last date. Once you publish it, people in the queue can buy it without queueing again.
 rounds-tab = Rounds and limit
 rounds-lead = Each round has its own queue, audience and draw. When a round opens, the one before it stops admitting people, and those already admitted can finish.
+rounds-phases = A phase changes this date’s prices or ticket limit at a set time. The rounds decide who can buy, and how fast people are admitted:
+rounds-set-opening = The rounds decide when the sale opens:
+rounds-all-dates = (all dates)
+rounds-count-addresses = The total ticket limit already applies to each email address:
+round-superseded = This round ended when the next one opened.
 round-number = Round { $number }
 round-state-scheduled = Scheduled
 round-state-prequeue = Open for joining
@@ -82,6 +98,7 @@ plan-together = { $count ->
 plan-together-hint = People join one queue and choose a date at their turn. Each person and each email address can buy { $max } in total. You can add dates at other venues after publishing, but can’t switch this on later.
 plan-join-tour = Add to the sale that is already published
 plan-join-tour-hint = It shares that sale’s queue, opening time, access codes and ticket limit. Nobody has to queue again.
+plan-copy-tour = It gets the original’s price phases, promo codes, entry days, returns, bank transfers and waiting list.
 plan-with-tour = With the sale that is already published
 plan-meet-tour = People who are in the queue keep their place, and can buy the new date at their turn.
 plan-presale-rounds = { $count ->

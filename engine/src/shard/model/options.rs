@@ -47,6 +47,9 @@ impl Model {
         for phase in phases {
             check_line(self.level, "name", &phase.name, 60)?;
             patch(phase).validate()?;
+            if self.tour_of(id).is_some() && (phase.gate.is_some() || phase.rate_per_minute.is_some()) {
+                return Err(bounds("upcoming", "the rounds set who may join, and the admission rate"));
+            }
             if let Some(SaleAudience::Provider(name)) = phase.gate.as_ref().map(|it| &it.admits) {
                 check_len("provider", name, 1, 40)?;
             }
@@ -76,7 +79,7 @@ impl Model {
         }
         self.update_sale(&UpdateSale { showtime, patch: patch(&phase) }).expect("the limits were validated");
         if let Some(gate) = phase.gate {
-            self.people.gates.entry(self.queue_of(showtime)).or_default().gate = gate;
+            self.people.gates.entry(showtime).or_default().gate = gate;
         }
         self.emit_for(showtime, Event::PricingChanged);
     }

@@ -33,6 +33,7 @@ impl Model {
                     return Err(bounds("purgeAfter", "must be more than 0 and at most one hour"));
                 }
                 self.put_run(&args.as_showtime(), Some(Millis(60_000)), self.now + args.purge_after)?;
+                self.join_tour(args.showtime);
             }
             ShardCommand::PurgeShowtime(args) => {
                 self.show(args.showtime)?;

@@ -113,8 +113,11 @@ impl Model {
     }
 
     fn next_round(&self, tour: TourId) -> Option<ShowtimeId> {
-        let upcoming = self.rounds(tour).into_iter().filter(|id| self.shows[id].is_before_opening());
-        upcoming.min_by_key(|id| self.shows[id].sale.opens_at.unwrap_or(Timestamp(u64::MAX)))
+        let mut upcoming = self.rounds(tour);
+        upcoming.retain(|id| self.shows[id].is_before_opening());
+        let opening = |id: &ShowtimeId| self.shows[id].sale.opens_at;
+        let earliest = upcoming.iter().filter_map(opening).min();
+        upcoming.into_iter().find(|id| opening(id).is_none() || opening(id) == earliest)
     }
 
     pub(crate) fn current_round(&self, tour: TourId) -> ShowtimeId {

@@ -45,6 +45,9 @@ impl Shard {
         for phase in phases {
             check_line(rules, "name", &phase.name, PHASE_NAME_LEN_MAX)?;
             patch_of(phase).validate()?;
+            if self.tour_of(id).is_some() && phase.changes_queue() {
+                return Err(Refusal::out_of_bounds("upcoming", "the rounds set who may join, and the admission rate"));
+            }
             if let Some(Gate { admits: SaleAudience::Provider(name), .. }) = &phase.gate {
                 check_text("provider", name, 1, 40)?;
             }
@@ -100,7 +103,7 @@ impl Shard {
         let _ = self.set_prices(&SetPrices { showtime: id, prices }, events);
         let _ = self.update_sale(&UpdateSale { showtime: id, patch: patch_of(&phase) }, events);
         if let Some(gate) = phase.gate {
-            self.set_gate_of_phase(self.queue_of(id), gate);
+            self.set_gate_of_phase(id, gate);
         }
         events.push(id, Event::PricingChanged);
     }

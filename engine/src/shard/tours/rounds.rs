@@ -29,10 +29,13 @@ impl Shard {
         self.showtimes.unclosed(tour.round_ids()).find(|round| round.is_calling())
     }
 
-    /// The round that opens next. A round without an opening time comes last.
+    /// The round that opens next. One that staff open by hand comes before the rounds that were added after it.
     pub(in crate::shard) fn next_round(&self, tour: TourId) -> Option<&Showtime> {
-        let upcoming = self.showtimes.unclosed(tour.round_ids()).filter(|round| !round.is_calling());
-        upcoming.min_by_key(|round| (round.sale().opens_at.is_none(), round.sale().opens_at))
+        let upcoming = || self.showtimes.unclosed(tour.round_ids()).filter(|round| !round.is_calling());
+        let by_hand = upcoming().find(|round| round.sale().opens_at.is_none());
+        let scheduled = upcoming().filter(|round| round.sale().opens_at.is_some());
+        let earliest = scheduled.min_by_key(|round| round.sale().opens_at);
+        by_hand.into_iter().chain(earliest).min_by_key(|round| round.id)
     }
 
     /// The round that calls buyers, or else the next, or else the last that staff can reopen.

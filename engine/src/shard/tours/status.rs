@@ -81,6 +81,7 @@ impl Shard {
             round,
             name: name.to_owned(),
             state: live.map_or(QueueState::Closed, |it| it.queue.head.state),
+            is_superseded: live.is_none() && self.showtimes[&round].is_superseded(),
             gate: self.gate_of(round),
             prequeue_at: live.and_then(|it| it.sale().prequeue_at),
             opens_at: live.and_then(|it| it.sale().opens_at),

@@ -37,6 +37,12 @@ impl Status {
         }
     }
 
+    /// Whether the tour has dates, but the sale of each has ended or was cancelled.
+    pub(crate) fn have_all_dates_ended(&self) -> bool {
+        let has_dates = self.tour_listing().is_some_and(|listing| !listing.dates.is_empty());
+        has_dates && self.tour().is_some_and(|tour| tour.dates.is_empty())
+    }
+
     /// Whether this is a closed round, and the sale goes on in another.
     pub(crate) fn is_past_round(&self) -> bool {
         self.view.state == QueueState::Closed && self.tour().is_some_and(|tour| tour.current_round != self.queue())

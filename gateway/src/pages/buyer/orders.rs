@@ -1,7 +1,7 @@
 //! The buyer's order page, in all its states.
 
 use super::checkout::{add_payment_methods, form_level_notice, pay_form};
-use super::order_payment;
+use super::{order_payment, tour};
 use crate::cache::{CachedEvent, Showtime};
 use crate::http::extract::{Id, Query};
 use crate::http::links::short_link;
@@ -179,6 +179,9 @@ pub(super) fn order_page<'a>(
             visit.track_queue(order.showtime, true);
             visit.details.pay.email_form.is_offered =
                 !is_leaving && app.checkout.can_correct_email(order).await.unwrap_or(false);
+        }
+        if is_buyer && order.state == State::Completed && !is_cancelled {
+            Box::pin(tour::add_remaining_turn(&mut visit, showtime)).await;
         }
         let base = match &opened {
             OrderAccess::ByLink { code, .. } => Some(short_link(code)),

@@ -6,6 +6,7 @@ use crate::http::problem::Problem;
 use crate::pages::shared::position::{is_in_queue, is_recently_closed, is_rough_count, people_ahead, queue_position};
 use crate::pages::shared::sale_terms::{current_prices, sale_terms};
 use crate::pages::shared::showtime_context::{ShowtimeContext, available_count, path_of};
+use crate::pages::shared::tour::Allowance;
 use crate::pages::shared::view_models::{moment, secs_until};
 use crate::pages::shared::visit::{FrameSettings, Visit};
 use crate::services::{AppState, ticket_id};
@@ -51,6 +52,9 @@ pub(super) async fn view(
         (_, QueueState::Closed) => {
             let closed_at = status.sale.closes_at.filter(|at| *at <= context.now).map(|at| context.moment(at));
             (QueueViewState::Closed { closed_at }, Some(IDLE_REFRESH_SECS).filter(|_| may_reopen(context)))
+        }
+        _ if ticket.is_none() && context.status.have_all_dates_ended() => {
+            (QueueViewState::Closed { closed_at: None }, Some(IDLE_REFRESH_SECS))
         }
         // A called buyer may enter even if the sale is sold out, to get any seats that are released.
         (Some(ticket), _) if ticket.state == TicketState::Called => queued_state(context, ticket),
@@ -117,6 +121,7 @@ pub(super) fn details(context: &ShowtimeContext) -> QueuePageDetails {
     details.new_sale = replacement_sale_path(context);
     details.kept = may_reopen(context) && ticket.is_some_and(has_place);
     details.is_busy = status.state != QueueState::Open || is_full(status);
+    details.has_reached_limit = Allowance::of_tour(&context.status, &context.standing).is_some_and(|it| it.left() == 0);
     details.has_beacon = status.sale.beacon.is_some();
     details.hold_seconds = if status.showtime.is_round() { 0 } else { status.sale.hold_ttl.0 / 1_000 };
     details.is_only_date = context.cached_event.as_ref().is_some_and(|event| {

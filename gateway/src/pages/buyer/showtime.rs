@@ -103,6 +103,7 @@ fn render_page<'a>(
         visit.add_showtime_info(&showtime, cached_event.as_deref());
         if showtime.terms().cancellation.is_some() {
             visit.track_queue(id, false);
+            visit.details.tour = status.as_ref().ok().and_then(tour_view);
             let status = if refused.is_some() { StatusCode::CONFLICT } else { StatusCode::OK };
             return visit.render(status, &Page::Canceled(show), FrameSettings::default()).await;
         }

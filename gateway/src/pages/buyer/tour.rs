@@ -1,5 +1,6 @@
 //! A buyer's way through a tour. They wait on the page of their round, choose a date there, and buy on the date's page.
 
+use crate::cache::Showtime;
 use crate::http::problem::Problem;
 use crate::pages::shared::position::is_in_queue;
 use crate::pages::shared::showtime_context::{ShowtimeContext, path_of};
@@ -10,8 +11,9 @@ use crate::services::ticket_id;
 use axum::response::Response;
 use http::StatusCode;
 use serde::Serialize;
-use vestibule_engine::{QueueState, ShowtimeId, TicketState, TicketView};
-use vestibule_web::views::{Notice, Show};
+use std::sync::Arc;
+use vestibule_engine::{QueueState, ShowtimeId, ShowtimeState, TicketState, TicketView};
+use vestibule_web::views::{Notice, SerialisedView, Show};
 use vestibule_web::{Page, PageView};
 
 const REFRESH_SECS: u32 = 30;
@@ -55,6 +57,14 @@ pub(super) fn redirect_path(context: &ShowtimeContext) -> Option<String> {
         let ticket = context.standing.ticket.as_ref().filter(|ticket| is_in_queue(ticket))?;
         return waits.then(|| waiting_path(ticket, id));
     }
+    // The page of the only date says whether it was cancelled, or its sale has ended.
+    if let Some([only]) = context.status.tour_listing().map(|listing| &listing.dates[..])
+        && only.state == ShowtimeState::Active
+        && context.status.have_all_dates_ended()
+        && !context.standing.ticket.as_ref().is_some_and(is_in_queue)
+    {
+        return Some(path_of(only.showtime));
+    }
     match (turn_in_round(context), &tour.dates[..]) {
         (Some(_), [only]) => Some(path_of(only.showtime)),
         (Some(_), _) => None,
@@ -62,6 +72,31 @@ pub(super) fn redirect_path(context: &ShowtimeContext) -> Option<String> {
         (None, _) if context.standing.ticket.as_ref().is_some_and(is_in_queue) => None,
         (None, _) => context.current_hold().map(|hold| path_of(hold.showtime)),
     }
+}
+
+/// The turn that a buyer still has after paying for one date.
+#[derive(Serialize)]
+struct RemainingTurn {
+    round: String,
+    left: u64,
+    allowance: Option<Allowance>,
+}
+
+/// Offers another date on the page of a paid order. The tickets are shown even if a read fails.
+pub(super) async fn add_remaining_turn(visit: &mut Visit, date: &Arc<Showtime>) {
+    let Some(caller) = visit.caller.filter(|_| date.id().tour().is_some()) else { return };
+    let Ok(status) = date.status().await else { return };
+    let index_min = visit.index_min(date.group());
+    let Ok(buyer) = visit.app.queue.get_buyer_state(caller, date, &status, index_min).await else { return };
+    let Some(ticket) = buyer.ticket.as_ref().filter(|ticket| ticket.state == TicketState::Shopping) else { return };
+    let turn = RemainingTurn {
+        round: ticket.showtime.to_string(),
+        left: ticket.session_expires_at.map_or(0, |at| secs_until(at, visit.app.ctx.clock.now())),
+        allowance: Allowance::of_tour(&status, &buyer),
+    };
+    // This replaces the banner.
+    visit.current_showtime = Some(ticket.showtime);
+    visit.details.remaining_turn = Some(SerialisedView::part(&turn));
 }
 
 pub(super) async fn choose_date(

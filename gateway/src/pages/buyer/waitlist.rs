@@ -11,6 +11,7 @@ use crate::pages::shared::form::Form;
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::sale_terms::current_prices;
 use crate::pages::shared::showtime_context::{load_event, path_of, pay_path_of};
+use crate::pages::shared::tour::is_ahead;
 use crate::pages::shared::view_models::show;
 use crate::pages::shared::visit::{FrameSettings, Visit, error_notice};
 use crate::services::{ContactMethods, WaitlistRequest};
@@ -132,6 +133,8 @@ async fn render_page(
         (None, Some(message)) => message,
         (None, None) => join_page(&visit, id, &status.view).await?,
     };
+    let has_later_round = status.tour().is_some_and(|tour| tour.rounds.iter().any(is_ahead));
+    let page = if page == WaitlistPage::NotYet && has_later_round { WaitlistPage::AfterRounds } else { page };
     let cached_event = load_event(&app, &showtime).await;
     visit.add_showtime_info(&showtime, cached_event.as_deref());
     visit.details.channels = app.notifications.cached_relay_capabilities(id.group()).await;

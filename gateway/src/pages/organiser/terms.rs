@@ -314,13 +314,13 @@ fn parse_sale_patch(
     body
 }
 
-/// Whether the opening can no longer be changed: it has passed, or entrants of a draw rely on it.
+/// Whether this page cannot change the opening: it has passed, entrants of a draw rely on it, or it is a round's.
 fn is_opening_fixed(status: &Status) -> bool {
     let view = &status.view;
     let sale = &status.view.sale;
     let is_ahead = matches!(view.state, QueueState::Scheduled | QueueState::Prequeue);
     let has_plan = sale.method == Method::Draw && sale.beacon.is_some();
-    !is_ahead || has_plan && (view.joined > 0 || view.entrants > 0)
+    !is_ahead || status.tour().is_some() || has_plan && (view.joined > 0 || view.entrants > 0)
 }
 
 /// The fields with the current settings.

@@ -46,6 +46,9 @@ struct TourNav<'a> {
     is_shared: bool,
     /// Pages call it a tour only then.
     has_several_dates: bool,
+    counts_addresses: bool,
+    /// Whether the page is about a round that a later one has ended.
+    is_superseded: bool,
     rounds: Vec<RoundLink<'a>>,
 }
 
@@ -66,6 +69,8 @@ pub(crate) async fn load_tour_nav(app: &AppState, caller: Caller, path: &str) ->
         round: if named.is_some() { tour.current_round } else { status.queue() }.to_string(),
         is_shared: id.is_round(),
         has_several_dates: tour.dates.len() > 1,
+        counts_addresses: tour.limit.seats_max.is_some() && tour.limit.counts_addresses,
+        is_superseded: tour.rounds.iter().any(|it| it.round == id && it.is_superseded),
         rounds: tour.rounds.iter().map(|it| RoundLink { round: it.round.to_string(), name: &it.name }).collect(),
     }))
 }

@@ -338,6 +338,12 @@ impl<'a> Comparison<'a> {
         self.add_plain(Setting::Access, |it| gate_facts(&it.gate), gate);
 
         let mut phases = self.times.phases.clone();
+        if to.record.showtime.tour().is_some() {
+            for phase in &mut phases {
+                phase.gate = None;
+                phase.rate_per_minute = None;
+            }
+        }
         let facts = [phase_facts(to, &to.details.options.phases), phase_facts(from, &phases)];
         let matched = phases.iter_mut().try_for_each(|it| {
             let prices = it.prices.iter().map(|(&id, &amount)| Ok((self.same_currency().and(self.band(id))?, amount)));

@@ -5,6 +5,7 @@ use super::provisioning::generate_draw_secret;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::services::context::Context;
 use crate::services::context::jobs::{RoundPlan, TourPlan};
+use std::collections::BTreeSet;
 use vestibule_engine::{
     ChangeTour, KeepGroup, NewRound, OrganisationId, ShardCommand, ShowtimeId, TOUR_ROUNDS_MAX, Timestamp, TourChange,
     TourId, TourTarget,
@@ -52,6 +53,7 @@ impl TourPlan {
             return Err(out_of_bounds("rounds", format!("expected 1 to {TOUR_ROUNDS_MAX} rounds")));
         }
         self.limit.validate()?;
+        check_openings(self.rounds.iter().map(|round| round.sale.opens_at))?;
         Ok(self.rounds.iter().try_for_each(|round| round.with_secret([0; 32]).validate())?)
     }
 
@@ -72,6 +74,15 @@ impl TourPlan {
         (0..).zip(&self.rounds).for_each(|(index, _)| ctx.cache.record_created(tour.round(index)));
         Ok(())
     }
+}
+
+/// Of two rounds that open together, one would end at once.
+pub(super) fn check_openings(all: impl Iterator<Item = Option<Timestamp>>) -> Result<(), ServiceError> {
+    let mut seen = BTreeSet::new();
+    if all.flatten().all(|at| seen.insert(at)) {
+        return Ok(());
+    }
+    Err(out_of_bounds("opensAt", "another round opens at the same time"))
 }
 
 /// A week after a round opens, or from now if staff open it.

@@ -4,6 +4,7 @@ use super::expected_demand::{ExpectedDemand, extend_tour_reservation};
 use super::provisioning::generate_draw_secret;
 use super::sale_settings::SaleChange;
 use super::service::SalesService;
+use super::tour_publication::check_openings;
 use crate::cache::Status;
 use crate::common::audit_notes;
 use crate::common::cluster_level::Feature;
@@ -16,8 +17,8 @@ use crate::tokens::Caller;
 use std::sync::Arc;
 use vestibule_cluster::{Applied, CallError, Consistency};
 use vestibule_engine::{
-    ChangeTour, CreateTour, EventId, FirstCommand, Outcome, Sale, SalePatch, ShardCommand, ShowtimeId, TourChange,
-    TourId, TourLimit,
+    ChangeTour, CreateTour, EventId, FirstCommand, Outcome, RoundStatus, Sale, SalePatch, ShardCommand, ShowtimeId,
+    Timestamp, TourChange, TourId, TourLimit,
 };
 
 /// Creates and changes tours.
@@ -46,6 +47,15 @@ impl SaleChange {
         }
         Ok(())
     }
+}
+
+fn check_opening(
+    status: &Status,
+    opens_at: Option<Timestamp>,
+    is_other: impl Fn(&RoundStatus) -> bool,
+) -> Result<(), ServiceError> {
+    let mut others = status.tour().into_iter().flat_map(|tour| &tour.rounds).filter(|it| is_other(it));
+    others.try_for_each(|other| check_openings([other.opens_at, opens_at].into_iter()))
 }
 
 impl TourService {
@@ -135,6 +145,9 @@ impl TourService {
         round: &RoundPlan,
     ) -> Result<WriteResult<ShowtimeId>, ServiceError> {
         self.sales.queue.check_provider(&round.gate)?;
+        // A retry finds its own round.
+        let is_other = |it: &RoundStatus| it.name != round.name;
+        check_opening(&self.get_own_tour(caller, tour).await?, round.sale.opens_at, is_other)?;
         let change = TourChange::AddRound(round.with_secret(generate_draw_secret(&self.ctx)));
         let applied = self.change_tour(caller, tour, key, change).await?;
         let written = applied.into_write_result(None, |outcome| match outcome {
@@ -167,7 +180,9 @@ impl TourService {
         change: SaleChange,
     ) -> Result<WriteResult<Box<Sale>>, ServiceError> {
         let round = self.sales.queue.get_own_gated(caller, id).await?;
-        let patch = change.round_patch(&round.status_now().await?.view.sale)?;
+        let status = round.status_now().await?;
+        let patch = change.round_patch(&status.view.sale)?;
+        check_opening(&status, patch.opens_at.flatten(), |it| it.round != id)?;
         self.sales.update_sale(caller, id, key, patch).await
     }
 

@@ -65,7 +65,7 @@ async fn buyer_chooses_two_dates_in_one_turn() {
     let mut ann = start_turn(&tour, 1).await;
     assert_contains_all(&ann.page.expect(200, "dates").html, &["You can buy up to 4 tickets", &tour.dates[2]]);
     buy(&mut ann, &tour.dates[0], &["Stalls-A-1", "Stalls-A-2", "Stalls-A-3"]).await;
-    assert_contains_all(&ann.page.html, &["left to choose tickets", &tour.rounds[0]]);
+    assert_contains_all(&ann.page.html, &["You can buy one more ticket", "Choose another date", &tour.rounds[0]]);
     assert!(!ann.open(&path_of(&tour.rounds[0])).await.expect(200, "dates").contains("up to 4 tickets"));
     buy(&mut ann, &tour.dates[2], &["Circle-A-1"]).await;
     assert_ne!(ann.open(&path_of(&tour.dates[1])).await.kind(), "seats");
@@ -186,4 +186,34 @@ async fn rounds_page_adds_and_changes_rounds_and_the_limit() {
     let saved = tour.status(&id).await["tour"].take();
     assert_eq!(lines(&saved["rounds"], &["/name", "/opensAt"])[1], "Final release 2026-11-26T10:00:00Z");
     assert_eq!([&saved["maxSeatsPerBuyer"], &saved["limitByAddress"]], [&json!(6), &json!(false)]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn round_cannot_be_joined_from_its_page_once_every_date_is_cancelled() {
+    let world = World::new().with_public_url(ORIGIN);
+    let tour = Tour::open(&world).await;
+    let mut ann = Browser::new(&world);
+    for (index, date) in tour.dates.iter().enumerate() {
+        tour.staff(&format!("POST /showtimes/{date}/cancel"), json!({"reason": "Storm"})).await;
+        world.advance(2 * SECOND).await;
+        assert_eq!(ann.open(&path_of(date)).await.contains("See the other dates"), index < 2);
+    }
+    ann.open(&path_of(&tour.rounds[0])).await.expect(200, "closed");
+}
+
+#[tokio::test(start_paused = true)]
+async fn pages_of_a_date_leave_the_opening_and_the_audience_to_the_rounds() {
+    let world = World::new().with_public_url(ORIGIN);
+    let tour = Tour::with_presale(&world).await;
+    let mut staff = signed_in(&world, ORGANISATION).await;
+    let date = format!("/organiser{}", path_of(&tour.dates[0]));
+    assert!(!staff.open(&format!("{date}/phases")).await.contains("admits-0"));
+    assert!(!staff.open(&format!("{date}/sale")).await.contains(r#"name="opens""#));
+
+    staff.open(&format!("/organiser{}", path_of(&tour.rounds[0]))).await;
+    submit(&mut staff, "/copy", &[]).await;
+    let draft = staff.path.trim_end_matches("/show").to_owned();
+    assert!(!staff.open(&format!("{draft}/schedule")).await.contains(r#"name="opens""#));
+    assert!(!staff.submit(&format!("{draft}/schedule"), &[]).await.expect(200, "planner").contains(r#"name="rate""#));
+    assert!(staff.path.ends_with("/limits"), "{}", staff.path);
 }

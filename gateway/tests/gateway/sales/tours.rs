@@ -278,3 +278,27 @@ async fn turn_email_names_the_event_and_leads_to_the_round() {
     let mut phone = Browser::new(world);
     assert_eq!(phone.open(link_in(&email.text)).await.status, 200);
 }
+
+#[tokio::test(start_paused = true)]
+async fn phase_of_a_date_cannot_change_who_may_join_the_round() {
+    let world = World::new();
+    let tour = Tour::with_presale(&world).await;
+    let route = format!("POST /showtimes/{}/phases", tour.dates[0]);
+    let phase = json!({"name": "Late", "startsAt": IN_AN_HOUR, "maxSeatsPerBuyer": 2});
+    let for_anybody = with(&phase, json!({"entry": {"admits": "anybody"}}));
+    world.api(&tour.staff, &route, json!({"upcoming": [for_anybody]})).await.expect_problem(422, "out_of_bounds");
+    tour.staff(&route, json!({"upcoming": [phase]})).await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn round_that_staff_open_comes_before_a_later_scheduled_one() {
+    let world = World::new();
+    let general = json!({"name": "General sale", "sale": {"opensAt": IN_AN_HOUR}});
+    let tour = Tour::with_rounds(&world, json!([{"name": "Presale", "sale": {"method": "fifo"}}, general])).await;
+    tour.staff(&format!("POST /showtimes/{}/queue/open", tour.dates[0]), Value::Null).await;
+    assert_eq!(lines(&tour.status(&tour.dates[0]).await["tour"]["rounds"], &["/state"]), ["open", "prequeue"]);
+
+    let at_the_same_time = with(&general, json!({"name": "Another"}));
+    let refused = world.api(&tour.staff, &format!("POST /tours/{}/rounds", tour.id), at_the_same_time).await;
+    refused.expect_problem(422, "out_of_bounds");
+}

@@ -358,6 +358,8 @@ pub struct PlannerDetails {
     pub has_rounds: bool,
     /// Review step: the id of the event's tour that the dates can join.
     pub joinable_tour: Option<String>,
+    /// Whether the draft is a copy of a tour's date, and so has no queue of its own.
+    pub adds_tour_date: bool,
     /// What a copy takes over from its original.
     pub inherited: Option<crate::views::SerialisedView>,
     /// What the draft would take over from each overlapping showtime by replacing it.

@@ -86,6 +86,9 @@ pub struct PageDetails {
     /// The dates and rounds of a tour, for buyers.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub tour: Option<crate::views::SerialisedView>,
+    /// On the page of a paid order, the buyer's turn if it goes on for another date.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub remaining_turn: Option<crate::views::SerialisedView>,
     /// The tour that an organiser page is about, for its tabs.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub tour_nav: Option<crate::views::SerialisedView>,

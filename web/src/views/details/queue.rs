@@ -24,6 +24,8 @@ pub struct QueuePageDetails {
     pub has_beacon: bool,
     /// Whether a new buyer would have to wait, even if the queue is empty.
     pub is_busy: bool,
+    /// Whether the visitor has all the tickets that a tour allows, and so cannot join.
+    pub has_reached_limit: bool,
     /// The reason why the queue is moving slowly, if any.
     pub delay: Option<Delay>,
     /// How long chosen tickets are held, in seconds. If 0, the page does not show a duration.

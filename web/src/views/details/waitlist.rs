@@ -54,6 +54,8 @@ pub enum WaitlistPage {
     },
     /// The waitlist opens later.
     NotYet,
+    /// The waitlist stays shut until the last round of the sale has opened.
+    AfterRounds,
     /// The showtime has no waitlist, or its sale has ended.
     Closed,
     /// The visitor has left the waitlist or declined an offer.
@@ -80,7 +82,7 @@ impl WaitlistPage {
         match self {
             Self::Join { .. } => "waitlist/join.html",
             Self::Waiting { .. } => "waitlist/waiting.html",
-            Self::NotYet | Self::Closed | Self::Left | Self::OfferEnded => "waitlist/message.html",
+            Self::NotYet | Self::AfterRounds | Self::Closed | Self::Left | Self::OfferEnded => "waitlist/message.html",
             Self::Organiser { .. } => "organiser/waitlist.html",
         }
     }

@@ -80,4 +80,9 @@ impl PlannerContext {
     pub(super) fn clock(&self) -> VenueTimeZone {
         VenueTimeZone::of(self.outline.effective_time_zone(&self.venues))
     }
+
+    /// Whether the draft is a copy of a tour's date. It then has no queue of its own.
+    pub(super) fn adds_tour_date(&self) -> bool {
+        self.outline.original.is_some_and(|original| original.tour().is_some())
+    }
 }

@@ -56,6 +56,7 @@ impl PlannerContext {
             let zone = self.outline.effective_time_zone(&self.venues);
             visit.details.organiser.planner.inherited = inherited_part(&inherited, false, zone);
         }
+        visit.details.organiser.planner.adds_tour_date = self.adds_tour_date();
         visit.details.organiser.planner.wants_dedicated_group = self.outline.crowd.is_hot();
         visit
             .details

@@ -18,6 +18,7 @@ pub(super) fn apply_form(context: &mut PlannerContext, form: &Form) -> PlannerEr
     let mut wrong = PlannerErrors::new();
     let clock = context.clock();
     let now = context.now;
+    let adds_tour_date = context.adds_tour_date();
     let sale = &mut context.outline.sale;
     let mut time = |name: &str, kept: Option<Timestamp>| match form.text(name) {
         "" => None,
@@ -29,6 +30,15 @@ pub(super) fn apply_form(context: &mut PlannerContext, form: &Form) -> PlannerEr
     let joins = time("joins", sale.prequeue_at);
     let opens = time("opens", sale.opens_at);
     let closes = time("closes", sale.closes_at);
+    if adds_tour_date {
+        sale.prequeue_at = None;
+        sale.opens_at = None;
+        sale.closes_at = closes;
+        if closes.is_some_and(|at| at <= now) {
+            wrong.insert("closes".to_owned(), PlannerFieldError::Passed);
+        }
+        return wrong;
+    }
     sale.method = match form.text("method") {
         "fifo" => Method::Fifo,
         "passthrough" => Method::Passthrough,

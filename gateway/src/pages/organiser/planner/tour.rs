@@ -38,7 +38,7 @@ pub(super) async fn parse_choice(
     words: Words,
     errors: &mut PlannerErrors,
 ) -> Result<TourChoice, Problem> {
-    if let Some(tour) = form.parsed("tour") {
+    if let Some(tour) = context.outline.original.and_then(ShowtimeId::tour).or_else(|| form.parsed("tour")) {
         return Ok(TourChoice::Existing(tour));
     }
     if !(form.has("together") || form.has("presale") && can_have_rounds(context).await?) {
