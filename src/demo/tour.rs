@@ -1,6 +1,6 @@
 //! The demo's tour: three cities with one limit, a presale that is open, and a general sale with a draw.
 
-use super::show_details::describe_show;
+use super::show_details::{describe_show, enable_transfers};
 use crate::admin::sale::start_time;
 use std::time::{Duration, SystemTime};
 use vestibule_client::{
@@ -69,6 +69,7 @@ pub(crate) async fn create_tour(client: &Client, token: &Token) -> anyhow::Resul
         client.add_tour_date(token, &tour.tour_id, &date, &client.new_key()).await?;
     }
     describe_show(client, token, &event, TITLE).await?;
+    enable_transfers(client, token, &event).await?;
 
     let presale = &tour.rounds[0].round_id;
     let codes: Vec<_> = (1..=9).map(|number| format!("TOURFAN-{number}")).collect();

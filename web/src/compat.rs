@@ -417,6 +417,13 @@ mod tests {
             details.organiser.planner.venue_dates.clear();
             details.jobs.clear();
             details.pager = None;
+            details.tour = None;
+            details.tour_nav = None;
+            details.remaining_turn = None;
+            details.organiser.console.tour_dates = None;
+            details.organiser.planner.has_rounds = false;
+            details.organiser.planner.joinable_tour = None;
+            details.organiser.planner.adds_tour_date = false;
             details.organiser.console.are_turn_messages_late = false;
             details.organiser.console.is_message_rejected = false;
             details.form.list_error = None;

@@ -78,19 +78,17 @@ pub struct CounterSettings {
     pub reduction_limit: Option<u32>,
 }
 
-/// The body of `PATCH /counter-settings`.
-#[derive(Debug, Default, Deserialize, ToSchema)]
+/// [`CounterSettings`] in a request, where a missing field differs from `null`.
+#[derive(Debug, Default, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 #[non_exhaustive]
 pub struct CounterSettingsInput {
     /// The limit on what they pay out, waive and give away. `null` restores the default.
     #[serde(deserialize_with = "Option::deserialize")]
-    #[schema(required, maximum = 100_000_000)]
     pub limit: Option<u32>,
     /// The limit on reductions by ticket types and a promo code. `null` removes it, and a request without this field
     /// keeps it.
     #[serde(default, deserialize_with = "present")]
-    #[schema(value_type = Option<u32>, maximum = 100_000_000)]
     pub reduction_limit: Option<Option<u32>>,
 }
 

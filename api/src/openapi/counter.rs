@@ -2,8 +2,7 @@
 
 use super::call::{Call, Group, call};
 use crate::bodies::accounting::{
-    CancellationTasksBody, CounterPaymentInput, CounterSettings, CounterSettingsInput, OrderBalanceBody,
-    RefundSettings, WriteOffInput,
+    CancellationTasksBody, CounterPaymentInput, CounterSettings, OrderBalanceBody, RefundSettings, WriteOffInput,
 };
 use crate::bodies::counter::{
     ComplimentarySaleInput, CounterQuoteInput, CounterSaleInput, ExchangeInput, ExchangeQuoteBody, ExchangeQuoteInput,
@@ -143,7 +142,7 @@ fn counter() -> Vec<Call> {
             .returns::<CounterSettings>(200, "The settings"),
         call("changeCounterSettings", "PATCH /counter-settings", "Sets the limit for clerks.")
             .takes_idempotency_key()
-            .takes::<CounterSettingsInput>(json!({"limit": 200}))
+            .takes::<CounterSettings>(json!({"limit": 200}))
             .returns::<CounterSettings>(200, "The settings")
             .errors(&[Code::OutOfBounds]),
         call(

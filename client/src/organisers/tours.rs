@@ -49,6 +49,11 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::post(segments!["tours", tour, "rounds"]).token(token).key(key).json(round)).await
     }
 
+    /// One round of a tour.
+    pub async fn round(&self, token: &Token, tour: &TourId, round: &ShowtimeId) -> Result<Round, Error> {
+        self.fetch_json(Call::get(segments!["tours", tour, "rounds", round]).token(token)).await
+    }
+
     /// Renames a round.
     pub async fn rename_round(
         &self,

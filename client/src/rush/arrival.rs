@@ -10,19 +10,19 @@ pub(super) async fn join_through_pages<C: Connector>(
     showtime: &ShowtimeId,
     key: &IdempotencyKey,
 ) -> Result<(Token, Ticket), Error> {
-    let page = |suffix: &str, cookies: &str| Call {
-        page_cookies: Some(cookies.to_owned()),
-        ..Call::get_at_root(&format!("/showtimes/{showtime}{suffix}"))
-    };
+    let page = |path: &str, cookies: &str| Call { page_cookies: Some(cookies.to_owned()), ..Call::get_at_root(path) };
+    let landing = format!("/showtimes/{showtime}");
     let lacks = |what: &str| Error::Malformed { status: 200, reason: format!("the join form gave no {what}") };
-    client.send(page("", "")).await?;
-    let joined =
-        client.send(Call { method: Method::POST, ..page("/join", "") }.form(format!("key={}", key.as_str()))).await?;
+    client.send(page(&landing, "")).await?;
+    let join = Call { method: Method::POST, ..page(&format!("{landing}/join"), "") };
+    let joined = client.send(join.form(format!("key={}", key.as_str()))).await?;
     let cookies = joined.headers.get_all(header::SET_COOKIE).into_iter();
     let cookies: Vec<&str> = cookies.filter_map(|cookie| cookie.to_str().ok()?.split(';').next()).collect();
     let session = cookies.iter().find_map(|cookie| cookie.trim_start_matches("__Host-").strip_prefix("session="));
     let session = Token::new(session.ok_or_else(|| lacks("session"))?);
-    let waiting = client.send(page("", &cookies.join("; "))).await?;
+    // The buyers of a tour's date wait on the page of their round.
+    let location = joined.headers.get(header::LOCATION).and_then(|value| value.to_str().ok());
+    let waiting = client.send(page(location.unwrap_or(&landing), &cookies.join("; "))).await?;
     let html = String::from_utf8_lossy(&waiting.body);
     let id = html.split(r#"name="ticket" value=""#).nth(1).and_then(|rest| rest.split('"').next());
     let ticket = client.ticket(&session, showtime, &id.ok_or_else(|| lacks("queue ticket"))?.into()).await?;

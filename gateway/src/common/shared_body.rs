@@ -26,13 +26,19 @@ pub(crate) struct SharedBody(Arc<Parts>);
 #[derive(Debug)]
 struct Parts {
     plain: Bytes,
+    level: Compression,
     /// Made on first use; `None` if compression would not make it shorter.
     gzip: OnceLock<Option<Bytes>>,
 }
 
 impl SharedBody {
     pub(crate) fn new(plain: impl Into<Bytes>) -> Self {
-        Self(Arc::new(Parts { plain: plain.into(), gzip: OnceLock::new() }))
+        Self(Arc::new(Parts { plain: plain.into(), level: Compression::new(4), gzip: OnceLock::new() }))
+    }
+
+    /// A body that never changes is compressed only once, and so as well as possible.
+    pub(crate) fn permanent(plain: Bytes) -> Self {
+        Self(Arc::new(Parts { plain, level: Compression::best(), gzip: OnceLock::new() }))
     }
 
     pub(crate) fn plain(&self) -> &Bytes {
@@ -40,7 +46,7 @@ impl SharedBody {
     }
 
     fn gzip(&self) -> Option<Bytes> {
-        self.0.gzip.get_or_init(|| gzip(&self.0.plain).ok().filter(|gzip| gzip.len() < self.0.plain.len())).clone()
+        self.0.gzip.get_or_init(|| gzip(&self.0.plain, self.0.level).ok().filter(|gzip| gzip.len() < self.0.plain.len())).clone()
     }
 
     /// The compressed bytes, if the client accepts them and they are shorter.
@@ -81,8 +87,8 @@ impl TaggedBody {
     }
 }
 
-fn gzip(plain: &[u8]) -> io::Result<Bytes> {
-    let mut encoder = GzEncoder::new(Vec::with_capacity(plain.len() / 8), Compression::new(4));
+fn gzip(plain: &[u8], level: Compression) -> io::Result<Bytes> {
+    let mut encoder = GzEncoder::new(Vec::with_capacity(plain.len() / 8), level);
     encoder.write_all(plain)?;
     Ok(encoder.finish()?.into())
 }

@@ -18,7 +18,7 @@ use vestibule_api::Code;
 static FILES: LazyLock<BTreeMap<Cow<'static, str>, (SharedBody, &'static str)>> = LazyLock::new(|| {
     let file = |path: Cow<'static, str>| {
         let asset = vestibule_web::asset(&path)?;
-        Some((path, (SharedBody::new(Bytes::from_owner(asset.bytes)), asset.content_type)))
+        Some((path, (SharedBody::permanent(Bytes::from_owner(asset.bytes)), asset.content_type)))
     };
     vestibule_web::asset_paths().into_iter().filter_map(file).collect()
 });

@@ -131,7 +131,7 @@ impl Provider {
     fn record_call(&mut self, by: &str, request: RequestId, ask: &Ask) {
         if by == PROVIDER {
             self.webhook_requests.insert(request);
-        } else if ["buyer-", "clerk-", "registrar"].iter().any(|name| by.starts_with(name))
+        } else if ["buyer-", "clerk-", "registrar", "promoter"].iter().any(|name| by.starts_with(name))
             && let Ask::Shard(command) = ask
         {
             self.others.extend(match &**command {

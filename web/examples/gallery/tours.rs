@@ -5,7 +5,7 @@ use super::organiser::sale_stats;
 use super::{DAY, OPENING, Sample, euros, moment, show};
 use serde::Serialize;
 use serde_json::{Value, json};
-use vestibule_web::views::{PlannerFieldError, SaleState, SerialisedView, Show};
+use vestibule_web::views::{Bought, PlannerFieldError, SaleState, SerialisedView, Show};
 use vestibule_web::{Language, Page, PageView, Words};
 
 const PRESALE: &str = "showtime_31";
@@ -57,7 +57,7 @@ fn tour() -> Value {
 
 fn nav(is_shared: bool) -> Option<SerialisedView> {
     let rounds = json!([{"round": PRESALE, "name": "Presale"}, {"round": GENERAL, "name": ""}]);
-    let nav = json!({"tour": "tour_3", "round": PRESALE, "is_shared": is_shared, "has_several_dates": true, "rounds": rounds});
+    let nav = json!({"tour": "tour_3", "round": PRESALE, "is_shared": is_shared, "has_several_dates": true, "counts_addresses": true, "rounds": rounds});
     Some(SerialisedView::part(&nav))
 }
 
@@ -86,7 +86,10 @@ fn add_buyer_pages(samples: &mut Vec<Sample>) {
     seats.tour = Some(SerialisedView::part(&tour()));
     seats.session.round = Some(PRESALE.to_owned());
 
-    copy_sample(samples, "queue-outside", "tour-limit-reached").details.queue.has_reached_limit = true;
+    let at_limit = &mut copy_sample(samples, "queue-outside", "tour-limit-reached").details;
+    at_limit.tour = Some(SerialisedView::part(&tour()));
+    at_limit.queue.has_reached_limit = true;
+    at_limit.pay.bought = Some(Bought { quantity: 4, href: "/tickets".to_owned() });
     let turn = json!({"round": PRESALE, "left": 420, "allowance": {"max": 4, "taken": 2}});
     copy_sample(samples, "order-tickets", "tour-paid").details.remaining_turn = Some(SerialisedView::part(&turn));
     copy_sample(samples, "called-off", "tour-canceled").details.tour = Some(SerialisedView::part(&tour()));
@@ -107,6 +110,15 @@ fn add_dashboards(samples: &mut Vec<Sample>) {
     let single = &mut copy_sample(samples, "organiser-live-selling", "tour-date-dashboard").details;
     single.tour_nav = nav(false);
     single.performance = of_date;
+}
+
+fn add_date_settings(samples: &mut Vec<Sample>) {
+    for (base, name) in [("organiser-terms", "tour-date-sale"), ("runs-phases", "tour-date-phases")] {
+        copy_sample(samples, base, name).details.tour_nav = nav(false);
+    }
+    let superseded = json!({"tour": "tour_3", "round": PRESALE, "is_shared": true, "is_superseded": true, "rounds": []});
+    let dashboard = copy_sample(samples, "organiser-live-closed", "tour-superseded");
+    dashboard.details.tour_nav = Some(SerialisedView::part(&superseded));
 }
 
 fn add_rounds(samples: &mut Vec<Sample>) {
@@ -142,6 +154,7 @@ fn add_reviews(samples: &mut Vec<Sample>) {
 pub(super) fn add_all(samples: &mut Vec<Sample>) {
     add_buyer_pages(samples);
     add_dashboards(samples);
+    add_date_settings(samples);
     add_rounds(samples);
     add_reviews(samples);
 }

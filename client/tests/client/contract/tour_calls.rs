@@ -15,7 +15,7 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
     let key = &client.new_key();
     let id = &TourId::from("tour_1");
     let event = &EventId::from("event_1");
-    let round = with!(NewRound::default(), name: "Presale".to_owned(), entry: Some(EntryRulesChange::default()));
+    let new_round = with!(NewRound::default(), name: "Presale".to_owned(), entry: Some(EntryRulesChange::default()));
     let limit = with!(TourLimitChange::default(), max_seats_per_buyer: Some(Some(4)), limit_by_address: Some(true));
     let bare = NewTour::new(event.clone(), vec![NewRound::default()]);
     let full = with!(bare.clone(), limit: limit.clone(), expected_buyers: Some(50_000), own_group: Some(true));
@@ -29,7 +29,8 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
         change_tour_limit(token, id, &TourLimitChange::default(), key);
         change_tour_limit(token, id, &limit, key);
         change_tour_limit(token, id, &with!(TourLimitChange::default(), max_seats_per_buyer: Some(None)), key);
-        add_round(token, id, &round, key);
+        add_round(token, id, &new_round, key);
+        round(token, id, &ShowtimeId::from("showtime_1"));
         rename_round(token, id, &ShowtimeId::from("showtime_1"), "a b&c", key);
         add_tour_date(token, id, &date, key);
     }

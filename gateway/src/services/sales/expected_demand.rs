@@ -1,7 +1,6 @@
 //! Expected demand: decides whether a sale is hot (high-demand) and reserves a dedicated group for it.
 
 use super::service::SalesService;
-use super::tour_publication::reservation_end;
 use crate::common::error::ServiceError;
 use serde::{Deserialize, Serialize};
 use std::time::Duration;
@@ -65,4 +64,9 @@ pub(super) async fn extend_tour_reservation(sales: &SalesService, tour: TourId, 
         sales.reserve_group(kept.showtime, Some(until)).await.ok()
     };
     let _ = tokio::time::timeout(DIRECTORY_TIMEOUT, extend).await;
+}
+
+/// A week after a round opens, or from now if staff open it.
+pub(super) fn reservation_end(now: Timestamp, opens_at: Option<Timestamp>) -> Timestamp {
+    KeepGroup::usual_end(now, Some(opens_at.unwrap_or(now)), Timestamp(u64::MAX))
 }

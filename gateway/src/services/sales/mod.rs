@@ -9,6 +9,7 @@ pub(super) mod dedicated_group;
 pub(super) mod differences;
 pub(super) mod draft_outline;
 pub(super) mod drafts;
+mod draw_secret;
 mod email_limit;
 pub(super) mod expected_demand;
 mod jobs;

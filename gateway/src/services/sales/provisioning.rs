@@ -1,5 +1,6 @@
 //! Schedules new showtimes in the directory, with the job that puts them on sale.
 
+use super::draw_secret::generate_draw_secret;
 use super::accessible_seats::initial_opens_hours;
 use super::expected_demand::ExpectedDemand;
 use super::overlap::OverlapResolution;
@@ -174,13 +175,6 @@ impl SalesService {
     }
 }
 
-/// Generates a draw's secret, which must stay hidden from buyers until the queue opens.
-pub(super) fn generate_draw_secret(ctx: &Context) -> [u8; 32] {
-    let mut secret = [0; 32];
-    secret[..16].copy_from_slice(&ctx.ids.draw().to_be_bytes());
-    secret[16..].copy_from_slice(&ctx.ids.draw().to_be_bytes());
-    secret
-}
 
 /// The settings of a new sale. By default it ends when the show begins.
 fn new_sale_settings(starts_at: Timestamp, input: SaleChange, now: Timestamp) -> Result<Sale, ServiceError> {

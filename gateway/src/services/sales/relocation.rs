@@ -12,7 +12,7 @@
 
 use super::overlap::OverlapResolution;
 use super::provisioning::SchedulingOptions;
-use super::provisioning::generate_draw_secret;
+use super::draw_secret::generate_draw_secret;
 use super::service::SalesService;
 use crate::cache::{Showtime, mark_as_relocated, relocated_from};
 use crate::common::error::{ServiceError, no_such_showtime};

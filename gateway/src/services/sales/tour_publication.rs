@@ -1,13 +1,14 @@
 //! The part of a publication that concerns a tour: which tour new dates join, and the steps that create it.
 
+use super::expected_demand::reservation_end;
 use super::overlap::OverlapResolution;
-use super::provisioning::generate_draw_secret;
+use super::draw_secret::generate_draw_secret;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::services::context::Context;
 use crate::services::context::jobs::{RoundPlan, TourPlan};
 use std::collections::BTreeSet;
 use vestibule_engine::{
-    ChangeTour, KeepGroup, NewRound, OrganisationId, ShardCommand, ShowtimeId, TOUR_ROUNDS_MAX, Timestamp, TourChange,
+    ChangeTour, NewRound, OrganisationId, ShardCommand, ShowtimeId, TOUR_ROUNDS_MAX, Timestamp, TourChange,
     TourId, TourTarget,
 };
 
@@ -83,9 +84,4 @@ pub(super) fn check_openings(all: impl Iterator<Item = Option<Timestamp>>) -> Re
         return Ok(());
     }
     Err(out_of_bounds("opensAt", "another round opens at the same time"))
-}
-
-/// A week after a round opens, or from now if staff open it.
-pub(super) fn reservation_end(now: Timestamp, opens_at: Option<Timestamp>) -> Timestamp {
-    KeepGroup::usual_end(now, Some(opens_at.unwrap_or(now)), Timestamp(u64::MAX))
 }
