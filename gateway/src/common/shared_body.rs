@@ -46,7 +46,10 @@ impl SharedBody {
     }
 
     fn gzip(&self) -> Option<Bytes> {
-        self.0.gzip.get_or_init(|| gzip(&self.0.plain, self.0.level).ok().filter(|gzip| gzip.len() < self.0.plain.len())).clone()
+        self.0
+            .gzip
+            .get_or_init(|| gzip(&self.0.plain, self.0.level).ok().filter(|gzip| gzip.len() < self.0.plain.len()))
+            .clone()
     }
 
     /// The compressed bytes, if the client accepts them and they are shorter.

@@ -5,9 +5,9 @@ use crate::history::Ask;
 use crate::moment::Moment;
 use crate::player::CommandResult;
 use vestibule_engine::{
-    Event, HoldId, HoldSeats, HoldWithLatestTicket, JoinWaitlist, MoneyView, OrderId, OrderPart, PlaceNamedOrder,
-    RefundPasses, ReturnPasses, SeatChoice, SeatId, ShardCommand, ShowtimeId, TransactionKind, TransactionState,
-    UserId,
+    Event, HoldId, HoldSeats, HoldWithLatestTicket, IdentityCommand, JoinWaitlist, MoneyView, OrderId, OrderPart,
+    PlaceNamedOrder, RefundPasses, ReturnPasses, SeatChoice, SeatId, ShardCommand, ShowtimeId, TransactionKind,
+    TransactionState, UserId,
 };
 
 /// Checks one invariant.
@@ -30,12 +30,23 @@ pub trait Checker {
     }
 }
 
-/// The holds that ended in this step because the organiser undid an early opening. Buyers are not notified.
+/// The showtime in which staff take turns away, by undoing an early opening or by releasing an access code.
+pub(super) fn undoes_turns(command: &ShardCommand) -> Option<ShowtimeId> {
+    match command {
+        ShardCommand::AwaitOpening(request) => Some(request.showtime),
+        ShardCommand::People(request) => match **request {
+            IdentityCommand::ReleaseCode(showtime, _) => Some(showtime),
+            _ => None,
+        },
+        _ => None,
+    }
+}
+
+/// The holds that ended in this step because staff took a turn away. Buyers are not notified.
 pub(super) fn undone(observation: &Observation) -> impl Iterator<Item = HoldId> {
     let commands = observation.played.iter().flat_map(|played| &played.commands);
-    let undoing = commands.filter(
-        |reported| matches!(&reported.ask, Ask::Shard(request) if matches!(**request, ShardCommand::AwaitOpening(_))),
-    );
+    let undoing =
+        commands.filter(|reported| matches!(&reported.ask, Ask::Shard(request) if undoes_turns(request).is_some()));
     undoing.flat_map(|reported| &reported.events).filter_map(|record| match record.event {
         Event::HoldReleased { hold, .. } => Some(hold),
         _ => None,

@@ -20,6 +20,7 @@ mod register;
 #[cfg(test)]
 mod tests;
 
+use super::checker::undoes_turns;
 use super::{Checker, Observation, hold_request, joined_waitlist, ordered_hold, taken_back};
 use crate::clock::{EPOCH, LOG_TIME_AHEAD_MAX};
 use crate::history::{Answer, Ask, Call, Happening};
@@ -469,8 +470,8 @@ impl Linearizable {
                     let seats: BTreeSet<SeatId> = request.seats.iter().copied().collect();
                     put(request.showtime, &mut seats.into_iter(), maybe(Effect::Block));
                 }
-                (ShardCommand::AwaitOpening(request), _) if is_done => {
-                    for (&id, hold) in holds.iter().filter(|(_, hold)| hold.showtime == request.showtime) {
+                (command, _) if is_done && undoes_turns(command).is_some() => {
+                    for (&id, hold) in holds.iter().filter(|(_, hold)| Some(hold.showtime) == undoes_turns(command)) {
                         put(hold.showtime, &mut hold.seats.iter().copied(), maybe(Effect::Free(id)));
                     }
                 }

@@ -1,5 +1,5 @@
 //! A seat has at most one owner at a time, according to clients' replies. The log is used only to find holds that ended
-//! because a queue opening was undone.
+//! because staff took a turn away.
 //!
 //! All other facts about holds and orders come from replies. If a call may free seats, they count as free from the
 //! start of the call, whatever its outcome. A group's replies are ordered by position. Deadlines are in log time, which

@@ -113,10 +113,11 @@ fn add_dashboards(samples: &mut Vec<Sample>) {
 }
 
 fn add_date_settings(samples: &mut Vec<Sample>) {
-    for (base, name) in [("organiser-terms", "tour-date-sale"), ("runs-phases", "tour-date-phases")] {
+    for (base, name) in [("organiser-terms", "tour-date-sale"), ("run-phase-start", "tour-date-phases")] {
         copy_sample(samples, base, name).details.tour_nav = nav(false);
     }
-    let superseded = json!({"tour": "tour_3", "round": PRESALE, "is_shared": true, "is_superseded": true, "rounds": []});
+    let superseded =
+        json!({"tour": "tour_3", "round": PRESALE, "is_shared": true, "is_superseded": true, "rounds": []});
     let dashboard = copy_sample(samples, "organiser-live-closed", "tour-superseded");
     dashboard.details.tour_nav = Some(SerialisedView::part(&superseded));
 }

@@ -4,8 +4,8 @@
 //! A showtime keeps its draft's id unless it gets a dedicated group, or that of a sale that it replaces. The directory stores the
 //! [`Outline`] as opaque text.
 
-use super::draw_secret::generate_draw_secret;
 use super::draft_outline::{AccessibleHours, DATES_MAX, Outline, PublishBlocker};
+use super::draw_secret::generate_draw_secret;
 use super::expected_demand::ExpectedDemand;
 use super::overlap::OverlapResolution;
 use super::provisioning::{SchedulingOptions, prices_in_layout_order};

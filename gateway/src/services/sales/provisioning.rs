@@ -1,7 +1,7 @@
 //! Schedules new showtimes in the directory, with the job that puts them on sale.
 
-use super::draw_secret::generate_draw_secret;
 use super::accessible_seats::initial_opens_hours;
+use super::draw_secret::generate_draw_secret;
 use super::expected_demand::ExpectedDemand;
 use super::overlap::OverlapResolution;
 use super::sale_settings::SaleChange;
@@ -174,7 +174,6 @@ impl SalesService {
         }
     }
 }
-
 
 /// The settings of a new sale. By default it ends when the show begins.
 fn new_sale_settings(starts_at: Timestamp, input: SaleChange, now: Timestamp) -> Result<Sale, ServiceError> {

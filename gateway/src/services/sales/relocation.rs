@@ -10,9 +10,9 @@
 //! The intent is a job or, below level 5, a setting. It determines the request id of each step. Any gateway can therefore
 //! finish an interrupted relocation, and several may do so concurrently.
 
+use super::draw_secret::generate_draw_secret;
 use super::overlap::OverlapResolution;
 use super::provisioning::SchedulingOptions;
-use super::draw_secret::generate_draw_secret;
 use super::service::SalesService;
 use crate::cache::{Showtime, mark_as_relocated, relocated_from};
 use crate::common::error::{ServiceError, no_such_showtime};

@@ -1,15 +1,15 @@
 //! The part of a publication that concerns a tour: which tour new dates join, and the steps that create it.
 
+use super::draw_secret::generate_draw_secret;
 use super::expected_demand::reservation_end;
 use super::overlap::OverlapResolution;
-use super::draw_secret::generate_draw_secret;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::services::context::Context;
 use crate::services::context::jobs::{RoundPlan, TourPlan};
 use std::collections::BTreeSet;
 use vestibule_engine::{
-    ChangeTour, NewRound, OrganisationId, ShardCommand, ShowtimeId, TOUR_ROUNDS_MAX, Timestamp, TourChange,
-    TourId, TourTarget,
+    ChangeTour, NewRound, OrganisationId, ShardCommand, ShowtimeId, TOUR_ROUNDS_MAX, Timestamp, TourChange, TourId,
+    TourTarget,
 };
 
 /// Whether new dates share a queue.

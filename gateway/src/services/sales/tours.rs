@@ -1,7 +1,7 @@
 //! Tours: their limit and their rounds. Dates join a tour when they are [published](super::tour_publication).
 
-use super::expected_demand::{ExpectedDemand, extend_tour_reservation};
 use super::draw_secret::generate_draw_secret;
+use super::expected_demand::{ExpectedDemand, extend_tour_reservation};
 use super::sale_settings::SaleChange;
 use super::service::SalesService;
 use super::tour_publication::check_openings;
