@@ -50,6 +50,8 @@ pub(crate) struct Bounds {
     pub(crate) purged_orders_per_step: usize,
     /// The maximum number of queue contacts across all showtimes of a group.
     pub(crate) contacts_max: usize,
+    /// How many winners a ballot calls ahead of the invitations that were sent.
+    pub(crate) unsent_invitations_max: u64,
     /// The maximum size in bytes of dead-lettered deliveries.
     pub(crate) parked_len_max: usize,
     /// The maximum number of dead-lettered lanes.
@@ -124,6 +126,7 @@ impl Bounds {
         purged_pages_per_step: 64,
         purged_orders_per_step: 256,
         contacts_max: 1_000_000,
+        unsent_invitations_max: 500,
         parked_len_max: 64 << 20,
         lanes_max: 50_000,
         dead_letters_per_step: 2_048,
@@ -171,6 +174,7 @@ impl Bounds {
         purged_pages_per_step: 1,
         purged_orders_per_step: 2,
         contacts_max: 6,
+        unsent_invitations_max: 2,
         parked_len_max: 4 << 10,
         lanes_max: 4,
         dead_letters_per_step: 2,

@@ -185,6 +185,9 @@ grouped_id!(OrderId);
 grouped_id!(OfferId);
 
 impl OrganisationId {
+    /// Stands for the whole site, which has settings of its own. No organisation has this id.
+    pub const SITE: Self = Self(0);
+
     /// The owner of all [rehearsals](crate::PutRehearsal). It has no record, no members and no settings.
     pub const REHEARSAL: Self = Self(u64::MAX);
 }

@@ -107,11 +107,12 @@ pub use limits::fixed_limit;
 pub use machine::{Loader, QueryContinuation, QueryStep, ShareSeatMap, StateMachine};
 pub use money::*;
 pub use protocol::{
-    accounting::*, buyers::*, catalogue::*, changes::*, checkout::*, cluster::*, command::*, contact::*, counter::*,
-    drafts::*, envelope::*, event::*, group::*, holds::*, identity::*, jobs::*, keys::*, notifications::*, options::*,
-    orders::*, outcome::*, pass::*, payments::*, pictures::*, places::*, price_list::*, pricing::*, public_status::*,
-    query::*, refusal::*, rehearsal::*, relays::*, reports::*, rooms::*, sale::*, sales::*, schedule::*, seats::*,
-    settings::*, shops::*, tax::*, tours::*, transaction::*, users::*, waiting_room::*, waitlist::*,
+    accounting::*, ballots::*, buyers::*, catalogue::*, changes::*, checkout::*, cluster::*, command::*, contact::*,
+    counter::*, drafts::*, envelope::*, event::*, group::*, holds::*, identity::*, jobs::*, keys::*, notifications::*,
+    options::*, orders::*, outcome::*, pass::*, pass_terms::*, payments::*, pictures::*, places::*, price_list::*,
+    pricing::*, public_status::*, query::*, refusal::*, rehearsal::*, relays::*, reports::*, rooms::*, sale::*,
+    sales::*, schedule::*, seats::*, settings::*, shops::*, tax::*, tours::*, transaction::*, users::*,
+    waiting_room::*, waitlist::*,
 };
 pub use protocol::{
     command, counter, envelope, event, identity, outcome, pass, pricing, query, refusal, sale, tax, transaction,

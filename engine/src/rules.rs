@@ -184,6 +184,8 @@ pub struct Rules {
     pub moves_unused_codes: bool,
     /// There are tours, and the limits on access codes and on buyers who have passed a gate are high enough for them.
     pub has_tours: bool,
+    /// [`OrganisationId::SITE`](crate::OrganisationId::SITE) can have settings.
+    pub has_site_settings: bool,
     /// A write-off records its time. Without this rule it is dated by the recall that caused it.
     pub dates_write_offs: bool,
     /// Each counter entry records its reductions, and the cash that its order had before.
@@ -272,6 +274,7 @@ impl Rules {
             ties_consent_to_address: is_sixth,
             moves_unused_codes: is_sixth,
             has_tours: is_sixth,
+            has_site_settings: is_sixth,
             dates_write_offs: is_sixth,
             details_counter_entries: is_sixth,
             voids_counter_payments: is_sixth,

@@ -93,7 +93,9 @@ impl Directory {
         if let Some(id) = self.moves.keys().find(|id| !self.showtimes.contains_key(id)) {
             return fail(format!("{id} has moved and is missing"));
         }
-        if let Some(id) = self.settings.keys().find(|id| !self.organisations.contains_key(id)) {
+        if let Some(id) =
+            self.settings.keys().find(|id| **id != crate::OrganisationId::SITE && !self.organisations.contains_key(id))
+        {
             return fail(format!("{id} has settings and is missing"));
         }
         if let Some(of) = self.profiles.keys().find(|of| self.require_profile_owner(*of).is_err()) {

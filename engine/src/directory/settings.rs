@@ -3,8 +3,8 @@
 use super::{Directory, check_capacity, check_version};
 use crate::protocol::validation::check_text;
 use crate::{
-    Outcome, PutSetting, Refusal, SETTING_LEN_MAX, SETTINGS_MAX, SetStart, Setting, ShowtimeId, ShowtimeState, Starts,
-    Timestamp,
+    OrganisationId, Outcome, PutSetting, Refusal, SETTING_LEN_MAX, SETTINGS_MAX, SetStart, Setting, ShowtimeId,
+    ShowtimeState, Starts, Timestamp,
 };
 use std::ops::Bound;
 
@@ -15,7 +15,9 @@ impl Directory {
     pub(super) fn put_setting(&mut self, args: &PutSetting) -> Result<Outcome, Refusal> {
         check_text("name", &args.name, 1, 40)?;
         args.value.as_ref().map(|value| check_text("value", &value.0, 1, SETTING_LEN_MAX)).transpose()?;
-        self.organisations.get(&args.organisation).ok_or(Refusal::NoSuchOrganisation)?;
+        if !(args.organisation == OrganisationId::SITE && self.state.rules().has_site_settings) {
+            self.organisations.get(&args.organisation).ok_or(Refusal::NoSuchOrganisation)?;
+        }
         let mut all = self.settings.get(&args.organisation).cloned().unwrap_or_default();
         let before = all.remove(&args.name).map_or(0, |setting| setting.version);
         check_version(args.expected_version, before)?;

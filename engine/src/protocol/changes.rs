@@ -109,6 +109,8 @@ pub enum ShowtimeChange {
     ShareCodes(ShowtimeId),
     /// Puts a new date of a tour on sale. Until then, its seats count for no round. Needs level 6.
     JoinTour,
+    /// The terms of passes. After the first order, they can only be relaxed. Needs level 6.
+    PassTerms(crate::PassTerms),
 }
 
 impl ShowtimeChange {
@@ -127,6 +129,7 @@ impl ShowtimeChange {
                 | Self::InheritedQuotas(_)
                 | Self::ShareCodes(_)
                 | Self::JoinTour
+                | Self::PassTerms(_)
                 | Self::Sale(crate::SaleAmendment::SettingsAndPhases { .. })
         )
     }
@@ -165,6 +168,7 @@ impl ShowtimeChange {
             Self::InheritedQuotas(..) => 28,
             Self::ShareCodes(..) => 29,
             Self::JoinTour => 30,
+            Self::PassTerms(_) => 31,
         }
     }
 }

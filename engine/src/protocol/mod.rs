@@ -2,6 +2,7 @@
 //! [`command`], [`query`], [`event`], [`outcome`] and [`refusal`] list them. The crate root exports them all.
 
 pub(crate) mod accounting;
+pub(crate) mod ballots;
 pub(crate) mod buyers;
 pub(crate) mod catalogue;
 pub(crate) mod changes;
@@ -23,6 +24,7 @@ pub(crate) mod options;
 pub(crate) mod orders;
 pub mod outcome;
 pub mod pass;
+pub(crate) mod pass_terms;
 pub(crate) mod payments;
 pub(crate) mod pictures;
 pub(crate) mod places;

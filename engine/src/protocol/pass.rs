@@ -155,6 +155,10 @@ pub struct OrderLines {
     pub promo_code: Option<String>,
     /// The order's sale, exchanges and payouts at the counter.
     pub counter: crate::CounterHistory,
+    /// What the showtime's terms allow. The released encoding has no room for them, so only the answer to
+    /// [`OrderPasses`](crate::ShardQuery::OrderPasses) carries them, beside the lines.
+    #[serde(skip)]
+    pub rules: crate::PassRules,
 }
 
 /// What a scan records.

@@ -43,6 +43,8 @@ pub struct SaleStatus {
     pub code_owner: Option<ShowtimeId>,
     /// The tour of a round or a date.
     pub tour: Option<Box<crate::TourStatus>>,
+    /// What buyers may do with their passes. A round has those of its date if only one is on sale.
+    pub pass_rules: crate::PassRules,
 }
 
 impl PublicStatus {
@@ -75,6 +77,7 @@ impl PublicStatus {
             ended: ended.map(|(category, _)| category).collect(),
             code_owner: None,
             tour: None,
+            pass_rules: crate::PassRules::default(),
         };
         Self { view, sale }
     }

@@ -31,6 +31,11 @@ impl TourLimit {
         Self { seats_max, counts_addresses }
     }
 
+    /// Refuses to hold a ballot without a limit, because it could not set seats aside for each winner.
+    pub fn require_for_ballot(&self) -> Result<u32, Refusal> {
+        self.seats_max.ok_or_else(|| Refusal::out_of_bounds("maxSeatsPerBuyer", "a ballot needs a ticket limit"))
+    }
+
     /// Checks the limit against its bounds.
     pub fn validate(&self) -> Result<(), Refusal> {
         SalePatch { seats_per_buyer_max: self.seats_max, ..SalePatch::default() }.validate()
@@ -49,12 +54,14 @@ pub struct NewRound {
     pub gate: Gate,
     /// See [`CreateShowtime::draw_secret`](crate::CreateShowtime::draw_secret). A retry may carry another secret.
     pub draw_secret: [u8; 32],
+    /// For a ballot, how long a turn lasts. A ballot is a draw for confirmed addresses, in a tour with a limit.
+    pub ballot_turn: Option<crate::Millis>,
 }
 
 impl NewRound {
     /// Creates the settings.
     pub const fn new(name: String, sale: Sale, gate: Gate, draw_secret: [u8; 32]) -> Self {
-        Self { name, sale, gate, draw_secret }
+        Self { name, sale, gate, draw_secret, ballot_turn: None }
     }
 
     /// Checks the settings against their bounds.
@@ -63,8 +70,28 @@ impl NewRound {
         if let crate::SaleAudience::Provider(name) = &self.gate.admits {
             super::validation::check_text("provider", name, 1, 40)?;
         }
+        if let Some(turn) = self.ballot_turn {
+            super::ballots::check_ballot_turn(turn)?;
+            check_ballot_method(&self.sale)?;
+            check_ballot_gate(&self.gate)?;
+        }
         self.sale.validate_for_round()
     }
+}
+
+pub(crate) fn check_ballot_method(sale: &Sale) -> Result<(), Refusal> {
+    if sale.method == crate::Method::Draw {
+        Ok(())
+    } else {
+        Err(Refusal::out_of_bounds("method", "a ballot is a draw"))
+    }
+}
+
+pub(crate) fn check_ballot_gate(gate: &Gate) -> Result<(), Refusal> {
+    if gate.admits == crate::SaleAudience::Confirmed {
+        return Ok(());
+    }
+    Err(Refusal::out_of_bounds("admits", "a ballot needs a confirmed email address, to which it sends the invitation"))
 }
 
 pub(crate) fn check_round_name(name: &str) -> Result<(), Refusal> {
@@ -95,6 +122,7 @@ impl ChangeTour {
 /// A change to a tour.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
+#[allow(clippy::large_enum_variant, reason = "the whole command is boxed")]
 pub enum TourChange {
     /// Creates the tour with its first rounds, unless it exists. A rehearsal has one round, which is temporary.
     Create(OrganisationId, TourLimit, Vec<NewRound>),
@@ -104,6 +132,12 @@ pub enum TourChange {
     SetLimit(TourLimit),
     /// Renames a round.
     RenameRound(ShowtimeId, String),
+    /// Changes how long the later turns of a ballot last.
+    SetBallotTurn(ShowtimeId, crate::Millis),
+    /// Reports that a relay is done with a winner's invitation. Idempotent.
+    NoteInvitation(crate::TicketId, crate::InvitationResult),
+    /// Counts all of a ballot's unsent invitations as undeliverable, so that their turns can expire.
+    StopWaiting(ShowtimeId),
 }
 
 /// Assigns the id and the group of a tour without dates. Returns [`Outcome::TourCreated`](crate::Outcome::TourCreated).
@@ -204,7 +238,7 @@ pub struct RoundStatus {
     pub name: String,
     /// The state of its queue.
     pub state: QueueState,
-    /// Whether the opening of another round has closed it. It can then not be reopened.
+    /// Whether it has closed for good, while its live turns go on: a later round has opened, or it is a ballot.
     pub is_superseded: bool,
     /// Who may join.
     pub gate: Gate,
@@ -212,6 +246,8 @@ pub struct RoundStatus {
     pub prequeue_at: Option<Timestamp>,
     /// When it opens. `None` once it has closed.
     pub opens_at: Option<Timestamp>,
+    /// `None` unless the round is a ballot.
+    pub ballot: Option<crate::BallotStatus>,
 }
 
 /// What a date of a tour has left.
@@ -228,6 +264,8 @@ pub struct DateStatus {
     pub prices: Option<[Money; 2]>,
     /// Whether it has a waitlist.
     pub has_waitlist: bool,
+    /// What buyers may do with its passes.
+    pub pass_rules: crate::PassRules,
 }
 
 impl Sale {

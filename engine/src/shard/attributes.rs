@@ -47,6 +47,8 @@ attributes! {
         shared_code: Option<crate::SharedCode>,
         shared_code_orders: u32,
         counted_code: Option<CountedCode>,
+        pass_terms: crate::PassTerms,
+        codes: super::passes::terms::CodeState,
     }
 }
 

@@ -47,6 +47,8 @@ pub(crate) enum Due {
     Invoice(OrderId),
     /// The next batch of a waitlist is told of a new date or a cancellation.
     WaitlistNotice(ShowtimeId),
+    /// Withheld entry codes appear, or the next batch of their holders is told.
+    CodeRelease(ShowtimeId),
 }
 
 /// The ordered set of deadlines. Derived from the rest of the state, and rebuilt at load.

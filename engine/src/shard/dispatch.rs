@@ -6,6 +6,7 @@ use crate::{Outcome, Refusal, ShardCommand};
 
 impl Shard {
     pub(super) fn dispatch(&mut self, command: &ShardCommand, events: &mut Events) -> Result<Outcome, Refusal> {
+        self.check_lead_booker(command)?;
         match command {
             ShardCommand::Tick => Ok(Outcome::Done),
             ShardCommand::CreateShowtime(args) => self.create_showtime(args, events),

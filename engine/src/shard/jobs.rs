@@ -81,6 +81,7 @@ impl Shard {
             }
             ShowtimeChange::ResetScans => self.reset_scans(id),
             ShowtimeChange::JoinTour => self.join_tour(id, events),
+            &ShowtimeChange::PassTerms(terms) => self.set_pass_terms(id, terms, events)?,
             ShowtimeChange::DocumentDetails(details) => self.set_document_details(id, details)?,
             ShowtimeChange::OwnTaxRate(own) => self.set_own_tax_rate(id, own.as_ref())?,
             ShowtimeChange::LimitedPromoCode(promo, limits) => {

@@ -304,6 +304,7 @@ impl Shard {
                 Due::Order(_) | Due::Hold(_) if self.extend_while_frozen(due, &mut events) => {}
                 Due::Order(order) => self.expire_order(order, &mut events),
                 Due::Hold(hold) => self.expire_hold(hold, &mut events),
+                Due::Session(id, _) | Due::Claims(id, _) if self.extend_unusable_turn(id, due, &mut events) => {}
                 Due::Session(showtime, ticket) => self.expire_session(showtime, ticket, &mut events),
                 Due::Claims(showtime, segment) => self.expire_claims(showtime, segment, &mut events),
                 Due::RecallClaim(showtime, ticket) => self.expire_recall(showtime, ticket, &mut events),
@@ -318,6 +319,7 @@ impl Shard {
                 Due::Invoice(order) => self.expire_invoice(order),
                 Due::Purge(showtime) => self.purge_next_batch(showtime),
                 Due::Notifications(showtime) => self.process_notifications(showtime, &mut events),
+                Due::CodeRelease(showtime) => self.release_next_codes(showtime, &mut events),
             }
             self.make_offers(&mut events);
             self.reschedule_admission(&events);

@@ -90,6 +90,7 @@ impl Shard {
             | Due::Invoice(_)
             | Due::Phase(_)
             | Due::EntryEnd(_)
+            | Due::CodeRelease(_)
             | Due::WaitlistNotice(_) => None,
             Due::Admission(_) | Due::Offers(_) | Due::Unfreeze(_) | Due::RefundBatch(_) | Due::Notifications(_) => None,
             Due::Purge(_) => None,
@@ -119,6 +120,7 @@ impl Shard {
             | Due::Invoice(_)
             | Due::Phase(_)
             | Due::EntryEnd(_)
+            | Due::CodeRelease(_)
             | Due::WaitlistNotice(_) => return,
             Due::Admission(_) | Due::Offers(_) | Due::Unfreeze(_) | Due::RefundBatch(_) | Due::Notifications(_) => {
                 return;

@@ -141,6 +141,12 @@ impl Shard {
                 ShardAnswer::Receipt(of(showtime).and_then(|showtime| showtime.queue.receipt(*number)).map(Box::new))
             }
             ShardQuery::OrderLines(id) => ShardAnswer::OrderLines(self.order_lines(*id).map(Box::new)),
+            ShardQuery::OrderPasses(id) => {
+                let rules = self.order(*id).map(|order| self.pass_rules_of_order(order)).unwrap_or_default();
+                ShardAnswer::OrderPasses(self.order_lines(*id).map(Box::new), rules)
+            }
+            &ShardQuery::LeadBookers(id, from) => ShardAnswer::LeadBookers(self.lead_bookers(id, from)),
+            &ShardQuery::BallotEntry(ticket) => ShardAnswer::BallotEntry(self.ballot_entry(ticket).map(Box::new)),
             &ShardQuery::Passes { showtime, from } => ShardAnswer::Passes(self.pass_page(showtime, from)),
             ShardQuery::PricingOptions(id) => ShardAnswer::PricingOptions(self.pricing_options(*id).map(Box::new)),
             ShardQuery::PromoCodes(id) => ShardAnswer::PromoCodes(self.promo_codes(*id)),
@@ -206,7 +212,9 @@ impl Shard {
             ShardQuery::Calls(id) => ShardAnswer::Calls(queue_of(id).and_then(|showtime| showtime.queue.calls.clone())),
             &ShardQuery::KeepsPlace { showtime, number } => {
                 let is_kept = of(&showtime).is_some_and(|showtime| showtime.queue.has_missed_call(number));
-                ShardAnswer::KeepsPlace(is_kept && self.state.rules().keeps_missed_places)
+                ShardAnswer::KeepsPlace(
+                    is_kept && self.state.rules().keeps_missed_places && self.ballot(showtime).is_none(),
+                )
             }
         })
     }
@@ -229,7 +237,8 @@ impl Shard {
                 _ => false,
             };
         let ahead = if is_closed { None } else { place.map(|place| showtime.queue.ahead(place)) };
-        let is_stalled = self.free_seats_for(showtime) == 0;
+        // A ballot calls as turns end, over days, so its recent pace predicts nothing.
+        let is_stalled = self.free_seats_for(showtime) == 0 || self.ballot(showtime.id).is_some();
         let eta = |ahead| match is_stalled {
             true => None,
             false => showtime.queue.eta_secs(ahead, self.state.now, showtime.sale()),
@@ -340,6 +349,7 @@ impl Shard {
             PublicStatus::new(view, self.gate_of(queue.id), self.pricing.types_of(priced), &options, tiers, now);
         status.sale.code_owner = self.attributes.get(&showtime.id).and_then(|it| it.code_owner);
         status.sale.queue = queue.queue.profile();
+        status.sale.pass_rules = self.pass_rules(priced);
         status.sale.folds_gmail_dots = showtime.rules_at_creation().folds_gmail_dots;
         status.sale.tour = self.tour_of(showtime.id).map(|tour| Box::new(self.tour_status(tour, now)));
         status

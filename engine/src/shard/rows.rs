@@ -76,6 +76,7 @@ const TABLES: Schema<Shard> = Schema(&[
     table!(0xc0, identity.code_marks),
     table!(0xc1, tours.all),
     table!(0xc2, tours.hold_rounds),
+    table!(0xc3, tours.ballots),
 ]);
 
 const _: UniqueIds = UniqueIds::NONE
@@ -272,6 +273,7 @@ impl Shard {
             .chain(self.purges.deadlines())
             .chain(self.waitlist_notice_deadlines())
             .chain(self.phase_deadlines())
+            .chain(self.code_release_deadlines())
             .chain(self.entry_end_deadlines());
         let mut deadlines = Deadlines::from_all(stored.chain(self.receipts.deadlines(self.state.group)).collect());
         for (counter, &at) in self.transactions.reminders.iter() {

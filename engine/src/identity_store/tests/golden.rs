@@ -54,7 +54,7 @@ let erasure = Erasure::Account(user);
     (0..2).for_each(|version| _ = bench.staff(StaffCommand::TurnKeys(key_rotation(version, Some(Millis(7))))).unwrap());
     let lines = [
         bench.machine.rows().iter().filter(|row| (0x27..=0x2b).contains(&row.key[0])).map(row_line).collect(),
-        { use Denial::*; format_all_variants([Credentials, SessionOver, TooOften(at), Taken, LastWay, LastAdmin, OtherAddress, Closed, NotEligible, NoSuchCode, Used, HasPlace, SharedCodeUsedUp]) },
+        { use Denial::*; format_all_variants([Credentials, SessionOver, TooOften(at), Taken, LastWay, LastAdmin, OtherAddress, Closed, NotEligible, NoSuchCode, Used, HasPlace, SharedCodeUsedUp, BallotDrawn]) },
         { use Purpose::*; format_all_variants([Confirm, SignIn, Reset, Move, Grant]) },
         format_all_variants([AuthLevel::Half, AuthLevel::Single, AuthLevel::Double]),
         format_all_variants([Origin::Typed(text(), hash()), Origin::Invited(text(), hash()), Origin::Login(login())]),

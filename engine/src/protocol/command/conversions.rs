@@ -71,6 +71,7 @@ impl ShowtimeChange {
             | Self::InheritedQuotas(_)
             | Self::ShareCodes(_)
             | Self::JoinTour
+            | Self::PassTerms(_)
             | Self::Phases(..)
             | Self::EntryWindows(_)
             | Self::SeatMap(..)

@@ -269,6 +269,16 @@ impl ShardCommand {
         self.requirements().1
     }
 
+    /// The online order that this command places without a name.
+    pub(crate) fn unnamed_order(&self) -> Option<&crate::PlaceOrder> {
+        match self {
+            Self::PlaceOrder(order) => Some(order),
+            Self::PlaceReferencedOrder(args) if args.name.is_none() => Some(&args.order),
+            Self::PlacePricedOrder(args) if args.name.is_none() => Some(&args.order),
+            _ => None,
+        }
+    }
+
     /// The part of the command by which a retry is recognised, unless that is all of it.
     pub(crate) fn fingerprinted_part(&self) -> Option<Self> {
         match self {

@@ -111,6 +111,10 @@ impl Event {
             Self::WaitlistInformed { .. } => "waitlist.news",
             Self::TransferredPassRestored { .. } => "passes.transferred.restored",
             Self::ShowtimeRestored { .. } => "showtimes.restored",
+            Self::ClaimsExtended { .. } => "queue.claims.extended",
+            Self::BallotEnded { .. } => "queue.ballot.ended",
+            Self::TicketsReleased { .. } => "orders.tickets.released",
+            Self::TransferredPassReleased { .. } => "passes.transferred.released",
             Self::AccountNotified { .. } => "accounts.notified",
         }
     }

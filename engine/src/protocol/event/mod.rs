@@ -690,4 +690,32 @@ pub enum Event {
         /// Changes after this time may be lost.
         complete_until: Timestamp,
     },
+    /// `queue.claims.extended`: a ballot's turns last longer, because their invitations are late.
+    ClaimsExtended {
+        /// The first position.
+        from: u64,
+        /// The last position, inclusive.
+        to: u64,
+        /// The new deadline.
+        claim_by: Timestamp,
+    },
+    /// `queue.ballot.ended`: a ballot invites nobody any more. There is one event for each batch of entries.
+    BallotEnded {
+        /// The first entry.
+        from: TicketNumber,
+        /// The last entry, inclusive.
+        to: TicketNumber,
+    },
+    /// `orders.tickets.released`: the withheld entry codes of an order have appeared.
+    TicketsReleased {
+        /// The order.
+        order: OrderId,
+    },
+    /// The withheld entry code of a transferred pass has appeared.
+    TransferredPassReleased {
+        /// The order.
+        order: OrderId,
+        /// The number of the accepted transfer.
+        transfer: u32,
+    },
 }

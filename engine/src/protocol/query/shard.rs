@@ -338,6 +338,12 @@ pub enum ShardQuery {
     ReducedBySale(Box<crate::SellAtCounter>),
     /// The showtimes that the filter selects: [`ShardAnswer::Showtimes`].
     TaxGaps(Box<crate::TaxGapFilter>),
+    /// An order's lines, with what its showtime's terms allow: [`ShardAnswer::OrderPasses`].
+    OrderPasses(OrderId),
+    /// The names that a showtime's doors check, from a cursor that starts at 0: [`ShardAnswer::LeadBookers`].
+    LeadBookers(ShowtimeId, u64),
+    /// One entry of a ballot: [`ShardAnswer::BallotEntry`].
+    BallotEntry(crate::TicketId),
 }
 
 /// The answer of a shard. Missing entities are `None`.
@@ -544,4 +550,10 @@ pub enum ShardAnswer {
     WriteOffs(Vec<crate::WriteOff>),
     /// The accounts of the orders that have counter entries.
     CounterAccounts(Vec<crate::CounterAccount>),
+    /// The answer to [`ShardQuery::OrderPasses`].
+    OrderPasses(Option<Box<crate::OrderLines>>, crate::PassRules),
+    /// The answer to [`ShardQuery::LeadBookers`]. It is empty unless the terms say that the doors check names.
+    LeadBookers(crate::LeadBookerPage),
+    /// The answer to [`ShardQuery::BallotEntry`].
+    BallotEntry(Option<Box<crate::BallotEntry>>),
 }

@@ -47,6 +47,9 @@ pub enum Denial {
     /// The buyer entered a shared code that has no orders left, or was removed.
     #[error("the shared access code has been used up")]
     SharedCodeUsedUp,
+    /// Entry to a ballot ends at its draw.
+    #[error("the ballot has been drawn, and takes no more entries")]
+    BallotDrawn,
 }
 
 /// Why a sale cannot be voided, or seats cannot be exchanged.
@@ -99,6 +102,8 @@ pub enum PassRefusal {
     ReturnsClosed,
     /// Returns need demand on the waitlist, and there is none for this category.
     NobodyWaiting,
+    /// The showtime's terms do not allow transfers, or not yet.
+    TransfersNotAllowed,
 }
 
 impl std::fmt::Display for PassRefusal {
@@ -115,6 +120,7 @@ impl std::fmt::Display for PassRefusal {
             Self::ReturnsNotAllowed => "the organiser does not allow returns",
             Self::ReturnsClosed => "the deadline for returns has passed",
             Self::NobodyWaiting => "nobody on the waitlist wants this ticket",
+            Self::TransfersNotAllowed => "the organiser does not allow transfers at this time",
         })
     }
 }

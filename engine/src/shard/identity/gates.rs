@@ -25,6 +25,9 @@ impl Shard {
             check_text("provider", name, 1, 40)?;
         }
         self.permanent_showtime(id)?;
+        if self.ballot(id).is_some() {
+            crate::protocol::tours::check_ballot_gate(gate)?;
+        }
 
         let mut view = self.identity.gates.get(&[id.0]).cloned().unwrap_or_default();
         if view.gate != *gate {

@@ -23,7 +23,7 @@ const USER_SHOWTIMES_MAX: usize = 200;
 
 impl IdentityState {
     /// The account into which `user` was merged, or else `user`.
-    pub(super) fn canonical_id(&self, user: UserId) -> UserId {
+    pub(in crate::shard) fn canonical_id(&self, user: UserId) -> UserId {
         self.merged_into.get(&user).copied().unwrap_or(user)
     }
 

@@ -60,9 +60,10 @@ impl Shard {
             if (is_own || erases_mentions && self.has_mention(order.order.counter(), address))
                 && self.showtimes.is_of_organisation(order.showtime, organisation)
             {
-                has_more |= has_outstanding_money(order);
+                let must_wait = has_outstanding_money(order) || is_own && self.is_name_needed(order);
+                has_more |= must_wait;
                 let batch = if is_own { &mut found } else { &mut mentioning };
-                batch.extend((!has_outstanding_money(order)).then_some(order.order));
+                batch.extend((!must_wait).then_some(order.order));
             }
         }
         found.iter().for_each(|order| self.anonymise_order(*order));

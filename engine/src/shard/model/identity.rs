@@ -110,6 +110,9 @@ impl Model {
             check_len("provider", name, 1, 40)?;
         }
         self.permanent_show(id)?;
+        if self.ballots.contains_key(&id) {
+            crate::protocol::tours::check_ballot_gate(gate)?;
+        }
         let before = self.gate(id);
         if before.gate != *gate {
             self.people.gates.insert(id, GateView { gate: gate.clone(), version: before.version + 1, ..before });
@@ -380,8 +383,9 @@ impl Model {
             is_of_organisation && is_named && order.placed_at <= until
         };
         let all = 0..self.orders.len();
+        let must_wait = |order: &OrderView| is_open(order) || has_address(order, address) && self.is_name_needed(order);
         let found = Vec::from_iter(
-            all.clone().filter(|&it| is_meant(self, it) && !is_open(&self.orders[it])).take(BATCH_LEN_MAX),
+            all.clone().filter(|&it| is_meant(self, it) && !must_wait(&self.orders[it])).take(BATCH_LEN_MAX),
         );
         for &index in &found {
             match has_address(&self.orders[index], address) {

@@ -73,6 +73,7 @@ impl Model {
                     self.emit_for(id, Event::PricingChanged);
                     None
                 }
+                ShowtimeChange::PassTerms(terms) => Some(self.set_pass_terms(id, terms)),
                 ShowtimeChange::ShareCodes(former) => Some(self.share_codes(id, former)),
                 ShowtimeChange::Phases(ref name, ref phases) => Some(self.set_phases(id, name, phases)),
                 ShowtimeChange::EntryWindows(ref windows) => Some(self.set_entry_windows(id, windows)),

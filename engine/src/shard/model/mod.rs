@@ -4,7 +4,8 @@
 //! [`show`] models one showtime, and [`layout`] models its seats. The commands are grouped by topic into [`group`],
 //! [`sale`], [`queue`], [`holds`], [`money`], [`refunds`], [`transactions`], [`reversals`], [`amend`], [`waitlist`],
 //! [`passes`], [`visits`], [`jobs`], [`pricing`], [`options`], [`corrections`],
-//! [`counter`], [`receipts`], [`notifications`], [`relays`], [`presence`], [`buyer_limits`], [`tours`] and
+//! [`counter`], [`receipts`], [`notifications`], [`relays`], [`presence`], [`buyer_limits`], [`tours`],
+//! [`ballots`], [`pass_terms`] and
 //! [`identity`]. [`views`] answers queries.
 
 #![allow(clippy::unwrap_used, reason = "a model that breaks fails whatever asked it")]
@@ -13,6 +14,7 @@
 mod access_codes;
 mod accounting;
 mod amend;
+mod ballots;
 mod buyer_limits;
 mod corrections;
 mod counter;
@@ -25,6 +27,7 @@ mod layout;
 mod money;
 mod notifications;
 mod options;
+mod pass_terms;
 mod passes;
 mod presence;
 mod pricing;
@@ -164,6 +167,8 @@ pub struct Model {
     jobs: jobs::ModelJobs,
     books: accounting::ModelAccounts,
     pub(crate) tours: BTreeMap<TourId, tours::ModelTour>,
+    pub(crate) ballots: BTreeMap<ShowtimeId, ballots::ModelBallot>,
+    pass_terms: BTreeMap<ShowtimeId, pass_terms::ModelPassTerms>,
     /// The round of every hold that was made with a tour's queue ticket.
     hold_rounds: BTreeMap<HoldId, ShowtimeId>,
     /// When each waitlist's next batch is informed, and the buyer with whom it begins.
@@ -193,6 +198,7 @@ enum ModelTimer {
     Purge(ShowtimeId),
     Invoice(OrderId),
     WaitlistNotice(ShowtimeId),
+    CodeRelease(ShowtimeId),
 }
 
 /// Counts seats and standing places.
@@ -263,6 +269,8 @@ impl Model {
             jobs: jobs::ModelJobs::default(),
             books: accounting::ModelAccounts::default(),
             tours: BTreeMap::new(),
+            ballots: BTreeMap::new(),
+            pass_terms: BTreeMap::new(),
             hold_rounds: BTreeMap::new(),
             waitlist_notices: BTreeMap::new(),
         }
@@ -349,6 +357,7 @@ impl Model {
             if show.state == QueueState::Closed && self.has_waiting_entries(id) {
                 dues.push(((show.ended_at + Millis(20)).max(self.waitlist_end(id)), ModelTimer::Admission(id)));
             }
+            dues.extend(self.code_release_at(id).map(|at| (at, ModelTimer::CodeRelease(id))));
             dues.extend(show.step_at().map(|at| (at, ModelTimer::Admission(id))));
             dues.extend(show.offers_due.map(|at| (at, ModelTimer::Offers(id))));
             let repaying = show.cancellation.as_ref().filter(|called_off| !called_off.remaining_orders.is_empty());
@@ -400,6 +409,8 @@ impl Model {
                         self.emit_for(id, Event::AdmissionExpired { ticket: number });
                     }
                 }
+                ModelTimer::CodeRelease(id) => self.release_codes(id),
+                ModelTimer::Claims(id, from) if self.awaits_invitation(id, from) => {}
                 ModelTimer::Claims(id, from) => self.expire_claims(id, from),
                 ModelTimer::ClaimAgain(id, number) => self.expire_repeat_call(id, number),
                 ModelTimer::Admission(id) if self.shows[&id].state == QueueState::Closed => self.end_waiting(id),
@@ -423,6 +434,7 @@ impl Model {
     }
 
     fn execute(&mut self, command: &ShardCommand) -> Result<Outcome, Refusal> {
+        self.check_lead_booker(command)?;
         let topics = [
             Self::execute_group,
             Self::execute_sale,

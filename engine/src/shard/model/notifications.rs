@@ -241,7 +241,10 @@ impl Model {
     pub(crate) fn reachable(&self, id: ShowtimeId, from: u64, to: u64) -> Vec<TicketNumber> {
         let mut views = self.ticket_views(id);
         views.retain(|view| view.place.is_some_and(|place| from <= place && place <= to));
-        views.retain(|view| self.shows[&id].notifications.contacts.contains_key(&view.user));
+        views.retain(|view| match self.ballots.get(&id) {
+            Some(ballot) => ballot.unsent.contains(&view.place.unwrap()),
+            None => self.shows[&id].notifications.contacts.contains_key(&view.user),
+        });
         views.sort_by_key(|view| view.place);
         views.into_iter().map(|view| view.number).collect()
     }

@@ -201,6 +201,7 @@ impl Model {
             returns: self.passes.return_terms.get(&order.showtime).copied(),
             promo_code: self.pricing.order_codes.get(&order.order).cloned(),
             counter: self.counter_history(order),
+            rules: PassRules::default(),
         }
     }
 
@@ -369,7 +370,8 @@ impl Model {
         let order = &self.orders[self.order_index(args.order)?];
         let line = self.line(order, args.spot).ok_or(PassRefusal::NotFound)?;
         let too_many = (self.transfers_of(args.order, args.spot).len() == 10).then_some(PassRefusal::TooManyTransfers);
-        if let Some(refusal) = self.why_not_given_away(order, &line, args.from).or(too_many) {
+        let forbidden = (!self.allows_transfers(order.showtime)).then_some(PassRefusal::TransfersNotAllowed);
+        if let Some(refusal) = self.why_not_given_away(order, &line, args.from).or(forbidden).or(too_many) {
             return Err(refusal.into());
         }
         let TransferPass { order: id, spot: line_id, from, email, language } = args.clone();

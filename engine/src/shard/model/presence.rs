@@ -57,6 +57,7 @@ impl Model {
                     ticket.last_active_at = Some(now);
                 }
             }
+            self.reserve_seats_for_winners(id);
         }
     }
 
@@ -66,7 +67,8 @@ impl Model {
             return Err(bounds("heard", format!("{} tickets are more than 10000", args.heard.len())));
         }
         self.show(args.showtime)?;
-        let idle_timeout = self.runs.get(&args.showtime).map_or(Some(Millis(60_000)), |run| run.idle_timeout);
+        let usual = (!self.ballots.contains_key(&args.showtime)).then_some(Millis(60_000));
+        let idle_timeout = self.runs.get(&args.showtime).map_or(usual, |run| run.idle_timeout);
         let now = self.now;
         let is_noted = self.level >= 3;
         let show = self.show_mut(args.showtime);
@@ -163,7 +165,7 @@ impl ModelShowtime {
     }
 
     /// Updates the claim deadlines of called tickets.
-    fn sync_claim_deadlines(&mut self) {
+    pub(super) fn sync_claim_deadlines(&mut self) {
         for call in self.calls.clone() {
             for place in call.from..=call.to {
                 if let ModelTicketState::Called(at) = &mut self.ticket_at_position(place).at {

@@ -36,7 +36,7 @@ impl Model {
                 ModelTicketState::Done | ModelTicketState::Left | ModelTicketState::Missed | ModelTicketState::Expired
             ) && self.level >= 2
         };
-        let comes_again = before.is_some_and(is_over);
+        let comes_again = before.is_some_and(is_over) && !self.is_drawn_ballot(id);
         let kept = before.filter(|index| show.tickets[*index].at == ModelTicketState::Missed && self.level >= 3);
         if let Some(index) = before
             && !comes_again
@@ -45,6 +45,9 @@ impl Model {
         }
         if matches!(show.state, QueueState::Scheduled | QueueState::Closed) {
             return Err(show.wrong_state());
+        }
+        if self.is_drawn_ballot(id) {
+            return Err(Denial::BallotDrawn.into());
         }
         if kept.is_none() && show.tickets.len() as u64 >= self.tickets_max {
             return Err(Refusal::QueueFull);
@@ -142,8 +145,9 @@ impl Model {
             ModelTicketState::InLine | ModelTicketState::Requeued => {
                 return Err(Refusal::NotCalledYet { ahead: show.ahead(show.position_of(args.ticket.0).unwrap()) });
             }
-            ModelTicketState::Called(_) => {
-                let expires_at = self.now + show.sale.admission.session_ttl;
+            ModelTicketState::Called(claim_by) => {
+                let usual = self.now + show.sale.admission.session_ttl;
+                let expires_at = if self.ballots.contains_key(&id) { usual.max(claim_by) } else { usual };
                 let heard_at = (self.level >= 3).then_some(self.now);
                 let show = self.show_mut(id);
                 show.repeat_calls.remove(&args.ticket.0);
@@ -165,6 +169,7 @@ impl Model {
     pub(super) fn admit(&mut self, id: ShowtimeId) {
         let now = self.now;
         let look_ups = self.bounds.look_ups_per_step;
+        let ballot_turn = self.ballots.get(&id).map(|ballot| ballot.turn);
         let show = self.show_mut(id);
         if show.admission_at().is_none_or(|at| at > now) {
             show.unplaced = show.unplaced.iter().copied().skip(look_ups).collect();
@@ -182,7 +187,7 @@ impl Model {
         if all == 0 {
             return;
         }
-        let claim_by = now + show.sale.admission.claim_ttl;
+        let claim_by = now + ballot_turn.unwrap_or(show.sale.admission.claim_ttl);
         show.steps.push((now, show.progress_count()));
         show.credit -= all as u128 * CREDIT_PER_CALL;
         show.called += all as u64;
@@ -206,6 +211,9 @@ impl Model {
             show.cursor = to;
             show.steps_made += 1;
             show.calls.push(Call { from, to, claim_by });
+        }
+        if let Some(ballot) = self.ballots.get_mut(&id) {
+            ballot.unsent.extend(called);
         }
         if !again.is_empty() {
             let tickets = again.into_iter().map(TicketNumber).collect();

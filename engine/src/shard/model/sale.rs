@@ -138,6 +138,9 @@ impl Model {
         } else {
             new.validate()?
         }
+        if self.ballots.contains_key(&args.showtime) {
+            crate::protocol::tours::check_ballot_method(&new)?;
+        }
         let is_begun = !show.is_before_opening() || !show.tickets.is_empty();
         let is_promised = !show.tickets.is_empty() && old.method == Method::Draw && old.beacon.is_some();
         for (field, changes, is_late) in [
@@ -441,6 +444,9 @@ impl Model {
     }
 
     pub(super) fn close(&mut self, id: ShowtimeId) {
+        if self.ballots.contains_key(&id) {
+            return self.supersede(id);
+        }
         if self.shows[&id].early_draw_at(self.level).is_some() {
             self.draw_positions(id);
         }

@@ -1,5 +1,6 @@
 //! Model of tours: their rounds, the turns in them, and their limit.
 
+use super::ballots::ModelBallot;
 use super::show::{ModelShowtime, ModelTicketState};
 use super::validation::bounds;
 use super::{Model, ModelHold};
@@ -36,6 +37,9 @@ impl Model {
                 }
                 limit.validate()?;
                 rounds.iter().try_for_each(NewRound::validate)?;
+                if rounds.iter().any(|round| round.ballot_turn.is_some()) {
+                    limit.require_for_ballot()?;
+                }
                 if known.is_err() {
                     self.check_round_capacity(0, rounds.len())?;
                     self.tours.insert(tour, ModelTour { limit: *limit, round_names: Vec::new(), message: None });
@@ -45,14 +49,38 @@ impl Model {
             }
             TourChange::AddRound(round) => {
                 round.validate()?;
-                self.check_round_capacity(known?, 1)?;
+                let count = known?;
+                if round.ballot_turn.is_some() {
+                    self.tours[&tour].limit.require_for_ballot()?;
+                }
+                self.check_round_capacity(count, 1)?;
                 let organisation = self.shows[&tour.first_round()].created.organisation;
                 return Ok(Some(self.add_round(tour, organisation, round)));
             }
             TourChange::SetLimit(limit) => {
                 limit.validate()?;
                 known?;
+                if self.has_live_ballot(tour) {
+                    limit.require_for_ballot()?;
+                }
                 self.tours.get_mut(&tour).unwrap().limit = *limit;
+            }
+            &TourChange::SetBallotTurn(id, turn) => {
+                crate::protocol::ballots::check_ballot_turn(turn)?;
+                self.ballot_mut(tour, id)?.turn = turn;
+            }
+            &TourChange::NoteInvitation(TicketId { showtime: id, number }, result) => {
+                self.ballot_mut(tour, id)?;
+                if let Some(index) = self.shows[&id].queue_order.iter().position(|it| *it == number.0) {
+                    self.note_invitation(id, index as u64 + 1, result);
+                }
+                return Ok(Some(Outcome::Done));
+            }
+            &TourChange::StopWaiting(id) => {
+                for place in self.ballot_mut(tour, id)?.unsent.clone() {
+                    self.note_invitation(id, place, InvitationResult::Undeliverable);
+                }
+                return Ok(Some(Outcome::Done));
             }
             TourChange::RenameRound(round, name) => {
                 crate::protocol::tours::check_round_name(name)?;
@@ -78,6 +106,8 @@ impl Model {
         let id = tour.round(self.rounds(tour).len() as u8);
         self.tours.get_mut(&tour).unwrap().round_names.push(round.name.clone());
         self.people.gates.entry(id).or_default().gate = round.gate.clone();
+        let ballot = round.ballot_turn.map(|turn| ModelBallot { turn, unsent: Default::default(), undeliverable: 0 });
+        self.ballots.extend(ballot.map(|ballot| (id, ballot)));
         self.insert_show(&CreateShowtime::without_seats(id, organisation, round.sale.clone(), round.draw_secret))
     }
 
@@ -121,7 +151,8 @@ impl Model {
     }
 
     pub(crate) fn current_round(&self, tour: TourId) -> ShowtimeId {
-        let last = self.rounds(tour).into_iter().rfind(|id| !self.shows[id].is_superseded);
+        let last =
+            self.rounds(tour).into_iter().rfind(|id| !self.shows[id].is_superseded || self.ballots.contains_key(id));
         self.calling_round(tour).or(self.next_round(tour)).or(last).unwrap_or(tour.first_round())
     }
 
@@ -194,10 +225,15 @@ impl Model {
 
     pub(super) fn supersede_calling_round(&mut self, opening: ShowtimeId) {
         if let Some(id) = self.tour_of(opening).and_then(|tour| self.calling_round(tour)) {
-            self.show_mut(id).state = QueueState::Closed;
-            self.show_mut(id).is_superseded = true;
-            self.emit_for(id, Event::QueueClosed);
+            self.supersede(id);
         }
+    }
+
+    pub(super) fn supersede(&mut self, id: ShowtimeId) {
+        self.show_mut(id).state = QueueState::Closed;
+        self.show_mut(id).is_superseded = true;
+        self.emit_for(id, Event::QueueClosed);
+        self.announce_ballot_end(id);
     }
 
     pub(super) fn is_past_round(&self, id: ShowtimeId) -> bool {
@@ -208,7 +244,8 @@ impl Model {
     }
 
     pub(super) fn has_last_round_opened(&self, id: ShowtimeId) -> bool {
-        self.tour_of(id).is_none_or(|tour| self.next_round(tour).is_none() && self.calling_round(tour).is_some())
+        let Some(tour) = self.tour_of(id) else { return true };
+        self.next_round(tour).is_none() && self.calling_round(tour).is_some_and(|it| !self.ballots.contains_key(&it))
     }
 
     pub(crate) fn taken_in_tour(&self, tour: TourId, user: UserId) -> u32 {

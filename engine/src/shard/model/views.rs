@@ -19,7 +19,8 @@ impl Model {
         let ahead = if is_closed { None } else { place.map(|place| show.ahead(place)) };
         let moves = matches!(ticket.at, ModelTicketState::InLine | ModelTicketState::Requeued)
             && show.state == QueueState::Open
-            && show.free > 0;
+            && show.free > 0
+            && !self.ballots.contains_key(&id);
         TicketView {
             showtime: id,
             number: TicketNumber(number),

@@ -7,6 +7,7 @@ use super::{DAY, Notifications};
 use crate::group_state::Events;
 use crate::protocol::validation::check_user_text;
 use crate::shard::Shard;
+use crate::shard::deadlines::Due;
 use crate::{
     Event, HolderMessage, MESSAGE_LEN_MAX, MESSAGES_MAX, News, OrderState, Outcome, Refusal, SUBJECT_LEN_MAX, SetStart,
     ShowtimeId, Timestamp, WriteToHolders,
@@ -114,7 +115,9 @@ impl Shard {
             events.push(id, Event::StartChanged { starts_at, before });
             self.begin_waitlist_notice(id);
         }
+        let release_before = self.code_release_due(id);
         self.update_notifications(id, |post| post.schedules.insert([id.0], schedule));
+        self.deadlines.replace(release_before, self.code_release_due(id), Due::CodeRelease(id));
         if self.waitlist_kept_until(id).is_some() {
             self.schedule_step(id);
         }

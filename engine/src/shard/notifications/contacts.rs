@@ -118,6 +118,9 @@ impl Shard {
     }
 
     pub(crate) fn reachable(&self, id: ShowtimeId, from: u64, to: u64) -> QueryStep<Self> {
+        if let Some(ballot) = self.ballot(id) {
+            return QueryStep::Answer(ShardAnswer::Reachable(ballot.reachable(from, to)));
+        }
         let has_contacts = self.notifications.contacts.with_prefix(&[id.0]).next().is_some();
         let showtime = if has_contacts { self.showtimes.get(&id) } else { None };
         let Some(showtime) = showtime else { return QueryStep::Answer(ShardAnswer::Reachable(Reachable::default())) };

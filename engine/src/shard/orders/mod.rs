@@ -251,6 +251,7 @@ impl Shard {
         let places = order.places.clone();
         if let Some(ticket) = self.order(id).ok().and_then(|order| self.ticket_of_order(order)) {
             self.showtime_mut(ticket.showtime).queue.mark_bought(ticket.number);
+            self.count_ballot_purchase(ticket.showtime);
         }
         self.issue_receipt(id, total.amount, None);
         events.push(showtime, Event::SeatsPurchased { order: id, places: places.clone() });

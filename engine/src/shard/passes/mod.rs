@@ -1,5 +1,5 @@
 //! Order lines, and the commands on their passes: `check_in`, `transfers` and `returns`. `prices` has
-//! what each line cost.
+//! what each line cost, and `terms` what the organiser restricts.
 //!
 //! An order's lines are stored once one of them is scanned, transferred, priced or refunded by id. Until then they are derived
 //! from its places: the standing places that it still has are numbered from 0, and the refunded ones follow.
@@ -11,6 +11,7 @@ mod presence;
 pub(super) mod prices;
 mod returns;
 mod scan_log;
+pub(super) mod terms;
 mod transfers;
 mod windows;
 
@@ -281,6 +282,7 @@ impl Shard {
             returns: self.return_terms(order.showtime),
             promo_code: all.promo.as_ref().map(|it| it.code.clone()),
             counter: self.counter_history(order),
+            rules: crate::PassRules::default(),
         })
     }
 

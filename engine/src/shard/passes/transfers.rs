@@ -55,6 +55,9 @@ impl Shard {
         let order = self.order(args.order)?;
         let all = self.lines_of(order);
         self.check_disposable(order, &all, args.spot, args.from)?;
+        if !self.pass_rules(order.showtime).allows_transfers(self.state.now) {
+            return Err(PassRefusal::TransfersNotAllowed.into());
+        }
         if all.transfers_of(args.spot).count() >= TRANSFERS_PER_PASS_MAX {
             return Err(PassRefusal::TooManyTransfers.into());
         }

@@ -119,7 +119,7 @@ impl Queue {
     }
 
     /// The number of present buyers without a hold.
-    pub(super) fn present_without_hold(&self) -> u64 {
+    pub(crate) fn present_without_hold(&self) -> u64 {
         self.present() - self.presence.holders.len() as u64
     }
 

@@ -29,7 +29,11 @@ impl Shard {
         };
 
         let now = self.state.now;
-        let expires_at = now + showtime.sale().admission.session_ttl;
+        let mut expires_at = now + showtime.sale().admission.session_ttl;
+        if self.ballot(args.showtime).is_some() {
+            // A winner who has a look must not lose the rest of their days.
+            expires_at = expires_at.max(claim_by);
+        }
         self.remove_recall_deadline(args.showtime, args.ticket, segment, claim_by);
         self.showtime_mut(args.showtime).queue.claim(args.ticket, segment, now, expires_at);
         self.deadlines.insert(expires_at, Due::Session(args.showtime, args.ticket));

@@ -2,7 +2,7 @@
 
 use crate::group_state::Events;
 use crate::shard::Shard;
-use crate::{Event, JoinQueue, Method, Outcome, QueueState, Refusal};
+use crate::{Denial, Event, JoinQueue, Method, Outcome, QueueState, Refusal};
 
 impl Shard {
     pub(crate) fn join_queue(&mut self, args: &JoinQueue, events: &mut Events) -> Result<Outcome, Refusal> {
@@ -23,9 +23,10 @@ impl Shard {
             Method::Reject => return Err(Refusal::SaleRejects),
         }
         let rules = self.state.rules();
+        let is_drawn_ballot = self.is_drawn_ballot(showtime);
         let previous_ticket = showtime.queue.ticket_of(args.user);
         if let Some(number) = previous_ticket {
-            let may_rejoin = rules.may_rejoin && showtime.queue.standing(number).is_over();
+            let may_rejoin = rules.may_rejoin && !is_drawn_ballot && showtime.queue.standing(number).is_over();
             if !may_rejoin {
                 return Ok(Outcome::Queued { ticket: Box::new(self.ticket_view(showtime, number)), joined: false });
             }
@@ -38,6 +39,9 @@ impl Shard {
 
         if matches!(showtime.queue.head.state, QueueState::Scheduled | QueueState::Closed) {
             return Err(self.wrong_queue_state(args.showtime));
+        }
+        if is_drawn_ballot {
+            return Err(Denial::BallotDrawn.into());
         }
         if needs_new_ticket && showtime.queue.head.joined >= self.state.limits.tickets_max {
             return Err(Refusal::QueueFull);

@@ -83,6 +83,9 @@ impl Shard {
     pub(crate) fn resume_queue(&mut self, args: &ResumeQueue, events: &mut Events) -> Result<Outcome, Refusal> {
         let id = self.queue_to_pause(args.showtime)?;
         let was_paused_by_restore = self.end_restore_pause(id);
+        if was_paused_by_restore {
+            self.restart_turns(id, events);
+        }
         match self.showtimes[&id].queue.head.state {
             QueueState::Paused => {}
             _ if was_paused_by_restore => return Ok(Outcome::Done),
@@ -212,6 +215,9 @@ impl Shard {
     }
 
     pub(crate) fn apply_closing(&mut self, id: ShowtimeId, events: &mut Events) {
+        if self.ballot(id).is_some() {
+            return self.supersede(id, events);
+        }
         if self.tour_of(id).is_none() {
             self.end_restore_pause(id);
         }
@@ -346,6 +352,7 @@ impl Shard {
     pub(crate) fn admit(&mut self, id: ShowtimeId, events: &mut Events) {
         let now = self.state.now;
         let free = self.free_seats_for(&self.showtimes[&id]);
+        let ballot_turn = self.ballot(id).map(|ballot| ballot.turn);
         let showtime = self.showtime_mut(id);
         showtime.step_due = None;
         if showtime.queue.head.state == QueueState::Closed {
@@ -353,7 +360,8 @@ impl Shard {
             self.schedule_step(id);
             return;
         }
-        let sale = showtime.sale().clone();
+        let mut sale = showtime.sale().clone();
+        sale.admission.claim_ttl = ballot_turn.unwrap_or(sale.admission.claim_ttl);
         let is_admission_due = showtime.queue.next_step(&sale, free).is_some_and(|at| at <= now);
         if !is_admission_due && showtime.next_placing_step().is_some() {
             showtime.queue.placing_step(now);
@@ -369,6 +377,7 @@ impl Shard {
         }
         if let Some((number, Segment { from, to, .. })) = called {
             self.deadlines.insert(claim_by, Due::Claims(id, number));
+            self.await_invitations(id, from, to);
             events.push(id, Event::QueueAdmitted { from, to, claim_by });
         }
         self.schedule_step(id);

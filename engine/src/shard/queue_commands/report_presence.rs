@@ -3,7 +3,7 @@
 use crate::shard::Shard;
 use crate::{HEARD_MAX, Millis, Outcome, Refusal, ReportPresence};
 
-/// The idle timeout after which a buyer counts as absent. A room's run has its own.
+/// The idle timeout after which a buyer counts as absent. A room's run has its own, and a ballot has none.
 pub(crate) const IDLE_TIMEOUT: Millis = Millis(60_000);
 
 impl Shard {
@@ -12,8 +12,8 @@ impl Shard {
             let reason = format!("{} tickets are more than {HEARD_MAX}", args.heard.len());
             return Err(Refusal::out_of_bounds("heard", reason));
         }
-        let idle_timeout =
-            self.showtime(args.showtime)?.temporary.get().map_or(Some(IDLE_TIMEOUT), |run| run.idle_timeout);
+        let usual = if self.ballot(args.showtime).is_some() { None } else { Some(IDLE_TIMEOUT) };
+        let idle_timeout = self.showtime(args.showtime)?.temporary.get().map_or(usual, |run| run.idle_timeout);
 
         let now = self.state.now;
         self.showtime_mut(args.showtime).queue.report(&args.heard, now, idle_timeout);

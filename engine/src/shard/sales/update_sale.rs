@@ -34,6 +34,9 @@ impl Shard {
         } else {
             sale.validate()?
         }
+        if self.ballot(id).is_some() {
+            crate::protocol::tours::check_ballot_method(&sale)?;
+        }
         let head = &showtime.queue.head;
         let is_ahead = matches!(head.state, QueueState::Scheduled | QueueState::Prequeue);
         let has_plan = before.method == Method::Draw && before.beacon.is_some();

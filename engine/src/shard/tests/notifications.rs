@@ -17,6 +17,11 @@ impl World {
                         Some(format!("{} to {}", time(before), time(starts_at)))
                     }
                     Event::ReminderDue { starts_at } => Some(format!("begins at {}", time(starts_at))),
+                    Event::TicketsReleased { order } => Some(format!("o{} released", order.counter())),
+                    Event::TransferredPassReleased { order, transfer } => {
+                        Some(format!("o{} transfer {transfer} released", order.counter()))
+                    }
+                    Event::BallotEnded { from, to } => Some(format!("ballot over for {from} to {to}")),
                     Event::TicketsRequested { order } => Some(format!("o{} again", order.counter())),
                     _ => None,
                 });

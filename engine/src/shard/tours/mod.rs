@@ -1,8 +1,10 @@
 //! Tours: `ChangeTour`, and which round stands for a date.
 //!
 //! A tour's rounds and dates are the showtimes in the range of its id, so the tour stores no list of them. [`rounds`] has
-//! the order of the rounds, [`turns`] what a queue ticket may hold, [`limit`] the limits, and [`status`] the queries.
+//! the order of the rounds, [`turns`] what a queue ticket may hold, [`limit`] the limits, [`ballots`] the rounds that
+//! invite by email, and [`status`] the queries.
 
+mod ballots;
 mod limit;
 mod rounds;
 mod status;
@@ -12,6 +14,7 @@ use super::Shard;
 use super::queue_commands::report_presence::IDLE_TIMEOUT;
 use super::showtime::{Showtime, Temporary};
 use crate::group_state::Events;
+use crate::protocol::ballots::check_ballot_turn;
 use crate::protocol::tours::check_round_name;
 use crate::protocol::validation::check_capacity;
 use crate::storage::stored_map::StoredMap;
@@ -27,6 +30,7 @@ pub(super) struct Tours {
     pub(super) all: StoredMap<TourId, Tour>,
     /// The round of the queue ticket of each live or ordered hold on a tour's date, by hold counter.
     pub(super) hold_rounds: Table<ShowtimeId>,
+    pub(super) ballots: StoredMap<ShowtimeId, ballots::Ballot>,
 }
 
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -80,14 +84,29 @@ impl Shard {
                 round.validate()?;
                 let count = self.tour(tour)?.round_names.len();
                 let organisation = self.permanent_showtime(tour.first_round())?.organisation();
+                if round.ballot_turn.is_some() {
+                    self.tour(tour)?.limit.require_for_ballot()?;
+                }
                 self.check_room_for_rounds(count, 1)?;
                 return Ok(self.add_round(tour, organisation, round, events));
             }
             &TourChange::SetLimit(limit) => {
                 limit.validate()?;
                 self.tour(tour)?;
+                if self.has_live_ballot(tour) {
+                    limit.require_for_ballot()?;
+                }
                 self.tour_mut(tour).limit = limit;
+                self.schedule_step(self.current_round(tour));
             }
+            &TourChange::SetBallotTurn(round, turn) => {
+                check_ballot_turn(turn)?;
+                self.ballot_mut(tour, round)?.turn = turn;
+            }
+            &TourChange::NoteInvitation(ticket, result) => {
+                return self.note_invitation(tour, ticket, result, events).map(|()| Outcome::Done);
+            }
+            &TourChange::StopWaiting(round) => return self.stop_waiting(tour, round, events).map(|()| Outcome::Done),
             TourChange::RenameRound(round, name) => {
                 check_round_name(name)?;
                 let mut ids = (0..=u8::MAX).map(|index| tour.round(index)).take(self.tour(tour)?.round_names.len());
@@ -124,6 +143,12 @@ impl Shard {
         }
         limit.validate()?;
         rounds.iter().try_for_each(NewRound::validate)?;
+        if rounds.iter().any(|round| round.ballot_turn.is_some()) {
+            limit.require_for_ballot()?;
+            if first.is_rehearsal() {
+                return Err(Refusal::out_of_bounds("rounds", "a rehearsal sends no email, so it cannot be a ballot"));
+            }
+        }
         if self.tour(tour).is_ok() {
             return Ok(Outcome::Done);
         }
@@ -161,6 +186,9 @@ impl Shard {
         let round = CreateShowtime::without_seats(id, organisation, new.sale.clone(), new.draw_secret);
         if !id.is_rehearsal() {
             self.identity.gates.get_or_default([id.0]).gate = new.gate.clone();
+        }
+        if let Some(turn) = new.ballot_turn {
+            self.tours.ballots.insert(id, ballots::Ballot::new(turn));
         }
         self.insert_showtime(&round, events)
     }
@@ -209,6 +237,11 @@ impl Shard {
             if self.showtimes.range(tour.date_ids()).any(|date| date.queue.head.joined > 0) {
                 return Err(format!("a date of {tour} has a queue of its own"));
             }
+        }
+        if let Some(id) =
+            self.tours.ballots.keys().find(|&&id| self.tour_of_round(id).is_none() || self.showtime(id).is_err())
+        {
+            return Err(format!("the round of the ballot {id} is missing"));
         }
         match self.tours.hold_rounds.iter().find(|(_, round)| self.tour_of_round(**round).is_none()) {
             Some((counter, _)) => Err(format!("the round of hold {counter} is missing")),

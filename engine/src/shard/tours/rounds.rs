@@ -1,7 +1,7 @@
 //! The order of a tour's rounds. One round calls buyers, and the opening of another supersedes it.
 //!
 //! A superseded round is closed for good. Unlike a queue that staff have closed, it freezes no deadlines: buyers who were
-//! called can still claim their turn, and buy.
+//! called can still claim their turn, and buy. A ballot always closes in this way, because its winners were promised a deadline.
 
 use crate::group_state::Events;
 use crate::shard::Shard;
@@ -38,21 +38,27 @@ impl Shard {
         by_hand.into_iter().chain(earliest).min_by_key(|round| round.id)
     }
 
-    /// The round that calls buyers, or else the next, or else the last that staff can reopen.
+    /// The round that calls buyers, or else the next, or else the last that no other has superseded.
     pub(in crate::shard) fn current_round(&self, tour: TourId) -> ShowtimeId {
         let live = self.calling_round(tour).or_else(|| self.next_round(tour));
-        let round = live.or_else(|| self.showtimes.range(tour.round_ids()).rfind(|round| !round.is_superseded()));
+        let may_be_last = |round: &&Showtime| !round.is_superseded() || self.ballot(round.id).is_some();
+        let round = live.or_else(|| self.showtimes.range(tour.round_ids()).rfind(may_be_last));
         round.map_or(tour.first_round(), |round| round.id)
     }
 
     /// Call this before a queue begins to call buyers.
     pub(in crate::shard) fn supersede_calling_round(&mut self, opening: ShowtimeId, events: &mut Events) {
-        let Some(round) = self.tour_of_round(opening).and_then(|tour| self.calling_round(tour)) else { return };
-        let id = round.id;
+        if let Some(round) = self.tour_of_round(opening).and_then(|tour| self.calling_round(tour)) {
+            self.supersede(round.id, events);
+        }
+    }
+
+    pub(in crate::shard) fn supersede(&mut self, id: ShowtimeId, events: &mut Events) {
         self.cancel_schedule(id, false);
         self.showtime_mut(id).queue.set_state(QueueState::Closed);
         self.schedule_step(id);
         events.push(id, Event::QueueClosed);
+        self.announce_ballot_end(id, events);
     }
 
     /// Whether reopening this closed queue would take the turn of a later round.
@@ -65,14 +71,20 @@ impl Shard {
 
     /// The number of free seats that limits a queue's admission.
     pub(in crate::shard) fn free_seats_for(&self, queue: &Showtime) -> u64 {
-        match self.tour_of_round(queue.id) {
-            Some(tour) => self.dates_on_sale(tour).map(Showtime::free_seats_for_admission).sum(),
-            None => queue.free_seats_for_admission(),
+        let Some(tour) = self.tour_of_round(queue.id) else { return queue.free_seats_for_admission() };
+        let free = self.dates_on_sale(tour).map(Showtime::free_seats_for_admission).sum();
+        match self.ballot(queue.id).zip(self.tours.all[&tour].limit.seats_max) {
+            // A step subtracts the buyers without a hold again.
+            Some((ballot, limit)) => {
+                self.invitations_possible(queue, ballot, limit, free) + queue.queue.present_without_hold()
+            }
+            None => free,
         }
     }
 
-    /// Whether a date's waitlist may take entries: it must not overtake the buyers of a later round.
+    /// Whether a date's waitlist may take entries: it must not overtake the buyers of a later round, or of a ballot.
     pub(in crate::shard) fn has_last_round_opened(&self, date: ShowtimeId) -> bool {
-        self.tour_of(date).is_none_or(|tour| self.next_round(tour).is_none() && self.calling_round(tour).is_some())
+        let Some(tour) = self.tour_of(date) else { return true };
+        self.next_round(tour).is_none() && self.calling_round(tour).is_some() && !self.has_live_ballot(tour)
     }
 }

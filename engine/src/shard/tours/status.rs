@@ -85,6 +85,7 @@ impl Shard {
             gate: self.gate_of(round),
             prequeue_at: live.and_then(|it| it.sale().prequeue_at),
             opens_at: live.and_then(|it| it.sale().opens_at),
+            ballot: self.ballot_status(round),
         }
     }
 
@@ -98,6 +99,7 @@ impl Shard {
             held: counts.iter().map(|it| it.held).fold(0, u32::saturating_add),
             prices: PriceList::new(&counts, &types, &options, now).range(&counts),
             has_waitlist: date.sale().waitlist,
+            pass_rules: self.pass_rules(date.id),
         }
     }
 }

@@ -373,5 +373,9 @@ pub(super) fn events() -> Vec<Event> {
         Event::SeatsExchanged { order, voided: vec![LineId(9)], added: vec![LineId(10)], difference: amount },
         Event::TransferredPassRestored { order, transfer: 3 },
         Event::ShowtimeRestored { complete_until: Timestamp(9) },
+        Event::ClaimsExtended { from: 2, to: 3, claim_by: Timestamp(9) },
+        Event::BallotEnded { from: TicketNumber(1), to: TicketNumber(4) },
+        Event::TicketsReleased { order },
+        Event::TransferredPassReleased { order, transfer: 3 },
     ]
 }

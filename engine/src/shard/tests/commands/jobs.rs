@@ -26,6 +26,13 @@ fn change(word: &str) -> ShowtimeChange {
             until: Timestamp(secs.parse::<u64>().unwrap() * 1_000),
             categories: [CategoryId(0)].into(),
         }]),
+        ("terms", terms) => {
+            let terms: Vec<_> = terms.split(',').collect();
+            let hours = |name: &str| terms.iter().find_map(|it| it.strip_prefix(name)?.parse().ok());
+            let later = hours("from").map_or(TransferPolicy::Always, TransferPolicy::FromHours);
+            let transfers = if terms.contains(&"never") { TransferPolicy::Never } else { later };
+            ShowtimeChange::PassTerms(PassTerms::new(transfers, hours("codes"), terms.contains(&"names")))
+        }
         ("replace", _) => ShowtimeChange::Replace,
         ("reset", _) => ShowtimeChange::ResetScans,
         _ => panic!("no such change: {word}"),
@@ -48,7 +55,8 @@ fn random_option(dice: &mut SeededRng, model: &Model, id: ShowtimeId) -> Option<
         at = at + Millis::from_secs(dice.pick(&[0, 1, 5, 20, 60, 60, 300, 3_000]));
         at
     };
-    Some(match dice.below(if model.level >= 6 { 6 } else { 4 }) {
+    Some(match dice.below(if model.level >= 6 { 7 } else { 4 }) {
+        6 => ShowtimeChange::PassTerms(tours::random_pass_terms(dice)),
         4 => ShowtimeChange::ShareCodes(dice.pick(&Vec::from_iter(model.shows.keys().copied()))),
         5 => {
             let elsewhere = ShowtimeId::new(GroupId(id.group().0 + 1), 1);

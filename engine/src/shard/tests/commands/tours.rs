@@ -12,12 +12,23 @@ pub(in crate::shard::tests) fn join_command(showtime: ShowtimeId) -> ShardComman
     ShardCommand::ApplyChanges(ApplyChanges::new(showtime, ApplyChanges::NO_JOB, vec![ShowtimeChange::JoinTour]))
 }
 
-/// Parses `fifo opens=10s`, with `invited` for a gate.
+/// Parses `fifo opens=10s`, with `invited` for a gate, or `ballot=100s` for a ballot.
 fn parse_round(words: &[&str]) -> NewRound {
-    let settings: Vec<_> = words.iter().copied().filter(|it| it.contains('=') && !it.starts_with("limit=")).collect();
+    let is_own = |word: &str| word.starts_with("limit=") || word.starts_with("ballot=");
+    let settings: Vec<_> = words.iter().copied().filter(|it| it.contains('=') && !is_own(it)).collect();
     let sale = Sale { method: method(words[0]), opens_at: Some(Timestamp(0)), ..Sale::default() };
     let admits = if words.contains(&"invited") { SaleAudience::Invited } else { SaleAudience::Anybody };
-    NewRound::new(String::new(), patch(&settings).apply(&sale), Gate { admits, needs_work: false }, [9; 32])
+    let round =
+        NewRound::new(String::new(), patch(&settings).apply(&sale), Gate { admits, needs_work: false }, [9; 32]);
+    match value_of(words, "ballot") {
+        Some(turn) => as_ballot(round, Millis(parse_time(turn))),
+        None => round,
+    }
+}
+
+fn as_ballot(round: NewRound, turn: Millis) -> NewRound {
+    let gate = Gate { admits: SaleAudience::Confirmed, needs_work: false };
+    NewRound { gate, ballot_turn: Some(turn), ..round }
 }
 
 fn parse_limit(words: &[&str]) -> TourLimit {
@@ -46,12 +57,49 @@ pub(in crate::shard::tests) fn random_creation(dice: &mut SeededRng) -> ShardCom
     tour_command(TOUR, TourChange::Create(OrganisationId(1), random_limit(dice), rounds))
 }
 
+/// A ballot, which a general sale follows in most runs.
+pub(in crate::shard::tests) fn random_ballot_creation(dice: &mut SeededRng) -> ShardCommand {
+    let mut ballot = as_ballot(random_round(dice, 500), Millis(dice.pick(&[1_000, 3_001, 10_000])));
+    ballot.sale = Sale { method: Method::Draw, prequeue_at: None, beacon: None, ..ballot.sale };
+    let general = random_round(dice, 60_000);
+    let rounds = if dice.one_in(3) { vec![ballot] } else { vec![ballot, general] };
+    let limit = TourLimit::new(Some(dice.pick(&[1, 2, 4, 7, 40])), dice.one_in(2));
+    tour_command(TOUR, TourChange::Create(OrganisationId(1), limit, rounds))
+}
+
+/// A few are invalid.
+pub(in crate::shard::tests) fn random_pass_terms(dice: &mut SeededRng) -> PassTerms {
+    let transfers =
+        [TransferPolicy::Always, TransferPolicy::FromHours(1), TransferPolicy::FromHours(24), TransferPolicy::Never];
+    let transfers = dice.pick(&transfers);
+    let checks_names = if transfers == TransferPolicy::Never { dice.one_in(2) } else { dice.one_in(30) };
+    PassTerms::new(transfers, dice.pick(&[None, Some(1), Some(1), Some(1), Some(24), Some(0)]), checks_names)
+}
+
+fn random_ballot_change(dice: &mut SeededRng, model: &Model, round: ShowtimeId) -> TourChange {
+    let number = TicketNumber(1 + dice.below(model.shows[&round].tickets.len() as u64 + 1));
+    let unsent = Vec::from_iter(model.reachable(round, 0, u64::MAX).into_iter().chain([number]));
+    let result = dice.pick(&[InvitationResult::Sent, InvitationResult::Sent, InvitationResult::Undeliverable]);
+    match dice.below(12) {
+        0 => TourChange::StopWaiting(round),
+        1 => TourChange::SetBallotTurn(round, Millis(dice.pick(&[0, 2_000, 20_000]))),
+        _ => TourChange::NoteInvitation(TicketId { showtime: round, number: dice.pick(&unsent) }, result),
+    }
+}
+
 pub(super) fn entries() -> Vec<Entry> {
     let changes = [
         creation(),
         TourChange::AddRound(parse_round(&["draw", "opens=9000s"])),
         TourChange::SetLimit(TourLimit::default()),
         TourChange::RenameRound(TOUR.round(1), text()),
+        TourChange::AddRound(parse_round(&["draw", "opens=9000s", "ballot=600s"])),
+        TourChange::SetBallotTurn(TOUR.round(1), Millis(9)),
+        TourChange::NoteInvitation(
+            TicketId { showtime: TOUR.round(1), number: TicketNumber(2) },
+            InvitationResult::Sent,
+        ),
+        TourChange::StopWaiting(TOUR.round(1)),
     ];
     vec![Entry {
         verb: "tour",
@@ -65,6 +113,13 @@ pub(super) fn entries() -> Vec<Entry> {
                     "round" => TourChange::AddRound(parse_round(rest)),
                     "limit" => TourChange::SetLimit(parse_limit(rest)),
                     "rename" => TourChange::RenameRound(showtime, rest.join(" ")),
+                    "sent" | "bounced" => {
+                        let ticket = TicketId { showtime, number: TicketNumber(rest[0].parse().unwrap()) };
+                        let result =
+                            if words[0] == "sent" { InvitationResult::Sent } else { InvitationResult::Undeliverable };
+                        TourChange::NoteInvitation(ticket, result)
+                    }
+                    "stop" => TourChange::StopWaiting(showtime),
                     _ => return join_command(showtime),
                 },
             )
@@ -85,6 +140,11 @@ pub(super) fn entries() -> Vec<Entry> {
         generate: |dice, model, of| {
             let soon = model.now.0 + dice.below(20_000);
             let tour = if dice.one_in(20) { TourId::new(GROUP, 9) } else { TOUR };
+            if let Some(&round) = model.ballots.keys().next()
+                && !dice.one_in(8)
+            {
+                return tour_command(tour, random_ballot_change(dice, model, round));
+            }
             match dice.below(6) {
                 0 => random_creation(dice),
                 1 => tour_command(tour, TourChange::AddRound(random_round(dice, soon))),

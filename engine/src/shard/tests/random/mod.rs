@@ -258,7 +258,8 @@ struct CommandGenerator {
     favours_box_office: bool,
     favours_options: bool,
     favours_rare: bool,
-    favours_tours: bool,
+    /// The commands that make up most of the run, with their weights.
+    mix: Option<Vec<(&'static str, usize)>>,
 }
 
 impl CommandGenerator {
@@ -325,7 +326,7 @@ impl CommandGenerator {
             favours_box_office: false,
             favours_options: false,
             favours_rare: false,
-            favours_tours: false,
+            mix: None,
         }
     }
 
@@ -361,7 +362,9 @@ impl CommandGenerator {
             }
             None if self.favours_rare && !dice.one_in(4) => commands::random_of_mix(dice, model, rare::MIX),
             None if self.favours_identity && dice.one_in(4) => commands::identity::random(dice, model),
-            None if self.favours_tours && !dice.one_in(4) => commands::random_of_mix(dice, model, tours::MIX),
+            None if self.mix.is_some() && !dice.one_in(4) => {
+                commands::random_of_mix(dice, model, self.mix.as_deref().unwrap())
+            }
             None if self.favours_box_office && !dice.one_in(4) => {
                 commands::random_of_mix(dice, model, &[box_office::OWN, box_office::RELATED].concat())
             }

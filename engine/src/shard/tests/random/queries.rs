@@ -54,7 +54,9 @@ impl MachineAndModel {
                 let user = view.user;
                 let last = views.iter().rfind(|other| other.user == user).cloned();
                 args(ShardQuery::TicketOf { showtime, user }, ShardAnswer::Ticket(last))?;
-                let is_kept = model.level >= 3 && show.tickets[number.0 as usize - 1].at == ModelTicketState::Missed;
+                let is_kept = model.level >= 3
+                    && !model.ballots.contains_key(&showtime)
+                    && show.tickets[number.0 as usize - 1].at == ModelTicketState::Missed;
                 args(ShardQuery::KeepsPlace { showtime, number }, ShardAnswer::KeepsPlace(is_kept))?;
                 let ShardAnswer::Receipt(receipt) = self.shard.query(&ShardQuery::Receipt { showtime, number }) else {
                     return Err("a receipt was asked for".into());

@@ -1,9 +1,9 @@
 //! Random runs with a tour, and the rules that every step of a tour must keep.
 
-use super::commands::tours::{TOUR, join_command, random_creation};
+use super::commands::tours::{TOUR, join_command, random_ballot_creation, random_creation, random_pass_terms};
 use super::*;
 
-pub(super) const MIX: &[(&str, usize)] = &[
+const MIX: &[(&str, usize)] = &[
     ("JoinQueue", 8),
     ("ClaimAdmission", 8),
     ("HoldSeats", 8),
@@ -32,6 +32,26 @@ impl MachineAndModel {
             let available = |id| self.model.showtime_view(id).availability.iter().map(|it| it.available).sum::<u32>();
             let dates: Vec<_> = self.model.dates_on_sale(tour).into_iter().map(|id| (id, available(id))).collect();
             require_equal("dates", &found.dates.iter().map(|it| (it.showtime, it.available)).collect(), &dates)?;
+            for round in &found.rounds {
+                let wanted =
+                    self.model.ballots.get(&round.round).map(|it| (it.turn, it.unsent.len() as u64, it.undeliverable));
+                require_equal("ballot", &round.ballot.map(|it| (it.turn, it.unsent, it.undeliverable)), &wanted)?;
+            }
+            for date in &found.dates {
+                require_equal("pass rules", &date.pass_rules, &self.model.pass_rules(date.showtime))?;
+                let mut names = Vec::new();
+                let mut next = Some(0);
+                while let Some(from) = next {
+                    let ShardAnswer::LeadBookers(page) =
+                        self.shard.query(&ShardQuery::LeadBookers(date.showtime, from))
+                    else {
+                        return Err("the date has no names".into());
+                    };
+                    names.extend(page.bookers);
+                    next = page.next;
+                }
+                require_equal("names", &names, &self.model.lead_bookers(date.showtime))?;
+            }
         }
         Ok(())
     }
@@ -70,6 +90,14 @@ pub(super) fn check_invariants(before: &Model, after: &Model, command: &ShardCom
             let choosing = show.active() - show.tickets.iter().filter(|it| it.is_holding).count() as u64;
             require(choosing <= show.free, "more buyers were called than there are free seats")?;
         }
+        if let Some(ballot) = after.ballots.get(&round) {
+            let users = show.tickets.iter().filter(|it| it.at != ModelTicketState::Left).map(|it| it.user);
+            require(BTreeSet::from_iter(users.clone()).len() == users.count(), "an account has two entries")?;
+            let has_lapsed = |place: &u64| {
+                show.tickets[show.queue_order[*place as usize - 1] as usize - 1].at == ModelTicketState::Missed
+            };
+            require(!ballot.unsent.iter().any(has_lapsed), "a turn expired before its invitation was sent")?;
+        }
         let could_call = show.state == QueueState::Open && show.free_capacity() > 0 && !show.waiting().is_empty();
         require(!could_call || after.next_due().is_some(), "buyers wait, but no step is due")?;
         let earlier = before.shows.get(&round).map_or(&[][..], |it| &it.queue_order);
@@ -80,29 +108,70 @@ pub(super) fn check_invariants(before: &Model, after: &Model, command: &ShardCom
     require(after.dates(TOUR).iter().all(|date| after.shows[date].tickets.is_empty()), "a date has a queue")
 }
 
-#[test]
-fn machine_and_model_agree_on_tours() {
+/// Runs tours with these further commands in the mix. `plan` gives a run's first commands, around those that add its dates.
+fn run_tours(
+    more: &[(&'static str, usize)],
+    commands: u64,
+    plan: fn(&mut SeededRng, Vec<ShardCommand>) -> Vec<ShardCommand>,
+) -> Coverage {
     let mut tally = Coverage::default();
-    for seed in (4..).filter(|seed| (2..198).contains(&(seed % 200))).take(command_count(20_000) as usize / 500) {
-        let mut generator =
-            CommandGenerator { favours_tours: true, favours_relays: None, ..CommandGenerator::new(seed) };
+    for seed in (4..).filter(|seed| (2..198).contains(&(seed % 200))).take(command_count(commands) as usize / 500) {
+        let mix = Some([MIX, more].concat());
+        let mut generator = CommandGenerator { mix, favours_relays: None, ..CommandGenerator::new(seed) };
         generator.favours_identity = seed.is_multiple_of(4);
         generator.favours_options = seed.is_multiple_of(5);
-        let mut planned = vec![ShardCommand::RaiseLevel(RaiseLevel { to: LEVEL_MAX, history: 1 })];
-        planned.push(random_creation(&mut generator.dice));
+        let mut dates = Vec::new();
         for index in 0..generator.dice.pick(&[1, 2, 2, 3]) {
             let showtime = TOUR.date(index);
-            planned
+            dates
                 .push(ShardCommand::CreateShowtime(CreateShowtime { showtime, ..any::create(&mut generator.dice, 1) }));
-            planned.push(join_command(showtime));
+            dates.push(join_command(showtime));
         }
+        let mut planned = vec![ShardCommand::RaiseLevel(RaiseLevel { to: LEVEL_MAX, history: 1 })];
+        planned.extend(plan(&mut generator.dice, dates));
         planned.reverse();
         generator.planned = planned;
         run(generator, seed, 250, &mut tally);
     }
+    tally
+}
+
+#[test]
+fn machine_and_model_agree_on_tours() {
+    let tally = run_tours(&[], 20_000, |dice, dates| [vec![random_creation(dice)], dates].concat());
     for (command, refusal) in [("HoldSeats", "BuyerLimit"), ("JoinQueue", "BuyerLimit"), ("PlaceOrder", "AddressLimit")]
     {
         assert!(tally.reasons.contains(&(command.into(), refusal.into())), "{command} never got {refusal}");
     }
     assert!(tally.done["RecordPayment"] >= 100, "{tally:?}");
+}
+
+#[test]
+fn machine_and_model_agree_on_ballots() {
+    let tally = run_tours(&[("ChangeTour", 8), ("LeaveQueue", 1)], 15_000, |dice, dates| {
+        let entries = (1..=6 + dice.below(8)).map(|number| {
+            let credentials = Credentials { address: Some(AddressKey(number.into())), ..Credentials::default() };
+            let user = UserId(number.into());
+            let entry = IdentityCommand::Qualify { showtime: TOUR.first_round(), user, credentials, joins: true };
+            ShardCommand::People(Box::new(entry))
+        });
+        [vec![random_ballot_creation(dice)], dates, entries.collect()].concat()
+    });
+    for kind in [EventKind::ClaimsExtended, EventKind::ClaimsMissed, EventKind::BallotEnded, EventKind::OrderCompleted]
+    {
+        assert!(tally.events.contains_key(&kind), "no {kind:?}");
+    }
+}
+
+#[test]
+fn machine_and_model_agree_on_pass_terms() {
+    let more = [("PlaceNamedOrder", 4), ("TransferPass", 6), ("AcceptPassTransfer", 4), ("ApplyChanges", 2)];
+    let tally = run_tours(&more, 15_000, |dice, dates| {
+        let showtime = TOUR.date(0);
+        let start = ShowtimeChange::Start(Timestamp(3_600_000 + dice.pick(&[20_000, 60_000, 120_000])), 1);
+        let changes = vec![ShowtimeChange::PassTerms(random_pass_terms(dice)), start];
+        let terms = ShardCommand::ApplyChanges(ApplyChanges::new(showtime, ApplyChanges::NO_JOB, changes));
+        [vec![random_creation(dice)], dates, vec![terms]].concat()
+    });
+    assert!(tally.events.contains_key(&EventKind::TicketsReleased) && tally.done["TransferPass"] > 0, "{tally:?}");
 }

@@ -1,0 +1,184 @@
+//! What makes a round a ballot: whom it calls, how long a turn lasts, and the invitations that it waits for.
+
+use crate::group_state::Events;
+use crate::shard::Shard;
+use crate::shard::deadlines::Due;
+use crate::shard::outage::Shift;
+use crate::shard::queue::{Segment, TicketStanding};
+use crate::shard::showtime::Showtime;
+use crate::{
+    BallotEntry, BallotStatus, Event, InvitationResult, Millis, QueueState, Reachable, Refusal, ShowtimeId, TicketId,
+    TicketNumber, TourId, deadline_after_invitation,
+};
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub(in crate::shard) struct Ballot {
+    pub(in crate::shard) turn: Millis,
+    /// The winners whose invitations wait for a relay, by position.
+    unsent: BTreeMap<u64, TicketNumber>,
+    undeliverable: u64,
+    purchases: u64,
+}
+
+impl Ballot {
+    pub(super) const fn new(turn: Millis) -> Self {
+        Self { turn, unsent: BTreeMap::new(), undeliverable: 0, purchases: 0 }
+    }
+
+    /// The winners at these positions who wait for their invitation.
+    pub(in crate::shard) fn reachable(&self, from: u64, to: u64) -> Reachable {
+        let wanted = self.unsent.range(from..).take_while(|(place, _)| **place <= to);
+        Reachable { tickets: wanted.map(|(_, number)| *number).collect(), next: None }
+    }
+}
+
+impl Shard {
+    pub(in crate::shard) fn ballot(&self, id: ShowtimeId) -> Option<&Ballot> {
+        if id.is_round() { self.tours.ballots.get(&id) } else { None }
+    }
+
+    pub(super) fn ballot_mut(&mut self, tour: TourId, id: ShowtimeId) -> Result<&mut Ballot, Refusal> {
+        if id.tour() != Some(tour) || self.ballot(id).is_none() {
+            return Err(Refusal::NoSuchShowtime);
+        }
+        Ok(self.tours.ballots.get_mut(id).expect("the ballot was just found"))
+    }
+
+    pub(super) fn has_live_ballot(&self, tour: TourId) -> bool {
+        self.showtimes.unclosed(tour.round_ids()).any(|round| self.ballot(round.id).is_some())
+    }
+
+    /// Whether this is a ballot whose entrants are fixed.
+    pub(in crate::shard) fn is_drawn_ballot(&self, round: &Showtime) -> bool {
+        let head = &round.queue.head;
+        let takes_entries = matches!(head.state, QueueState::Scheduled | QueueState::Prequeue) && !head.awaits_beacon;
+        self.ballot(round.id).is_some() && !takes_entries
+    }
+
+    /// How many more winners a ballot may call. Each live turn counts as many of the `free` seats as the limit allows.
+    pub(super) fn invitations_possible(&self, round: &Showtime, ballot: &Ballot, limit: u32, free: u64) -> u64 {
+        let live = round.queue.head.active;
+        let mut possible = (free / u64::from(limit)).saturating_sub(live);
+        if live == 0 && free > 0 {
+            // Otherwise the last few seats would stay unsold.
+            possible = possible.max(1);
+        }
+        possible.min(self.state.bounds.unsent_invitations_max.saturating_sub(ballot.unsent.len() as u64))
+    }
+
+    /// Records that the winners of a step need invitations.
+    pub(in crate::shard) fn await_invitations(&mut self, id: ShowtimeId, from: u64, to: u64) {
+        if self.ballot(id).is_none() {
+            return;
+        }
+        let round = &self.showtimes[&id];
+        let tickets = (from..=to).filter_map(|place| Some((place, round.queue.ticket_at(place, round.sale().method)?)));
+        let called =
+            tickets.filter(|&(_, number)| matches!(round.queue.standing(number), TicketStanding::Called { .. }));
+        self.tours.ballots.get_mut(id).expect("the ballot was just found").unsent.extend(called);
+    }
+
+    pub(super) fn note_invitation(
+        &mut self,
+        tour: TourId,
+        ticket: TicketId,
+        result: InvitationResult,
+        events: &mut Events,
+    ) -> Result<(), Refusal> {
+        let id = ticket.showtime;
+        let ballot = self.ballot_mut(tour, id)?;
+        let Some((&place, _)) = ballot.unsent.iter().find(|(_, number)| **number == ticket.number) else {
+            return Ok(());
+        };
+        ballot.unsent.remove(&place);
+        ballot.undeliverable += u64::from(result == InvitationResult::Undeliverable);
+        if let TicketStanding::Called { segment: Some(segment), claim_by } =
+            self.showtimes[&id].queue.standing(ticket.number)
+        {
+            self.deadlines.remove(claim_by, Due::Claims(id, segment));
+            self.extend_late_turns(id, segment, events);
+        }
+        self.schedule_step(id);
+        Ok(())
+    }
+
+    pub(super) fn stop_waiting(&mut self, tour: TourId, id: ShowtimeId, events: &mut Events) -> Result<(), Refusal> {
+        for number in self.ballot_mut(tour, id)?.reachable(0, u64::MAX).tickets {
+            self.note_invitation(tour, TicketId { showtime: id, number }, InvitationResult::Undeliverable, events)?;
+        }
+        Ok(())
+    }
+
+    /// Gives the turns of one step at least half their time. The caller has already removed the deadline.
+    fn extend_late_turns(&mut self, id: ShowtimeId, number: u64, events: &mut Events) {
+        let segment = self.showtimes[&id].queue.segment(number).expect("a live segment has a deadline");
+        let &Segment { from, to, claim_by: before, .. } = segment;
+        let claim_by = deadline_after_invitation(before, self.tours.ballots[&id].turn, self.state.now);
+        self.deadlines.insert(claim_by, Due::Claims(id, number));
+        if claim_by != before {
+            self.showtime_mut(id).queue.move_claims(number, claim_by);
+            events.push(id, Event::ClaimsExtended { from, to, claim_by });
+        }
+    }
+
+    /// Extends a ballot's expiring turn if its winner could not use it, and returns whether it did. The caller has already
+    /// removed the deadline.
+    pub(in crate::shard) fn extend_unusable_turn(&mut self, id: ShowtimeId, due: Due, events: &mut Events) -> bool {
+        let Some(ballot) = self.ballot(id) else { return false };
+        if self.is_paused_by_restore(id) {
+            self.deadlines.insert(self.state.now, due);
+            self.restart_turns(id, events);
+            return true;
+        }
+        let Due::Claims(_, number) = due else { return false };
+        let queue = &self.showtimes[&id].queue;
+        let segment = queue.segment(number).expect("a live segment has a deadline");
+        let mut unsent = ballot.reachable(segment.from, segment.to).tickets.into_iter();
+        let is_awaited = unsent.any(|number| matches!(queue.standing(number), TicketStanding::Called { .. }));
+        if is_awaited {
+            self.extend_late_turns(id, number, events);
+        }
+        is_awaited
+    }
+
+    /// Gives each live turn of a tour's ballots its whole time again, because a restore has stopped the sale.
+    pub(in crate::shard) fn restart_turns(&mut self, id: ShowtimeId, events: &mut Events) {
+        let ballots = self.tours.ballots.iter().filter(|(round, _)| round.is_same_sale(id));
+        for (round, turn) in ballots.map(|(&round, ballot)| (round, ballot.turn)).collect::<Vec<_>>() {
+            self.move_deadlines(Some(round), Shift { by: Millis(0), earliest: self.state.now + turn }, events);
+        }
+    }
+
+    /// Tells the entrants of a ballot that has closed.
+    pub(super) fn announce_ballot_end(&self, id: ShowtimeId, events: &mut Events) {
+        let entries = if self.ballot(id).is_some() { self.showtimes[&id].queue.head.joined } else { 0 };
+        let batch = self.state.bounds.ended_per_step;
+        for from in (1..=entries).step_by(batch) {
+            let to = entries.min(from + batch as u64 - 1);
+            events.push(id, Event::BallotEnded { from: TicketNumber(from), to: TicketNumber(to) });
+        }
+    }
+
+    pub(in crate::shard) fn count_ballot_purchase(&mut self, id: ShowtimeId) {
+        if self.ballot(id).is_some() {
+            self.tours.ballots.get_mut(id).expect("the ballot was just found").purchases += 1;
+        }
+    }
+
+    pub(super) fn ballot_status(&self, id: ShowtimeId) -> Option<BallotStatus> {
+        let &Ballot { turn, ref unsent, undeliverable, purchases } = self.ballot(id)?;
+        let invited = self.showtimes[&id].queue.head.report.called;
+        Some(BallotStatus { turn, invited, unsent: unsent.len() as u64, undeliverable, purchases })
+    }
+
+    pub(in crate::shard) fn ballot_entry(&self, ticket: TicketId) -> Option<BallotEntry> {
+        let ballot = self.ballot(ticket.showtime)?;
+        let round = &self.showtimes[&ticket.showtime];
+        let account = self.identity.canonical_id(round.queue.owner(ticket.number)?);
+        let view = self.ticket_view(round, ticket.number);
+        let awaits_invitation = view.place.is_some_and(|place| ballot.unsent.contains_key(&place));
+        Some(BallotEntry { ticket: view, account, turn: ballot.turn, awaits_invitation })
+    }
+}
