@@ -4,8 +4,10 @@
 //! 2.
 //!
 //! From level 3, a buyer who missed the call keeps their position by rejoining, and is called first. No buyer is called
-//! while nothing is free, and an outage never ends a turn. See [`room`] for idle buyers, and [`tours`] for rounds.
+//! while nothing is free, and an outage never ends a turn. See [`room`] for idle buyers, [`tours`] for rounds,
+//! and [`ballots`].
 
+mod ballots;
 mod moments;
 mod room;
 #[cfg(test)]
@@ -66,6 +68,7 @@ struct QueueModel {
     stalled_since: Option<Timestamp>,
     /// Whether a buyer has waited with no seats free since the last call.
     was_sold_out: bool,
+    ballot: Option<ballots::Ballot>,
 }
 
 /// Whether the ticket's owner is called or admitted.
@@ -97,6 +100,7 @@ impl QueueModel {
             reports: Reports::default(),
             stalled_since: still_since,
             was_sold_out: false,
+            ballot: None,
         }
     }
 
@@ -379,6 +383,7 @@ impl Lines {
         played.due.iter().try_for_each(|record| self.event(group, record, None))?;
         for reported in &played.commands {
             self.report(now, reported);
+            self.note_invitation(now, reported);
             self.command(group, reported)?;
             self.answer(played, reported)?;
         }
@@ -449,7 +454,7 @@ impl Lines {
         let is_call = matches!(record.event, Event::QueueAdmitted { .. } | Event::QueueRecalled { .. });
         let holders = if is_call { self.holders(showtime) } else { BTreeSet::new() };
         let Some(line) = self.lines.get_mut(&showtime) else { return Ok(()) };
-        let taken = line.event(record, level);
+        let taken = line.event(record, level).and_then(|()| line.check_ballot(record, free.unwrap_or_default()));
         if is_call {
             self.moments.extend(line.moments_of(&record.event));
         }

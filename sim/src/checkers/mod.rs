@@ -41,6 +41,7 @@ pub mod owners;
 mod paging;
 pub mod paid_once;
 mod panel;
+mod pass_terms;
 pub mod passes;
 mod price_list;
 mod promo_codes;

@@ -5,8 +5,8 @@ use super::observation::Observation;
 use super::{
     acknowledged, address_limit, admitted, agreement, audits, cash_up, chains, contract, delivered, draw, durability,
     elections, families, formed, inventory, kept, line, linearizable, log_time, logs, money, monotony, one_answer,
-    one_holder, outcomes, owners, paid_once, passes, promo_codes, provider, reads, receipts, removals, replay, seats,
-    served, sessions, tickets, tour_limit, views, waitlist,
+    one_holder, outcomes, owners, paid_once, pass_terms, passes, promo_codes, provider, reads, receipts, removals,
+    replay, seats, served, sessions, tickets, tour_limit, views, waitlist,
 };
 use crate::moment::Moment;
 use crate::player::Player;
@@ -91,6 +91,7 @@ pub fn all() -> Panel {
         Box::new(sessions::Sessions::default()),
         Box::new(families::Families::default()),
         Box::new(tour_limit::TourLimits::default()),
+        Box::new(pass_terms::PassTermsKept::default()),
     ];
     Panel { player: Player::sampling(), checkers }
 }

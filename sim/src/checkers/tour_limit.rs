@@ -1,5 +1,5 @@
 //! No hold, order or late payment takes a person or an address above a tour's limit, and the replicas count what the log's
-//! events add up to. In each round, a code gives a place to one person.
+//! events add up to. In each round, a code or a confirmed address gives a place to one person.
 //!
 //! In the simulator, a tour has only numbered seats, and its limit never changes.
 
@@ -8,8 +8,8 @@ use super::{Checker, Observation, accepted_command};
 use crate::player::CommandResult;
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{
-    Event, EventRecord, IdentityCommand, OrderId, Places, SeatId, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId,
-    TourChange, TourId, TourLimit, UserId,
+    Event, EventRecord, IdentityCommand, OrderId, Outcome, Places, SeatId, ShardAnswer, ShardCommand, ShardQuery,
+    ShowtimeId, TourChange, TourId, TourLimit, UserId,
 };
 
 #[derive(Default)]
@@ -60,12 +60,10 @@ impl Tour {
         match event {
             Event::SeatsHeld { user, places, .. } => self.give(date, places, &Owner { user: *user, email: None })?,
             Event::OrderPlaced { order, user, .. } => {
-                let Some((ShardCommand::PlaceOrder(request), Ok(vestibule_engine::Outcome::Ordered { order: view }))) =
-                    reported.and_then(|it| Some((accepted_command(it)?, &it.reply.result)))
-                else {
+                let Some(Ok(Outcome::Ordered { order: view })) = reported.map(|it| &it.reply.result) else {
                     return Err(format!("{order} was placed by an unexpected command"));
                 };
-                let owner = Owner { user: *user, email: Some(request.email.clone()) };
+                let owner = Owner { user: *user, email: Some(view.email.clone()) };
                 self.give(date, &view.places, &owner)?;
                 self.orders.insert(*order, owner);
             }
@@ -103,7 +101,7 @@ impl TourLimits {
             && let Some(IdentityCommand::Qualify { showtime, user, credentials, joins: true }) =
                 identity_command(&reported.ask)
             && showtime.is_round()
-            && let Some(code) = credentials.code
+            && let Some(code) = credentials.code.or(credentials.address.map(|address| address.0))
             && let Some(other) = self.codes.insert((*showtime, code), *user).filter(|other| other != user)
         {
             return Err(format!("{user} and {other} have both joined {showtime} with the code {code}"));

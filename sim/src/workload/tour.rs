@@ -1,5 +1,6 @@
 //! Tour workload. A few buyers with shared codes and addresses compete for the few seats of three dates, in a presale and a
 //! general sale. Some pay late, when the next round has opened. One date is added during the sale, and one is cancelled.
+//! In half of the runs, the presale is a ballot with a slow relay. The dates restrict their passes.
 
 use super::cancellation::refund_order;
 use super::closing::{due, order};
@@ -13,12 +14,13 @@ use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::sleep;
 use vestibule_engine::{
-    ActivateShowtime, Admission, ApplyChanges, CancelShowtime, ChangeTour, ClaimAdmission, CreateShowtime, CreateTour,
-    CreateVenue, Credentials, DirectoryCommand, Gate, HoldSeats, IdentityCommand, Method, Millis, NewRound, OpenQueue,
-    OrderId, Outcome, PaymentId, PaymentOutcome, PlaceOrder, Planned, RecordPayment, RecordRefund, Sale, SaleAudience,
+    ActivateShowtime, AddressKey, Admission, ApplyChanges, CancelShowtime, ChangeTour, ClaimAdmission, CreateShowtime,
+    CreateTour, CreateVenue, Credentials, DirectoryCommand, Gate, HoldSeats, IdentityCommand, InvitationResult,
+    LanguageCode, LineId, Method, Millis, NewRound, OpenQueue, OrderId, Outcome, PassHolder, PassTerms, PaymentId,
+    PaymentOutcome, PlaceNamedOrder, PlaceOrder, Planned, RecordPayment, RecordRefund, Sale, SaleAudience,
     ScheduleInTour, ScheduleOverlapping, ScheduleShowtime, SeatChoice, SeatId, SeatMap, ShardAnswer, ShardCommand,
-    ShardQuery, ShowtimeChange, ShowtimeId, TicketNumber, TicketState, Timestamp, TourChange, TourId, TourLimit,
-    TourTarget, UserId, VenueId,
+    ShardQuery, ShowtimeChange, ShowtimeId, TicketId, TicketNumber, TicketState, Timestamp, TourChange, TourId,
+    TourLimit, TourTarget, TransferPass, TransferPolicy, UserId, VenueId,
 };
 
 /// The percentage of runs with staff that have a tour.
@@ -34,6 +36,8 @@ const LIMIT: u32 = 2;
 const BY: UserId = UserId(1);
 const POLL_INTERVAL: Duration = Duration::from_millis(250);
 const POLLS_MAX: usize = 30;
+const BALLOT_TURN: Millis = Millis(1_200);
+const HOUR: Duration = Duration::from_secs(3_600);
 
 struct Tour {
     client: Client,
@@ -41,6 +45,7 @@ struct Tour {
     catalogue: Arc<SaleCatalogue>,
     venue: VenueId,
     map: Arc<SeatMap>,
+    has_ballot: bool,
 }
 
 /// Sells one tour in some runs. Below level 6, the cluster refuses it.
@@ -98,8 +103,12 @@ impl Tour {
         else {
             return None;
         };
-        let tour = Self { client: client.clone(), id, catalogue, venue, map };
-        let presale = round(Method::Draw, SaleAudience::Invited, dice);
+        let tour = Self { client: client.clone(), id, catalogue, venue, map, has_ballot: dice.percent(50) };
+        let mut presale = round(Method::Draw, SaleAudience::Invited, dice);
+        if tour.has_ballot {
+            presale.gate.admits = SaleAudience::Confirmed;
+            presale.ballot_turn = Some(BALLOT_TURN);
+        }
         tour.change(TourChange::Create(organisation, TourLimit::new(Some(LIMIT), true), vec![presale])).await?;
         Some(tour)
     }
@@ -113,13 +122,14 @@ impl Tour {
     }
 
     async fn add_date(&self, day: u32) -> Option<ShowtimeId> {
+        let starts_at = Timestamp((EPOCH + 24 * HOUR * (400 + day)).as_millis() as u64);
         let sale = sale(Method::Fifo);
         let schedule = ScheduleShowtime {
             by: BY,
             event: self.catalogue.event,
             venue: self.venue,
             seat_map_version: None,
-            starts_at: Timestamp((EPOCH + Duration::from_secs(86_400) * (400 + day)).as_millis() as u64),
+            starts_at,
             prices: prices(&self.map),
             sale: sale.clone(),
             draw_secret: [0; 32],
@@ -145,19 +155,45 @@ impl Tour {
         self.client
             .directory(DirectoryCommand::ActivateShowtime(ActivateShowtime { showtime, expected_version: None }))
             .await;
-        let join = ApplyChanges::new(showtime, ApplyChanges::NO_JOB, vec![ShowtimeChange::JoinTour]);
-        self.send(ShardCommand::ApplyChanges(join)).await.map(|_| showtime)
+        let terms = match day {
+            0 => PassTerms::new(TransferPolicy::Never, None, true),
+            _ => PassTerms::new(TransferPolicy::FromHours(1), Some(1), false),
+        };
+        let start = ShowtimeChange::Start(starts_at, 1);
+        self.apply(showtime, vec![ShowtimeChange::PassTerms(terms), start, ShowtimeChange::JoinTour]).await?;
+        Some(showtime)
+    }
+
+    async fn apply(&self, showtime: ShowtimeId, changes: Vec<ShowtimeChange>) -> Option<Outcome> {
+        self.send(ShardCommand::ApplyChanges(ApplyChanges::new(showtime, ApplyChanges::NO_JOB, changes))).await
+    }
+
+    /// Reports the ballot's invitations as sent, as a relay would. Some take longer than a turn.
+    async fn send_invitations(&self, mut dice: Dice) {
+        let showtime = self.id.first_round();
+        for _ in 0..if self.has_ballot { 2 * CODES } else { 0 } {
+            let delay = if dice.percent(30) { 700..=1_600 } else { 50..=300 };
+            sleep(dice.millis(delay)).await;
+            let query = ShardQuery::Reachable { showtime, from: 1, to: u64::MAX };
+            if let Some(ShardAnswer::Reachable(unsent)) = self.client.read(showtime.group(), query, true).await
+                && let Some(&number) = unsent.tickets.first()
+            {
+                self.change(TourChange::NoteInvitation(TicketId { showtime, number }, InvitationResult::Sent)).await;
+            }
+        }
     }
 
     async fn sell(&self, dice: &mut Dice) {
         let first = self.add_date(0).await;
-        self.add_date(1).await;
+        let second = self.add_date(1).await;
         let presale = self.id.first_round();
         self.send(ShardCommand::People(Box::new(IdentityCommand::AddCodes(presale, (0..CODES).collect())))).await;
         self.change(TourChange::AddRound(round(Method::Draw, SaleAudience::Anybody, dice))).await;
 
         let buyers: Vec<_> = (0..BUYERS).map(|number| self.buy(number, Dice::new(dice.number(), "fan"))).collect();
-        let pauses = [400..=700, 500..=1_500, 300..=1_500, 1_000..=2_500].map(|range| dice.millis(range));
+        let first_round = if self.has_ballot { 2_000..=4_500 } else { 500..=1_500 };
+        let pauses = [400..=700, first_round, 300..=1_500, 1_000..=2_500].map(|range| dice.millis(range));
+        let relay = self.send_invitations(Dice::new(dice.number(), "relay"));
         let organise = async {
             sleep(pauses[0]).await;
             self.send(ShardCommand::OpenQueue(OpenQueue { showtime: presale })).await;
@@ -165,6 +201,11 @@ impl Tour {
             self.send(ShardCommand::OpenQueue(OpenQueue { showtime: self.id.round(1) })).await;
             sleep(pauses[2]).await;
             self.add_date(2).await;
+            if let Some(second) = second {
+                // The date is brought forward, so that its codes appear and its transfers begin.
+                let start = ShowtimeChange::Start(Timestamp((EPOCH + HOUR).as_millis() as u64), 2);
+                self.apply(second, vec![start]).await;
+            }
             sleep(pauses[3]).await;
             let cancel =
                 ShardCommand::CancelShowtime(CancelShowtime { showtime: first?, reason: "a storm".to_owned() });
@@ -173,7 +214,7 @@ impl Tour {
             }
             first
         };
-        let (orders, cancelled) = futures::join!(join_all(buyers), organise);
+        let (orders, cancelled, ()) = futures::join!(join_all(buyers), organise, relay);
         for id in orders.into_iter().flatten() {
             self.settle(id, cancelled, dice).await;
         }
@@ -206,7 +247,8 @@ impl Tour {
             let email = &email;
             async move {
                 sleep(dice.millis(0..=600)).await;
-                let Some(ticket) = self.wait_for_turn(self.id.round(index), user, code).await else {
+                let is_absent = self.has_ballot && index == 0 && dice.percent(40);
+                let Some(ticket) = self.wait_for_turn(self.id.round(index), user, code, is_absent).await else {
                     return Vec::new();
                 };
                 let purchases = [0..=300, 200..=1_500].map(|delay| {
@@ -218,10 +260,20 @@ impl Tour {
         join_all(turns).await.concat()
     }
 
-    async fn wait_for_turn(&self, showtime: ShowtimeId, user: UserId, code: Option<u128>) -> Option<TicketNumber> {
-        let credentials = Credentials { code, ..Credentials::default() };
-        let join = IdentityCommand::Qualify { showtime, user, credentials, joins: true };
-        let Outcome::Queued { ticket, .. } = self.send(ShardCommand::People(Box::new(join))).await? else {
+    async fn wait_for_turn(
+        &self,
+        showtime: ShowtimeId,
+        user: UserId,
+        code: Option<u128>,
+        is_absent: bool,
+    ) -> Option<TicketNumber> {
+        let credentials = match self.has_ballot {
+            true => Credentials { address: code.map(AddressKey), ..Credentials::default() },
+            false => Credentials { code, ..Credentials::default() },
+        };
+        let join =
+            ShardCommand::People(Box::new(IdentityCommand::Qualify { showtime, user, credentials, joins: true }));
+        let Outcome::Queued { ticket, .. } = self.send(join.clone()).await? else {
             return None;
         };
         let number = ticket.number;
@@ -231,6 +283,9 @@ impl Tour {
             let Some(ShardAnswer::Ticket(Some(ticket))) = read else { continue };
             match ticket.state {
                 TicketState::Prequeue | TicketState::Waiting => {}
+                TicketState::Called if is_absent => {}
+                // A winner who has missed their turn tries to enter again.
+                TicketState::Expired if is_absent => return self.send(join).await.and(None),
                 TicketState::Called => {
                     let claim = ClaimAdmission { showtime, user, ticket: number };
                     return self.send(ShardCommand::ClaimAdmission(claim)).await.map(|_| number);
@@ -257,7 +312,11 @@ impl Tour {
         let hold = HoldSeats { showtime, user, ticket: Some(ticket), channel: None, choice: SeatChoice::Named(seats) };
         let Outcome::Held { hold } = self.send(ShardCommand::HoldSeats(hold)).await? else { return None };
         let place = PlaceOrder { hold: hold.hold, user, email: email.to_owned() };
-        let Outcome::Ordered { order } = self.send(ShardCommand::PlaceOrder(place)).await? else { return None };
+        let place = match dice.percent(85) {
+            true => ShardCommand::PlaceNamedOrder(PlaceNamedOrder { order: place, name: "Ann".to_owned() }),
+            false => ShardCommand::PlaceOrder(place),
+        };
+        let Outcome::Ordered { order } = self.send(place).await? else { return None };
         match dice.within(0..=9) {
             0 => return Some(order.order),
             1..=5 => sleep(dice.millis(1_500..=4_000)).await,
@@ -267,6 +326,14 @@ impl Tour {
         let paid =
             RecordPayment { order: order.order, payment, outcome: PaymentOutcome::Succeeded, amount: order.total };
         self.send(ShardCommand::RecordPayment(paid)).await;
+        let gift = TransferPass {
+            order: order.order,
+            spot: LineId::seat(SeatId(first)),
+            from: PassHolder::Buyer,
+            email: "friend@example.org".to_owned(),
+            language: LanguageCode::USUAL,
+        };
+        self.send(ShardCommand::TransferPass(gift)).await;
         Some(order.order)
     }
 }

@@ -130,6 +130,7 @@ impl QueueModel {
         let max = u64::from(self.sale.admission.active_max);
         let waiting = self.tickets.iter().filter(|ticket| ticket.state == TicketState::Waiting).count();
         let has_room = room.taken_max < max && free.is_none_or(|free| room.empty_max < free);
+        let has_room = has_room && !self.lacks_seats_for_winner(free.unwrap_or_default());
         if self.state != QueueState::Open || waiting == 0 || !has_room {
             self.stalled_since = None;
             return Ok(());

@@ -1,14 +1,15 @@
 //! The queues of a tour are its rounds. They sell the seats of all its dates, and only one of them calls buyers.
 //!
-//! In the simulator, only the opening of another round closes a round.
+//! In the simulator, only the opening of another round closes a round, and only a first round is a ballot.
 
+use super::ballots::Ballot;
 use super::{Lines, QueueModel};
 use crate::checkers::{accepted_command, applied_changes};
 use crate::player::CommandResult;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{
-    Event, EventRecord, QueueState, ShardCommand, ShowtimeChange, ShowtimeId, TicketNumber, TicketState, TourChange,
-    UserId,
+    Event, EventRecord, QueueState, ShardCommand, ShowtimeChange, ShowtimeId, TicketNumber, TicketState, Timestamp,
+    TourChange, UserId,
 };
 
 impl QueueModel {
@@ -38,6 +39,16 @@ impl Lines {
         rounds.min_by_key(|(_, line)| line.state == QueueState::Closed).map_or(showtime, |(id, _)| *id)
     }
 
+    /// Records when a winner's invitation was first reported as sent.
+    pub(super) fn note_invitation(&mut self, now: Timestamp, reported: &CommandResult) {
+        if let Some(ShardCommand::ChangeTour(request)) = accepted_command(reported)
+            && let TourChange::NoteInvitation(ticket, _) = request.change
+            && let Some(ballot) = self.lines.get_mut(&ticket.showtime).and_then(|line| line.ballot.as_mut())
+        {
+            ballot.sent_at.entry(ticket.number).or_insert(now);
+        }
+    }
+
     /// Follows new rounds, and the dates that go on and off sale.
     pub(super) fn track_tour(
         &mut self,
@@ -58,7 +69,12 @@ impl Lines {
                     _ => None,
                 };
                 let round = round.ok_or_else(|| format!("the command does not describe the round {id}"))?;
-                self.lines.insert(id, QueueModel::new(round.sale.clone(), record.at));
+                let mut line = QueueModel::new(round.sale.clone(), record.at);
+                if let (Some(turn), TourChange::Create(_, limit, _)) = (round.ballot_turn, &request.change) {
+                    let limit = u64::from(limit.seats_max.ok_or("a ballot has no limit")?);
+                    line.ballot = Some(Ballot { turn, limit, sent_at: BTreeMap::new() });
+                }
+                self.lines.insert(id, line);
             }
             (Event::QueueOpened, true) => {
                 let calls = |line: &QueueModel| matches!(line.state, QueueState::Open | QueueState::Paused);
