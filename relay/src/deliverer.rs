@@ -37,6 +37,11 @@ pub trait Deliverer: Send + Sync + 'static {
         Vec::new()
     }
 
+    /// Stores what gateways need to know about this deliverer. The relay calls it periodically.
+    fn publish_settings(&self) -> BoxFuture<'_, Result<(), CallError>> {
+        Box::pin(async { Ok(()) })
+    }
+
     /// Whether later messages pass one that has failed for good. That message then moves to a dead-letter lane whose
     /// `receiver` has the highest bit set, so the deliverer must neither set nor depend on that bit.
     fn skips_abandoned(&self) -> bool {

@@ -24,6 +24,7 @@ pub(crate) fn order_of(event: &Event) -> Option<OrderId> {
         | Event::BuyerInformed { order, .. }
         | Event::TicketsRequested { order, .. }
         | Event::TicketsWithdrawn { order, .. }
+        | Event::TicketsReleased { order }
         | Event::OrderRefunded { order, .. }
         | Event::BuyerChanged { order }
         | Event::SaleVoided { order }

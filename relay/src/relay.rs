@@ -13,13 +13,15 @@ use tokio::sync::watch;
 use tokio::task::JoinSet;
 use tokio::time::sleep;
 use vestibule_cluster::seams::{Clock, IdSource};
-use vestibule_cluster::{Cluster, ClusterCalls, Consistency};
+use vestibule_cluster::{CallError, Cluster, ClusterCalls, Consistency};
 use vestibule_engine::{DirectoryAnswer, DirectoryQuery, GroupId, SinksView};
 
 /// The default for how long a lane may fail before it is dead-lettered.
 pub const PARK_AFTER: Duration = Duration::from_secs(60);
 /// How often the directory is polled for new groups.
 const GROUP_POLL_INTERVAL: Duration = Duration::from_secs(10);
+/// How often deliverers store their settings again, which a restore may have lost.
+const PUBLISH_INTERVAL: Duration = Duration::from_secs(5 * 60);
 
 /// A relay instance. It has no durable state, so any number can run concurrently and any of them may crash.
 pub struct Relay {
@@ -80,8 +82,18 @@ impl Relay {
                 biased;
                 () = self.find_groups(consumers) => {}
                 () = sync_start_times(Arc::clone(&self.context)) => {}
+                () = self.publish_settings() => {}
             }
         })
+    }
+
+    async fn publish_settings(&self) {
+        loop {
+            let results = join_all(self.deliverers.iter().map(|deliverer| deliverer.publish_settings())).await;
+            // A refusal lasts until the cluster is upgraded.
+            let may_retry = results.iter().any(|it| !matches!(it, Ok(()) | Err(CallError::Refused { .. })));
+            sleep(if may_retry { GROUP_POLL_INTERVAL } else { PUBLISH_INTERVAL }).await;
+        }
     }
 
     async fn find_groups(&self, consumers: &mut JoinSet<()>) {

@@ -3,7 +3,7 @@
 use super::error::CallError;
 use super::sender::ClusterCalls;
 use crate::Consistency;
-use vestibule_engine::{Arrivals, PassPage, Shard, ShardAnswer, ShardQuery, ShowtimeId};
+use vestibule_engine::{Arrivals, LeadBookerPage, PassPage, Shard, ShardAnswer, ShardQuery, ShowtimeId};
 
 impl ClusterCalls {
     /// A showtime's arrivals; `None` if the group does not have the showtime. Fails with [`CallError::Upgrading`] if
@@ -25,6 +25,16 @@ impl ClusterCalls {
             Some(ShardAnswer::Passes(page)) => Ok(page),
             Some(other) => Err(CallError::Bug(format!("unexpected response to the passes query: {other:?}"))),
             None => Err(CallError::Upgrading),
+        }
+    }
+
+    /// One page of the names that a showtime's doors check. Empty unless its terms say that they do.
+    pub async fn lead_bookers(&self, showtime: ShowtimeId, from: u64) -> Result<LeadBookerPage, CallError> {
+        let query = ShardQuery::LeadBookers(showtime, from);
+        match self.query_if_supported::<Shard>(showtime.group(), &query, Consistency::Linearizable).await? {
+            Some(ShardAnswer::LeadBookers(page)) => Ok(page),
+            Some(other) => Err(CallError::Bug(format!("unexpected response to the query for names: {other:?}"))),
+            None => Ok(LeadBookerPage::default()),
         }
     }
 }

@@ -6,6 +6,7 @@
 //! `sender` sends any command or query. `directory`, `shard` and the feature modules have one method per query.
 
 mod back_office;
+mod ballots;
 mod check_in;
 mod circuit_breaker;
 mod directory;

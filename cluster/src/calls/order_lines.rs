@@ -6,8 +6,21 @@ use std::collections::BTreeSet;
 use vestibule_engine::{OrderId, OrderLines, ReturnTerms, ShardAnswer, ShardQuery, ShowtimeId};
 
 impl ClusterCalls {
-    /// An order's lines and pass transfers (linearizable read).
+    /// An order's lines and pass transfers, with what its showtime's terms allow (linearizable read).
     pub async fn order_lines(&self, order: OrderId) -> Result<Option<Box<OrderLines>>, CallError> {
+        match self.query_without_fallback(order.group(), ShardQuery::OrderPasses(order)).await {
+            Ok(ShardAnswer::OrderPasses(lines, rules)) => Ok(lines.map(|mut lines| {
+                lines.rules = rules;
+                lines
+            })),
+            Ok(other) => Err(CallError::Bug(format!("unexpected response to the query for passes: {other:?}"))),
+            // A group with a node that lacks the query cannot have stored any terms.
+            Err(CallError::Upgrading) => self.order_lines_without_rules(order).await,
+            Err(error) => Err(error),
+        }
+    }
+
+    async fn order_lines_without_rules(&self, order: OrderId) -> Result<Option<Box<OrderLines>>, CallError> {
         match self.query_without_fallback(order.group(), ShardQuery::OrderLines(order)).await? {
             ShardAnswer::OrderLines(lines) => Ok(lines),
             _ => Err(CallError::Upgrading),

@@ -108,7 +108,7 @@ impl Composer {
     pub(crate) async fn site(&self) -> Result<Arc<OrganisationSettings>, ComposeError> {
         Ok(self.reader().sole_organisation().await?.unwrap_or_else(|| {
             let name = Words::of(Language::default()).word("product-name");
-            Arc::new(OrganisationSettings::new(OrganisationId(0), name, Profile::default(), &BTreeMap::new()))
+            Arc::new(OrganisationSettings::new(OrganisationId::SITE, name, Profile::default(), &BTreeMap::new()))
         }))
     }
 

@@ -61,6 +61,10 @@ fn thumbnail(picture: Option<&Picture>) -> Option<Vec<u8>> {
     picture.map(|picture| picture.small.clone())
 }
 
+fn code_of(ticket: &Ticket) -> Result<&str, ComposeError> {
+    ticket.code.as_deref().ok_or_else(|| ComposeError::internal("the entry codes are withheld"))
+}
+
 impl BookingDetails {
     /// Renders the valid tickets, one per page. Each takes a few milliseconds, so call this on a blocking thread.
     pub fn pdf(&self) -> Result<File, ComposeError> {
@@ -78,19 +82,20 @@ impl BookingDetails {
                 ("pass-number", &number),
             ];
 
-            vestibule_documents::Ticket {
+            Ok(vestibule_documents::Ticket {
                 count: words.say("email-pass-number", &[("number", &ticket.number)]),
                 place: ticket
                     .accessibility_label
                     .iter()
                     .fold(ticket.place.clone(), |place, mark| format!("{place} ({mark})")),
                 facts: facts.into_iter().filter_map(|(id, value)| Some((words.word(id), value.clone()?))).collect(),
-                code: ticket.code.clone(),
+                code: code_of(ticket)?.to_owned(),
                 code_text: words.say("pass-code", &[("seat", &ticket.place)]),
-            }
+            })
         };
         let notes = [
             Some(words.word("email-paper-how")),
+            self.name_check_sentence(),
             self.organisation.text("returns").map(str::to_owned),
             self.contact_sentence(),
         ];
@@ -102,7 +107,7 @@ impl BookingDetails {
             show: self.show.title.clone(),
             when: self.date(),
             lines: self.doors_sentence().into_iter().chain([self.show.location.clone()]).collect(),
-            tickets: self.tickets.iter().map(ticket).collect(),
+            tickets: self.tickets.iter().map(ticket).collect::<Result<_, ComposeError>>()?,
             notes: notes.into_iter().flatten().collect(),
             made_at_millis: self.now.0,
         };
@@ -145,7 +150,7 @@ impl BookingDetails {
     /// Renders the QR codes of the first `count` tickets.
     pub(crate) fn qr_images(&self, count: usize) -> Result<Vec<File>, ComposeError> {
         let picture = |(index, ticket): (usize, &Ticket)| {
-            let bytes = vestibule_documents::code_png(&ticket.code).map_err(ComposeError::internal)?;
+            let bytes = vestibule_documents::code_png(code_of(ticket)?).map_err(ComposeError::internal)?;
             Ok(File { name: qr_image_name(index), media_type: "image/png", bytes })
         };
         self.tickets.iter().take(count).enumerate().map(picture).collect()

@@ -8,7 +8,7 @@ use crate::seats;
 use jiff::tz::{TimeZone, TimeZoneDatabase};
 use std::sync::Arc;
 use vestibule_documents::isolate;
-use vestibule_engine::{BoughtView, CategoryId, Money, OrderLines, OrderView, Picture, Places, Timestamp};
+use vestibule_engine::{BoughtView, CategoryId, Money, OrderLines, OrderView, PassRules, Picture, Places, Timestamp};
 use vestibule_web::views::{self, Moment, SeatKind};
 use vestibule_web::{Language, Words};
 
@@ -29,6 +29,7 @@ pub struct BookingDetails {
     pub(crate) tickets: Vec<Ticket>,
     /// Whether the order has further valid tickets, which the buyer has sent to other people.
     pub(crate) has_sent_tickets: bool,
+    pub(crate) pass_rules: PassRules,
     pub(crate) adjustments: Adjustments,
     /// The link to the tickets or to the queue position.
     pub(crate) link: String,
@@ -71,7 +72,8 @@ pub(crate) struct Ticket {
     /// What the holder must show at the door.
     pub(crate) condition: Option<String>,
     pub(crate) price: Option<String>,
-    pub(crate) code: String,
+    /// `None` while it is withheld.
+    pub(crate) code: Option<String>,
     /// When the ticket is first valid, and all its entry windows as text. `None` if it is valid at any time.
     pub(crate) validity: Option<(Timestamp, String)>,
     /// The end of its last entry day.
@@ -216,10 +218,10 @@ pub(crate) fn tickets(
             type_name: line.as_ref().and_then(|line| text(&line.type_name)),
             condition: line.as_ref().and_then(|line| text(&line.condition)),
             price: price.map(|price| words.money_column(&money_view(*price))),
-            code: pass.code?,
+            code: pass.code,
         })
     };
-    passes.into_iter().filter_map(ticket).collect()
+    passes.into_iter().filter(OrderPass::is_held).filter_map(ticket).collect()
 }
 
 impl BookingDetails {
@@ -244,7 +246,7 @@ impl BookingDetails {
                 validity: None,
                 valid_until: None,
                 price: Some(words.money_column(&euros(4_500))),
-                code: format!("SAMPLE TICKET {seat}"),
+                code: Some(format!("SAMPLE TICKET {seat}")),
             }
         };
         let show = Show {
@@ -278,9 +280,53 @@ impl BookingDetails {
             paid,
             tickets,
             has_sent_tickets: false,
+            pass_rules: PassRules::default(),
             adjustments: Default::default(),
             link,
         }
+    }
+
+    /// The details for an email about a sale, whose recipient has no order.
+    pub(crate) fn without_order(
+        organisation: Arc<OrganisationSettings>,
+        language: Language,
+        now: Timestamp,
+        show: Show,
+        link: &str,
+    ) -> Self {
+        Self {
+            organisation,
+            language,
+            now,
+            show,
+            name: None,
+            number: None,
+            paid: None,
+            tickets: Vec::new(),
+            has_sent_tickets: false,
+            pass_rules: PassRules::default(),
+            adjustments: Adjustments::default(),
+            link: format!("{link}?lang={}", language.code()),
+        }
+    }
+
+    /// Whether the tickets have no entry codes yet.
+    pub const fn withholds_codes(&self) -> bool {
+        self.pass_rules.withholds_codes
+    }
+
+    /// When the entry codes appear, as a sentence. `None` if they are shown.
+    pub(crate) fn codes_sentence(&self) -> Option<String> {
+        let words = self.words();
+        match self.pass_rules.codes_at() {
+            Some(at) => Some(words.say("email-codes-at", &[("when", &words.zoned_date(&self.local_time(at)))])),
+            None => self.withholds_codes().then(|| words.word("email-codes-later")),
+        }
+    }
+
+    /// The request to bring an ID, if the door checks names.
+    pub(crate) fn name_check_sentence(&self) -> Option<String> {
+        self.pass_rules.terms.checks_names.then(|| self.words().word("pass-terms-names"))
     }
 
     /// Whether any ticket is valid.

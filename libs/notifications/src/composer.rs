@@ -15,7 +15,7 @@ use std::sync::Arc;
 use vestibule_cluster::{ClusterCalls, Consistency};
 use vestibule_engine::{
     BoughtView, Contact, Event, EventRecord, LanguageCode, OrderId, OrderState, OrganisationId, RelayJob, RequestId,
-    TicketId, Timestamp, canonical_email,
+    ShowtimeId, TicketId, Timestamp, canonical_email,
 };
 use vestibule_web::Language;
 
@@ -123,11 +123,26 @@ impl Composer {
             paid: had_tickets.then(|| money_view(booking_details::order_price(order, lines.as_ref()))),
             tickets: booking_details::tickets(passes, bought, &seating, &info, language),
             has_sent_tickets,
+            pass_rules: lines.as_ref().map(|all| all.rules).unwrap_or_default(),
             adjustments: lines
                 .map(|all| booking_details::Adjustments::new(order, &all, &seating, vestibule_web::Words::of(language)))
                 .unwrap_or_default(),
             link: self.url(&format!("/t/{}?lang={}", keys.1.code(order.order, link), language.code())),
         })
+    }
+
+    /// Loads the details of what a queue sells: one date, or a tour.
+    pub(crate) async fn queue_facts(
+        &self,
+        queue: ShowtimeId,
+        language: Language,
+        link: &str,
+    ) -> Result<BookingDetails, ComposeError> {
+        let reader = &self.reader;
+        let (date, has_other_dates) = reader.first_date_of(queue).await?;
+        let organisation = reader.organisation(reader.organisation_of(queue).await?).await?;
+        let show = Show { has_other_dates, ..Show::new(&*reader.showtime_info(date).await?, String::new()) };
+        Ok(BookingDetails::without_order(organisation, language, self.now(), show, link))
     }
 
     /// Composes the "your turn" notification, if the buyer is currently called and asked to be notified.
@@ -144,26 +159,12 @@ impl Composer {
             return Ok(None);
         };
         let Some(claim_by) = ticket.claim_by else { return Ok(None) };
-        let reader = &self.reader;
         let language = language_of(contact.language);
         let link = match contact.place_code.as_str() {
             "" => self.url(&format!("/showtimes/{}", id.showtime)),
             code => self.url(&format!("/place/{code}")),
         };
-        let (date, has_other_dates) = reader.first_date_of(id.showtime).await?;
-        let booking = BookingDetails {
-            organisation: reader.organisation(reader.organisation_of(id.showtime).await?).await?,
-            language,
-            now: self.now(),
-            show: Show { has_other_dates, ..Show::new(&*reader.showtime_info(date).await?, String::new()) },
-            name: None,
-            number: None,
-            paid: None,
-            tickets: Vec::new(),
-            has_sent_tickets: false,
-            adjustments: Default::default(),
-            link: format!("{link}?lang={}", language.code()),
-        };
+        let booking = self.queue_facts(id.showtime, language, &link).await?;
         let link = link_for_sms(&link, language);
         let words = booking.words();
         let short = booking.show.title.chars().take(40).collect::<String>();
@@ -182,7 +183,7 @@ impl Composer {
     /// Previews a message to a showtime's ticket holders, using a sample order.
     pub async fn sample_message(
         &self,
-        id: vestibule_engine::ShowtimeId,
+        id: ShowtimeId,
         language: Language,
         template: EmailTemplate,
     ) -> Result<Email, ComposeError> {

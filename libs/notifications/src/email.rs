@@ -220,7 +220,7 @@ impl Email {
             ("order", number),
         ];
         let subject = fill(&template.subject, &values);
-        let (said, button) = occasion.fixed_text(&booking);
+        let (mut said, button) = occasion.fixed_text(&booking);
         let shows_tickets = matches!(
             occasion,
             EmailReason::Tickets(_)
@@ -231,8 +231,13 @@ impl Email {
                 | EmailReason::PassTransfer { notice: Notice { shows_tickets: true, .. }, .. }
         );
         let count = if shows_tickets { booking.tickets.len() } else { 0 };
-        let pictures = if count <= INLINE_CODES_MAX { count } else { 0 };
-        let has_pdf = (1..=ATTACHED_TICKETS_MAX).contains(&count) && !matches!(occasion, EmailReason::Reminder);
+        if count > 0 {
+            said.extend(booking.codes_sentence());
+            said.extend(booking.name_check_sentence());
+        }
+        let codes = if booking.withholds_codes() { 0 } else { count };
+        let pictures = if codes <= INLINE_CODES_MAX { codes } else { 0 };
+        let has_pdf = (1..=ATTACHED_TICKETS_MAX).contains(&codes) && !matches!(occasion, EmailReason::Reminder);
         let has_calendar = booking.paid.is_some()
             && matches!(occasion, EmailReason::Tickets(_) | EmailReason::Moved(_) | EmailReason::Canceled { .. })
             || matches!(occasion, EmailReason::PassTransfer { has_calendar: true, .. });

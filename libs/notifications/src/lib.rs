@@ -15,15 +15,16 @@
 //! - `booking_details`: the data for one email, which `email` and `attachments` render.
 //! - `composer`: loads that data. `order_emails`, `pass_transfer_emails`, `notice` and `staff_alerts` map events to
 //!   emails. `accounts`: account and invitation emails.
-//! - `waitlist_offer`: the notification of a waitlist offer, and its link.
+//! - `waitlist_offer`: the notification of a waitlist offer, and its link. `ballots`: emails to a ballot's entrants.
 //! - `suppression`: opt-outs and hard bounces. `placeholders`: finds mistyped placeholders in templates.
-//! - `mailbox`: the demo's in-memory mailbox.
+//! - `mailbox`: the demo's in-memory mailbox. [`mail_rate`]: the mail server's limit.
 
 #![cfg_attr(not(test), warn(clippy::disallowed_methods, clippy::disallowed_types))]
 
 mod account_notices;
 mod accounts;
 mod attachments;
+mod ballots;
 mod booking_details;
 mod cache;
 mod compat;
@@ -33,6 +34,7 @@ mod email_template;
 pub mod entry_days;
 mod error;
 pub mod links;
+pub mod mail_rate;
 mod mailbox;
 mod notice;
 mod order_emails;

@@ -36,9 +36,9 @@ impl Composer {
         let history = match record.event {
             // These are the most frequent emails, and they say nothing about payments.
             Event::OrderCompleted { .. } if order.captured == order.total => PaymentHistory::default(),
-            Event::TicketsRequested { .. } | Event::BuyerInformed { news: News::Reminder | News::Message(_), .. } => {
-                PaymentHistory::default()
-            }
+            Event::TicketsRequested { .. }
+            | Event::TicketsReleased { .. }
+            | Event::BuyerInformed { news: News::Reminder | News::Message(_), .. } => PaymentHistory::default(),
             _ => self.cluster().order_payments(id).await?.map(|view| view.dealings).unwrap_or_default(),
         };
         // Most unpaid orders and card refunds need no email, so return before loading more data.
@@ -158,6 +158,10 @@ impl OrderFacts<'_> {
                 self.pending_transfer().map(EmailReason::Transfer)
             }
             Event::TicketsRequested { .. } => self.booking.has_tickets().then_some(EmailReason::Tickets(None)),
+            Event::TicketsReleased { .. } => {
+                let notice = Notice { name: "codes", lines: Vec::new(), transfer: None, shows_tickets: true };
+                self.booking.has_tickets().then_some(EmailReason::Notice(notice))
+            }
             Event::TransferAwaited { .. } => self.pending_transfer().map(EmailReason::Transfer),
             // A later change of the deadline has its own email.
             Event::TransferReminderDue { pay_by, .. } | Event::TransferDeadlineChanged { pay_by, .. }

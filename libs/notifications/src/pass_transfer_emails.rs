@@ -76,6 +76,7 @@ impl Composer {
             paid: None,
             tickets: booking_details::tickets(passes, bought, &seating, &info, language),
             has_sent_tickets: false,
+            pass_rules: lines.rules,
             adjustments: Default::default(),
             link: self.url(&format!("{path}?lang={}", language.code())),
         };
@@ -181,7 +182,10 @@ fn recipient_reason(
             let from = sender.map(|name| words.say("email-pass-from", &[("name", name)]));
             Some(email("pass-invitation", vec![Some(seat), from], Some(ACCEPT_BUTTON), false))
         }
-        Event::PassTransferChanged { state: PassTransferState::Accepted, .. } if has_ticket => {
+        Event::PassTransferChanged { state: PassTransferState::Accepted, .. }
+        | Event::TransferredPassReleased { .. }
+            if has_ticket =>
+        {
             Some(email("pass-received", Vec::new(), Some(OPEN_BUTTON), true))
         }
         Event::PassTransferChanged { state: PassTransferState::Cancelled, .. } => {

@@ -65,7 +65,8 @@ pub struct Pass {
     pub spot: PassPlace,
     /// The pass's generation, which is 1 if the pass was never transferred.
     pub generation: u16,
-    /// The entry code scanned at the door; `None` if the pass is void or the viewer has sent it to somebody else.
+    /// The entry code scanned at the door; `None` if the pass is void, the viewer has sent it to somebody else, or the
+    /// organiser withholds it.
     pub code: Option<String>,
 }
 
@@ -82,9 +83,18 @@ pub struct OrderPass {
     pub line: Option<OrderLine>,
     /// The viewer's pending or accepted transfer of the pass.
     pub sent: Option<PassTransfer>,
+    /// Whether the viewer holds the pass, but gets its code only shortly before the start.
+    pub is_withheld: bool,
+    /// When a withheld code appears.
+    pub code_available_at: Option<Timestamp>,
 }
 
 impl OrderPass {
+    /// Whether the pass admits the viewer, even if its code is still withheld.
+    pub const fn is_held(&self) -> bool {
+        self.pass.code.is_some() || self.is_withheld
+    }
+
     /// Whether the pass admits somebody, who need not be the viewer.
     pub fn is_valid(&self) -> bool {
         self.line.as_ref().map_or(self.pass.code.is_some(), |line| line.state.is_valid())
@@ -149,12 +159,16 @@ impl PassKeys {
         let pass = |(line, position): (&OrderLine, usize)| {
             let pass_place = PassPlace::from(line.spot);
             let generation = line.generation;
-            let code = line.shows_code_to(viewer).then(|| self.code(all.showtime, all.order, pass_place, generation));
+            let is_held = line.shows_code_to(viewer);
+            let is_withheld = is_held && all.rules.withholds_codes;
+            let code = (is_held && !is_withheld).then(|| self.code(all.showtime, all.order, pass_place, generation));
             let pass =
                 Pass { id: pass_id(all.order, pass_place), spot: pass_place, generation, code: code.transpose()? };
             let sent = all.transfers.iter().rfind(|it| it.spot == line.spot && it.from == viewer);
             let sent = sent.filter(|it| it.state != PassTransferState::Cancelled).cloned();
-            Ok(OrderPass { pass, number: ticket_number(all.order, position), line: Some(line.clone()), sent })
+            let code_available_at = if is_withheld { all.rules.codes_at() } else { None };
+            let number = ticket_number(all.order, position);
+            Ok(OrderPass { pass, number, line: Some(line.clone()), sent, is_withheld, code_available_at })
         };
         let mut passes =
             all.lines.iter().zip(1..).filter(is_visible).map(pass).collect::<Result<Vec<_>, ComposeError>>()?;
@@ -172,6 +186,8 @@ impl PassKeys {
                     number: ticket_number(bought.order.order, position),
                     line: None,
                     sent: None,
+                    is_withheld: false,
+                    code_available_at: None,
                 };
                 Ok(self.of_order(bought)?.into_iter().zip(1..).map(numbered).collect())
             }
@@ -179,7 +195,7 @@ impl PassKeys {
     }
 
     /// Derives an order's passes from its places: the valid ones if it is paid, then void ones for refunded places. This
-    /// ignores transfers and refunds of particular passes, so prefer [`of_lines`](Self::of_lines).
+    /// ignores transfers, refunds of particular passes and withheld codes, so prefer [`of_lines`](Self::of_lines).
     pub fn of_order(&self, bought: &BoughtView) -> Result<Vec<Pass>, ComposeError> {
         let BoughtView { order, refunded, .. } = bought;
         let pass = |pass_place: PassPlace, is_valid: bool| {

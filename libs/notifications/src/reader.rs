@@ -178,7 +178,7 @@ impl CachedReader {
         let Some(tour) = queue.tour() else { return Ok((queue, false)) };
         let listing = self.cluster.tour_listing(tour, Linearizable).await?.ok_or_else(|| missing(tour))?;
         let mut dates = listing.dates.iter().filter(|date| date.state == vestibule_engine::ShowtimeState::Active);
-        let first = dates.next().ok_or_else(|| missing("a date of the tour"))?;
+        let first = dates.next().or(listing.dates.first()).ok_or_else(|| missing("a date of the tour"))?;
         Ok((first.showtime, dates.next().is_some()))
     }
 

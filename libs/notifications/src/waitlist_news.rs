@@ -25,19 +25,9 @@ impl Composer {
         let reader = self.reader();
         let language = language_of(contact.language);
         let link = self.url(&format!("/showtimes/{showtime}"));
-        let booking = BookingDetails {
-            organisation: reader.organisation(reader.organisation_of(showtime).await?).await?,
-            language,
-            now: self.now(),
-            show: Show::new(&*reader.showtime_info(showtime).await?, String::new()),
-            name: None,
-            number: None,
-            paid: None,
-            tickets: Vec::new(),
-            has_sent_tickets: false,
-            adjustments: Default::default(),
-            link: format!("{link}?lang={}", language.code()),
-        };
+        let organisation = reader.organisation(reader.organisation_of(showtime).await?).await?;
+        let show = Show::new(&*reader.showtime_info(showtime).await?, String::new());
+        let booking = BookingDetails::without_order(organisation, language, self.now(), show, &link);
         let words = booking.words();
         let show = &booking.show;
         let date = booking.date();

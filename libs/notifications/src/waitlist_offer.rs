@@ -86,19 +86,9 @@ impl Composer {
             let priced = prices.price_places(places.clone(), info.terms.prices_of(hold.hold), &[]);
             total.amount = priced.iter().map(|(_, it)| it.price.amount).sum();
         }
-        let booking = BookingDetails {
-            organisation: reader.organisation(seating.house).await?,
-            language,
-            now: self.now(),
-            show: Show::new(&info, String::new()).for_places(&info, places.iter().map(|(_, category)| *category)),
-            name: None,
-            number: None,
-            paid: None,
-            tickets: Vec::new(),
-            has_sent_tickets: false,
-            adjustments: Default::default(),
-            link: format!("{link}?lang={}", language.code()),
-        };
+        let organisation = reader.organisation(seating.house).await?;
+        let show = Show::new(&info, String::new()).for_places(&info, places.iter().map(|(_, category)| *category));
+        let booking = BookingDetails::without_order(organisation, language, self.now(), show, &link);
         if booking.show.is_canceled {
             return Ok(None);
         }

@@ -2,7 +2,7 @@
 //! "your turn" emails never wait behind a bulk message or a burst of registrations.
 
 use super::quota::Quota;
-use super::{pass_transfers, suppression, turns};
+use super::{ballots, pass_transfers, suppression, turns};
 use crate::deliverer::{Deliverer, Delivery, DeliveryOptions, Failure, Sent, truncate_response};
 use crate::flow::{Destination, Feedback, Limits, Priority};
 use crate::order_of::order_of;
@@ -10,11 +10,11 @@ use futures::future::BoxFuture;
 use std::sync::Arc;
 use vestibule_cluster::CallError;
 use vestibule_engine::{
-    AccountNotice, ERASED_ADDRESS, Event, EventRecord, GroupId, Lane, NoteMailBounce, OrderId, OrganisationId,
-    OutboxMessage, RelayJob, ShardCommand,
+    AccountNotice, BallotEntry, ERASED_ADDRESS, Event, EventRecord, GroupId, InvitationResult, Lane, NoteMailBounce,
+    OrderId, OrganisationId, OutboxMessage, RelayJob, ShardCommand, TicketId,
 };
 use vestibule_mail::{FailureScope, Mail, OutgoingMail, Part, Smtp, Unsent, is_hard_bounce};
-use vestibule_notifications::{ComposeError, Composer, Email, Mailbox, sinks};
+use vestibule_notifications::{ComposeError, Composer, Email, Mailbox, mail_rate, sinks};
 
 const RESENT_PER_HOUR: usize = 300;
 /// A per-organisation rate limit, because an organisation can invite any address.
@@ -46,6 +46,7 @@ pub(crate) struct MailDeliverer {
     transport: EmailTransport,
     concurrency: usize,
     destination: Destination,
+    limits: Limits,
     /// The rate limit for emails that do not go to an order's address.
     quota: Quota,
     /// The per-showtime rate limit for resent tickets, because a box office can give an order any address.
@@ -73,6 +74,7 @@ impl MailDeliverer {
                 transport: transport.clone(),
                 concurrency,
                 destination: server.with_priority(priority),
+                limits,
                 quota: Quota::new(per_hour),
                 resent: Quota::new(RESENT_PER_HOUR),
                 unconfirmed: Quota::new(pass_transfers::UNCONFIRMED_PER_HOUR),
@@ -84,7 +86,9 @@ impl MailDeliverer {
     /// Returns an event's lane key, if this stream handles the event.
     fn lane_key(&self, event: &Event) -> Option<u64> {
         match (self.stream, event) {
-            (Stream::Announcements, Event::BuyerInformed { order, .. }) => Some(order.counter()),
+            (Stream::Announcements, Event::BuyerInformed { order, .. } | Event::TicketsReleased { order }) => {
+                Some(order.counter())
+            }
             (
                 Stream::Orders,
                 Event::OrderCompleted { order, .. }
@@ -133,6 +137,10 @@ impl MailDeliverer {
                 let email = self.composer.waitlist_news(record).await?.and_then(|it| it.letter);
                 email.filter(|email| self.quota.allows(&email.to, id))
             }
+            (Event::BallotEnded { .. }, _) => match self.ballot_entry(ballots::ticket_of(lane)).await? {
+                Some(entry) => self.composer.ballot_end(&entry).await?,
+                None => None,
+            },
             (event, Stream::Turns) => {
                 match self.turns.compose(&self.composer, lane, delivery).await?.and_then(|turn| turn.letter) {
                     Some(email) if self.quota.allows(&email.to, id) => Some(email),
@@ -186,7 +194,53 @@ impl MailDeliverer {
     }
 
     async fn deliver(&self, group: GroupId, lane: Lane, delivery: &Delivery) -> Result<Sent, Failure> {
+        let invited = ballots::invited_ticket(lane, &delivery.parcel.record.event);
+        if let Some(entry) = self.ballot_entry(invited).await? {
+            return self.invite_winner(group, lane, delivery, &entry).await;
+        }
         let email = self.compose(group, lane, delivery).await?;
+        self.send_email(group, lane, delivery, email).await
+    }
+
+    async fn ballot_entry(&self, ticket: Option<TicketId>) -> Result<Option<Box<BallotEntry>>, CallError> {
+        let Some(ticket) = ticket else { return Ok(None) };
+        self.composer.cluster().ballot_entry(ticket).await
+    }
+
+    /// Sends an invitation, and reports it to the ballot. No quota applies, because the address is confirmed.
+    async fn invite_winner(
+        &self,
+        group: GroupId,
+        lane: Lane,
+        delivery: &Delivery,
+        entry: &BallotEntry,
+    ) -> Result<Sent, Failure> {
+        if !entry.awaits_invitation {
+            return Ok(Sent::Moot);
+        }
+        let ticket = TicketId { showtime: entry.ticket.showtime, number: entry.ticket.number };
+        let cluster = self.composer.cluster();
+        let Some(deadline) = self.composer.ballot_deadline(entry) else {
+            cluster.note_invitation(ticket, InvitationResult::Sent).await?;
+            return Ok(Sent::Moot);
+        };
+        let email = self.composer.ballot_invitation(entry, deadline).await?;
+        let sent = self.send_email(group, lane, delivery, email).await;
+        match &sent {
+            Ok(Sent::All(_)) => cluster.note_invitation(ticket, InvitationResult::Sent).await?,
+            Err(Failure::Later(_)) => {}
+            Ok(_) | Err(Failure::Final(_)) => cluster.note_invitation(ticket, InvitationResult::Undeliverable).await?,
+        }
+        sent
+    }
+
+    async fn send_email(
+        &self,
+        group: GroupId,
+        lane: Lane,
+        delivery: &Delivery,
+        email: Option<Email>,
+    ) -> Result<Sent, Failure> {
         let Some(email) = email.filter(|email| email.to != ERASED_ADDRESS) else { return Ok(Sent::Moot) };
         if suppression::skips(&self.composer, &delivery.parcel.record.event, &email).await? {
             return Ok(Sent::Moot);
@@ -297,6 +351,11 @@ impl Deliverer for MailDeliverer {
             if let (Stream::Announcements, Event::WaitlistJoined { entry, .. }) = (self.stream, &record.event) {
                 return Ok(turns::route_entry(record, *entry));
             }
+            if self.stream == Stream::Announcements
+                && let Some(lanes) = ballots::route_end(record)
+            {
+                return Ok(lanes);
+            }
             if self.stream == Stream::Turns {
                 return turns::route(self.composer.cluster(), record).await;
             }
@@ -332,11 +391,21 @@ impl Deliverer for MailDeliverer {
         if self.destination.has_shared_limits() { all.to_vec() } else { Vec::new() }
     }
 
+    fn publish_settings(&self) -> BoxFuture<'_, Result<(), CallError>> {
+        Box::pin(async move {
+            if self.stream != Stream::Orders {
+                return Ok(());
+            }
+            let rates = [self.limits.per_second.map(|rate| rate.saturating_mul(60)), self.limits.per_minute];
+            mail_rate::store(self.composer.cluster(), self.composer.request(), rates.into_iter().flatten().min()).await
+        })
+    }
+
     fn skips_abandoned(&self) -> bool {
         true
     }
 
-    /// Shows a 5xx reply on the order although the email is still retried, unless the reply concerns all emails.
+    /// Shows a 5xx reply on the order or the ballot although the email is still retried, unless the reply concerns all emails.
     fn note_parked<'a>(
         &'a self,
         group: GroupId,
@@ -345,11 +414,19 @@ impl Deliverer for MailDeliverer {
         why: &'a str,
     ) -> BoxFuture<'a, ()> {
         let concerns_all = matches!(Unsent::Later(why.to_owned()).scope(), FailureScope::Server | FailureScope::Rate);
-        if why.starts_with('5') && !concerns_all {
-            self.note_abandoned(group, lane, message, why)
-        } else {
-            Box::pin(async {})
-        }
+        Box::pin(async move {
+            if !why.starts_with('5') || concerns_all {
+                return;
+            }
+            if let Some(ticket) = ballots::invited_ticket(lane, &message.record.event)
+                && let Err(error) =
+                    self.composer.cluster().note_invitation(ticket, InvitationResult::Undeliverable).await
+            {
+                // The ballot keeps waiting, and asks for the invitation again.
+                tracing::debug!(%ticket, %error, "cannot note a refused invitation");
+            }
+            self.note_abandoned(group, lane, message, why).await;
+        })
     }
 
     /// Shows the failure on the order, if the email was for its buyer.

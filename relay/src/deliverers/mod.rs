@@ -8,9 +8,10 @@
 //! | `webhooks` | `webhooks` | endpoint and showtime, or endpoint and order |
 //! | `brokers` | `broker:NAME` | showtime |
 //!
-//! `turns` routes "your turn" notifications and waitlist offers, and `quota` rate-limits messages per recipient.
-//! `suppression` skips addresses that have bounced. `text_format` and `text_response` belong to `sms_push`.
+//! `turns` routes "your turn" notifications and waitlist offers, and `ballots` a ballot's emails. `quota` rate-limits
+//! messages per recipient. `suppression` skips addresses that have bounced. `text_format` and `text_response` belong to `sms_push`.
 
+mod ballots;
 mod bounces;
 mod brokers;
 mod mail;

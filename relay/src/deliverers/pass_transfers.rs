@@ -20,6 +20,7 @@ pub(super) fn transfer_of(event: &Event) -> Option<(OrderId, u32)> {
         Event::PassTransferChanged { order, transfer, .. }
         | Event::RecipientInformed { order, transfer, .. }
         | Event::TransferredPassRestored { order, transfer }
+        | Event::TransferredPassReleased { order, transfer }
         | Event::TransferredPassVoided { order, transfer } => Some((order, transfer)),
         _ => None,
     }
@@ -27,7 +28,7 @@ pub(super) fn transfer_of(event: &Event) -> Option<(OrderId, u32)> {
 
 /// Whether the event belongs to bulk email.
 pub(super) fn is_announcement(event: &Event) -> bool {
-    matches!(event, Event::RecipientInformed { .. })
+    matches!(event, Event::RecipientInformed { .. } | Event::TransferredPassReleased { .. })
 }
 
 pub(super) fn route(record: &EventRecord, (order, number): (OrderId, u32)) -> Vec<(Lane, u64)> {

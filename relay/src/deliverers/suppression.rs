@@ -12,6 +12,8 @@ fn is_suppressible(event: &Event) -> bool {
         | Event::RecipientInformed { .. }
         | Event::QueueAdmitted { .. }
         | Event::QueueRecalled { .. }
+        | Event::ClaimsExtended { .. }
+        | Event::BallotEnded { .. }
         | Event::WaitlistJoined { .. }
         | Event::WaitlistOffered { .. }
         | Event::WaitlistInformed { .. }

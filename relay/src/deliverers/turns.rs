@@ -22,7 +22,7 @@ pub(super) async fn route(cluster: &ClusterCalls, record: &EventRecord) -> Resul
             return Ok(route_entry(record, *entry));
         }
         Event::QueueRecalled { tickets, .. } => called.clone_from(tickets),
-        &Event::QueueAdmitted { from, to, .. } => {
+        &(Event::QueueAdmitted { from, to, .. } | Event::ClaimsExtended { from, to, .. }) => {
             let mut next = Some(from);
             while let Some(from) = next {
                 let found = cluster.reachable(showtime, from, to).await?;

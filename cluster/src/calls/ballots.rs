@@ -1,0 +1,27 @@
+//! The calls with which a relay invites the winners of a ballot.
+
+use super::error::CallError;
+use super::sender::ClusterCalls;
+use vestibule_engine::{
+    BallotEntry, ChangeTour, InvitationResult, ShardAnswer, ShardCommand, ShardQuery, TicketId, TourChange,
+};
+
+impl ClusterCalls {
+    /// The entry that a queue ticket is, or `None` if its queue is not a ballot (linearizable read).
+    pub async fn ballot_entry(&self, ticket: TicketId) -> Result<Option<Box<BallotEntry>>, CallError> {
+        if !ticket.showtime.is_round() {
+            return Ok(None);
+        }
+        match self.query_without_fallback(ticket.showtime.group(), ShardQuery::BallotEntry(ticket)).await? {
+            ShardAnswer::BallotEntry(entry) => Ok(entry),
+            other => Err(CallError::Bug(format!("unexpected response to the query for an entry: {other:?}"))),
+        }
+    }
+
+    /// Reports what became of a winner's invitation, so that their turn can expire. Any other ticket is ignored.
+    pub async fn note_invitation(&self, ticket: TicketId, result: InvitationResult) -> Result<(), CallError> {
+        let Some(tour) = ticket.showtime.tour() else { return Ok(()) };
+        let change = ChangeTour::new(tour, TourChange::NoteInvitation(ticket, result));
+        self.shard_idempotent(tour.group(), ShardCommand::ChangeTour(Box::new(change))).await.map(drop)
+    }
+}
