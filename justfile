@@ -306,6 +306,10 @@ bench-arrivals *options:
 # A million browsers wait while 20,000 seats sell out and the leader is killed. The chart is target/arrivals.svg.
 bench-million: (bench-arrivals "--rounds 0 --people 1000000 --minutes 15 --sell-out --cdn")
 
+# A ballot with a million entries, which enter through the nodes' interface.
+bench-ballot *options:
+    {{cluster_bench}} ballot {{options}}
+
 # Sign-ins a second for a core, and what a flood of them costs the queue.
 bench-sign-ins *options:
     {{cluster_bench}} sign-ins {{options}}

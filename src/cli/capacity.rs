@@ -37,6 +37,9 @@ pub(crate) struct CapacityArgs {
     /// Every buyer needs an access code, an account or a proof of work to join.
     #[arg(long)]
     pub(crate) gate: bool,
+    /// The buyers enter a ballot, so each has an account, and nobody keeps a page open. `--minutes` is the entry period.
+    #[arg(long)]
+    pub(crate) ballot: bool,
     /// Print JSON.
     #[arg(long)]
     pub(crate) json: bool,

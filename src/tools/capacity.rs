@@ -44,6 +44,7 @@ const SEAT_BYTES: f64 = 85.0 + 143.0 + (800.0 + 1_000.0) / 2.0;
 const QUEUE_TICKET_BYTES: f64 = 47.0;
 /// The record that a buyer has passed a gate, with their code.
 const GATE_BYTES: f64 = 245.0;
+const ACCOUNT_BYTES: f64 = 400.0;
 /// The stored reply and event of one join, fitted to the peak of `just bench-million`. A group retains at most
 /// a million replies and four million events.
 const RETAINED_BYTES: f64 = 900.0;
@@ -94,7 +95,7 @@ fn estimate(args: CapacityArgs) -> Estimate {
     let sale_secs = args.sale_minutes as f64 * 60.0;
     let poll_interval =
         |waiting: f64| (waiting / shows / POLLS_PER_SECOND).clamp(POLL_INTERVAL_SECS.0, POLL_INTERVAL_SECS.1);
-    let uncached = if args.cdn { 0.0 } else { 1.0 };
+    let uncached = if args.cdn || args.ballot { 0.0 } else { 1.0 };
     let joins = buyers / arrival_secs;
     let statuses = uncached * buyers / poll_interval(buyers);
     let holds = (seats / 2.0).min(buyers) * ORDER_REQUESTS / sale_secs;
@@ -107,15 +108,18 @@ fn estimate(args: CapacityArgs) -> Estimate {
 
     // A show has three replicas, so it cannot use more nodes.
     let nodes = machines(a_second(|cost| cost.nodes)).clamp(3, 3 * args.shows);
-    let buyer_bytes = QUEUE_TICKET_BYTES + if args.gate { GATE_BYTES } else { 0.0 };
+    let gate_bytes = if args.gate || args.ballot { GATE_BYTES } else { 0.0 };
+    let account_bytes = if args.ballot { ACCOUNT_BYTES } else { 0.0 };
+    let buyer_bytes = QUEUE_TICKET_BYTES + gate_bytes + account_bytes;
     let show_bytes =
         (seats * SEAT_BYTES + buyers * buyer_bytes) / shows + (buyers / shows).min(RETAINED_MAX) * RETAINED_BYTES;
     let state_bytes = show_bytes * (3 * args.shows).div_ceil(nodes) as f64;
     // One spare gateway is added below, to tolerate a failure.
     let megabits = round_up(a_second(|cost| cost.bytes) * 8.0 / 1e6);
     let working = machines(a_second(|cost| cost.gateway)).max(megabits.div_ceil(args.megabits));
+    let waiting = if args.ballot { 0 } else { args.buyers };
     let streams_of = |gateways: u64| {
-        (gateways * args.streams.unwrap_or(args.connections * 4 / 5)).min(args.buyers).min(args.shows * STREAMS_MAX)
+        (gateways * args.streams.unwrap_or(args.connections * 4 / 5)).min(waiting).min(args.shows * STREAMS_MAX)
     };
     let gateways = (working + 1) as f64;
     let streams = streams_of(working + 1) as f64;
@@ -190,7 +194,7 @@ pub(crate) fn run(args: CapacityArgs) -> anyhow::Result<ExitCode> {
         "Expect {} processor seconds in all, and up to {} MB in a node and {} MB in a gateway.",
         it.processor_seconds, it.node_peak_megabytes, it.gateway_peak_megabytes
     );
-    if it.streams < args.buyers {
+    if it.streams < args.buyers && !args.ballot {
         println!(
             "{} waiting buyers can have a live stream. The others poll through a proxy that holds their connections.",
             it.streams
@@ -205,7 +209,11 @@ mod tests {
     use super::*;
 
     fn sale(buyers: u64, shows: u64, cores: u64) -> Estimate {
-        estimate(CapacityArgs {
+        estimate(options(buyers, shows, cores))
+    }
+
+    fn options(buyers: u64, shows: u64, cores: u64) -> CapacityArgs {
+        CapacityArgs {
             buyers,
             seats: 100_000,
             shows,
@@ -217,8 +225,17 @@ mod tests {
             connections: 20_000,
             cdn: false,
             gate: false,
+            ballot: false,
             json: false,
-        })
+        }
+    }
+
+    #[test]
+    fn ballot_needs_more_memory_but_no_polls() {
+        let queue = options(1_000_000, 1, 8);
+        let ballot = estimate(CapacityArgs { ballot: true, ..queue });
+        assert_eq!((ballot.streams, ballot.statuses_per_second), (0, 0));
+        assert_eq!(ballot.node_peak_megabytes - estimate(queue).node_peak_megabytes, 645);
     }
 
     #[test]

@@ -53,9 +53,10 @@ impl Gateway {
     /// Sends one request on a new connection. Returns the status and body, or `None` if there is no response.
     pub(crate) async fn send(&self, method: &str, path: &str, token: &str, body: &str) -> Option<(u16, String)> {
         let mut stream = TcpStream::connect(self.address).await.ok()?;
+        let key = vestibule_engine::fingerprint(&[path.as_bytes(), body.as_bytes()]);
         let head = format!(
             "{method} {path} HTTP/1.1\r\nhost: bench\r\nconnection: close\r\nauthorization: Bearer {token}\r\n\
-             idempotency-key: once\r\ncontent-length: {}\r\n\r\n{body}",
+             idempotency-key: {key}\r\ncontent-length: {}\r\n\r\n{body}",
             body.len()
         );
         stream.write_all(head.as_bytes()).await.ok()?;

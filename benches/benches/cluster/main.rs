@@ -3,6 +3,7 @@
 
 mod archive;
 mod arrivals;
+mod ballot;
 mod buyers;
 mod check_in;
 mod crowd;
@@ -68,6 +69,8 @@ enum Benchmark {
     Profile(profile::Sizes),
     /// Browsers arrive, wait and learn their places in a draw.
     Arrivals(arrivals::Sizes),
+    /// A ballot with a million entries.
+    Ballot(ballot::Sizes),
     /// The first seconds of an on-sale.
     Opening(opening::Sizes),
     /// Password sign-ins, alone and during a sale opening.
@@ -124,6 +127,7 @@ async fn main() {
             Benchmark::Archive(sizes) => archive::run(&sizes).await,
             Benchmark::Profile(sizes) => profile::run(&sizes).await,
             Benchmark::Arrivals(sizes) => arrivals::run(&sizes).await,
+            Benchmark::Ballot(sizes) => ballot::run(&sizes).await,
             Benchmark::Opening(sizes) => opening::run(&sizes).await,
             Benchmark::SignIns(sizes) => sign_ins::run(&sizes).await,
             Benchmark::Night(sizes) => full_sale::run(&sizes).await,
