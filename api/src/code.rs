@@ -122,6 +122,9 @@ codes! {
     409 TransferPending "transfer_pending" "A transfer of the pass is pending. Take it back first.";
     409 TransferAccepted "transfer_accepted" "The recipient has accepted the transfer.";
     409 TransferCanceled "transfer_canceled" "The sender took the transfer back.";
+    409 TransfersNotAllowed "transfers_not_allowed" "The organiser does not allow transfers, or not yet.";
+    409 CodesWithheld "codes_withheld" "The entry codes appear only shortly before the start.";
+    409 BallotDrawn "ballot_drawn" "The ballot has been drawn, and takes no more entries.";
     409 TooManyTransfers "too_many_transfers" "A pass can be sent at most ten times.";
     409 ReturnsNotAllowed "returns_not_allowed" "The organiser does not allow returns.";
     409 ReturnsClosed "returns_closed" "The deadline for returns has passed.";
@@ -300,6 +303,7 @@ impl Code {
                 PassRefusal::TransferPending => Self::TransferPending,
                 PassRefusal::Used => Self::PassUsed,
                 PassRefusal::TooManyTransfers => Self::TooManyTransfers,
+                PassRefusal::TransfersNotAllowed => Self::TransfersNotAllowed,
                 PassRefusal::TransferAccepted => Self::TransferAccepted,
                 PassRefusal::TransferCancelled => Self::TransferCanceled,
                 PassRefusal::ReturnsNotAllowed => Self::ReturnsNotAllowed,
@@ -341,6 +345,7 @@ impl Code {
                 Denial::Used => Self::AlreadyUsed,
                 Denial::HasPlace => Self::HasPlace,
                 Denial::SharedCodeUsedUp => Self::SharedCodeUsedUp,
+                Denial::BallotDrawn => Self::BallotDrawn,
             },
         }
     }

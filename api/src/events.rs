@@ -64,6 +64,7 @@ const LATER_EVENT_TYPES: &[&str] = &[
     "orders.refunded",
     "orders.reopened",
     "orders.buyer.changed",
+    "orders.tickets.released",
     "showtimes.prices.changed",
     "orders.voided",
     "orders.exchanged",
@@ -378,7 +379,9 @@ fn event_payload<'a>(event: &Event, map: &'a SeatMap, index: &'a SeatIndex) -> O
         Event::OrderReopened { order, places, pay_by, .. } => {
             Data { expires_at: Some(Time(*pay_by)), ..about(PrivateData::order(*order), Some(named(places))) }
         }
-        Event::BuyerChanged { order } | Event::SaleVoided { order } => about(PrivateData::order(*order), None),
+        Event::BuyerChanged { order } | Event::SaleVoided { order } | Event::TicketsReleased { order } => {
+            about(PrivateData::order(*order), None)
+        }
         Event::SeatsExchanged { order, voided, added, difference } => {
             let amount = Some(difference.amount);
             let currency = Some(difference.currency.to_string());

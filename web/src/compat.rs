@@ -201,6 +201,7 @@ fn page_details(old: Details) -> PageDetails {
         tour: None,
         tour_nav: None,
         remaining_turn: None,
+        pass_terms: None,
         run: Default::default(),
         is_sandbox_exposed: false,
         member_keys: Vec::new(),
@@ -233,6 +234,7 @@ fn page_details(old: Details) -> PageDetails {
         organiser: OrganiserDetails {
             console: ConsoleDetails {
                 tour_dates: None,
+                ballot: None,
                 admission_input: old.pace,
                 successor: old.successor,
                 payments_max: old.office.payments_max,
@@ -420,6 +422,8 @@ mod tests {
             details.tour = None;
             details.tour_nav = None;
             details.remaining_turn = None;
+            details.pass_terms = None;
+            details.organiser.console.ballot = None;
             details.organiser.console.tour_dates = None;
             details.organiser.planner.has_rounds = false;
             details.organiser.planner.joinable_tour = None;

@@ -28,6 +28,7 @@ pub mod mail;
 pub mod money;
 pub mod order_lines;
 pub mod orders;
+pub mod pass_terms;
 pub mod passes;
 pub mod preview;
 pub mod pricing;

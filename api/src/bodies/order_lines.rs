@@ -37,8 +37,11 @@ pub struct OrderPassBody {
     pub pass_id: String,
     pub showtime_id: String,
     pub order_id: String,
-    /// The code scanned at the door. `null` if the pass is void or you have sent it to somebody else.
+    /// The code scanned at the door. `null` if the pass is void, you have sent it to somebody else, or the organiser
+    /// withholds it.
     pub code: Option<String>,
+    /// When a withheld code appears. Otherwise `null`.
+    pub code_available_at: Option<Time>,
     /// The seat, or `null` for a place in an area.
     pub seat: Option<SeatBody>,
     /// The area, or `null` for a seat.
@@ -47,7 +50,7 @@ pub struct OrderPassBody {
     pub holder: String,
     /// The version of the pass code. Codes from earlier generations are void.
     pub generation: u16,
-    /// `valid` if the response contains the code.
+    /// `valid` if the pass admits you, even if its code is still withheld.
     pub state: PassState,
     /// Whether the pass admits anybody, even if you have sent it to somebody else.
     pub line_state: LineState,
@@ -90,6 +93,7 @@ impl OrderPassBody {
             used: line.is_some_and(|line| line.is_used),
             transferred: sent.is_some(),
             transfer: sent.map(PassTransferBody::new),
+            code_available_at: None,
             return_refusal: refusal.map(|code| code.as_str().to_owned()),
             pass_id,
             showtime_id,

@@ -1,6 +1,7 @@
 //! Runs, presales and festivals: settings for several dates, sale phases, entry windows and corrections of a venue.
 
 use super::check_in::{OfflineKeyBody, OfflineShowtimeBody};
+use super::pass_terms::OfflineNamesBody;
 use super::teams::{EntryBody, EntryInput};
 use crate::money::{MoneyBody, MoneyInput, Prices};
 use crate::serde_helpers::each_once;
@@ -237,6 +238,9 @@ pub struct DoorListBody {
     keys: Vec<OfflineKeyBody>,
     showtimes: Vec<OfflineShowtimeBody>,
     windows: Vec<OfflineWindowBody>,
+    /// Present only if the doors check the lead booker's name.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    lead_bookers: Vec<OfflineNamesBody>,
 }
 
 impl DoorListBody {
@@ -245,7 +249,12 @@ impl DoorListBody {
         showtimes: Vec<OfflineShowtimeBody>,
         windows: Vec<OfflineWindowBody>,
     ) -> Self {
-        Self { keys, showtimes, windows }
+        Self { keys, showtimes, windows, lead_bookers: Vec::new() }
+    }
+
+    #[must_use]
+    pub fn with_lead_bookers(self, lead_bookers: Vec<OfflineNamesBody>) -> Self {
+        Self { lead_bookers, ..self }
     }
 }
 

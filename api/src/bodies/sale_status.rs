@@ -1,5 +1,6 @@
 //! The fields of the public status that count the people who wait, and give the terms of the sale.
 
+use super::pass_terms::PassTermsBody;
 use super::teams::EntryBody;
 use crate::money::MoneyBody;
 use crate::time::Time;
@@ -28,6 +29,10 @@ pub(super) struct SaleFields {
     tiers: Vec<StatusTier>,
     /// The most places that one hold can have.
     max_seats_per_hold: u32,
+    /// Present if transfers are limited, codes are withheld or the door checks names.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pass_terms: Option<PassTermsBody>,
     /// An opaque value that changes with prices, phases, tiers and the entry rule.
     terms_version: String,
 }
@@ -73,6 +78,7 @@ impl SaleFields {
             upcoming_phases: sale.phases.iter().map(|phase| StatusPhase::new(view, phase)).collect(),
             tiers: sale.prices.tiers.iter().map(|tier| StatusTier::new(view, tier)).collect(),
             max_seats_per_hold: view.sale.seats_per_hold_max,
+            pass_terms: PassTermsBody::if_restrictive(sale.pass_rules),
             terms_version: terms_version.to_string(),
         }
     }

@@ -1,5 +1,6 @@
 //! Tours: dates that share their queues and a limit.
 
+use super::pass_terms::PassTermsBody;
 use super::sale::SaleInput;
 use super::teams::{EntryBody, EntryInput};
 use crate::money::MoneyBody;
@@ -7,7 +8,7 @@ use crate::serde_helpers::clearable;
 use crate::time::Time;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use vestibule_engine::{DateStatus, RoundStatus, TourDate, TourListing, TourStatus};
+use vestibule_engine::{BallotStatus, DateStatus, RoundStatus, TourDate, TourListing, TourStatus};
 
 /// The body of `POST /tours`.
 #[derive(Deserialize, ToSchema)]
@@ -56,6 +57,43 @@ pub struct TourRoundInput {
     pub sale: SaleInput,
     /// Who may join. By default, anybody may.
     pub entry: Option<EntryInput>,
+    /// Makes the round a ballot, which needs a tour with a limit. `entry` then defaults to confirmed addresses, and
+    /// `sale.beacon` to drand.
+    pub ballot: Option<BallotInput>,
+}
+
+/// The settings of a ballot.
+#[derive(Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+#[non_exhaustive]
+pub struct BallotInput {
+    /// How long a winner has to choose a date and seats. A new ballot defaults to 48 hours.
+    #[schema(minimum = 1, maximum = 604800)]
+    pub turn_seconds: Option<u32>,
+}
+
+/// A ballot's settings and progress.
+#[derive(Debug, Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+pub struct BallotBody {
+    turn_seconds: u64,
+    /// Once the ballot is drawn, this includes entries that were withdrawn.
+    entries: u64,
+    /// The winners who were called.
+    invited: u64,
+    /// Their invitations that wait for the mail server. These turns do not expire.
+    unsent: u64,
+    /// The invitations that were refused for good, or for which staff stopped waiting.
+    undeliverable: u64,
+    /// The orders that winners have paid.
+    purchases: u64,
+}
+
+impl BallotBody {
+    pub const fn new(ballot: BallotStatus, entries: u64) -> Self {
+        let BallotStatus { turn, invited, unsent, undeliverable, purchases, .. } = ballot;
+        Self { turn_seconds: turn.0 / 1_000, entries, invited, unsent, undeliverable, purchases }
+    }
 }
 
 /// The body of `PATCH /tours/{tour}/rounds/{showtime}`.
@@ -97,6 +135,8 @@ pub struct TourRoundBody {
     /// `null` once the round has closed, like `opensAt`.
     prequeue_at: Option<Time>,
     opens_at: Option<Time>,
+    /// For a ballot, how long a winner has to choose. Otherwise `null`.
+    ballot_turn_seconds: Option<u64>,
 }
 
 /// A date of a tour, and what it has left.
@@ -114,6 +154,10 @@ struct TourDateBody {
     min_price: Option<MoneyBody>,
     max_price: Option<MoneyBody>,
     waitlist: bool,
+    /// Present if transfers are limited, codes are withheld or the door checks names.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pass_terms: Option<PassTermsBody>,
 }
 
 /// The tours of an event, oldest first.
@@ -162,6 +206,7 @@ impl From<&RoundStatus> for TourRoundBody {
             entry: round.gate.clone().into(),
             prequeue_at: round.prequeue_at.map(Time),
             opens_at: round.opens_at.map(Time),
+            ballot_turn_seconds: round.ballot.map(|ballot| ballot.turn.0 / 1_000),
         }
     }
 }
@@ -179,6 +224,7 @@ impl TourDateBody {
             min_price: status.prices.map(|[low, _]| low.into()),
             max_price: status.prices.map(|[_, high]| high.into()),
             waitlist: status.has_waitlist,
+            pass_terms: PassTermsBody::if_restrictive(status.pass_rules),
         }
     }
 }

@@ -117,7 +117,7 @@ fn queue() -> Vec<Call> {
             .returns::<TicketBody>(201, "A new ticket")
             .returns::<TicketBody>(200, "The buyer's existing ticket")
             .errors(&[Code::WrongQueueState, Code::NoLine, Code::SaleRejects, Code::QueueFull])
-            .errors(&[Code::NotEligible, Code::AlreadyUsed, Code::HasPlace]),
+            .errors(&[Code::NotEligible, Code::AlreadyUsed, Code::HasPlace, Code::BallotDrawn]),
         call("getTicket", "GET /showtimes/{showtime}/queue/entries/{ticket}", "Returns the status of a queue ticket.")
             .about("Poll again after `pollAfterSeconds`.")
             .returns::<TicketBody>(200, "The ticket"),

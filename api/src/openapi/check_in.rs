@@ -2,9 +2,9 @@
 
 use super::call::{Call, Group, call, text};
 use crate::bodies::check_in::{
-    ArrivalsBody, FoundPassList, PairingBody, ScanBatchInput, ScanInput, ScanResultBody, ScanResultList, ScannerInput,
-    ScannerList,
+    ArrivalsBody, FoundPassList, PairingBody, ScanBatchInput, ScanInput, ScannerInput, ScannerList,
 };
+use crate::bodies::pass_terms::{DoorResultBody, DoorResultList};
 use crate::code::Code;
 use serde_json::json;
 
@@ -21,12 +21,12 @@ fn calls() -> Vec<Call> {
                  pass's last eight recorded scans returns `valid` again and changes nothing.",
             )
             .takes::<ScanInput>(scan.clone())
-            .returns::<ScanResultBody>(200, "The decision")
+            .returns::<DoorResultBody>(200, "The decision")
             .errors(&[Code::OutOfBounds]),
         call("recordScans", "POST /showtimes/{showtime}/checkins/batch", "Records up to 256 scans of one door.")
             .about("Needs the scope `scan`. Use it to sync offline scans, with their original nonces and `offlineAt`.")
             .takes::<ScanBatchInput>(json!({"scans": [scan]}))
-            .returns::<ScanResultList>(200, "The decisions")
+            .returns::<DoorResultList>(200, "The decisions")
             .errors(&[Code::OutOfBounds]),
         call("getArrivals", "GET /showtimes/{showtime}/arrivals", "Returns the arrivals by door, and the conflicts.")
             .about("Needs the scope `scan`.")

@@ -33,7 +33,7 @@ fn files() -> Vec<Call> {
         call("getPassesPdf", "GET /orders/{order}/passes.pdf", "Returns a paid order's valid passes, one per page.")
             .query("gift", flag(), "Omits the name and prices.")
             .returns_as(200, "application/pdf", Some(file), "The PDF")
-            .errors(&[Code::WrongOrderState, Code::ShowtimeCanceled, Code::PassTransferred]),
+            .errors(&[Code::WrongOrderState, Code::ShowtimeCanceled, Code::PassTransferred, Code::CodesWithheld]),
         call("getCalendar", "GET /orders/{order}/calendar.ics", "Returns a calendar entry for a paid order.")
             .returns_as(200, "text/calendar", Some(file), "The entry")
             .errors(&[Code::WrongOrderState]),

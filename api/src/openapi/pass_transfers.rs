@@ -6,6 +6,7 @@ use crate::bodies::order_lines::{
     ReturnTermsBody, ReturnTermsPatch,
 };
 use crate::bodies::orders::RefundedBody;
+use crate::bodies::pass_terms::{PassTermsBody, PassTermsPatch};
 use crate::code::Code;
 use serde_json::json;
 
@@ -19,7 +20,7 @@ const TOKEN: &str = "AAAAAAAAAaH4ZtYAq1v9c0XmT3kJ7bWn2dLs8g";
 /// The reasons why a holder cannot give a pass away.
 const PASS_ERRORS: &[Code] =
     &[Code::NoSuchPass, Code::PassNotValid, Code::PassTransferred, Code::PassUsed, Code::TransferPending];
-const SEND_ERRORS: &[Code] = &[Code::OutOfBounds, Code::TooManyTransfers, Code::NotRelayed];
+const SEND_ERRORS: &[Code] = &[Code::OutOfBounds, Code::TooManyTransfers, Code::TransfersNotAllowed, Code::NotRelayed];
 const RETURN_ERRORS: &[Code] = &[
     Code::OutOfBounds,
     Code::ReturnsNotAllowed,
@@ -30,6 +31,19 @@ const RETURN_ERRORS: &[Code] = &[
 
 fn transfers() -> Vec<Call> {
     vec![
+        call("getPassTerms", "GET /showtimes/{showtime}/pass-terms", "Returns the terms that limit resale.")
+            .about("Unless they restrict nothing, the public queue status has them too, as `passTerms`.")
+            .returns::<PassTermsBody>(200, "The terms"),
+        call(
+            "changePassTerms",
+            "PATCH /showtimes/{showtime}/pass-terms",
+            "Limits transfers, withholds codes or checks names.",
+        )
+        .about("After the showtime's first order, the terms can only be relaxed. Codes that have appeared stay.")
+        .takes_idempotency_key()
+        .takes::<PassTermsPatch>(json!({"transfers": "never", "codeHours": 24, "checkNames": true}))
+        .returns::<PassTermsBody>(200, "The new terms")
+        .errors(&[Code::OutOfBounds]),
         call("transferPass", "POST /passes/{pass}/transfer", "Sends a pass to an email address.")
             .about(
                 "The current code is void at once. The recipient gets a link by email, in the language of the \

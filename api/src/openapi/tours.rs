@@ -3,7 +3,8 @@
 use super::call::{Call, Group, call};
 use crate::bodies::showtimes::{MadeShowtime, ShowtimeInput};
 use crate::bodies::tours::{
-    TourBody, TourInput, TourLimitInput, TourList, TourRoundBody, TourRoundInput, TourRoundNameInput,
+    BallotBody, BallotInput, TourBody, TourInput, TourLimitInput, TourList, TourRoundBody, TourRoundInput,
+    TourRoundNameInput,
 };
 use crate::code::Code;
 use serde_json::json;
@@ -59,6 +60,22 @@ fn tours() -> Vec<Call> {
             .takes::<TourRoundNameInput>(json!({"name": "Fan club presale"}))
             .returns::<TourRoundBody>(200, "The round")
             .errors(&[Code::OutOfBounds]),
+        call("getBallot", "GET /tours/{tour}/rounds/{showtime}/ballot", "Returns a ballot's entries and invitations.")
+            .returns::<BallotBody>(200, "The ballot"),
+        call("updateBallot", "PATCH /tours/{tour}/rounds/{showtime}/ballot", "Changes how long later winners have.")
+            .about("To end a ballot, close the queue of its round. That is final, but live invitations stay valid.")
+            .takes_idempotency_key()
+            .takes::<BallotInput>(json!({"turnSeconds": 86_400}))
+            .returns::<BallotBody>(200, "The ballot")
+            .errors(&[Code::OutOfBounds]),
+        call(
+            "stopWaitingForInvitations",
+            "POST /tours/{tour}/rounds/{showtime}/ballot/stop-waiting",
+            "Gives up on the unsent invitations.",
+        )
+        .about("They count as undeliverable and are not sent. Their turns can then expire, and the ballot goes on.")
+        .takes_idempotency_key()
+        .returns::<BallotBody>(200, "The ballot"),
         call("addTourDate", "POST /tours/{tour}/showtimes", "Puts another date of a tour on sale.")
             .about(
                 "This also works during the sale, and nobody queues again. A tour has at most 100 dates. \

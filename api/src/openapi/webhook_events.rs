@@ -25,6 +25,7 @@ const PAYLOADS: &[(&str, &[&str], &str)] = &[
     ("OrderVoided", &["orders.voided"], "orderId"),
     ("OrderExchanged", &["orders.exchanged"], "orderId passIds voidedPassIds amount currency"),
     ("BuyerChanged", &["orders.buyer.changed"], "orderId"),
+    ("TicketsReleased", &["orders.tickets.released"], "orderId"),
     (
         "Payment",
         &["payments.succeeded", "payments.failed", "payments.refunded", "payments.reversed"],

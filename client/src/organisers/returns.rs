@@ -1,9 +1,10 @@
-//! Return terms, and refunds of particular passes.
+//! Return terms, pass terms, and refunds of particular passes.
 
 use crate::client::{Call, Connector};
 use crate::path::segments;
 use crate::{
-    Client, Error, IdempotencyKey, OrderId, PassId, Refund, ReturnTerms, ReturnTermsChange, ShowtimeId, Token,
+    Client, Error, IdempotencyKey, OrderId, PassId, PassTerms, PassTermsChange, Refund, ReturnTerms, ReturnTermsChange,
+    ShowtimeId, Token,
 };
 use http::Method;
 use serde_json::json;
@@ -24,6 +25,23 @@ impl<C: Connector> Client<C> {
         key: &IdempotencyKey,
     ) -> Result<ReturnTerms, Error> {
         let call = Call::new(Method::PATCH, segments!["showtimes", showtime, "returns"]);
+        self.fetch_json(call.token(token).key(key).json(change)).await
+    }
+
+    /// The terms that limit the resale of a showtime's passes.
+    pub async fn pass_terms(&self, token: &Token, showtime: &ShowtimeId) -> Result<PassTerms, Error> {
+        self.fetch_json(Call::get(segments!["showtimes", showtime, "pass-terms"]).token(token)).await
+    }
+
+    /// Limits transfers, withholds codes or checks names. After the first order, the terms can only be relaxed.
+    pub async fn change_pass_terms(
+        &self,
+        token: &Token,
+        showtime: &ShowtimeId,
+        change: &PassTermsChange,
+        key: &IdempotencyKey,
+    ) -> Result<PassTerms, Error> {
+        let call = Call::new(Method::PATCH, segments!["showtimes", showtime, "pass-terms"]);
         self.fetch_json(call.token(token).key(key).json(change)).await
     }
 

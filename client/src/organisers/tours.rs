@@ -3,8 +3,8 @@
 use crate::client::{Call, Connector};
 use crate::path::segments;
 use crate::{
-    Client, Error, EventId, IdempotencyKey, List, MadeShowtime, NewRound, NewTour, Round, ShowtimeId, ShowtimeRequest,
-    Token, Tour, TourId, TourLimitChange,
+    Ballot, BallotSettings, Client, Error, EventId, IdempotencyKey, List, MadeShowtime, NewRound, NewTour, Round,
+    ShowtimeId, ShowtimeRequest, Token, Tour, TourId, TourLimitChange,
 };
 use http::Method;
 use serde_json::json;
@@ -65,6 +65,36 @@ impl<C: Connector> Client<C> {
     ) -> Result<Round, Error> {
         let call = Call::new(Method::PATCH, segments!["tours", tour, "rounds", round]).token(token).key(key);
         self.fetch_json(call.json(&json!({"name": name}))).await
+    }
+
+    /// A ballot's entries and invitations.
+    pub async fn ballot(&self, token: &Token, tour: &TourId, round: &ShowtimeId) -> Result<Ballot, Error> {
+        self.fetch_json(Call::get(segments!["tours", tour, "rounds", round, "ballot"]).token(token)).await
+    }
+
+    /// Changes how long a ballot's later winners have.
+    pub async fn change_ballot(
+        &self,
+        token: &Token,
+        tour: &TourId,
+        round: &ShowtimeId,
+        settings: &BallotSettings,
+        key: &IdempotencyKey,
+    ) -> Result<Ballot, Error> {
+        let call = Call::new(Method::PATCH, segments!["tours", tour, "rounds", round, "ballot"]);
+        self.fetch_json(call.token(token).key(key).json(settings)).await
+    }
+
+    /// Gives up on a ballot's unsent invitations, so that their turns can expire.
+    pub async fn stop_waiting_for_invitations(
+        &self,
+        token: &Token,
+        tour: &TourId,
+        round: &ShowtimeId,
+        key: &IdempotencyKey,
+    ) -> Result<Ballot, Error> {
+        let call = Call::post(segments!["tours", tour, "rounds", round, "ballot", "stop-waiting"]);
+        self.fetch_json(call.token(token).key(key)).await
     }
 
     /// Puts another date of a tour on sale.

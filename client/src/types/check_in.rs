@@ -103,6 +103,8 @@ pub struct ScanResult {
     pub result: ScanVerdict,
     /// The pass, if it belongs to this showtime.
     pub pass: Option<ScannedPass>,
+    /// The name that the door must check, if the showtime's terms say so.
+    pub lead_booker: Option<String>,
     /// The door of the earlier check-in of a pass that is already used.
     pub first_door: Option<String>,
     /// The time of that check-in.
@@ -190,6 +192,9 @@ pub struct OfflineList {
     /// The entry windows of those showtimes.
     #[serde(default)]
     pub windows: Vec<super::OfflineWindow>,
+    /// Empty unless the doors check names.
+    #[serde(default, rename = "leadBookers")]
+    pub lead_bookers: Vec<super::OfflineNames>,
 }
 
 /// A public pass key.

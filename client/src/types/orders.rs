@@ -409,6 +409,9 @@ pub struct PassDetails {
     /// Whether the pass has been scanned at the door.
     #[serde(default)]
     pub used: bool,
+    /// When the code appears, if the organiser withholds it.
+    #[serde(default, with = "time::serde::rfc3339::option")]
+    pub code_available_at: Option<OffsetDateTime>,
     /// The caller's pending or accepted transfer of the pass.
     #[serde(default)]
     pub transfer: Option<super::PassTransfer>,

@@ -256,6 +256,8 @@ pub struct QueueDetails {
     pub max_seats_per_hold: Option<u32>,
     /// An opaque value that changes with prices, phases, tiers and the entry rule.
     pub terms_version: Option<String>,
+    /// `None` unless resale is limited.
+    pub pass_terms: Option<super::PassTerms>,
 }
 
 /// A scheduled change of a sale, as everybody sees it.

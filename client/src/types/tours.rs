@@ -56,6 +56,38 @@ pub struct NewRound {
     /// Who may join. By default, anybody may.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub entry: Option<EntryRulesChange>,
+    /// Makes the round a ballot.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub ballot: Option<BallotSettings>,
+}
+
+/// The settings of a ballot.
+#[derive(Debug, Clone, Default, Serialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct BallotSettings {
+    /// How long a winner has to choose. A new ballot defaults to 48 hours.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub turn_seconds: Option<u32>,
+}
+
+/// A ballot's settings and progress.
+#[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct Ballot {
+    /// How long a winner has to choose.
+    pub turn_seconds: u64,
+    /// The people who have entered.
+    pub entries: u64,
+    /// The winners who were called.
+    pub invited: u64,
+    /// Their invitations that wait for the mail server.
+    pub unsent: u64,
+    /// The invitations that were refused for good, or for which staff stopped waiting.
+    pub undeliverable: u64,
+    /// The orders that winners have paid.
+    pub purchases: u64,
 }
 
 /// A tour.
@@ -98,6 +130,8 @@ pub struct Round {
     /// When it opens. `None` once it has closed.
     #[serde(default, with = "time::serde::rfc3339::option")]
     pub opens_at: Option<OffsetDateTime>,
+    /// For a ballot, how long a winner has to choose.
+    pub ballot_turn_seconds: Option<u64>,
 }
 
 /// A date of a tour, and what it has left.
@@ -126,4 +160,6 @@ pub struct TourDate {
     pub max_price: Option<Money>,
     /// Whether it has a waitlist.
     pub waitlist: bool,
+    /// `None` unless resale is limited.
+    pub pass_terms: Option<super::PassTerms>,
 }

@@ -52,6 +52,7 @@ pub(crate) enum Feature {
     /// The audit log can take an entry for each reading of entry codes.
     AuditedReads,
     Tours,
+    PassTerms,
 }
 
 impl Feature {
@@ -73,7 +74,8 @@ impl Feature {
             | Self::AccessCodes
             | Self::Reductions
             | Self::AuditedReads
-            | Self::Tours => 6,
+            | Self::Tours
+            | Self::PassTerms => 6,
         }
     }
 }

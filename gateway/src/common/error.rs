@@ -36,6 +36,8 @@ pub(crate) enum ServiceError {
     NeedsMoneyScope(&'static str),
     #[error("the order has no receipt, because it was free or its showtime had no tax terms when it was paid")]
     NoTaxReceipt,
+    #[error("the organiser shows the entry codes only shortly before the start")]
+    CodesWithheld,
     #[error("second factor required: an authenticator (TOTP) code, a recovery code or a passkey")]
     SecondFactor,
     #[error("this requires a sign-in within the last ten minutes, with a second factor if the account has one")]
@@ -266,6 +268,7 @@ impl ServiceError {
             Self::WrongToken(_) => Code::WrongToken,
             Self::WrongRole(_) | Self::LacksScope(_) | Self::NeedsMoneyScope(_) => Code::WrongRole,
             Self::NoTaxReceipt => Code::WrongOrderState,
+            Self::CodesWithheld => Code::CodesWithheld,
             Self::SecondFactor => Code::SecondFactorRequired,
             Self::SignInAgain => Code::SignInAgain,
             Self::WeakPassword(_) => Code::WeakPassword,

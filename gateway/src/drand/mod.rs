@@ -9,6 +9,6 @@ mod round;
 mod sources;
 
 pub use chain::{BadRound, Chain};
-pub(crate) use round::with_round;
+pub(crate) use round::{default_round, with_round};
 pub(crate) use sources::DrandSources;
 pub use vestibule_api::hex::bytes_of_hex;

@@ -11,6 +11,11 @@ const DEFAULT_SOURCE: &str = "drand";
 /// round is published, and far exceeds the allowed clock skew.
 const ROUND_DELAY: Millis = Millis(30_000);
 
+/// Asks for the default chain's first round after the opening.
+pub(crate) fn default_round() -> RoundInput {
+    RoundInput { source: DEFAULT_SOURCE.to_owned(), round: None }
+}
+
 /// Adds the beacon round to a sale patch, if a round is requested or the opening time changes.
 ///
 /// The round is always published after the opening. Otherwise buyers would know the draw order while they can still

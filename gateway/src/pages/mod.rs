@@ -118,6 +118,8 @@ table! {
     POST "/organiser/showtimes/{showtime}/sale/rush" Organisation(Sales, "sale") => organiser::terms::set_dedicated_group;
     POST "/organiser/showtimes/{showtime}/sale/transfers" Organisation(Sales, "sale") => organiser::terms::offer_transfers;
     POST "/organiser/showtimes/{showtime}/sale/returns" Organisation(Sales, "sale") => organiser::terms::set_return_terms;
+    GET "/organiser/showtimes/{showtime}/resale" Organisation(Sales) => organiser::resale::show_page;
+    POST "/organiser/showtimes/{showtime}/resale" Organisation(Sales, "sale") => organiser::resale::save;
     GET "/organiser/showtimes/{showtime}/waitlist" Organisation(Sales) => organiser::waitlist::show_page;
     POST "/organiser/showtimes/{showtime}/waitlist" Organisation(Sales, "sale") => organiser::waitlist::save;
     GET "/organiser/showtimes/{showtime}/pricing" Organisation(Sales) => organiser::pricing::show_page;
@@ -128,6 +130,7 @@ table! {
     POST "/organiser/tours/{tour}/limit" Organisation(Sales, "tour") => organiser::rounds::save_limit;
     POST "/organiser/tours/{tour}/rounds" Organisation(Sales, "round") => organiser::rounds::add_round;
     POST "/organiser/tours/{tour}/rounds/{showtime}" Organisation(Sales, "round") => organiser::rounds::save_round;
+    POST "/organiser/tours/{tour}/rounds/{showtime}/stop-waiting" Organisation(Sales, "invitations") => organiser::ballot::stop_waiting;
     GET "/organiser/showtimes/{showtime}/phases" Organisation(Sales) => organiser::phases::show_page;
     POST "/organiser/showtimes/{showtime}/phases" Organisation(Sales, "phases") => organiser::phases::save;
     GET "/organiser/showtimes/{showtime}/days" Organisation(Sales) => organiser::entry_days::show_page;

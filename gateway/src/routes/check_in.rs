@@ -13,8 +13,9 @@ use http::{HeaderMap, StatusCode};
 use std::sync::Arc;
 use vestibule_api::bodies::check_in::{
     ArrivalsBody, DoorBody, FoundPassBody, FoundPassList, PairingBody, ScanBatchInput, ScanConflictBody, ScanInput,
-    ScanResultBody, ScanResultList, ScannedPassBody, ScannerBody, ScannerInput, ScannerList,
+    ScanResultBody, ScannedPassBody, ScannerBody, ScannerInput, ScannerList,
 };
+use vestibule_api::bodies::pass_terms::{DoorResultBody, DoorResultList};
 use vestibule_api::media::Media;
 use vestibule_api::time::Time;
 use vestibule_engine::{DoorCounts, ShowtimeId};
@@ -29,7 +30,7 @@ pub(super) async fn record_scan(
     Body(scan): Body<ScanInput>,
 ) -> Result<Response, Problem> {
     let decision = app.check_in.record_scans(caller, id, vec![scan]).await?.pop();
-    json(StatusCode::OK, &result_body(decision.ok_or_else(|| Problem::internal("a scan has no decision"))?))
+    json(StatusCode::OK, &door_result_body(decision.ok_or_else(|| Problem::internal("a scan has no decision"))?))
 }
 
 /// `POST /showtimes/{id}/checkins/batch`
@@ -40,7 +41,7 @@ pub(super) async fn record_scans(
     Body(batch): Body<ScanBatchInput>,
 ) -> Result<Response, Problem> {
     let decisions = app.check_in.record_scans(caller, id, batch.scans).await?;
-    json(StatusCode::OK, &ScanResultList { items: decisions.into_iter().map(result_body).collect() })
+    json(StatusCode::OK, &decisions.into_iter().map(door_result_body).collect::<DoorResultList>())
 }
 
 /// `GET /showtimes/{id}/arrivals`
@@ -132,7 +133,12 @@ pub(super) async fn revoke_scanner(
     Ok(StatusCode::NO_CONTENT)
 }
 
-fn result_body(ScanDecision { verdict, place, earlier }: ScanDecision) -> ScanResultBody {
+fn door_result_body(mut decision: ScanDecision) -> DoorResultBody {
+    let lead_booker = decision.lead_booker.take();
+    DoorResultBody::new(result_body(decision), lead_booker)
+}
+
+fn result_body(ScanDecision { verdict, place, earlier, .. }: ScanDecision) -> ScanResultBody {
     let (first_door, first_at) = earlier.map(|earlier| (earlier.door, Time(earlier.at))).unzip();
     ScanResultBody { result: verdict, pass: place.map(pass_body), first_door, first_at }
 }

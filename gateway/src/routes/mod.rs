@@ -25,6 +25,7 @@ mod ledger;
 mod oauth;
 mod orders;
 mod pagination;
+mod pass_terms;
 mod pass_transfers;
 mod payments;
 mod preview;
@@ -238,6 +239,9 @@ table! {
     POST "/tours/{tour}/rounds" Organisation(Sales, "round") => tours::add_round;
     GET "/tours/{tour}/rounds/{showtime}" Organisation(Sales) => tours::show_round;
     PATCH "/tours/{tour}/rounds/{showtime}" Organisation(Sales, "round") => tours::rename_round;
+    GET "/tours/{tour}/rounds/{showtime}/ballot" Organisation(Sales) => tours::show_ballot;
+    PATCH "/tours/{tour}/rounds/{showtime}/ballot" Organisation(Sales, "round") => tours::change_ballot;
+    POST "/tours/{tour}/rounds/{showtime}/ballot/stop-waiting" Organisation(Sales, "invitations") => tours::stop_waiting;
     POST "/tours/{tour}/showtimes" Organisation(Sales, "publish") => tours::add_date;
     GET "/showtimes/{showtime}/phases" Anybody => runs::show_phases;
     POST "/showtimes/{showtime}/phases" Organisation(Sales, "phases") => runs::set_phases;
@@ -287,6 +291,8 @@ table! {
     POST "/orders/{order}/returns" Owner => returns::return_passes;
     GET "/showtimes/{showtime}/returns" Organisation(Sales) => returns::show_terms;
     PATCH "/showtimes/{showtime}/returns" Organisation(Sales, "sale") => returns::change_terms;
+    GET "/showtimes/{showtime}/pass-terms" Organisation(Sales) => pass_terms::show;
+    PATCH "/showtimes/{showtime}/pass-terms" Organisation(Sales, "sale") => pass_terms::change;
     GET "/orders/{order}/transactions" OwnerOrOrganisation(Orders) => payments::transactions;
     POST "/orders/{order}/sync" Organisation(Money, "sync") => payments::sync_order;
     POST "/orders/{order}/reversals" Organisation(Money, "reversal") => payments::reverse_entry;

@@ -173,10 +173,12 @@ pub(super) async fn order_response(
 
 /// Describes a pass. With `received`, the body is for that transfer's recipient and has neither a price nor the buyer.
 pub(super) fn pass_body(
-    OrderPass { pass, line, sent, .. }: OrderPass,
+    pass: OrderPass,
     OrderWithShowtime { order, name, showtime }: &OrderWithShowtime,
     received: Option<&PassTransfer>,
 ) -> OrderPassBody {
+    let state = if pass.is_held() { PassState::Valid } else { PassState::Void };
+    let OrderPass { pass, line, sent, code_available_at, .. } = pass;
     let layout = &showtime.layout;
     let terms = showtime.terms();
     let seating = showtime.seating(terms.prices_of(order.hold));
@@ -196,7 +198,7 @@ pub(super) fn pass_body(
         pass_id: pass.id,
         showtime_id: order.showtime.to_string(),
         order_id: order.order.to_string(),
-        state: if pass.code.is_some() { PassState::Valid } else { PassState::Void },
+        state,
         code: pass.code,
         seat,
         area,
@@ -207,7 +209,9 @@ pub(super) fn pass_body(
             .to_owned(),
         generation: pass.generation,
     };
-    OrderPassBody::new(body, line.as_ref(), sent.as_ref())
+    let mut body = OrderPassBody::new(body, line.as_ref(), sent.as_ref());
+    body.code_available_at = code_available_at.map(Time);
+    body
 }
 
 struct RefundRequest {

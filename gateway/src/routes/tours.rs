@@ -5,10 +5,10 @@ use super::showtimes::put_on_sale;
 use crate::cache::Status;
 use crate::common::error::{ServiceError, no_such_event, no_such_showtime, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
-use crate::http::extract::{Body, Id};
+use crate::http::extract::{Body, Id, NoBody};
 use crate::http::problem::Problem;
 use crate::http::responses::{json, json_bytes, replayed, with_age};
-use crate::services::{AppState, ExpectedDemand, RoundPlan, SaleChange, TourPlan};
+use crate::services::{AppState, BALLOT_TURN_DEFAULT, ExpectedDemand, RoundPlan, SaleChange, TourPlan};
 use crate::tokens::Caller;
 use axum::extract::State;
 use axum::response::Response;
@@ -17,9 +17,10 @@ use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_api::bodies::showtimes::ShowtimeInput;
 use vestibule_api::bodies::tours::{
-    TourBody, TourInput, TourLimitInput, TourList, TourRoundBody, TourRoundInput, TourRoundNameInput,
+    BallotBody, BallotInput, TourBody, TourInput, TourLimitInput, TourList, TourRoundBody, TourRoundInput,
+    TourRoundNameInput,
 };
-use vestibule_engine::{EventId, Gate, Method, Sale, ShowtimeId, TourId, TourLimit};
+use vestibule_engine::{EventId, Gate, Method, Millis, Sale, ShowtimeId, TourId, TourLimit};
 
 type HandlerResult = Result<Response, Problem>;
 
@@ -42,11 +43,24 @@ async fn round_body(app: &AppState, caller: Caller, tour: TourId, id: ShowtimeId
     Ok(round.ok_or_else(no_such_showtime)?.into())
 }
 
+fn parse_turn(input: &BallotInput) -> Option<Millis> {
+    input.turn_seconds.map(|secs| Millis::from_secs(secs.into()))
+}
+
 fn parse_round(input: TourRoundInput) -> Result<RoundPlan, Problem> {
-    let defaults = Sale { method: Method::Draw, ..Sale::default() };
-    let sale = SaleChange::from(input.sale).round_patch(&defaults)?.apply(&defaults);
-    let gate = input.entry.map(|entry| parse_gate(entry, Gate::default())).transpose()?.unwrap_or_default();
-    Ok(RoundPlan { name: input.name, sale, gate })
+    let change = SaleChange::from(input.sale);
+    let mut round = match input.ballot {
+        Some(ballot) => RoundPlan::ballot(input.name, change, parse_turn(&ballot).unwrap_or(BALLOT_TURN_DEFAULT))?,
+        None => {
+            let defaults = Sale { method: Method::Draw, ..Sale::default() };
+            let sale = change.round_patch(&defaults)?.apply(&defaults);
+            RoundPlan { name: input.name, sale, gate: Gate::default(), ballot_turn: None }
+        }
+    };
+    if let Some(entry) = input.entry {
+        round.gate = parse_gate(entry, round.gate)?;
+    }
+    Ok(round)
 }
 
 /// `POST /tours`
@@ -131,6 +145,45 @@ pub(super) async fn rename_round(
     own_tour(&app, caller, tour).await?;
     let written = app.tours.rename_round(caller, tour, &key, round, &input.name).await?;
     Ok(replayed(json(StatusCode::OK, &round_body(&app, caller, tour, round).await?)?, written.replayed))
+}
+
+/// `GET /tours/{tour}/rounds/{showtime}/ballot`
+pub(super) async fn show_ballot(
+    State(app): State<Arc<AppState>>,
+    Id(tour): Id<TourId>,
+    Id(round): Id<ShowtimeId>,
+    caller: Caller,
+) -> HandlerResult {
+    let status = app.tours.get_ballot(caller, tour, round).await?;
+    json(StatusCode::OK, &BallotBody::new(status.ballot().ok_or_else(no_such_showtime)?, status.entries()))
+}
+
+/// `PATCH /tours/{tour}/rounds/{showtime}/ballot`
+pub(super) async fn change_ballot(
+    State(app): State<Arc<AppState>>,
+    Id(tour): Id<TourId>,
+    Id(round): Id<ShowtimeId>,
+    caller: Caller,
+    key: IdempotencyKey,
+    Body(input): Body<BallotInput>,
+) -> HandlerResult {
+    let before = app.tours.get_ballot(caller, tour, round).await?.ballot().ok_or_else(no_such_showtime)?;
+    let turn = parse_turn(&input).unwrap_or(before.turn);
+    let written = app.tours.set_ballot_turn(caller, tour, &key, round, turn).await?;
+    Ok(replayed(show_ballot(State(app), Id(tour), Id(round), caller).await?, written.replayed))
+}
+
+/// `POST /tours/{tour}/rounds/{showtime}/ballot/stop-waiting`
+pub(super) async fn stop_waiting(
+    State(app): State<Arc<AppState>>,
+    Id(tour): Id<TourId>,
+    Id(round): Id<ShowtimeId>,
+    caller: Caller,
+    key: IdempotencyKey,
+    _: NoBody,
+) -> HandlerResult {
+    let written = app.tours.stop_waiting(caller, tour, &key, round).await?;
+    Ok(replayed(show_ballot(State(app), Id(tour), Id(round), caller).await?, written.replayed))
 }
 
 /// `POST /tours/{tour}/showtimes`

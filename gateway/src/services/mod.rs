@@ -102,6 +102,7 @@ pub(crate) use organisations::api_keys::ApiKeyParams;
 pub(crate) use organisations::team::{Membership, VerifiedInvitation};
 pub(crate) use passes::access::PassAccess;
 pub(crate) use passes::returns::{ReturnQuote, ReturnTermsChange, parse_pass_ids};
+pub(crate) use passes::terms::LateMailing;
 pub(crate) use payments::card_payments::CardPaymentResult;
 pub(crate) use payments::hosted_payments::{HostedPayment, PROVIDER_WEBHOOK_PATH, PaymentStage, return_path};
 pub(crate) use payments::provider_comparison::compare_with_providers;
@@ -119,6 +120,7 @@ pub(crate) use queue::waitlist_settings::{WaitlistOverview, WaitlistTermsChange}
 pub(crate) use receipts::journal::{ReceiptJournal, rate_text, tax_columns};
 pub(crate) use receipts::tax_settings::TaxSettings;
 pub(crate) use rooms::room::Room;
+pub(crate) use sales::ballots::BALLOT_TURN_DEFAULT;
 pub(crate) use sales::dedicated_group::{DedicatedGroupStatus, DedicatedPlacement};
 pub(crate) use sales::draft_outline::{Outline, PublishBlocker, WeeklyRule, recommended_sale};
 pub(crate) use sales::drafts::{Draft, DraftChange, PublishOptions};

@@ -160,6 +160,7 @@ fn example(kind: &str) -> (Event, &'static str) {
             "An order's payment was reversed. Its passes are invalid until it is paid.",
         ),
         (Event::BuyerChanged { order }, "Staff changed an order's name or email address."),
+        (Event::TicketsReleased { order }, "The withheld entry codes of an order have appeared."),
         (Event::SaleVoided { order }, "A box office sale was voided."),
         (
             Event::SeatsExchanged { order, voided: vec![line_id], added: vec![line_id], difference: total },

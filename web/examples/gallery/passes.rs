@@ -70,7 +70,7 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         passes.iter_mut().for_each(|pass| pass.state = PassState::Used);
     }
     add_page(samples, "send", vec![row("7")], PassPage::Send { forms: Forms::default() });
-    for refusal in PASS_REFUSALS.into_iter().chain(["wheelchair_space_required"]) {
+    for refusal in PASS_REFUSALS.into_iter().chain(["wheelchair_space_required", "transfers_not_allowed"]) {
         let page = PassPage::Send { forms: Forms::default() };
         add_page(samples, refusal, vec![sent("7", false)], page).refusal = Some(refusal);
     }

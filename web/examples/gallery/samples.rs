@@ -8,6 +8,8 @@ mod access_codes;
 mod accounting;
 #[path = "api.rs"]
 mod api;
+#[path = "ballots.rs"]
+mod ballots;
 #[path = "box_office.rs"]
 mod box_office;
 #[path = "cash_up.rs"]
@@ -212,6 +214,7 @@ pub(crate) fn all(language: Language) -> Vec<Sample> {
     runs::add_all(&mut samples);
     queue_banner::add_sale_terms(&mut samples);
     tours::add_all(&mut samples);
+    ballots::add_all(&mut samples);
     // Without a number, pages would show the order's id.
     for Sample { page, details, .. } in &mut samples {
         if details.ticket.number.is_empty() {

@@ -125,16 +125,19 @@ fn add_date_settings(samples: &mut Vec<Sample>) {
 fn add_rounds(samples: &mut Vec<Sample>) {
     let round = |(number, state)| {
         let entry = json!({"admits": "invited", "provider": ""});
-        json!({"round": format!("showtime_3{number}"), "name": "", "state": state, "is_ahead": number > 2, "entry": entry})
+        json!({"round": format!("showtime_3{number}"), "name": "", "state": state, "is_ahead": number > 2, "is_ballot": number == 3, "entry": entry})
     };
     let rounds: Vec<_> = (0..).zip(["closed", "open", "paused", "prequeue", "scheduled"]).map(round).collect();
-    let wrong = json!({"opens-new": "round-opens", "joins-new": "round-joins"});
+    let wrong = json!({"opens-new": "round-opens", "joins-new": "round-joins", "hours-showtime_33": "ballot-hours", "ends-showtime_33": "ballot-ends"});
     let forms = json!({"values": {"tour-limit": "4", "addresses": "1"}, "saved": {}, "wrong": wrong, "done": "rounds"});
     let path = "/organiser/tours/tour_3";
-    let view = json!({"show": show(), "path": path, "forms": forms, "zone": "Europe/Dublin", "rounds": rounds, "can_add": true});
-    let sample = copy_sample(samples, "tour-dashboard", "tour-rounds");
-    sample.page = Page::from_view(&Rounds(view));
-    sample.frame.path = path.to_owned();
+    let mut view = json!({"show": show(), "path": path, "forms": forms, "zone": "Europe/Dublin", "rounds": rounds, "can_add": true});
+    for (name, has_limit) in [("tour-rounds", true), ("tour-rounds-unlimited", false)] {
+        view["has_limit"] = has_limit.into();
+        let sample = copy_sample(samples, "tour-dashboard", name);
+        sample.page = Page::from_view(&Rounds(view.clone()));
+        sample.frame.path = path.to_owned();
+    }
 }
 
 fn add_reviews(samples: &mut Vec<Sample>) {

@@ -39,6 +39,7 @@ scan-reason-canceled = Termin abgesagt
 scan-reason-wrongShowtime = Falsche Veranstaltung oder falscher Termin
 scan-reason-notFound = Bestellung nicht gefunden
 scan-reason-invalidSignature = Unbekannter Code
+scan-reason-nameUnknown = Der Name ist nicht auf diesem Gerät. Bitte den Gast zur Kasse schicken.
 scan-reason-unchecked = Diese Prüfung braucht eine Verbindung
 scan-reason-failed = Der Scan konnte nicht gespeichert werden. Versuchen Sie es erneut.
 
@@ -80,6 +81,7 @@ scanner-used = Bereits eingecheckt
 scanner-since = Seit { $time }, { $door }
 scanner-refused = Ungültig
 scanner-undecided = Nicht geprüft
+scanner-check-name = Namen mit dem Ausweis abgleichen
 scanner-checked-offline = Offline geprüft
 scanner-list-age = Zuletzt synchronisiert um { $time }. Spätere Erstattungen, Weitergaben und Scans an anderen Eingängen fehlen.
 scanner-no-list = Dieses Gerät hat noch keine Ticketliste. Verbinden Sie es mit dem Internet.

@@ -39,6 +39,7 @@ scan-reason-canceled = Performance cancelled
 scan-reason-wrongShowtime = Wrong event or date
 scan-reason-notFound = Order not found
 scan-reason-invalidSignature = Unrecognised code
+scan-reason-nameUnknown = The name isn’t on this device. Send the guest to the box office.
 scan-reason-unchecked = This check needs a connection
 scan-reason-failed = The scan could not be saved. Try again.
 
@@ -80,6 +81,7 @@ scanner-used = Already checked in
 scanner-since = Since { $time }, { $door }
 scanner-refused = Not valid
 scanner-undecided = Not checked
+scanner-check-name = Check this name against their ID
 scanner-checked-offline = Checked offline
 scanner-list-age = Last synced at { $time }. Later refunds, transfers and scans at other entrances are missing.
 scanner-no-list = This device has no ticket list yet. Connect it to the internet.

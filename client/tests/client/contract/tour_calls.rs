@@ -1,4 +1,4 @@
-//! Exercises the client's calls for tours, like `every_call`.
+//! Exercises the client's calls for tours, ballots and pass terms, like `every_call`.
 
 use super::comparison::{CallFn, Comparison};
 use super::macros::{debug_result, define_calls, record_argument, with};
@@ -21,7 +21,25 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
     let full = with!(bare.clone(), limit: limit.clone(), expected_buyers: Some(50_000), own_group: Some(true));
     let date =
         ShowtimeRequest::new(event.clone(), VenueId::from("venue_1"), OffsetDateTime::UNIX_EPOCH, BTreeMap::new());
+    let showtime = &ShowtimeId::from("showtime_1");
+    let turn = with!(BallotSettings::default(), turn_seconds: Some(86_400));
+    let terms = with!(
+        PassTermsChange::default(),
+        transfers: Some("fromHours".to_owned()),
+        transfer_hours: Some(24),
+        code_hours: Some(Some(24)),
+        check_names: Some(false)
+    );
     calls! {
+        add_round(token, id, &with!(NewRound::default(), ballot: Some(turn.clone())), key);
+        ballot(token, id, showtime);
+        change_ballot(token, id, showtime, &BallotSettings::default(), key);
+        change_ballot(token, id, showtime, &turn, key);
+        stop_waiting_for_invitations(token, id, showtime, key);
+        pass_terms(token, showtime);
+        change_pass_terms(token, showtime, &PassTermsChange::default(), key);
+        change_pass_terms(token, showtime, &terms, key);
+        change_pass_terms(token, showtime, &with!(PassTermsChange::default(), code_hours: Some(None)), key);
         create_tour(token, &bare, key);
         create_tour(token, &full, key);
         tour(id);

@@ -7,8 +7,8 @@ use std::sync::Arc;
 use vestibule_api::bodies::tours::dates_on_sale;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    DateStatus, GroupId, Millis, QueueState, SaleStatus, ShowtimeId, ShowtimeSchedule, ShowtimeState, TourDate,
-    TourListing, TourStatus,
+    BallotStatus, DateStatus, GroupId, Millis, QueueState, RoundStatus, SaleStatus, ShowtimeId, ShowtimeSchedule,
+    ShowtimeState, TourDate, TourListing, TourStatus,
 };
 
 /// How long the queue tickets of a round last while its tour has no date.
@@ -35,6 +35,30 @@ impl Status {
             Some(tour) if !self.view.showtime.is_round() => tour.current_round,
             _ => self.view.showtime,
         }
+    }
+
+    /// The round whose queue this status shows.
+    pub(crate) fn round(&self) -> Option<&RoundStatus> {
+        self.tour()?.rounds.iter().find(|it| it.round == self.queue())
+    }
+
+    pub(crate) fn ballot(&self) -> Option<BallotStatus> {
+        self.round()?.ballot
+    }
+
+    /// The people in the draw or, before it, those who have entered and not withdrawn.
+    pub(crate) fn entries(&self) -> u64 {
+        if self.view.entrants > 0 { self.view.entrants } else { self.sale.queue.waiting }
+    }
+
+    /// Whether this round has closed for good. Its winners can still use their turns.
+    pub(crate) fn is_superseded(&self, round: ShowtimeId) -> bool {
+        self.tour().is_some_and(|tour| tour.rounds.iter().any(|it| it.round == round && it.is_superseded))
+    }
+
+    /// Whether buyers who were called in this queue can use their turns.
+    pub(crate) fn has_live_turns(&self) -> bool {
+        self.view.state != QueueState::Closed || self.is_past_round() || self.is_superseded(self.view.showtime)
     }
 
     /// Whether the tour has dates, but the sale of each has ended or was cancelled.

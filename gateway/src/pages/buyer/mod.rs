@@ -2,13 +2,14 @@
 //!
 //! - `catalogue` lists events. `showtime` picks `queue`, `seats` or `checkout`, whose forms go to `queue_forms`,
 //!   `hold_forms` and `payment_forms`.
-//! - Waiting: `draw`, `contact` (turn notifications), `device_link`, `tour` for rounds, and `room_queue` for a room's run.
+//! - Waiting: `draw`, `contact` (turn notifications), `device_link`, `tour` and `ballot` for rounds, and `room_queue` for a room's run.
 //! - The waitlist: `waitlist` (joining and leaving), `waitlist_offer` (the emailed link), and `waitlist_access`
 //!   (invitations on other pages, and the authorisation of forms by a link).
 //! - Between a room's site and its queue: `room_entry`, and `queue_it` for Queue-it's connectors.
 //! - Buying: `ticket_choices`, `expired_hold`, `payment_return`, `sandbox`, `orders`, `order_email` and `order_payment`.
 //! - After buying: `tickets`, `short_link` and `receipts`. `pass_transfer`, `received_pass` and `returns` share `pass_page`.
 
+mod ballot;
 pub(super) mod catalogue;
 mod checkout;
 pub(super) mod contact;

@@ -9,6 +9,7 @@ use crate::http::problem::Problem;
 use crate::pages::shared::about::{event_facts, venue_directions};
 use crate::pages::shared::form::Form;
 use crate::pages::shared::pass_rows::{confirmation, holder_row, sort_passes};
+use crate::pages::shared::pass_terms::terms_of_tickets;
 use crate::pages::shared::receipt_views::add_receipts;
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::showtime_context::load_event;
@@ -47,7 +48,7 @@ pub(super) enum OrderAccess {
     EmailRejected,
     ByLink {
         code: String,
-        passes: OrderPasses,
+        passes: Box<OrderPasses>,
     },
 }
 
@@ -305,7 +306,7 @@ async fn passes(
     let (code, mut found) = match (opened, visit.caller) {
         (OrderAccess::ByLink { code, passes }, _) => {
             visit.details.ticket.passes.base = Some(short_link(&code));
-            (Some(code), passes)
+            (Some(code), *passes)
         }
         (_, Some(caller)) => match with_retry(|| app.checkout.get_order_passes(caller, id)).await {
             Ok((_, passes)) => {
@@ -332,6 +333,8 @@ async fn passes(
     let zone = cached_event.and_then(|cached_event| cached_event.zone(here.showtime.info.venue));
     visit.details.pay.returns =
         found.lines.as_ref().and_then(|it| it.returns?.only_with_waitlist.then_some("waitlist"));
+    visit.details.pass_terms =
+        found.lines.as_ref().and_then(|all| terms_of_tickets(all.rules, zone, app.ctx.clock.now()));
     let returns_until = found.returns_until(here).filter(|until| *until > app.ctx.clock.now());
     let ticket = &mut visit.details.ticket;
     ticket.marks = found.passes.iter().map(mark).collect();

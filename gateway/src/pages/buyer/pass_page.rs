@@ -61,8 +61,10 @@ impl HolderVisit {
     /// Adds the explanation of a refusal to the page, and returns the status. Other problems get an error page.
     pub(super) fn explain(&mut self, problem: Problem) -> Result<StatusCode, Problem> {
         let code = if problem.code() == Code::NoSuchPass { Code::PassNotValid } else { problem.code() };
-        let Some(known) =
-            PASS_REFUSALS.into_iter().chain(["wheelchair_space_required"]).find(|known| *known == code.as_str())
+        let Some(known) = PASS_REFUSALS
+            .into_iter()
+            .chain(["wheelchair_space_required", "transfers_not_allowed"])
+            .find(|known| *known == code.as_str())
         else {
             return Err(problem);
         };

@@ -8,6 +8,7 @@ use crate::http::problem::Problem;
 use crate::http::responses::download;
 use crate::pages::shared::form::Form;
 use crate::pages::shared::pass_rows::{confirmation, holder_row};
+use crate::pages::shared::pass_terms::terms_of_tickets;
 use crate::pages::shared::retry::with_retry;
 use axum::response::Response;
 use http::{HeaderMap, StatusCode};
@@ -25,13 +26,17 @@ pub(crate) async fn show(mut holder: HolderVisit, headers: HeaderMap, query: Que
         PassTransferState::Cancelled => "taken-back",
         _ if !pass.is_valid() || here.showtime.terms().cancellation.is_some() => "void",
         PassTransferState::Pending => "pending",
-        PassTransferState::Accepted if pass.pass.code.is_some() => "accepted",
+        PassTransferState::Accepted if pass.is_held() => "accepted",
         PassTransferState::Accepted => "forwarded",
     };
     if !matches!(state, "taken-back" | "void") {
         SavedLinks::add(&mut holder.visit, &headers, &holder.base)?;
     }
     holder.visit.details.ticket.passes.sender = holder.access.sender_name();
+    let zone = here.showtime.schedule().venue.time_zone.clone();
+    let now = holder.visit.app.ctx.clock.now();
+    holder.visit.details.pass_terms =
+        found.lines.as_ref().and_then(|all| terms_of_tickets(all.rules, zone.as_deref(), now));
     let code = pass.pass.code.clone().filter(|_| state == "accepted");
     let layout = &here.showtime.layout;
     let kind = transfer.spot.as_seat().and_then(|seat| seats::kind_of(&layout.map, &layout.index, seat));

@@ -50,7 +50,7 @@ pub(crate) async fn open(
     visit.details.ticket.passes.done = confirmation(&query);
     let paying = OrderAccess::during_payment(&query)
         .filter(|_| here.order.state == vestibule_engine::OrderState::PendingPayment);
-    order_page(visit, &here, paying.unwrap_or(OrderAccess::ByLink { code, passes }), None).await
+    order_page(visit, &here, paying.unwrap_or(OrderAccess::ByLink { code, passes: Box::new(passes) }), None).await
 }
 
 /// `GET /t/{code}/passes.pdf`, `GET /t/{code}/calendar.ics`

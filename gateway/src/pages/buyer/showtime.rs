@@ -6,12 +6,13 @@
 
 use super::orders::order_path;
 use super::waitlist_access::offer_ended_path_of;
-use super::{checkout, expired_hold, queue, room_queue, seats, tour};
+use super::{ballot, checkout, expired_hold, queue, room_queue, seats, tour};
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::http::session::code_cookie;
 use crate::pages::shared::entry_requirements::entry_path_of;
 use crate::pages::shared::form::Form;
+use crate::pages::shared::pass_terms::terms_of_sale;
 use crate::pages::shared::retry::is_transient;
 use crate::pages::shared::showtime_context::{
     ShowtimeContext, available_count, load_event, path_of, pay_path_of, stale_notice,
@@ -171,8 +172,11 @@ fn render_page<'a>(
         // In a tour, the banner follows the buyer's round, which leads to all dates.
         let queue_id = context.standing.ticket.as_ref().map_or(id, |ticket| ticket.showtime);
         visit.current_showtime = Some(queue_id);
-        visit.track_queue(queue_id, keeps_place || queue_banner::is_in_progress(&context.standing));
+        let is_ballot_page = ballot::is_shown(&context);
+        visit
+            .track_queue(queue_id, !is_ballot_page && (keeps_place || queue_banner::is_in_progress(&context.standing)));
         visit.details.tour = tour_view(&context.status);
+        visit.details.pass_terms = terms_of_sale(&context.status);
         if refused.is_none()
             && notice.is_none()
             && let Some(path) = tour::redirect_path(&context)
@@ -182,6 +186,9 @@ fn render_page<'a>(
         if let Some(ticket) = tour::turn_in_round(&context) {
             let notice = refused.and_then(|refused| error_notice(&refused.problem));
             return tour::choose_date(visit, &context, ticket, notice).boxed().await;
+        }
+        if is_ballot_page {
+            return ballot::render(visit, &context, refused.map(|refused| refused.problem), notice).boxed().await;
         }
         // The holds of a round are on its dates.
         let held = if id.is_round() { None } else { context.current_hold() };

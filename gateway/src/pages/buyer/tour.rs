@@ -1,28 +1,31 @@
 //! A buyer's way through a tour. They wait on the page of their round, choose a date there, and buy on the date's page.
 
-use crate::cache::Showtime;
+use crate::cache::{Showtime, Status};
 use crate::http::problem::Problem;
 use crate::pages::shared::position::is_in_queue;
 use crate::pages::shared::showtime_context::{ShowtimeContext, path_of};
-use crate::pages::shared::tour::Allowance;
-use crate::pages::shared::view_models::secs_until;
+use crate::pages::shared::tour::{Allowance, tour_zone};
+use crate::pages::shared::view_models::{moment, secs_until};
 use crate::pages::shared::visit::{FrameSettings, Visit};
 use crate::services::ticket_id;
 use axum::response::Response;
 use http::StatusCode;
 use serde::Serialize;
 use std::sync::Arc;
-use vestibule_engine::{QueueState, ShowtimeId, ShowtimeState, TicketState, TicketView};
-use vestibule_web::views::{Notice, SerialisedView, Show};
+use vestibule_engine::{QueueState, ShowtimeId, ShowtimeState, TicketState, TicketView, Timestamp};
+use vestibule_web::views::{Moment, Notice, SerialisedView, Show};
 use vestibule_web::{Page, PageView};
 
 const REFRESH_SECS: u32 = 30;
+/// The end of a longer turn is shown as a date.
+const COUNTDOWN_SECS_MAX: u64 = 2 * 3_600;
 
 #[derive(Serialize)]
 struct ChooseDate<'a> {
     show: &'a Show,
     ticket: String,
     session_left: Option<u64>,
+    until: Option<Moment>,
     allowance: Option<Allowance>,
     /// The dates on which the buyer holds seats.
     baskets: Vec<String>,
@@ -30,6 +33,11 @@ struct ChooseDate<'a> {
 
 impl PageView for ChooseDate<'_> {
     const TEMPLATE: &'static str = "tour/choose-date.html";
+}
+
+fn distant_end(ticket: &TicketView, status: &Status, now: Timestamp) -> Option<Moment> {
+    let at = ticket.session_expires_at.filter(|at| secs_until(*at, now) > COUNTDOWN_SECS_MAX)?;
+    Some(moment(at, tour_zone(status)))
 }
 
 /// The page on which the owner of a ticket waits. `from` is the showtime through which they came.
@@ -41,7 +49,7 @@ pub(super) fn waiting_path(ticket: &TicketView, from: ShowtimeId) -> String {
 /// The visitor's ticket, if they are in their turn on the page of a round.
 pub(super) fn turn_in_round(context: &ShowtimeContext) -> Option<&TicketView> {
     let status = &context.status;
-    let has_turns = status.view.state != QueueState::Closed || status.is_past_round();
+    let has_turns = status.has_live_turns();
     let ticket = context.standing.ticket.as_ref()?;
     (context.showtime.id().is_round() && has_turns && ticket.state == TicketState::Shopping).then_some(ticket)
 }
@@ -79,6 +87,7 @@ pub(super) fn redirect_path(context: &ShowtimeContext) -> Option<String> {
 struct RemainingTurn {
     round: String,
     left: u64,
+    until: Option<Moment>,
     allowance: Option<Allowance>,
 }
 
@@ -92,6 +101,7 @@ pub(super) async fn add_remaining_turn(visit: &mut Visit, date: &Arc<Showtime>) 
     let turn = RemainingTurn {
         round: ticket.showtime.to_string(),
         left: ticket.session_expires_at.map_or(0, |at| secs_until(at, visit.app.ctx.clock.now())),
+        until: distant_end(ticket, &status, visit.app.ctx.clock.now()),
         allowance: Allowance::of_tour(&status, &buyer),
     };
     // This replaces the banner.
@@ -110,6 +120,7 @@ pub(super) async fn choose_date(
         show: &context.show,
         ticket: ticket_id(ticket).to_string(),
         session_left: ticket.session_expires_at.map(|at| secs_until(at, context.now)),
+        until: distant_end(ticket, &context.status, context.now),
         allowance: Allowance::of_tour(&context.status, &context.standing),
         baskets: baskets.map(|hold| hold.showtime.to_string()).collect(),
     };

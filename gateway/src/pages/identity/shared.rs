@@ -6,7 +6,6 @@ use crate::http::{account_cookies, language};
 use crate::pages::shared::form::Form;
 use crate::pages::shared::visit::{FrameSettings, Visit};
 use crate::services::{AppState, Assertion, IssuedSession, SignInContext};
-use crate::tokens::Caller;
 use axum::response::Response;
 use futures::future::BoxFuture;
 use http::{HeaderMap, StatusCode};
@@ -157,11 +156,6 @@ impl Visit {
     /// The `?next=` redirect target, or the account page by default.
     pub(super) fn next_path(&self) -> String {
         self.next_param().unwrap_or_else(|| ACCOUNT.to_owned())
-    }
-
-    /// The visitor, if they are signed in to an account.
-    pub(super) fn signed_in(&self) -> Option<Caller> {
-        self.caller.filter(|caller| caller.session().is_ok())
     }
 
     /// Redirects without a confirmation message.

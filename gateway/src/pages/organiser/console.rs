@@ -149,6 +149,7 @@ async fn render_page(
     // If this fails, only the areas are missing.
     visit.details.areas =
         app.inventory.list_areas(caller, id).await.into_iter().flatten().map(super::seats::area_places).collect();
+    visit.details.organiser.console.ballot = super::ballot::figures(&status);
     visit.details.room = showtime.info.room.map(|room| room.to_string());
     visit.details.organiser.console.payments_max =
         app.payments.provider_capabilities(showtime.info.organisation).per_minute;

@@ -2,8 +2,8 @@
 //!
 //! - `sign_in` exchanges a link for a session. `showtimes` is the start page, and `planner` the wizard for a new sale.
 //! - Running a sale: `console` with its `sales_chart`, `seats` (blocked seats), `terms` (settings), `transfer_terms`
-//!   (bank transfer deadlines), `return_terms` and `waitlist`.
-//! - Tours: `rounds` (their limit and rounds). Their dashboard is the `console` of a round, with `tour_stats`.
+//!   (bank transfer deadlines), `return_terms`, `resale` and `waitlist`.
+//! - Tours: `rounds` (their limit and rounds). Their dashboard is the `console` of a round, with `tour_stats` and `ballot`.
 //! - Changing a showtime: `change` (reschedule, reprice, cancel), `about` (public profiles) and `cancelled`
 //!   (redirects).
 //! - Orders: `orders` (search), `order_export`, `order`, `order_sale`, `order_transactions`, `receipts` and
@@ -19,6 +19,7 @@
 
 pub(super) mod about;
 pub(super) mod arrivals;
+pub(super) mod ballot;
 mod cancelled;
 pub(super) mod change;
 pub(super) mod console;
@@ -46,6 +47,7 @@ mod profile_form;
 pub(super) mod receipts;
 mod refund_confirmation;
 pub(super) mod report;
+pub(super) mod resale;
 mod return_terms;
 mod room_form;
 pub(super) mod rooms;

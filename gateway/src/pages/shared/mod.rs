@@ -4,7 +4,7 @@
 //! - Forms: `form` holds the submitted fields, and `form_reader` parses them. `address_form` and `invoice_form` are forms
 //!   that buyers and staff share.
 //! - View models: `view_models`, `showtime_context`, `about` (event and seller), `sale_schedule`, `entry_requirements`,
-//!   `position`, `tour`, `pager`, `pass_rows` and `receipt_views`.
+//!   `position`, `tour`, `pager`, `pass_rows`, `pass_terms` and `receipt_views`.
 //! - Parts of every page: `queue_banner` for buyers, and `performance_nav` for staff.
 //! - Others: `local_time` (the venue's time zone), `saved_buyer`, `join_receipt` and `email_frame`.
 
@@ -20,6 +20,7 @@ pub(super) mod join_receipt;
 pub(super) mod local_time;
 pub(super) mod pager;
 pub(super) mod pass_rows;
+pub(super) mod pass_terms;
 mod performance_nav;
 pub(super) mod position;
 pub(crate) mod problem;

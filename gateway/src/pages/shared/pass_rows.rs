@@ -13,7 +13,7 @@ use vestibule_web::views::{PASS_CONFIRMATIONS, PassRow};
 pub(crate) fn sort_passes(passes: &mut [OrderPass], layout: &Layout) {
     passes.sort_by_cached_key(|it| {
         let seat = it.pass.spot.id().as_seat().map(|seat| seat_sort_key(layout, seat));
-        (!it.is_valid(), it.pass.code.is_none(), seat)
+        (!it.is_valid(), !it.is_held(), seat)
     });
 }
 
@@ -40,7 +40,7 @@ pub(crate) fn holder_row(pass: &OrderPass, layout: &Layout) -> PassRow {
     let mut row = row(pass.pass.spot, pass.line.as_ref(), pass.sent.as_ref(), layout);
     row.id.clone_from(&pass.pass.id);
     row.number.clone_from(&pass.number);
-    row.can_send = pass.pass.code.is_some() && row.is_valid && !row.is_used;
+    row.can_send = pass.is_held() && row.is_valid && !row.is_used;
     row
 }
 

@@ -70,7 +70,7 @@ pub(crate) async fn load_tour_nav(app: &AppState, caller: Caller, path: &str) ->
         is_shared: id.is_round(),
         has_several_dates: tour.dates.len() > 1,
         counts_addresses: tour.limit.seats_max.is_some() && tour.limit.counts_addresses,
-        is_superseded: tour.rounds.iter().any(|it| it.round == id && it.is_superseded),
+        is_superseded: status.is_superseded(id),
         rounds: tour.rounds.iter().map(|it| RoundLink { round: it.round.to_string(), name: &it.name }).collect(),
     }))
 }

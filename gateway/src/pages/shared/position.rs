@@ -43,5 +43,6 @@ pub(crate) fn is_rough_count(ahead: u64) -> bool {
 pub(crate) fn is_recently_closed(status: &Status, now: Timestamp) -> bool {
     let view = &status.view;
     let is_by_hand = view.sale.closes_at.is_none_or(|at| at > now);
-    view.state == QueueState::Closed && is_by_hand && !status.is_past_round() && now - view.updated_at < REOPENS_WITHIN
+    let is_final = status.is_past_round() || status.is_superseded(status.queue());
+    view.state == QueueState::Closed && is_by_hand && !is_final && now - view.updated_at < REOPENS_WITHIN
 }

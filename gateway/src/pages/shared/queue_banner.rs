@@ -80,8 +80,8 @@ async fn load_queue_status(
     if let Some(hold) = standing.holds.iter().rfind(|hold| hold.order.is_none()) {
         return Ok(Some(Turn::Inside { show, holds: true, left: left(Some(hold.expires_at)) }));
     }
-    // The turns of a past round go on.
-    let has_turns = status.view.state != QueueState::Closed || status.is_past_round();
+    // Entrants of a ballot get emails instead, and have days.
+    let has_turns = status.has_live_turns() && status.ballot().is_none();
     let ticket = if has_turns { standing.ticket.as_ref() } else { None };
     // A buyer who is waiting for a bank transfer may have joined the queue again, which is more urgent.
     let has_new_turn = |order: &OrderView| ticket.is_some_and(|it| has_turn(it) && order.ticket != Some(it.number));

@@ -42,10 +42,18 @@ impl ShowtimeContext {
         Some((entry, self.standing.holds.iter().find(|hold| Some(hold.hold) == entry.view.hold)?))
     }
 
-    /// Whether anybody can still get a hold.
+    /// Whether the visitor's round has ended during their turn, while this date is still on sale.
+    fn has_turn_in_ended_round(&self) -> bool {
+        let is_on_sale = self.status.tour_dates().any(|(date, _)| date.showtime == self.showtime.id());
+        let turn = self.standing.ticket.as_ref().filter(|ticket| ticket.state == TicketState::Shopping);
+        is_on_sale && turn.is_some_and(|ticket| self.status.is_superseded(ticket.showtime))
+    }
+
+    /// Whether the sale is in a state in which the visitor could get a hold.
     pub(crate) fn accepts_holds(&self) -> bool {
         let view = &self.status.view;
         match view.method() {
+            _ if self.has_turn_in_ended_round() => true,
             Method::Reject => false,
             Method::Passthrough => view.state == QueueState::Open,
             // Admitted buyers stay admitted even if an organiser undoes an early opening.

@@ -190,6 +190,7 @@ pub(crate) fn priced_items(
 pub(crate) fn pass(pass: OrderPass, OrderWithShowtime { order, name, showtime }: &OrderWithShowtime) -> Pass {
     // A pass that was sent to somebody else is shown like a used one: without a code, but not as refunded.
     let without_code = if pass.is_valid() { PassState::Used } else { PassState::Void };
+    let state = if pass.is_held() { PassState::Valid } else { without_code };
     let OrderPass { pass, line, .. } = pass;
     let layout = &showtime.layout;
     let terms = showtime.terms();
@@ -203,7 +204,7 @@ pub(crate) fn pass(pass: OrderPass, OrderWithShowtime { order, name, showtime }:
     };
     let price = line.as_ref().map(|line| &line.price).or_else(|| prices.get(usize::from(category?.0)));
     Pass {
-        state: if pass.code.is_some() { PassState::Valid } else { without_code },
+        state,
         code: pass.code.unwrap_or_default(),
         seat,
         area,

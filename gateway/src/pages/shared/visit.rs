@@ -204,6 +204,11 @@ impl FromRequestParts<Arc<AppState>> for Visit {
 }
 
 impl Visit {
+    /// The visitor, if they are signed in to an account.
+    pub(crate) fn signed_in(&self) -> Option<Caller> {
+        self.caller.filter(|caller| caller.session().is_ok())
+    }
+
     /// The log index that a replica of this group must have applied to answer this visitor.
     pub(crate) fn index_min(&self, group: GroupId) -> u64 {
         self.last_write.filter(|(of, _)| *of == group).map_or(0, |(_, index)| index)

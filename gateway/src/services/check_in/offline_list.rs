@@ -8,6 +8,7 @@ use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use std::sync::Arc;
 use vestibule_api::bodies::check_in::{OfflineKeyBody, OfflineShowtimeBody, OfflineTicketTypeBody};
+use vestibule_api::bodies::pass_terms::OfflineNamesBody;
 use vestibule_api::bodies::runs::{DoorListBody, OfflineWindowBody};
 use vestibule_engine::{LineState, ListedPass, ShowtimeId, TicketTypeId};
 
@@ -32,15 +33,33 @@ impl CheckInService {
         let keys = self.verifier().await?.public_keys().map(key).collect();
         let mut showtimes = Vec::with_capacity(ids.len());
         let mut windows = Vec::new();
+        let mut names = Vec::new();
         for id in ids {
             // This comes before the passes, so that guests of an ended window never count for the next one.
             let details = self.ctx.cluster.pricing_details(id).await?;
             let showtime = self.ctx.cache.showtime(id).await?;
             windows.extend(OfflineWindowBody::list(id, &details, &showtime.layout.map));
             showtimes.push(self.read_listed_passes(id).await?);
+            // This comes after the passes, so that every listed order has its name.
+            if showtime.status_now().await?.sale.pass_rules.terms.checks_names {
+                names.push(self.read_lead_bookers(id).await?);
+            }
         }
-        let encode = move || serde_json::to_vec(&DoorListBody::new(keys, showtimes, windows)).map(TaggedBody::new);
+        let list = DoorListBody::new(keys, showtimes, windows).with_lead_bookers(names);
+        let encode = move || serde_json::to_vec(&list).map(TaggedBody::new);
         self.ctx.blocking_pool.run(encode).await?.map(Arc::new).map_err(ServiceError::internal)
+    }
+
+    async fn read_lead_bookers(&self, id: ShowtimeId) -> Result<OfflineNamesBody, ServiceError> {
+        let mut bookers = Vec::new();
+        let mut from = 0;
+        for _ in 0..QUERIES_MAX {
+            let page = self.ctx.cluster.lead_bookers(id, from).await?;
+            bookers.extend(page.bookers);
+            let Some(next) = page.next else { return Ok(OfflineNamesBody::new(id, bookers)) };
+            from = next;
+        }
+        Err(ServiceError::TooManyOrders)
     }
 
     async fn read_listed_passes(&self, id: ShowtimeId) -> Result<OfflineShowtimeBody, ServiceError> {

@@ -27,11 +27,13 @@ pub(crate) struct ScanDecision {
     pub(crate) place: Option<PassPlace>,
     /// The earlier check-in of a pass that is already used.
     pub(crate) earlier: Option<CheckIn>,
+    /// The name that the door must check.
+    pub(crate) lead_booker: Option<String>,
 }
 
 impl ScanDecision {
     const fn refused(verdict: ScanVerdictName) -> Self {
-        Self { verdict, place: None, earlier: None }
+        Self { verdict, place: None, earlier: None, lead_booker: None }
     }
 
     pub(super) async fn new(
@@ -53,7 +55,7 @@ impl ScanDecision {
                 place = place.map(|place| place.with_type(&it.type_name, &it.condition));
             }
         }
-        Ok(Self { verdict, place, earlier: result.earlier })
+        Ok(Self { verdict, place, earlier: result.earlier, lead_booker: None })
     }
 }
 
@@ -104,6 +106,7 @@ impl CheckInService {
             if own.is_empty() {
                 continue;
             }
+            let checks_names = showtime.status().await?.sale.pass_rules.terms.checks_names;
             let scans = own.iter().map(|(_, _, scan)| *scan).collect();
             let command = ShardCommand::RecordScans(RecordScans { showtime: showtime.id(), door: door.clone(), scans });
             // The nonces make the command idempotent, so the group need not store its reply.
@@ -123,8 +126,12 @@ impl CheckInService {
                 other => return Err(unexpected(&other)),
             };
             for ((_, position, scan), result) in own.into_iter().zip(results) {
-                decisions[position] =
+                let mut decision =
                     ScanDecision::new(&self.ctx.cluster, showtime, scan.order, scan.spot, result).await?;
+                if checks_names && decision.verdict == ScanVerdictName::Valid {
+                    decision.lead_booker = self.ctx.find_order(scan.order).await?.name;
+                }
+                decisions[position] = decision;
             }
         }
         Ok(decisions)

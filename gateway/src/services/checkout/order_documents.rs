@@ -49,6 +49,7 @@ impl CheckoutService {
             OrderDocumentKind::Calendar => Ok(facts.calendar()),
             _ if !facts.has_tickets() && facts.has_sent_tickets() => Err(Refusal::from(PassRefusal::NotHolder).into()),
             _ if !facts.has_tickets() => Err(Refusal::ShowtimeCanceled.into()),
+            _ if facts.withholds_codes() => Err(ServiceError::CodesWithheld),
             OrderDocumentKind::Tickets => Ok(self.notifications.render_pool.run(move || facts.pdf()).await??),
             OrderDocumentKind::Gift => {
                 Ok(self.notifications.render_pool.run(move || facts.into_gift().pdf()).await??)

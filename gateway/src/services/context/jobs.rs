@@ -113,6 +113,8 @@ pub(crate) struct RoundPlan {
     pub(crate) name: String,
     pub(crate) sale: Sale,
     pub(crate) gate: Gate,
+    /// For a ballot, how long a winner has to choose.
+    pub(crate) ballot_turn: Option<vestibule_engine::Millis>,
 }
 
 #[derive(Debug, Clone, Copy, Serialize, Deserialize)]

@@ -107,6 +107,9 @@ impl PassService {
         if !facts.has_tickets() {
             return Err(refused(PassRefusal::NotValid));
         }
+        if facts.withholds_codes() {
+            return Err(ServiceError::CodesWithheld);
+        }
         Ok(self.notifications.render_pool.run(move || facts.pdf()).await??)
     }
 

@@ -15,7 +15,7 @@ use vestibule_cluster::succession::SOLD_BEFORE;
 use vestibule_cluster::{CallError, ClusterCalls, Consistency};
 use vestibule_engine::{
     Admission, AreaSize, Currency, ENDED_BLOCK_REASON, Gate, IdentityAnswer, IdentityQuery, OCCUPIED_BLOCK_REASON,
-    PLAN_BLOCK_REASON, PricingDetails, PricingOptions, PromoCodeView, ReturnTerms, Sale, SeatId, SeatsView,
+    PLAN_BLOCK_REASON, PassTerms, PricingDetails, PricingOptions, PromoCodeView, ReturnTerms, Sale, SeatId, SeatsView,
     ShardAnswer, ShardQuery, ShowtimeChange, ShowtimeId, ShowtimeRecord, ShowtimeView, TierChoices, TransferTerms,
     TypeSettings, WaitlistTerms,
 };
@@ -33,6 +33,7 @@ pub(super) struct DateSettings {
     pub(super) has_replaced_sales: bool,
     pub(super) transfers: Option<TransferTerms>,
     pub(super) returns: Option<ReturnTerms>,
+    pub(super) pass_terms: PassTerms,
     pub(super) offers: Option<WaitlistTerms>,
     pub(super) gate: Gate,
     pub(super) counts_addresses: bool,
@@ -69,6 +70,7 @@ settings_of_fields! {
         view: [Price, Message],
         transfers: [Transfers],
         returns: [Returns],
+        pass_terms: [Resale],
         offers: [Offers],
         gate: [Access],
         counts_addresses: [Addresses],
@@ -136,6 +138,7 @@ impl DateSettings {
                     holds.entry((it.reason, it.channel)).or_default().extend(it.seats);
                 }
             }
+            let status = cluster.public_status(id, ctx.clock.now(), latest).await?;
             let pricing = cluster.pricing_options(id).await?;
             Ok(Box::new(Self {
                 zone: time_zones::named(schedule.and_then(|it| it.venue.time_zone).as_deref()),
@@ -146,6 +149,7 @@ impl DateSettings {
                 has_replaced_sales: !cluster.succession(id).await?.0.is_empty(),
                 transfers: terms.and_then(|it| it.transfer),
                 returns: if_supported(cluster.return_terms(id).await)?,
+                pass_terms: status.ok_or_else(no_such_showtime)?.0.sale.pass_rules.terms,
                 offers: if_supported(cluster.waitlist_status(id, latest).await)?.and_then(|it| it.terms),
                 gate,
                 counts_addresses: cluster.counts_addresses(id).await?,

@@ -11,10 +11,10 @@ use crate::services::pricing::ticket_types::find_by_name;
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_api::bodies::pricing::TaxPercent;
 use vestibule_engine::{
-    AreaId, BlockView, CategoryId, EntryWindow, Gate, Method, Millis, Money, PromoCode, PromoCodeView, PromoEffect,
-    QueueState, ReturnTerms, Sale, SaleAmendment, SaleAudience, SalePatch, SalePhase, SeatId, SeatState,
-    ShowtimeChange, TICKET_TYPES_MAX, TicketAudience, TicketType, TicketTypeId, Timestamp, TransferTerms,
-    WaitlistTerms,
+    AreaId, BlockView, CategoryId, EntryWindow, Gate, Method, Millis, Money, PassTerms, PromoCode, PromoCodeView,
+    PromoEffect, QueueState, ReturnTerms, Sale, SaleAmendment, SaleAudience, SalePatch, SalePhase, SeatId, SeatState,
+    ShowtimeChange, TICKET_TYPES_MAX, TicketAudience, TicketType, TicketTypeId, Timestamp, TransferPolicy,
+    TransferTerms, WaitlistTerms,
 };
 
 const SEATS_PER_CHANGE: usize = 10_000;
@@ -118,6 +118,16 @@ fn code_facts(date: &DateSettings, promo: &PromoCode) -> Facts {
     facts
 }
 
+fn pass_facts(terms: PassTerms) -> Facts {
+    let transfers = match terms.transfers {
+        TransferPolicy::Always => ("", None),
+        TransferPolicy::FromHours(hours) => ("transfer-hours", Some(Fact::Number(hours))),
+        _ => ("", Some(Fact::Word("resale-transfers-never"))),
+    };
+    let names = terms.checks_names.then_some(Fact::Word("resale-names"));
+    present([transfers, ("code-hours", terms.code_hours.map(Fact::Number)), ("", names)])
+}
+
 fn band_name(date: &DateSettings, id: CategoryId) -> Fact {
     Fact::Text(date.layout.map.category(id).map(|it| it.name.clone()).unwrap_or_default())
 }
@@ -185,6 +195,7 @@ impl<'a> Comparison<'a> {
             it.compare_codes(&types);
             it.compare_schedule();
             it.compare_terms();
+            it.compare_pass_terms();
             it.compare_limits();
             it.compare_holds();
         }
@@ -456,6 +467,14 @@ impl<'a> Comparison<'a> {
                 .collect()
         };
         self.add_plain(Setting::Tax, facts, just(ShowtimeChange::OwnTaxRate(from.details.own_tax.clone())));
+    }
+
+    fn compare_pass_terms(&mut self) {
+        let terms = self.from.pass_terms;
+        let has_sold = self.to.view.availability.iter().any(|counts| counts.sold > 0);
+        let is_refused = has_sold && terms.stricter_than(&self.to.pass_terms).is_some();
+        let planned = if is_refused { Err("ordered") } else { just(ShowtimeChange::PassTerms(terms)) };
+        self.add(Setting::Resale, [self.to.pass_terms, terms].map(pass_facts), planned);
     }
 
     fn compare_limits(&mut self) {

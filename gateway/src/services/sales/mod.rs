@@ -1,6 +1,7 @@
 //! Preparing, publishing and changing sales.
 
 mod accessible_seats;
+pub(super) mod ballots;
 pub(super) mod batches;
 mod copy_settings;
 pub(super) mod current_plan;

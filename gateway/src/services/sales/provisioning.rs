@@ -11,7 +11,6 @@ use crate::cache::Layout;
 use crate::common::cluster_level::Feature;
 use crate::common::error::{ServiceError, no_such_event, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
-use crate::services::context::Context;
 use crate::services::context::jobs::{Publication, Task};
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::tokens::Caller;

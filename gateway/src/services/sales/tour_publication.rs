@@ -43,7 +43,9 @@ impl TourChoice {
 
 impl RoundPlan {
     pub(super) fn with_secret(&self, draw_secret: [u8; 32]) -> NewRound {
-        NewRound::new(self.name.clone(), self.sale.clone(), self.gate.clone(), draw_secret)
+        let mut round = NewRound::new(self.name.clone(), self.sale.clone(), self.gate.clone(), draw_secret);
+        round.ballot_turn = self.ballot_turn;
+        round
     }
 }
 
@@ -54,6 +56,9 @@ impl TourPlan {
             return Err(out_of_bounds("rounds", format!("expected 1 to {TOUR_ROUNDS_MAX} rounds")));
         }
         self.limit.validate()?;
+        if self.rounds.iter().any(|round| round.ballot_turn.is_some()) {
+            self.limit.require_for_ballot()?;
+        }
         check_openings(self.rounds.iter().map(|round| round.sale.opens_at))?;
         Ok(self.rounds.iter().try_for_each(|round| round.with_secret([0; 32]).validate())?)
     }

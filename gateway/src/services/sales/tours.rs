@@ -23,7 +23,7 @@ use vestibule_engine::{
 
 /// Creates and changes tours.
 pub(crate) struct TourService {
-    ctx: Arc<Context>,
+    pub(super) ctx: Arc<Context>,
     sales: Arc<SalesService>,
 }
 
@@ -186,7 +186,7 @@ impl TourService {
         self.sales.update_sale(caller, id, key, patch).await
     }
 
-    async fn change_tour(
+    pub(super) async fn change_tour(
         &self,
         caller: Caller,
         tour: TourId,

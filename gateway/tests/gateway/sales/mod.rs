@@ -1,6 +1,7 @@
 //! Tests of `services/sales`, through the API and the pages.
 
 pub(crate) mod amend;
+mod ballots;
 pub(crate) mod concurrent_edits;
 mod conditional_changes;
 mod console;

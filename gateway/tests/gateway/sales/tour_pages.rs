@@ -13,7 +13,7 @@ fn path_of(id: &str) -> String {
 }
 
 /// Submits the first form whose action ends with `name`.
-async fn submit(browser: &mut Browser<'_>, name: &str, fields: &[(&str, &str)]) {
+pub(super) async fn submit(browser: &mut Browser<'_>, name: &str, fields: &[(&str, &str)]) {
     let html = browser.page.html.replace("&#x2f;", "/");
     let mut actions = html.split(" action=\"").skip(1).filter_map(|rest| rest.split('"').next());
     let action = actions.find(|action| action.ends_with(name)).unwrap_or_else(|| panic!("no form {name}: {html}"));
@@ -32,7 +32,7 @@ async fn start_turn<'a>(tour: &Tour<'a>, date: usize) -> Browser<'a> {
     browser
 }
 
-async fn buy(browser: &mut Browser<'_>, date: &str, seats: &[&str]) {
+pub(super) async fn buy(browser: &mut Browser<'_>, date: &str, seats: &[&str]) {
     let path = path_of(date);
     browser.open(&path).await.expect(200, "seats");
     browser.submit(&format!("{path}/hold"), &Vec::from_iter(seats.iter().map(|seat| ("seats", *seat)))).await;
@@ -42,7 +42,7 @@ async fn buy(browser: &mut Browser<'_>, date: &str, seats: &[&str]) {
 }
 
 /// The review step of a draft with these dates, and the path that publishes it.
-async fn review<'a>(world: &'a World, starts: Value) -> (Browser<'a>, String) {
+pub(super) async fn review<'a>(world: &'a World, starts: Value) -> (Browser<'a>, String) {
     let token = world.organizer().await;
     let sale = json!({"method": "draw", "prequeueAt": OPEN_NOW, "opensAt": IN_AN_HOUR, "maxSeatsPerBuyer": 4, "maxSeatsPerHold": 4});
     let body = with(&planned(world, &token).await, json!({"draft": true, "startsAt": starts, "sale": sale}));
@@ -53,7 +53,7 @@ async fn review<'a>(world: &'a World, starts: Value) -> (Browser<'a>, String) {
 }
 
 /// The tour that the organiser's page links to.
-async fn linked_tour(world: &World, staff: &Browser<'_>) -> Value {
+pub(super) async fn linked_tour(world: &World, staff: &Browser<'_>) -> Value {
     let path = staff.page.link("/organiser/tours/").replace("/organiser", "");
     world.ok("", &format!("GET {path}"), Value::Null).await
 }

@@ -204,6 +204,10 @@ impl Deliverer for ClockBlockingDeliverer {
         self.0.destination(lane)
     }
 
+    fn publish_settings(&self) -> BoxFuture<'_, Result<(), CallError>> {
+        self.0.publish_settings()
+    }
+
     fn skips_abandoned(&self) -> bool {
         self.0.skips_abandoned()
     }

@@ -4,7 +4,7 @@
 import { decodeCode, identify, OfflineList } from "./offline-list.js";
 
 /** @typedef {{door: string, nonce: string, action: "in" | "out" | "undo", code?: string, passId?: string, undoNonce?: string, offlineAt?: string}} Scan */
-/** @typedef {{result: string, pass?: {passId: string, seat: string, category: string, ticketTypeName?: string | null, condition?: string | null} | null, ticketType?: import("./offline-list.js").TicketType, firstDoor?: string | null, firstAt?: string | null}} Result */
+/** @typedef {{result: string, pass?: {passId: string, seat: string, category: string, ticketTypeName?: string | null, condition?: string | null} | null, ticketType?: import("./offline-list.js").TicketType, firstDoor?: string | null, firstAt?: string | null, leadBooker?: string}} Result */
 /** @typedef {Result & {nonce: string, door: string, at: string}} Conflict */
 /** @typedef {{pass: string, generation: number, code: string, nonce: string, isInside?: boolean, isVoid?: boolean, door?: string | null, at?: string | null, syncedAt: number | null}} Mark */
 
@@ -144,7 +144,7 @@ export class Door {
   async scanOffline(scan, mark) {
     const { code, nonce, action, door } = scan;
     if (!code || !this.list) return { result: "unchecked" };
-    const { result, isInside, ticketType } = await this.list.check(code);
+    const { result, isInside, ticketType, leadBooker, isNameUnknown } = await this.list.check(code);
     // The holder of a pass that became void inside the venue can still leave.
     if (result !== "valid" && (action === "in" || !["void", "unpaid", "canceled"].includes(result))) return { result };
     const id = /** @type {NonNullable<ReturnType<typeof identify>>} */ (identify(code));
@@ -156,13 +156,14 @@ export class Door {
     const visit = this.list.hasWindowEnded(now, mark?.at) ? undefined : mark;
     const isUsed = visit?.isInside ?? (isInside && !this.list.hasWindowEnded(now));
     if (action === "in" && isUsed) return { result: "alreadyUsed", firstDoor: visit?.door, firstAt: visit?.at };
+    if (action === "in" && isNameUnknown) return { result: "nameUnknown" };
     const at = new Date(now).toISOString();
     await this.store.write((table) => {
       table("queue").add({ scan: { ...scan, offlineAt: at } });
       table("marks").put({ ...mark, ...id, code, nonce, isInside: action === "in", door, at, syncedAt: null });
     });
     await this.refreshStatus();
-    return { result: "valid", ticketType };
+    return { result: "valid", ticketType, leadBooker };
   }
 
   /** Checks the connection, sends the queue and refreshes the list. */

@@ -98,9 +98,9 @@ function hideVerdict() {
 }
 
 /** @param {string} action @param {import("./door.js").Result} decision @param {boolean} isOffline */
-function showVerdict(action, { result, pass, ticketType, firstDoor, firstAt }, isOffline) {
+function showVerdict(action, { result, pass, ticketType, firstDoor, firstAt, leadBooker }, isOffline) {
   const isValid = result === "valid";
-  const isUndecided = ["unchecked", "failed"].includes(result);
+  const isUndecided = ["unchecked", "failed", "nameUnknown"].includes(result);
   const tone = isValid ? action === "in" ? "yes" : "left" : result === "alreadyUsed" ? "again" : "no";
   const since = firstDoor && firstAt ? text("since", { door: firstDoor, time: clock(firstAt) }) : "";
   element("verdict").hidden = false;
@@ -112,10 +112,12 @@ function showVerdict(action, { result, pass, ticketType, firstDoor, firstAt }, i
   const [type, condition] = [pass?.ticketTypeName ?? ticketType?.name, pass?.condition ?? ticketType?.condition];
   element("verdict-type").hidden = !type || tone !== "yes";
   element("verdict-type").replaceChildren(create("b", type ?? ""), condition ?? "");
+  element("verdict-name").hidden = !leadBooker || tone !== "yes";
+  element("verdict-name").replaceChildren(create("b", leadBooker ?? ""), text("check-name"));
   signal(tone === "again" ? "no" : tone, isPressed("sound"));
   clearTimeout(hideTimer);
-  // Staff need time to check a condition, so that verdict stays until the next scan.
-  if (isValid && !(condition && tone === "yes")) hideTimer = setTimeout(hideVerdict, VALID_SHOWN_MS);
+  // Staff need time to check a condition or a name, so that verdict stays until the next scan.
+  if (isValid && !((condition || leadBooker) && tone === "yes")) hideTimer = setTimeout(hideVerdict, VALID_SHOWN_MS);
 }
 
 /** Says when a refused ticket is valid. @param {string | undefined} code @param {string} result @param {boolean} isOffline */

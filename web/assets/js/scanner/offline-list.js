@@ -1,7 +1,7 @@
 // Verifies entry codes on the device and looks them up in the list from `GET /showtimes/{id}/door`. docs/api.md
 // specifies the code, and the OpenAPI document the list.
 
-/** @typedef {{keys: {number: number, publicKey: string}[], showtimes: {showtimeId: string, canceled: boolean, passes: string, ticketTypes?: TicketType[]}[], windows?: EntryWindow[]}} ListBody */
+/** @typedef {{keys: {number: number, publicKey: string}[], showtimes: {showtimeId: string, canceled: boolean, passes: string, ticketTypes?: TicketType[]}[], windows?: EntryWindow[], leadBookers?: {showtimeId: string, names: Record<string, string>}[]}} ListBody */
 /** @typedef {{showtimeId: string, from: string, until: string, spots: [number, number][], ended: boolean}} EntryWindow */
 /** @typedef {{name: string, condition: string}} TicketType */
 
@@ -77,6 +77,7 @@ export class OfflineList {
   constructor(body, keys) {
     this.keys = keys;
     this.windows = body.windows ?? [];
+    this.leadBookers = body.leadBookers ?? [];
     this.showtimes = new Map(body.showtimes.map(({ showtimeId, canceled, passes, ticketTypes = [] }) => [showtimeId, { canceled, passes: decodePasses(passes), ticketTypes }]));
   }
 
@@ -109,20 +110,22 @@ export class OfflineList {
   /**
    * Looks up a code whose signature is known to be correct.
    * @param {Uint8Array} bytes
-   * @returns {{result: string, isInside: boolean, ticketType?: TicketType}}
+   * @returns {{result: string, isInside: boolean, ticketType?: TicketType, leadBooker?: string, isNameUnknown?: boolean}}
    */
   find(bytes) {
     const view = new DataView(bytes.buffer);
     const showtime = this.showtimes.get(showtimeOf(bytes));
     if (!showtime) return { result: "wrongShowtime", isInside: false };
     if (showtime.canceled) return { result: "canceled", isInside: false };
-    const status = showtime.passes.get(`${BigInt.asUintN(48, view.getBigUint64(10))}:${view.getUint32(18)}`);
+    const order = String(BigInt.asUintN(48, view.getBigUint64(10)));
+    const status = showtime.passes.get(`${order}:${view.getUint32(18)}`);
+    const names = this.leadBookers.find((it) => it.showtimeId === showtimeOf(bytes))?.names;
     // The pass was sold after the list was made.
-    if (status === undefined) return { result: "valid", isInside: false };
+    if (status === undefined) return { result: "valid", isInside: false, isNameUnknown: names !== undefined };
     const [generation, listed, ticketType] = [view.getUint16(22), (status >> 3) & 0xffff, showtime.ticketTypes[(status >> 19) - 1]];
     // The pass was transferred after the list was made.
     if (generation > listed) return { result: "valid", isInside: false, ticketType };
     if (generation < listed) return { result: "replaced", isInside: false };
-    return { result: STATES[status & 3] ?? "void", isInside: (status & 4) !== 0, ticketType };
+    return { result: STATES[status & 3] ?? "void", isInside: (status & 4) !== 0, ticketType, leadBooker: names?.[order] };
   }
 }

@@ -90,6 +90,8 @@ pub struct ChangeDetails {
 pub struct ConsoleDetails {
     /// For a tour's round: the figures of each date.
     pub tour_dates: Option<crate::views::SerialisedView>,
+    /// For a ballot: its entries and invitations.
+    pub ballot: Option<crate::views::SerialisedView>,
     /// The unsaved input of the two admission limit fields.
     pub admission_input: Option<[String; 2]>,
     /// The id of the showtime that has replaced this one.

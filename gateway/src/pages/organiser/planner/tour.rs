@@ -1,12 +1,13 @@
-//! The review step's questions about a tour: whether the dates share a queue, and whether it begins with a presale.
+//! The review step's questions about a tour: whether the dates share a queue, and whether it begins with a presale
+//! or a ballot.
 
 use super::context::PlannerContext;
 use crate::common::cluster_level::Feature;
 use crate::http::problem::Problem;
 use crate::pages::organiser::fields::PlannerErrors;
 use crate::pages::shared::form::Form;
-use crate::services::{RoundPlan, SaleChange, TourChoice, TourPlan};
-use vestibule_engine::{Gate, Method, Sale, SaleAudience, SalePatch, ShowtimeId, TourId, TourLimit};
+use crate::services::{BALLOT_TURN_DEFAULT, RoundPlan, SaleChange, TourChoice, TourPlan};
+use vestibule_engine::{Gate, Method, Sale, SaleAudience, SalePatch, ShowtimeId, Timestamp, TourId, TourLimit};
 use vestibule_web::Words;
 use vestibule_web::views::{PlannerDetails, PlannerFieldError};
 
@@ -41,26 +42,42 @@ pub(super) async fn parse_choice(
     if let Some(tour) = context.outline.original.and_then(ShowtimeId::tour).or_else(|| form.parsed("tour")) {
         return Ok(TourChoice::Existing(tour));
     }
-    if !(form.has("together") || form.has("presale") && can_have_rounds(context).await?) {
+    let has_first_round = form.has("presale") || form.has("ballot");
+    if !(form.has("together") || has_first_round && can_have_rounds(context).await?) {
         return Ok(TourChoice::Separate);
     }
     let sale = Sale { closes_at: None, waitlist: false, ..context.outline.sale.clone() };
     let mut limit = TourLimit::default();
-    if form.has("together") {
+    if form.has("together") || form.has("ballot") {
         limit = TourLimit::new(Some(sale.seats_per_buyer_max), true);
     }
-    let mut first = RoundPlan { name: String::new(), sale, gate: Gate::default() };
-    let mut general = None;
-    if form.has("presale") {
+    let general = if has_first_round { parse_general_sale(context, form, &sale, errors)? } else { None };
+    let general = general.map(|sale| open_round(words.word("round-general"), sale));
+    let mut first = open_round(String::new(), sale);
+    if form.has("ballot") {
+        match first.sale.opens_at.filter(|at| *at > context.now && !form.has("presale")) {
+            Some(draw_at) => first = ballot(context, words.word("ballot"), draw_at)?,
+            None => drop(errors.insert("ballot".to_owned(), PlannerFieldError::Order)),
+        }
+    } else if form.has("presale") {
         first.name = words.word("round-presale");
         first.gate.admits = SaleAudience::Invited;
-        general = parse_general_sale(context, form, &first.sale, errors)?;
     }
-    let general = general.map(|sale| RoundPlan { name: words.word("round-general"), sale, gate: Gate::default() });
     Ok(TourChoice::New(TourPlan { limit, rounds: [first].into_iter().chain(general).collect() }))
 }
 
-/// The general sale has the presale's pace, and always a draw. Buyers can join it at once.
+fn open_round(name: String, sale: Sale) -> RoundPlan {
+    RoundPlan { name, sale, gate: Gate::default(), ballot_turn: None }
+}
+
+/// People can enter at once. The ballot ends when the last date starts, so that its entrants are told.
+fn ballot(context: &PlannerContext, name: String, draw_at: Timestamp) -> Result<RoundPlan, Problem> {
+    let closes_at = context.outline.dates.iter().max().copied().filter(|at| *at > draw_at);
+    let settings = SalePatch { opens_at: Some(Some(draw_at)), closes_at: Some(closes_at), ..SalePatch::default() };
+    Ok(RoundPlan::ballot(name, SaleChange { settings, ..SaleChange::default() }, BALLOT_TURN_DEFAULT)?)
+}
+
+/// The general sale has the draft's pace, and always a draw. Buyers can join it at once.
 fn parse_general_sale(
     context: &PlannerContext,
     form: &Form,

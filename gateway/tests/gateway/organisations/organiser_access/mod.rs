@@ -230,6 +230,7 @@ fn body_of(right: &Right, event: &str, venue: &str, hook: &str, hold: &str) -> V
         ("POST", "/tours") => json!({"eventId": event, "rounds": [{}]}),
         ("PATCH", "/tours/{tour}") | ("POST", "/tours/{tour}/rounds") => json!({}),
         ("PATCH", "/tours/{tour}/rounds/{showtime}") => json!({"name": "Presale"}),
+        ("PATCH", "/tours/{tour}/rounds/{showtime}/ballot" | "/showtimes/{showtime}/pass-terms") => json!({}),
         ("POST", "/tours/{tour}/showtimes") => json!({
             "eventId": event, "venueId": venue, "startsAt": "2026-12-28T19:30:00Z",
             "prices": {"Stalls": support::eur(100), "Circle": support::eur(100)},
@@ -268,7 +269,9 @@ async fn organisations_are_isolated() {
         text(&fixture.staff("POST", &counter_holds, json!({"seats": ["Stalls-B-1"]})).await.json()["holdId"]);
     let own = world.organizer().await;
     let other = world.gateway.organizer_token("Opera").await.unwrap().token;
-    let tour = world.ok(&own, "POST /tours", json!({"eventId": event, "rounds": [{}]})).await;
+    let ballot = json!({"ballot": {}, "sale": {"beacon": null}});
+    let tour =
+        world.ok(&own, "POST /tours", json!({"eventId": event, "maxSeatsPerBuyer": 4, "rounds": [ballot]})).await;
 
     let mut seen = BTreeSet::new();
     // Only an API key can vouch for buyers: see `entry`.

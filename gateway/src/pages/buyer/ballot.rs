@@ -1,0 +1,109 @@
+//! The page of a ballot. It replaces the queue page, because entrants close it and get emails.
+
+use crate::http::problem::Problem;
+use crate::pages::shared::showtime_context::{ShowtimeContext, path_of, stale_notice};
+use crate::pages::shared::visit::{FrameSettings, Visit, error_notice};
+use crate::services::ticket_id;
+use axum::response::Response;
+use http::StatusCode;
+use serde::Serialize;
+use vestibule_api::Code;
+use vestibule_engine::{QueueState, TicketState};
+use vestibule_web::views::{Moment, Notice, Show};
+use vestibule_web::{Page, PageView};
+
+#[derive(Serialize)]
+struct BallotPage<'a> {
+    show: &'a Show,
+    /// The path of the round, to which the forms go.
+    round: String,
+    state: BallotState,
+    entries_open_at: Option<Moment>,
+    draw_at: Option<Moment>,
+    turn_seconds: u64,
+    limit: Option<u32>,
+    entries: u64,
+    invited: u64,
+    has_ended: bool,
+    is_signed_in: bool,
+    ticket: Option<String>,
+    place: Option<u64>,
+    claim_by: Option<Moment>,
+}
+
+impl PageView for BallotPage<'_> {
+    const TEMPLATE: &'static str = "tour/ballot.html";
+}
+
+/// The visitor's state. The first four are for those who have no entry.
+#[derive(Clone, Copy, Serialize)]
+#[serde(rename_all = "kebab-case")]
+enum BallotState {
+    NotYet,
+    Open,
+    Drawn,
+    Over,
+    Entered,
+    Waiting,
+    Invited,
+    Used,
+    Expired,
+    NotInvited,
+}
+
+/// Whether the visitor is in a ballot, and not choosing seats or paying.
+pub(super) fn is_shown(context: &ShowtimeContext) -> bool {
+    let status = &context.status;
+    let id = context.showtime.id();
+    let is_on_sale = id.is_round() || status.tour_dates().any(|(date, _)| date.showtime == id);
+    let is_shopping = context.standing.ticket.as_ref().is_some_and(|ticket| ticket.state == TicketState::Shopping);
+    let is_buying = is_shopping || context.bypasses_queue || context.current_hold().is_some();
+    status.ballot().is_some() && is_on_sale && !is_buying
+}
+
+pub(super) async fn render(
+    visit: Visit,
+    context: &ShowtimeContext,
+    refused: Option<Problem>,
+    notice: Option<Notice>,
+) -> Result<Response, Problem> {
+    let status = &context.status;
+    let sale = &status.view.sale;
+    let (round, ballot) = status.round().zip(status.ballot()).ok_or_else(|| Problem::internal("not a ballot"))?;
+    let ticket = context.standing.ticket.as_ref();
+    let ticket = ticket.filter(|ticket| ticket.showtime == round.round && ticket.state != TicketState::Left);
+    let takes_entries = status.view.entrants == 0 && sale.opens_at.is_none_or(|at| context.now < at);
+    let state = match (ticket.map(|ticket| ticket.state), round.state) {
+        (Some(TicketState::Prequeue), _) => BallotState::Entered,
+        (Some(TicketState::Waiting), _) => BallotState::Waiting,
+        (Some(TicketState::Called), _) => BallotState::Invited,
+        (Some(TicketState::Expired), _) => BallotState::Expired,
+        (Some(TicketState::Closed), _) => BallotState::NotInvited,
+        (Some(TicketState::Shopping | TicketState::Done | TicketState::Left), _) => BallotState::Used,
+        (None, QueueState::Scheduled) => BallotState::NotYet,
+        (None, QueueState::Prequeue) if takes_entries => BallotState::Open,
+        (None, QueueState::Closed) => BallotState::Over,
+        (None, _) => BallotState::Drawn,
+    };
+    let view = BallotPage {
+        show: &context.show,
+        round: path_of(round.round),
+        state,
+        entries_open_at: sale.prequeue_at.map(|at| context.moment(at)),
+        draw_at: sale.opens_at.map(|at| context.moment(at)),
+        turn_seconds: ballot.turn.0 / 1_000,
+        limit: status.tour().and_then(|tour| tour.limit.seats_max),
+        entries: status.entries(),
+        invited: ballot.invited,
+        has_ended: round.state == QueueState::Closed,
+        is_signed_in: visit.signed_in().is_some(),
+        ticket: ticket.map(|ticket| ticket_id(ticket).to_string()),
+        place: ticket.and_then(|ticket| ticket.place),
+        claim_by: ticket.and_then(|ticket| ticket.claim_by).map(|at| context.moment(at)),
+    };
+    let code = refused.as_ref().map_or(StatusCode::OK, Problem::status);
+    // The page itself says that entries have closed.
+    let refusal = refused.filter(|problem| problem.code() != Code::BallotDrawn).as_ref().and_then(error_notice);
+    let notice = notice.or(refusal).or(stale_notice(status, context.now, context.show.starts_at.zone.as_deref()));
+    visit.render(code, &Page::from_view(&view), FrameSettings { notice, ..FrameSettings::default() }).await
+}

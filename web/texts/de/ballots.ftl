@@ -1,0 +1,89 @@
+# Verlosungen.
+
+## E-Mails
+
+email-ballot-invitation-subject = Sie können Tickets für { $show } kaufen
+email-ballot-invitation-head = Sie wurden gezogen
+email-ballot-invitation-text = Sie können jetzt Tickets kaufen. Je früher Sie wählen, desto größer ist die Auswahl an Terminen und Plätzen.
+email-ballot-invitation-button = Tickets wählen
+email-ballot-by = Wählen Sie Ihre Tickets bis { $when }.
+email-ballot-missed = Danach geht Ihre Einladung an die nächste Person.
+email-ballot-sign-in = Möglicherweise müssen Sie sich mit dieser E-Mail-Adresse anmelden.
+email-ballot-over-subject = Die Verlosung für { $show } ist beendet
+email-ballot-over-head = Die Verlosung ist beendet
+email-ballot-over-text = Danke für Ihre Teilnahme. Es werden keine weiteren Einladungen verschickt.
+email-ballot-over-button = Teilnahme ansehen
+email-ballot-still-invited = Ihre Einladung gilt weiterhin.
+email-ballot-turn-over = Bereits gekaufte Tickets bleiben gültig.
+email-ballot-not-invited = Leider konnten wir Ihnen diesmal keine Tickets anbieten.
+## Kundschaft
+
+ballot-not-yet = Die Tickets werden verlost
+ballot-opens = Sie können ab { $when } teilnehmen.
+ballot-open = An der Verlosung teilnehmen
+ballot-closes = Teilnahmeschluss ist am { $when }.
+ballot-equal = Alle haben dieselbe Chance, egal wie früh sie teilnehmen.
+ballot-enter = Jetzt teilnehmen
+ballot-drawn = Die Teilnahme ist geschlossen
+ballot-drawn-next = Wir laden die Teilnehmenden in der gezogenen Reihenfolge zum Kauf ein.
+ballot-over = Die Verlosung ist beendet
+ballot-over-next = Es werden keine weiteren Einladungen verschickt.
+ballot-entered = Sie nehmen an der Verlosung teil
+ballot-entered-next = Sie können diese Seite schließen. Wir schreiben Ihnen, wenn Sie zum Kauf eingeladen werden und wenn die Verlosung endet.
+ballot-waiting = Sie wurden noch nicht eingeladen
+ballot-waiting-next = Ungenutzte Einladungen und zurückgegebene Tickets gehen an die Nächsten auf der Liste. Wir schreiben Ihnen, wenn Sie an der Reihe sind.
+ballot-invited = Sie können jetzt Tickets kaufen
+ballot-used = Sie haben Ihre Einladung genutzt
+ballot-used-next = Für jede Teilnahme gibt es eine Einladung.
+ballot-expired = Ihre Einladung ist abgelaufen
+ballot-expired-next = Sie ist an die nächste Person der Ziehung gegangen.
+ballot-not-invited = Die Verlosung ist beendet
+ballot-not-invited-next = Leider konnten wir Ihnen diesmal keine Tickets anbieten.
+ballot-place = Ihr Platz in der Ziehung ist { $place } von { $entries }.
+ballot-invited-count = { $count ->
+    [one] Eine Person wurde eingeladen.
+   *[other] { $count } Personen wurden eingeladen.
+}
+ballot-entered-before = Schon teilgenommen?
+ballot-how = So funktioniert es
+ballot-how-enter = Teilnehmen
+ballot-how-enter-text = Das ist kostenlos. Sie brauchen ein Konto mit bestätigter E-Mail-Adresse.
+ballot-how-draw = Die Ziehung
+ballot-how-draw-text = Das Los bestimmt die Reihenfolge aller Teilnehmenden.
+ballot-how-buy = Wenn Sie eingeladen werden
+ballot-how-buy-text = Sie bekommen eine E-Mail und haben { $turn } Zeit, Ihre Tickets zu wählen.
+ballot-verify = Alle können die Ziehung prüfen.
+ballot-verify-see = So geht es
+ballot-withdraw = Teilnahme zurückziehen
+ballot-withdraw-next = Nach dem Teilnahmeschluss können Sie nicht erneut teilnehmen.
+turn-until = Wählen Sie Ihre Tickets bis { $when }.
+
+## Veranstalter
+
+ballot = Verlosung
+ballot-entries = Teilnahmen
+ballot-invitations = Eingeladen
+ballot-purchases = Käufe
+ballot-undeliverable = Unzustellbare E-Mails
+ballot-unsent = { $count ->
+    [one] Eine Einladung wartet auf den Versand. Ihre Frist läuft so lange nicht ab.
+   *[other] { $count } Einladungen warten auf den Versand. Ihre Frist läuft so lange nicht ab.
+}
+ballot-stop = Nicht mehr auf E-Mails warten
+ballot-stop-next = Wartende Einladungen werden nicht verschickt und zählen als unzustellbar. Diese Personen können trotzdem kaufen, wenn sie die Seite rechtzeitig öffnen.
+ballot-end = Verlosung beenden
+ballot-end-next = Das lässt sich nicht rückgängig machen. Es wird niemand mehr eingeladen, und alle Teilnehmenden bekommen eine E-Mail. Noch gültige Einladungen bleiben nutzbar.
+ballot-ended = Diese Verlosung ist beendet.
+ballot-add = Verlosung hinzufügen
+ballot-add-hint = Man nimmt mit bestätigter E-Mail-Adresse teil und schließt die Seite. Wer gezogen wird, bekommt eine E-Mail und hat Tage Zeit zum Kauf.
+ballot-needs-limit = Eine Verlosung braucht ein Ticketlimit. Legen Sie es zuerst unten fest.
+ballot-draw-at = Teilnahmeschluss und Ziehung ({ $zone })
+ballot-enter-from = Teilnahme möglich ab (optional)
+ballot-ends-at = Verlosung endet (optional)
+ballot-hours = Stunden, die Gezogene zum Kauf haben
+ballot-public = Mit öffentlichem Zufall (drand) ziehen, damit Ihnen niemand vertrauen muss
+form-error-ballot-hours = Geben Sie 1 bis 168 Stunden ein.
+form-error-ballot-ends = Wählen Sie eine Zeit nach der Ziehung.
+plan-ballot = Tickets verlosen
+plan-ballot-hint = Man nimmt ab sofort bis zum Verkaufsstart mit bestätigter E-Mail-Adresse teil. Wer in der öffentlichen Ziehung gewinnt, bekommt eine E-Mail und hat 48 Stunden, um insgesamt bis zu { $max } zu kaufen. Die Zeiten ändern Sie unter „Runden und Limit“.
+plan-ballot-wrong = Eine Verlosung braucht einen Verkaufsstart in der Zukunft und kann nicht mit einem Vorverkauf beginnen. Weitere Runden können Sie nach dem Veröffentlichen hinzufügen.

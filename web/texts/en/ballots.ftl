@@ -1,0 +1,89 @@
+# Ballots.
+
+## Emails
+
+email-ballot-invitation-subject = You can buy tickets for { $show }
+email-ballot-invitation-head = Your entry was drawn
+email-ballot-invitation-text = You’re invited to buy tickets. Choose soon for the best choice of dates and seats.
+email-ballot-invitation-button = Choose tickets
+email-ballot-by = Choose your tickets by { $when }.
+email-ballot-missed = After that, your invitation passes to the next person.
+email-ballot-sign-in = You may be asked to sign in with this email address.
+email-ballot-over-subject = The ballot for { $show } has ended
+email-ballot-over-head = The ballot has ended
+email-ballot-over-text = Thank you for entering. No more invitations will be sent.
+email-ballot-over-button = View your entry
+email-ballot-still-invited = Your invitation is still valid.
+email-ballot-turn-over = Any tickets that you bought remain valid.
+email-ballot-not-invited = We’re sorry, we couldn’t offer you tickets this time.
+## Buyers
+
+ballot-not-yet = Tickets will be sold by ballot
+ballot-opens = You can enter from { $when }.
+ballot-open = Enter the ballot
+ballot-closes = Entries close on { $when }.
+ballot-equal = Every entry has the same chance, however early you enter.
+ballot-enter = Enter now
+ballot-drawn = Entries have closed
+ballot-drawn-next = We’re inviting entrants to buy tickets, in the order of the draw.
+ballot-over = The ballot has ended
+ballot-over-next = No more invitations will be sent.
+ballot-entered = You’re in the ballot
+ballot-entered-next = You can close this page. We’ll email you if you’re invited to buy, and when the ballot ends.
+ballot-waiting = You haven’t been invited yet
+ballot-waiting-next = Unused invitations and returned tickets pass down the list. We’ll email you if they reach you.
+ballot-invited = You’re invited to buy tickets
+ballot-used = You’ve used your invitation
+ballot-used-next = Each entry gets one invitation.
+ballot-expired = Your invitation has expired
+ballot-expired-next = It has passed to the next person in the draw.
+ballot-not-invited = The ballot has ended
+ballot-not-invited-next = We’re sorry, we couldn’t offer you tickets this time.
+ballot-place = Your place in the draw is { $place } of { $entries }.
+ballot-invited-count = { $count ->
+    [one] One person has been invited.
+   *[other] { $count } people have been invited.
+}
+ballot-entered-before = Already entered?
+ballot-how = How it works
+ballot-how-enter = Enter
+ballot-how-enter-text = It’s free. You need an account with a verified email.
+ballot-how-draw = The draw
+ballot-how-draw-text = A random draw puts all entries in order.
+ballot-how-buy = If you’re invited
+ballot-how-buy-text = You get an email, and have { $turn } to choose your tickets.
+ballot-verify = Anybody can check the draw.
+ballot-verify-see = See how
+ballot-withdraw = Withdraw my entry
+ballot-withdraw-next = Once entries have closed, you can’t enter again.
+turn-until = Choose your tickets by { $when }.
+
+## Organisers
+
+ballot = Ballot
+ballot-entries = Entries
+ballot-invitations = Invited
+ballot-purchases = Purchases
+ballot-undeliverable = Undeliverable emails
+ballot-unsent = { $count ->
+    [one] One invitation is waiting to be emailed. Its time doesn’t run out meanwhile.
+   *[other] { $count } invitations are waiting to be emailed. Their time doesn’t run out meanwhile.
+}
+ballot-stop = Stop waiting for emails
+ballot-stop-next = Invitations that are waiting won’t be emailed, and count as undeliverable. Those people can still buy if they open the page in time.
+ballot-end = End the ballot
+ballot-end-next = This can’t be undone. Nobody else is invited, and we email all entrants. Invitations that are still valid can be used.
+ballot-ended = This ballot has ended.
+ballot-add = Add a ballot
+ballot-add-hint = People enter with a verified email and close the page. After the draw, winners get an email and days to buy.
+ballot-needs-limit = A ballot needs a ticket limit. Set one below first.
+ballot-draw-at = Entries close for the draw ({ $zone })
+ballot-enter-from = People can enter from (optional)
+ballot-ends-at = Ballot ends (optional)
+ballot-hours = Hours that winners have to buy
+ballot-public = Draw with public randomness (drand), so that nobody has to trust you
+form-error-ballot-hours = Enter 1 to 168 hours.
+form-error-ballot-ends = Choose a time after the draw.
+plan-ballot = Sell by ballot
+plan-ballot-hint = People enter from now until the opening time, with a verified email. After a public random draw, winners get an email and 48 hours to buy up to { $max } in total. You can change the times under “Rounds and limit”.
+plan-ballot-wrong = A ballot needs an opening time in the future, and can’t start with a presale. You can add other rounds after publishing.
