@@ -421,6 +421,7 @@ mod tests {
             details.pager = None;
             details.tour = None;
             details.tour_nav = None;
+            details.session.round = None;
             details.remaining_turn = None;
             details.pass_terms = None;
             details.organiser.console.ballot = None;

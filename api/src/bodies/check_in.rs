@@ -93,6 +93,7 @@ impl From<ScanVerdict> for ScanVerdictName {
 /// The result of a scan. It contains no personal data.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
+#[schema(as = ScanDecision)]
 pub struct ScanResultBody {
     pub result: ScanVerdictName,
     /// `null` unless the pass belongs to this showtime.

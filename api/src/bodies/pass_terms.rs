@@ -98,6 +98,7 @@ impl PassTermsPatch {
 /// The result of a scan, with the name that the door must check.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
+#[schema(as = ScanResult)]
 pub struct DoorResultBody {
     #[serde(flatten)]
     decision: ScanResultBody,

@@ -9,6 +9,19 @@ use crate::{
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
+/// Whether the entry codes of a showtime's online orders are shown.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) enum CodeState {
+    #[default]
+    Shown,
+    Withheld,
+    /// They are shown, and the holders of the oldest `left` orders have yet to be told.
+    Announcing {
+        left: u64,
+        step_at: Timestamp,
+    },
+}
+
 attributes! {
     pub(super) struct ShowtimeAttributes {
         /// The latest job that made a change, by the kind of change.
@@ -48,7 +61,7 @@ attributes! {
         shared_code_orders: u32,
         counted_code: Option<CountedCode>,
         pass_terms: crate::PassTerms,
-        codes: super::passes::terms::CodeState,
+        codes: CodeState,
     }
 }
 

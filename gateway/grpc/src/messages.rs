@@ -266,6 +266,7 @@ fn pass(body: &Value) -> Option<proto::Pass> {
         area: seat(&body["area"]),
         holder: text(&body["holder"])?,
         used: body["used"].as_bool()?,
+        code_available_at: time(&body["codeAvailableAt"]),
     })
 }
 
@@ -280,6 +281,7 @@ pub(crate) fn check_in(body: &Value) -> Option<proto::CheckInResult> {
         pass: scanned_pass(&body["pass"]),
         first_door: text(&body["firstDoor"]),
         first_at: time(&body["firstAt"]),
+        lead_booker: text(&body["leadBooker"]),
     })
 }
 

@@ -18,7 +18,7 @@ const ACTIONS: &str = "invite withdraw join role remove leave sign-out add-key r
     draft publish tour round move prices cancel-show sale queue message block unblock code area readdress link resend refund transfer \
     cancel-order bank statement statement-undo reversal sync resolve-payment seller tax billing-address mail webhook entry erase \
     ticket-types promo-code promo-code-end other-dates phases entry-days correct-plan export-person code-revoke \
-    notice-attendees \
+    notice-attendees invitations \
     branding room room-secret room-run room-delete reset-factors queue-open queue-pause queue-resume queue-close queue-wait \
     queue-message queue-message-off queue-beacon draft-delete mail-test mail-template message-attendees webhook-add \
     webhook-secret webhook-delete webhook-test webhook-resend own-refund resend-bank-details \
@@ -46,6 +46,7 @@ const CHANGES: [&str; 26] = [
     "other-dates|copied||Returns|",
     "seller|counter-limit|100|200|",
     "seller|reduction-limit||20|",
+    "sale|pass-terms||codes 48|",
     "shared-code|shared-code||NEWSLETTER|",
     "shared-code|shared-code-orders||500|",
     "tax|tax-rate|7|19|",

@@ -13,12 +13,11 @@ use vestibule_web::views::{
 use vestibule_web::{PageView, views::SerialisedView};
 
 const SETTINGS: &str = "price:Stalls type:Child code:FRIENDS10 hold:Press area:Floor access phases windows opening closing \
-    returns transfers offers waitlist message tax limits timers admission gaps addresses accessible";
+    returns transfers resale offers waitlist message tax limits timers admission gaps addresses accessible";
 const PARTS: &str = "per-order per-buyer quota from until joining tax percent-off amount-off unlocks uses except rate active \
-    days hours claim session hold hold-total payment capacity held";
+    days hours transfer-hours code-hours claim session hold hold-total payment capacity held";
 const WORDS: &str = "dates-on dates-off dates-draw dates-fifo dates-passthrough dates-reject dates-if-wanted";
-const CONFLICTS: &str =
-    "dearer code invitations taken band type currency uses sold full late replaced before-opening after-closing";
+const CONFLICTS: &str = "dearer code invitations taken band type currency uses sold ordered full late replaced before-opening after-closing";
 
 fn day(number: u8) -> Moment {
     moment(OPENING + i64::from(number) * 86_400_000)

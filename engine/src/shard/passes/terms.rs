@@ -3,30 +3,17 @@
 use crate::group_state::Events;
 use crate::incremental::{QueryBudget, cost};
 use crate::shard::Shard;
+use crate::shard::attributes::CodeState;
 use crate::shard::deadlines::Due;
 use crate::{
     Event, LeadBooker, LeadBookerPage, Millis, OrderState, OrderView, PassHolder, PassRules, PassTerms, Refusal,
     ShardCommand, ShowtimeId, Timestamp,
 };
-use serde::{Deserialize, Serialize};
 
 /// The delay between two batches of a release.
 const STEP_PAUSE: Millis = Millis(20);
 /// How long after its start a date without entry days is over.
 const DATE_LENGTH: Millis = Millis::from_secs(86_400);
-
-/// Whether the entry codes of a showtime's online orders are shown.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(in crate::shard) enum CodeState {
-    #[default]
-    Shown,
-    Withheld,
-    /// They are shown, and the holders of the oldest `left` orders have yet to be told.
-    Announcing {
-        left: u64,
-        step_at: Timestamp,
-    },
-}
 
 impl Shard {
     pub(in crate::shard) fn pass_rules(&self, id: ShowtimeId) -> PassRules {

@@ -23,21 +23,21 @@ fn check(expect: Expect) {
 #[test]
 fn codes_appear_before_the_start_and_stay_when_it_moves() {
     check(expect![[r#"
-        0s org apply 1 terms=codes1 => ?
-        1s ann hold A1 A2 => ?
-        1s ann order h1 => ?
-        1s ann pay o1 p1 ok 10000 => ?
-        2s ann give o1 A1 bob@example.org => ?
-        2s bob accept o1 t0 => ?
-        codes => ?
-        3s org start 11000s v2 => ?
-        codes => ?
-        4s org show news => ?
-        7400s org tick => ?
-        codes => ?
-        7400s org show news => ?
-        7401s org start 50000s v3 => ?
-        codes => ?
+        0s org apply 1 terms=codes1       => applied except []
+        1s ann hold A1 A2                 => h1 of ann: A1 A2, 10000 until 301s
+        1s ann order h1                   => o1 pendingPayment until 601s: A1 A2, 10000
+        1s ann pay o1 p1 ok 10000         => o1 completed: A1 A2, 10000, captured 10000
+        2s ann give o1 A1 bob@example.org => t0 Pending
+        2s bob accept o1 t0               => t0 Accepted
+        codes                             => withheld until 6400s
+        3s org start 11000s v2            => done
+        codes                             => withheld until 7400s
+        4s org show news                  => 10000s to 11000s, o1 Moved
+        7400s org tick                    => done
+        codes                             => shown
+        7400s org show news               => o1 released, o1 transfer 0 released
+        7401s org start 50000s v3         => done
+        codes                             => shown
     "#]]);
 }
 

@@ -56,7 +56,7 @@ async fn unused_invitation_passes_down_and_everybody_is_told_of_the_end() {
 
     world.advance(HOUR).await;
     let [first] = fixture.expect_emails().await;
-    assert_contains_all(&first.text, &["Your entry was drawn", "Choose your tickets by Sunday 22 November"]);
+    assert_contains_all(&first.text, &["Your entry was drawn", "Choose your tickets by Sun 22 November"]);
     assert!(link_in(&first.text).starts_with(&round));
     assert_eq!(counts(&tour).await, "3 1 0 0 0");
     let late = fixture.person("dee@example.org").await;

@@ -72,7 +72,7 @@ impl<'a> Tour<'a> {
     }
 
     pub async fn staff(&self, call: &str, body: Value) -> Value {
-        self.world.ok(&self.staff, call, body).await
+        self.world.ok(&self.world.organizer().await, call, body).await
     }
 
     /// Adds a date on the next day.
