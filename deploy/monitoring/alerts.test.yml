@@ -584,3 +584,29 @@ tests:
               summary: The gateway g1 reaches no node, although other gateways do.
               runbook_url: docs/operations/proxy.md#the-health-check
       - {alertname: VestibuleGatewayCutOff, eval_time: 20m, exp_alerts: []}
+  - name: a sale is not ready, and its draw is overdue
+    interval: 1m
+    input_series:
+      - {series: 'vestibule_gateway_sales_unready{job="vestibule-gateway",instance="g1"}', values: 1x60}
+      - {series: 'vestibule_gateway_draws_overdue{job="vestibule-gateway",instance="g1"}', values: 0x30 1x30}
+    alert_rule_test:
+      - alertname: VestibuleSaleNotReady
+        eval_time: 10m
+        exp_alerts: []
+      - alertname: VestibuleSaleNotReady
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: A sale opens within two days, and something would stop it.
+              runbook_url: docs/on-sale.md#5-check-that-the-sale-is-ready
+      - alertname: VestibuleDrawOverdue
+        eval_time: 20m
+        exp_alerts: []
+      - alertname: VestibuleDrawOverdue
+        eval_time: 32m
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations:
+              summary: A draw is waiting for its public randomness, so nobody can buy.
+              runbook_url: docs/on-sale.md#7-on-the-day

@@ -19,7 +19,7 @@ pub(crate) struct CapacityArgs {
     /// Minutes from the opening until the seats are sold.
     #[arg(long, default_value_t = 30, value_parser = clap::value_parser!(u64).range(1..=43_200))]
     pub(crate) sale_minutes: u64,
-    /// Cores of each machine.
+    /// The most cores that a machine can have.
     #[arg(long, default_value_t = 8, value_parser = clap::value_parser!(u64).range(1..=1_024))]
     pub(crate) cores: u64,
     /// Network bandwidth of each machine, in Mbit/s.
@@ -40,6 +40,9 @@ pub(crate) struct CapacityArgs {
     /// The buyers enter a ballot, so each has an account, and nobody keeps a page open. `--minutes` is the entry period.
     #[arg(long)]
     pub(crate) ballot: bool,
+    /// Payments a minute that your payment provider allows. The default is Stripe's usual limit.
+    #[arg(long, default_value_t = 675, value_parser = clap::value_parser!(u64).range(1..=10_000_000))]
+    pub(crate) payment_limit: u64,
     /// Print JSON.
     #[arg(long)]
     pub(crate) json: bool,

@@ -119,8 +119,13 @@ impl ConfigFile {
             let key = key_of(arg);
             let outermost = usize::from(!is_cluster_command && !arg.is_global_set());
             let section = |len: usize| self.options.iter().find(|(section, _)| **section == path[..len]);
-            let sections = (outermost..=path.len()).rev().filter_map(section);
-            let entry = sections.flat_map(|(_, entries)| entries).find(|entry| entry.key == key);
+            let mut sections: Vec<_> = (outermost..=path.len()).rev().filter_map(section).collect();
+            if path == ["rehearse"] && ["tls_cert", "tls_key"].contains(&&*key) {
+                // It needs the operator's certificate, so `[ctl]` comes before the top level.
+                let own = sections.iter().take_while(|(section, _)| !section.is_empty()).count();
+                sections.splice(own..own, self.options.iter().find(|(section, _)| **section == ["ctl"]));
+            }
+            let entry = sections.into_iter().flat_map(|(_, entries)| entries).find(|entry| entry.key == key);
             let added = match (entry, self.settings_path(&key).filter(|_| is_cluster_command)) {
                 (None, None) => continue,
                 (None, Some(settings)) => Ok(vec![flag(arg), settings.into()]),

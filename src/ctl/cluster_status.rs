@@ -1,6 +1,7 @@
 //! `vestibule ctl status` and `ctl ok-to-stop`.
 
 use super::backup_status::BackupStatus;
+use super::readiness;
 use crate::admin::cluster_admin::{POLL_INTERVAL, admin, utc};
 use crate::cli::Nodes;
 use anyhow::Context;
@@ -10,6 +11,7 @@ use std::io::IsTerminal;
 use std::mem::{Discriminant, discriminant};
 use std::process::ExitCode;
 use std::time::{Duration, Instant};
+use vestibule_api::bodies::readiness::ReadinessItem;
 use vestibule_cluster::admin::{
     Admin, HealthIssue, LeaderReport, Overview, Processes, WaitingEmail, is_short_of_memory, version, voters,
 };
@@ -40,6 +42,8 @@ struct Status {
     is_awaited: bool,
     /// What has been paused since a restore.
     paused: Vec<&'static str>,
+    /// What would stop the upcoming sales. `None` if that could not be read.
+    readiness: Option<Vec<ReadinessItem>>,
 }
 
 impl Status {
@@ -78,7 +82,19 @@ impl Status {
             futures::join!(admin.processes(&overview), admin.waiting_email(&overview), stored, expects_backup);
         let backup = BackupStatus::new(expects_backup, &health);
         names.extend(processes.0.values().filter(|it| !it.name.is_empty()).map(|it| (it.node, it.name.clone())));
-        Self { overview, faults, health, processes, email, names, last_backup, backup, is_awaited, paused }
+        Self {
+            overview,
+            faults,
+            health,
+            processes,
+            email,
+            names,
+            last_backup,
+            backup,
+            is_awaited,
+            paused,
+            readiness: None,
+        }
     }
 
     /// Says how many groups have no leader.
@@ -218,6 +234,7 @@ impl Status {
         if self.is_awaited {
             notices.extend(self.backup.problem());
         }
+        notices.extend(self.readiness.iter().flatten().map(readiness::describe));
         notices.extend(self.backup.notices());
         notices.extend(self.is_relay_stopped().then(|| "no relay is running, so no email is sent".to_owned()));
         notices.extend(
@@ -256,9 +273,12 @@ pub(crate) async fn status(nodes: Nodes, wait_seconds: Option<u32>, all: bool, j
         let is_sound = faults.is_empty() && health.problems().is_empty();
         let is_last = Instant::now() >= deadline || (is_sound && wait_seconds.is_none());
         if is_last || (is_sound && overview.silent().is_empty()) {
-            let status = Status::complete(&admin, overview, faults, health, wait_seconds.is_some()).await;
+            let mut status = Status::complete(&admin, overview, faults, health, wait_seconds.is_some()).await;
             let is_healthy = status.problems().is_empty();
             if is_healthy || is_last {
+                if status.overview.silence.is_none() {
+                    status.readiness = readiness::read(&nodes).await.ok();
+                }
                 if json {
                     println!("{}", status_json(&status));
                 } else if std::io::stdout().is_terminal() {
@@ -413,6 +433,7 @@ fn status_json(whole: &Status) -> Value {
         "email": {
             "relayStopped": whole.is_relay_stopped(), "delaySeconds": email.delay_seconds, "deadLetters": email.dead_letters,
         },
+        "readiness": whole.readiness,
         "slowness": health.notices(),
         "detours": overview.detours(),
         "advice": overview.advice().iter().map(ToString::to_string).collect::<Vec<_>>(),

@@ -5,6 +5,7 @@ mod backup_status;
 pub(crate) mod certs;
 mod cluster_status;
 mod limits;
+mod readiness;
 mod reconcile;
 mod recover;
 pub(crate) mod restore;

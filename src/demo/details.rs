@@ -17,6 +17,8 @@ pub(crate) async fn add_details(client: &Client, token: &Token) -> anyhow::Resul
     // The IBAN that examples use.
     seller.iban = Some("DE89370400440532013000".to_owned());
     seller.consent_text = Some("Email me about future events. I can unsubscribe at any time.".to_owned());
+    seller.consent_text_de =
+        Some("Ich möchte E-Mails zu künftigen Veranstaltungen erhalten und kann mich jederzeit abmelden.".to_owned());
     client.change_seller(token, &seller, &client.new_key()).await?;
     let mut tax = TaxTerms::new("Demo House GmbH", "Theatergasse 1\n1060 Vienna", "DH", "13");
     tax.tax_id = "ATU12345678".to_owned();

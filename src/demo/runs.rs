@@ -5,8 +5,8 @@ use crate::admin::sale::{DAY, Show, Venue, create_show};
 use serde_json::json;
 use std::time::{Duration, SystemTime};
 use vestibule_client::{
-    Audience, Client, EntryRulesChange, EntryWindow, Money, NewArea, NewPhase, Publication, Sale, ShowtimeId,
-    TicketTypeSettings, Token,
+    Audience, Client, EntryRulesChange, EntryWindow, Money, NewArea, NewPhase, Publication, QueueOrder, Sale,
+    ShowtimeId, TicketTypeSettings, Token,
 };
 use vestibule_engine::plan;
 
@@ -45,15 +45,16 @@ pub(crate) async fn create_run(client: &Client, token: &Token) -> anyhow::Result
     client.set_phases(token, &id, "Presale", &[phase]).await?;
 
     let first = client.showtime_details(&id).await?;
-    let mut publication = Publication::default();
     let draft = client
         .copy_showtime(token, &id, &[1, 2].map(|days| first.starts_at + ONE_DAY * days), &client.new_key())
         .await?;
-    publication.open_now = true;
-    client.publish_draft(token, &draft.showtime_id, &publication, None, &client.new_key()).await?;
+    client.publish_draft(token, &draft.showtime_id, &Publication::default(), None, &client.new_key()).await?;
     let codes: Vec<_> = (1..=9).map(|number| format!("FRIENDS-{number}")).collect();
     for date in client.event_details(&first.event_id).await?.showtimes {
         client.add_invitation_codes(token, &date.showtime_id, &codes, 0, &client.new_key()).await?;
+        if date.showtime_id != id {
+            client.order_queue(token, &date.showtime_id, QueueOrder::Open, &client.new_key()).await?;
+        }
     }
     Ok(())
 }

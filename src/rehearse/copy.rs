@@ -43,6 +43,9 @@ pub(super) struct Rehearsal {
     pub(super) planned_at: Timestamp,
     /// The title of the original's event.
     pub(super) title: String,
+    pub(super) venue: String,
+    /// The name of the original's organisation.
+    pub(super) organisation: String,
     /// When the original show starts.
     pub(super) starts_at: Timestamp,
 }
@@ -61,6 +64,15 @@ impl Rehearsal {
         let title = match read_directory(&*cluster, DirectoryQuery::Event(record.event)).await? {
             DirectoryAnswer::Event(Some(event)) => event.details.title,
             _ => original.to_string(),
+        };
+        let venue = match read_directory(&*cluster, DirectoryQuery::VenueDetails(record.venue)).await? {
+            DirectoryAnswer::VenueDetails(Some(venue)) => venue.name,
+            _ => record.venue.to_string(),
+        };
+        let DirectoryAnswer::Organisation(Some(owner)) =
+            read_directory(&*cluster, DirectoryQuery::Organisation(record.organisation)).await?
+        else {
+            bail!("the organisation of {original} does not exist")
         };
         let overview = admin.overview().await;
         check_groups(&overview)?;
@@ -101,7 +113,19 @@ impl Rehearsal {
         }
         let prices = view.availability.iter().map(|category| category.price).collect();
         let copy = PutRehearsal { showtime: id, seat_map, prices, sale, draw_secret: [0; 32], purge_after: LEASE };
-        Ok(Self { cluster, id, copy, round, settings, neighbours, planned_at: now, title, starts_at: record.starts_at })
+        Ok(Self {
+            cluster,
+            id,
+            copy,
+            round,
+            settings,
+            neighbours,
+            planned_at: now,
+            title,
+            venue,
+            organisation: owner.name,
+            starts_at: record.starts_at,
+        })
     }
 
     /// Whether buyers join before the opening, which then draws their positions.

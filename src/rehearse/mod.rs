@@ -25,7 +25,7 @@ use supervisor::Supervisor;
 use verdict::Run;
 use vestibule_client::rush::{RushOptions, Timeline, progress_bar, run_ramped};
 use vestibule_client::{Client, Token, entropy_seed};
-use vestibule_gateway::GatewayConfig;
+use vestibule_gateway::{Gateway, GatewayConfig};
 
 /// How long buyers wait for held seats to come back once no seat is free.
 const WAIT_FOR_RELEASES: Duration = Duration::from_secs(15);
@@ -56,6 +56,9 @@ pub(crate) async fn run(args: RehearseArgs) -> anyhow::Result<ExitCode> {
     let token = issuer.rehearsal_token(rehearsal.id, 2 * timeout).await;
     let token = Token::new(token.map_err(|error| anyhow!("cannot issue the buyers' token: {}", error.detail))?);
     let clients = clients(&args.urls, &options, &token)?;
+    let warnings = check_readiness(&issuer, &rehearsal, &args).await;
+    let warnings = warnings.unwrap_or_else(|error| vec![format!("The readiness check failed: {error:#}")]);
+    warnings.iter().for_each(|warning| eprintln!("warning: {warning}"));
     let timeline = Arc::new(Timeline::default());
     let supervisor = Supervisor::new(&args, &rehearsal, &admin, &timeline)?;
 
@@ -89,13 +92,34 @@ pub(crate) async fn run(args: RehearseArgs) -> anyhow::Result<ExitCode> {
     let seconds = timeline.seconds();
     let sold_out_after = timeline.sold_out_after();
     let is_purged = purged.is_ok();
-    let run =
-        Run { args: &args, rehearsal: &rehearsal, ended: ended?, lasted, seconds, sold_out_after, events, is_purged };
+    let run = Run {
+        args: &args,
+        rehearsal: &rehearsal,
+        warnings,
+        ended: ended?,
+        lasted,
+        seconds,
+        sold_out_after,
+        events,
+        is_purged,
+    };
     let verdict = run.verdict();
     println!("{verdict}");
+    run.warnings.iter().for_each(|warning| println!("{warning}"));
     std::fs::write(&args.report, report::render(&run, &verdict)?).with_context(failure)?;
     println!("The report is in {}.", args.report.display());
     Ok(if verdict.has_held() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
+}
+
+/// Asks a gateway what would stop the real sale, which a copy without payments, gates and email cannot show.
+async fn check_readiness(issuer: &Gateway, rehearsal: &Rehearsal, args: &RehearseArgs) -> anyhow::Result<Vec<String>> {
+    let token = issuer.organizer_token(&rehearsal.organisation).await.map_err(|error| anyhow!("{}", error.detail))?;
+    let client = Client::new(&args.urls, Default::default(), entropy_seed())?;
+    let items = client.readiness(&Token::new(token.token), &args.showtime.to_string().as_str().into()).await?;
+    Ok(items
+        .iter()
+        .map(|it| format!("The real sale is not ready, for the {}: {} ({})", it.actor, it.detail, it.url))
+        .collect())
 }
 
 /// Checks that a file could be written, without creating or changing it.

@@ -49,7 +49,8 @@ pub(super) fn render(run: &Run<'_>, verdict: &Verdict) -> anyhow::Result<String>
     let context = json!({
         "verdict": verdict,
         "showtime": args.showtime.to_string(),
-        "venue": rehearsal.copy.seat_map.name,
+        "venue": rehearsal.venue,
+        "warnings": run.warnings,
         "title": rehearsal.title,
         "starts_at": date_text(rehearsal.starts_at),
         "started": date_text(rehearsal.planned_at),

@@ -22,6 +22,8 @@ const OPENING_TAIL_SECONDS: usize = 10;
 pub(super) struct Run<'a> {
     pub(super) args: &'a RehearseArgs,
     pub(super) rehearsal: &'a Rehearsal,
+    /// What would stop the real sale. It does not affect the verdict.
+    pub(super) warnings: Vec<String>,
     /// The result of the load test, or the reason why it was aborted.
     pub(super) ended: Result<RushReport, String>,
     /// The time from the first buyer to the end.

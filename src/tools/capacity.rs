@@ -26,6 +26,8 @@ const BUSY_GROUP: f64 = 500e3;
 
 /// Plan for 50% utilisation, since load is uneven.
 const HEADROOM: f64 = 2.0;
+/// One core for the requests, and one for everything else.
+const CORES_MIN: u64 = 2;
 /// The maximum commands per second for one group, such as single-seat holds.
 const GROUP_COMMANDS_MAX: f64 = 57_000.0;
 /// The range of the status polling interval. Larger queues poll less often.
@@ -65,10 +67,13 @@ const CONNECTION_BYTES: f64 = 16e3;
 #[serde(rename_all = "camelCase")]
 struct Estimate {
     nodes: u64,
+    node_cores: u64,
     node_memory_gigabytes: u64,
     node_disk_gigabytes: u64,
     gateways: u64,
+    gateway_cores: u64,
     gateway_memory_gigabytes: u64,
+    payments_per_minute: u64,
     megabits_per_second: u64,
     joins_per_second: u64,
     statuses_per_second: u64,
@@ -105,6 +110,7 @@ fn estimate(args: CapacityArgs) -> Estimate {
         HEADROOM * ((joins * of(ARRIVAL)).max(reloads * of(LATER_PAGE)) + statuses * of(STATUS) + holds * of(HOLD))
     };
     let machines = |micros: f64| round_up(micros / 1e6 / args.cores as f64);
+    let cores = |micros: f64, machines: u64| round_up(micros / 1e6 / machines as f64).max(CORES_MIN.min(args.cores));
 
     // A show has three replicas, so it cannot use more nodes.
     let nodes = machines(a_second(|cost| cost.nodes)).clamp(3, 3 * args.shows);
@@ -143,9 +149,12 @@ fn estimate(args: CapacityArgs) -> Estimate {
         + waiting_micros(buyers) * (sale_secs + buyers / reloads / 2.0);
     Estimate {
         nodes,
+        node_cores: cores(a_second(|cost| cost.nodes), nodes),
         node_memory_gigabytes: round_up(HEADROOM * (NODE_BYTES + state_bytes) / 1e9),
         node_disk_gigabytes: round_up(HEADROOM * (LOG_BYTES + DISK_PER_MEMORY * state_bytes) / 1e9),
         gateways: working + 1,
+        gateway_cores: cores(a_second(|cost| cost.gateway), working),
+        payments_per_minute: round_up((seats / 2.0).min(buyers) / args.sale_minutes as f64),
         gateway_memory_gigabytes: round_up(
             HEADROOM * (gateway_bytes + args.connections as f64 * CONNECTION_BYTES) / 1e9,
         ),
@@ -161,10 +170,22 @@ fn estimate(args: CapacityArgs) -> Estimate {
     }
 }
 
+/// Each gateway gets an equal share of the provider's limit, and the share of one that is down stays unused.
+fn payment_advice(it: &Estimate, args: CapacityArgs) -> String {
+    let limit = args.payment_limit;
+    let Some(spare) = limit.checked_sub(it.payments_per_minute).filter(|spare| *spare > 0) else {
+        let minutes = it.payments_per_minute * args.sale_minutes / limit + 1;
+        return format!("the provider allows only {limit}, so ask it for more, or plan for at least {minutes} minutes");
+    };
+    let needed = limit.div_ceil(spare);
+    let allowed =
+        format!("the provider allows {limit}, or {} while a gateway is down", limit * (it.gateways - 1) / it.gateways);
+    if needed > it.gateways { format!("{allowed}; {needed} gateways would keep the pace then") } else { allowed }
+}
+
 /// Prints what is needed. Fails if no number of machines is enough.
 pub(crate) fn run(args: CapacityArgs) -> anyhow::Result<ExitCode> {
     let it = estimate(args);
-    let cores = args.cores;
     anyhow::ensure!(
         args.minutes >= it.minutes_min,
         "each show runs on one group, which cannot process this many joins in {} min. \
@@ -177,14 +198,15 @@ pub(crate) fn run(args: CapacityArgs) -> anyhow::Result<ExitCode> {
         return Ok(ExitCode::SUCCESS);
     }
     println!(
-        "nodes     {}, each with {cores} cores, {} GB of memory and {} GB of disk",
-        it.nodes, it.node_memory_gigabytes, it.node_disk_gigabytes
+        "nodes     {}, each with {} cores, {} GB of memory and {} GB of disk",
+        it.nodes, it.node_cores, it.node_memory_gigabytes, it.node_disk_gigabytes
     );
     println!(
-        "gateways  {}, each with {cores} cores and {} GB of memory; one of them may fail",
-        it.gateways, it.gateway_memory_gigabytes
+        "gateways  {}, each with {} cores and {} GB of memory; one of them may fail",
+        it.gateways, it.gateway_cores, it.gateway_memory_gigabytes
     );
     println!("network   {} Mbit/s, between buyers, gateways and nodes together", it.megabits_per_second);
+    println!("payments  {} a minute; {}", it.payments_per_minute, payment_advice(&it, args));
     println!();
     println!(
         "This is twice the capacity needed for {} joins, {} pages and {} status requests per second.",
@@ -226,8 +248,23 @@ mod tests {
             cdn: false,
             gate: false,
             ballot: false,
+            payment_limit: 675,
             json: false,
         }
+    }
+
+    #[test]
+    fn small_sale_needs_few_cores_and_a_large_one_names_the_payment_limit() {
+        let small = sale(100, 1, 8);
+        assert_eq!((small.node_cores, small.gateway_cores), (2, 2));
+        assert!(sale(10_000_000, 1, 8).gateway_cores > 4);
+        let advice = |seats| {
+            let args = CapacityArgs { seats, ..options(200_000, 1, 8) };
+            payment_advice(&estimate(args), args)
+        };
+        assert_eq!(advice(20_000), "the provider allows 675, or 337 while a gateway is down");
+        assert!(advice(30_000).ends_with("4 gateways would keep the pace then"));
+        assert!(advice(100_000).ends_with("plan for at least 75 minutes"));
     }
 
     #[test]

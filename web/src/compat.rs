@@ -202,6 +202,7 @@ fn page_details(old: Details) -> PageDetails {
         tour_nav: None,
         remaining_turn: None,
         pass_terms: None,
+        readiness: None,
         run: Default::default(),
         is_sandbox_exposed: false,
         member_keys: Vec::new(),
@@ -235,6 +236,8 @@ fn page_details(old: Details) -> PageDetails {
             console: ConsoleDetails {
                 tour_dates: None,
                 ballot: None,
+                is_beacon_rejected: false,
+                is_picture_lost: false,
                 admission_input: old.pace,
                 successor: old.successor,
                 payments_max: old.office.payments_max,
@@ -424,9 +427,15 @@ mod tests {
             details.session.round = None;
             details.remaining_turn = None;
             details.pass_terms = None;
+            details.readiness = None;
             details.organiser.console.ballot = None;
+            details.organiser.console.is_beacon_rejected = false;
+            details.organiser.console.is_picture_lost = false;
             details.organiser.console.tour_dates = None;
             details.organiser.planner.has_rounds = false;
+            details.organiser.planner.asks_picture = false;
+            details.organiser.planner.picture_error = None;
+            details.organiser.planner.type_limits.clear();
             details.organiser.planner.joinable_tour = None;
             details.organiser.planner.adds_tour_date = false;
             details.organiser.console.are_turn_messages_late = false;

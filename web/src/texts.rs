@@ -40,6 +40,7 @@ impl Texts {
             Language::German => |value, _| grouped(value, '.'),
             Language::English | Language::Arabic => |value, _| grouped(value, ','),
         }));
+        bundle.add_function("KIND", kind_of_name).map_err(|error| TextError::new("KIND", &error.to_string()))?;
         let mut ids = Vec::new();
         for path in Files::iter().filter(|path| path.starts_with(&format!("{}/", language.code()))) {
             let source = read(&path).ok_or_else(|| TextError::new(&path, "not valid UTF-8"))?;
@@ -134,6 +135,16 @@ fn read(path: &str) -> Option<String> {
     match Files::get(path)?.data {
         Cow::Borrowed(bytes) => std::str::from_utf8(bytes).ok().map(str::to_owned),
         Cow::Owned(bytes) => String::from_utf8(bytes).ok(),
+    }
+}
+
+/// The Fluent function `KIND`. A name that is only a `number`, such as a section's, needs a noun before it.
+fn kind_of_name<'a>(values: &[FluentValue<'a>], _: &FluentArgs<'_>) -> FluentValue<'a> {
+    match values {
+        [FluentValue::String(name)] if !name.is_empty() && name.bytes().all(|it| it.is_ascii_digit()) => {
+            "number".into()
+        }
+        _ => "name".into(),
     }
 }
 

@@ -118,6 +118,8 @@ pub struct SellerInput {
     currency: Option<String>,
     /// The text of an unticked box with which checkout asks for marketing consent.
     consent_text: Option<String>,
+    /// That text in German. Without it, German pages show `consentText`.
+    consent_text_de: Option<String>,
 }
 
 /// Builds a profile from the fields that are set.
@@ -154,6 +156,7 @@ impl SellerInput {
             ("phone", &self.phone),
             ("returns", &self.returns),
             ("consentText", &self.consent_text),
+            ("consentTextDe", &self.consent_text_de),
             ("termsUrl", &self.terms_url),
             ("imprintUrl", &self.imprint_url),
             ("privacyUrl", &self.privacy_url),

@@ -36,6 +36,7 @@ pub mod queue;
 pub mod queue_pace;
 pub mod queue_status;
 pub mod quotes;
+pub mod readiness;
 pub mod receipts;
 pub mod reports;
 pub mod rooms;

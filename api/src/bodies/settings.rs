@@ -52,6 +52,7 @@ pub struct SellerSettingsBody {
     /// The currency of your books, if you have set one.
     pub currency: Option<String>,
     pub consent_text: Option<String>,
+    pub consent_text_de: Option<String>,
 }
 
 impl SellerSettingsBody {
@@ -61,6 +62,7 @@ impl SellerSettingsBody {
             phone: profile.remove("phone"),
             returns: profile.remove("returns"),
             consent_text: profile.remove("consentText"),
+            consent_text_de: profile.remove("consentTextDe"),
             terms_url: profile.remove("termsUrl"),
             imprint_url: profile.remove("imprintUrl"),
             privacy_url: profile.remove("privacyUrl"),

@@ -4,6 +4,7 @@ use super::call::{Call, Group, call};
 use crate::bodies::about::PictureBody;
 use crate::bodies::mail::WordingBody;
 use crate::bodies::money::TransferTermsBody;
+use crate::bodies::readiness::ReadinessBody;
 use crate::bodies::sale::SaleBody;
 use crate::bodies::settings::{
     FactsBody, FactsPatch, PriceListBody, RetentionPatch, SellerSettingsBody, TransferTermsPatch, VenueSettingsBody,
@@ -26,6 +27,12 @@ fn settings() -> Vec<Call> {
             .returns::<VenueSettingsBody>(200, "The venue, with an `ETag`"),
         call("getSeller", "GET /seller", "Returns your organisation's contact details, terms and bank account.")
             .returns::<SellerSettingsBody>(200, "The settings"),
+        call(
+            "getReadiness",
+            "GET /showtimes/{showtime}/readiness",
+            "Lists what would stop a draft, a sale or a round.",
+        )
+        .returns::<ReadinessBody>(200, "The warnings"),
         call("getSale", "GET /showtimes/{showtime}/sale", "Returns the sale settings of a showtime or draft.")
             .about(VERSION)
             .returns::<SaleBody>(200, "The settings, with an `ETag`"),

@@ -13,6 +13,7 @@ mod ledger;
 mod mail;
 mod pricing;
 mod queue;
+mod readiness;
 mod receipts;
 mod reports;
 mod returns;

@@ -178,6 +178,9 @@ pub struct SellerChange {
     /// The text with which checkout asks for marketing consent.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub consent_text: Option<String>,
+    /// That text in German.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub consent_text_de: Option<String>,
 }
 
 /// Public information about an event.

@@ -76,6 +76,8 @@ pub struct SellerSettings {
     pub currency: Option<String>,
     /// The text with which checkout asks for marketing consent.
     pub consent_text: Option<String>,
+    /// That text in German.
+    pub consent_text_de: Option<String>,
 }
 
 /// An event's practical information.

@@ -5,8 +5,8 @@ use super::sender::ClusterCalls;
 use crate::{Consistency, QueryError};
 use vestibule_engine::{
     BlockView, BoughtView, BuyerHoldings, Calls, DrawTimes, Entrants, GroupId, HoldAnswer, HoldId, Holder, Inclusion,
-    Money, MoneyUnderWay, OrderFilter, OrderId, Places, PlannedBeacon, RefundPart, Refusal, RequestId, SalesView,
-    SeatId, Sequence, Shard, ShardAnswer, ShardQuery, ShowtimeId, TicketId, Timestamp, UserId,
+    Money, MoneyUnderWay, Opening, OrderFilter, OrderId, Places, PlannedBeacon, RefundPart, Refusal, RequestId,
+    SalesView, SeatId, Sequence, Shard, ShardAnswer, ShardQuery, ShowtimeId, TicketId, Timestamp, UserId,
 };
 
 impl ClusterCalls {
@@ -128,6 +128,13 @@ impl ClusterCalls {
     pub async fn planned_beacons(&self, group: GroupId) -> Result<Vec<PlannedBeacon>, CallError> {
         let answer = self.query_if_supported::<Shard>(group, &ShardQuery::Beacons, Consistency::AppliedMin(0)).await?;
         Ok(if let Some(ShardAnswer::Beacons(planned)) = answer { planned } else { Vec::new() })
+    }
+
+    /// A group's sales and rounds that are to open by `until`, earliest first. Empty if the node is too old.
+    pub async fn openings(&self, group: GroupId, until: Timestamp) -> Result<Vec<Opening>, CallError> {
+        let query = ShardQuery::Openings(until);
+        let answer = self.query_if_supported::<Shard>(group, &query, Consistency::AppliedMin(0)).await?;
+        Ok(if let Some(ShardAnswer::Openings(all)) = answer { all } else { Vec::new() })
     }
 
     /// A group's orders with pending payments or refunds, after the given order. Older nodes do not support the query.

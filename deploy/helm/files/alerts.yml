@@ -144,6 +144,19 @@ groups:
         annotations:
           summary: Unrefunded orders were paid through an account that a gateway's configuration lacks.
           runbook_url: docs/operations/payments.md#daily-checks
+      - alert: VestibuleSaleNotReady
+        expr: max by (namespace) (vestibule_gateway_sales_unready) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: A sale opens within two days, and something would stop it.
+          runbook_url: docs/on-sale.md#5-check-that-the-sale-is-ready
+      - alert: VestibuleDrawOverdue
+        expr: max by (namespace) (vestibule_gateway_draws_overdue) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: A draw is waiting for its public randomness, so nobody can buy.
+          runbook_url: docs/on-sale.md#7-on-the-day
       - alert: VestibuleJobStuck
         expr: max by (namespace) (vestibule_gateway_oldest_job_age_seconds) > 300
         for: 5m

@@ -255,3 +255,13 @@ pub struct Receipt {
     /// The queue position.
     pub place: u64,
 }
+
+/// The scheduled opening of a sale or a round.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Opening {
+    /// When it opens.
+    pub at: Timestamp,
+    /// The showtime or round.
+    pub showtime: ShowtimeId,
+}

@@ -32,6 +32,7 @@ impl Shard {
                 );
             }
             ShardQuery::People(query) => return self.query_identity(query),
+            &ShardQuery::Openings(until) => return self.openings(until, None, Vec::new()),
             ShardQuery::Beacons => return self.planned_beacons(None, Vec::new()),
             ShardQuery::Orders(filter) => return self.find_orders(filter, OrderKey::default()),
             ShardQuery::OrdersByKey(filter, key) => return self.find_orders(filter, key.clone()),

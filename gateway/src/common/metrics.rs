@@ -46,6 +46,8 @@ struct Counters {
     jobs_unfinished: Gauge,
     oldest_job_age: Gauge,
     missing_accounts: Gauge,
+    sales_unready: Gauge,
+    draws_overdue: Gauge,
     provider_errors: Family<AccountLabels, Counter>,
     provider_webhooks: Family<AccountLabels, Counter>,
     unmatched_payments: Family<[(&'static str, String); 1], Counter>,
@@ -242,6 +244,11 @@ impl Metrics {
             "Age of the oldest unfinished job or erasure",
             oldest_job_age.clone(),
         );
+        let sales_unready = Gauge::default();
+        let help = "Sales and rounds that open within two days, and fail the readiness check";
+        registry.register("sales_unready", help, sales_unready.clone());
+        let draws_overdue = Gauge::default();
+        registry.register("draws_overdue", "Draws that still wait for their public randomness", draws_overdue.clone());
         let missing_accounts = Gauge::default();
         registry.register(
             "payment_accounts_missing",
@@ -280,6 +287,8 @@ impl Metrics {
             oldest_job_age,
             unmatched_payments,
             missing_accounts,
+            sales_unready,
+            draws_overdue,
             certificates,
         }))
     }
@@ -344,6 +353,11 @@ impl Metrics {
             drop(self.0.provider_webhooks.get_or_create(&labels(outcome)));
         }
         drop(self.0.unmatched_payments.get_or_create(&[("account", account.to_owned())]));
+    }
+
+    pub(crate) fn set_readiness(&self, sales_unready: usize, draws_overdue: usize) {
+        self.0.sales_unready.set(sales_unready as i64);
+        self.0.draws_overdue.set(draws_overdue as i64);
     }
 
     pub(crate) fn set_missing_accounts(&self, count: usize) {

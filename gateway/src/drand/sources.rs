@@ -9,6 +9,7 @@ use vestibule_outbound::{Address, Answer, Outbound, OutboundError};
 const FETCH_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Base URLs that serve the drand HTTP API.
+#[derive(Clone)]
 pub(crate) struct DrandSources {
     urls: Vec<String>,
     client: Outbound,

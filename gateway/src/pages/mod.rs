@@ -110,6 +110,7 @@ table! {
     POST "/organiser/showtimes/{showtime}/copy" Organisation(Sales, "draft") => organiser::planner::handlers::copy;
     GET "/organiser/showtimes/{showtime}" Organisation(Sales) => organiser::console::show_live;
     POST "/organiser/showtimes/{showtime}/line" Organisation(Sales, "queue") => organiser::console::control_queue;
+    POST "/organiser/showtimes/{showtime}/beacon" Organisation(Sales, "queue") => organiser::readiness::submit_beacon;
     POST "/organiser/showtimes/{showtime}/pace" Organisation(Sales, "queue") => organiser::console::set_admission_rate;
     POST "/organiser/showtimes/{showtime}/message" Organisation(Sales, "message") => organiser::console::set_queue_message;
     GET "/organiser/showtimes/{showtime}/sale" Organisation(Sales) => organiser::terms::show_terms;

@@ -32,6 +32,7 @@ mod preview;
 mod pricing;
 mod queue;
 mod queue_control;
+mod readiness;
 mod receipts;
 mod reports;
 mod returns;
@@ -200,6 +201,7 @@ table! {
     POST "/showtimes/{showtime}/queue/open" Organisation(Sales, "queue") => queue_control::open;
     POST "/showtimes/{showtime}/queue/close" Organisation(Sales, "queue") => queue_control::handler(QueueControl::Close);
     POST "/showtimes/{showtime}/queue/wait" Organisation(Sales, "queue") => queue_control::handler(QueueControl::Wait);
+    GET "/showtimes/{showtime}/readiness" Organisation(Sales) => readiness::show;
     POST "/showtimes/{showtime}/queue/beacon" Organisation(Sales, "queue") => queue_control::record_beacon;
     POST "/showtimes/{showtime}/queue/message" Organisation(Sales, "message") => queue_control::set_message;
     POST "/showtimes/{showtime}/queue/entries" Owner => queue::join;

@@ -248,6 +248,8 @@ pub(super) async fn publish(
         overlaps: named,
         offers_transfers: false,
         is_presale: false,
+        general_sale_at: None,
+        shared_code: None,
         tour: TourChoice::AsOriginal,
     };
     let written = app.sales.publish_draft(caller, &key, id, seen.flatten(), &answers).await?;

@@ -173,6 +173,7 @@ impl Gateway {
         let sources = DrandSources::new(urls);
         let sources = sources
             .map_err(|error| GatewayError { code: "invalid_drand_url".to_owned(), detail: error.to_string() })?;
+        self.app.readiness.drand.get_or_init(|| sources.clone());
         *self.drand.lock() = Some(sources);
         Ok(self)
     }
@@ -273,6 +274,12 @@ impl Gateway {
     /// themselves must run it too.
     pub async fn reconcile_payments(&self) {
         tokio::join!(biased; self.app.payments.run_reconciler(), Box::pin(crate::services::run_daily_checks(&self.app.payments)));
+    }
+
+    /// Periodically checks what would stop the sales that open soon, for the metrics and `ctl status`. Never returns.
+    /// [`serve`](crate::serve) runs this task.
+    pub async fn watch_readiness(&self) {
+        self.app.readiness.watch().await;
     }
 
     /// Periodically reports active buyers to the cluster, so that idle admitted buyers stop counting against capacity.

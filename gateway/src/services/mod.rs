@@ -27,6 +27,7 @@ mod passes;
 mod payments;
 mod pricing;
 mod queue;
+mod readiness;
 mod receipts;
 mod rooms;
 mod sales;
@@ -117,6 +118,7 @@ pub(crate) use queue::entry_gate::{GateProofs, invitation_code_id};
 pub(crate) use queue::queue_contacts::ContactMethods;
 pub(crate) use queue::waitlist::{EntryWithShowtime, WaitlistRequest};
 pub(crate) use queue::waitlist_settings::{WaitlistOverview, WaitlistTermsChange};
+pub(crate) use readiness::warning::{Risk, Warning};
 pub(crate) use receipts::journal::{ReceiptJournal, rate_text, tax_columns};
 pub(crate) use receipts::tax_settings::TaxSettings;
 pub(crate) use rooms::room::Room;
@@ -148,7 +150,7 @@ pub(crate) use payments::daily_reconciliation::run_daily_checks;
 pub(crate) use payments::outflows::{
     COUNTER_LIMIT_FIELD, REDUCTION_LIMIT_FIELD, handed_over, rounded_for_cash, rounded_for_cash_after,
 };
-pub(crate) use queue::access_codes::NewCodes;
+pub(crate) use queue::access_codes::{NewCodes, check_shared_code};
 pub(crate) use queue::code_list::{CodeList, CodeListError, ListedCode, parse_code_list};
 pub(crate) use queue::entry_gate::invitation_code_ids;
 pub(crate) use sales::batches::Completion;

@@ -18,6 +18,7 @@ use super::payments::PaymentService;
 use super::pricing::PricingService;
 use super::queue::QueueService;
 use super::queue::access_codes::AccessCodeService;
+use super::readiness::ReadinessService;
 use super::receipts::ReceiptService;
 use super::rooms::RoomService;
 use super::sales::SalesService;
@@ -63,6 +64,7 @@ pub(crate) struct AppStateFields {
     pub(crate) check_in: Arc<CheckInService>,
     pub(crate) receipts: Arc<ReceiptService>,
     pub(crate) jobs: JobService,
+    pub(crate) readiness: ReadinessService,
     pub(crate) pages: PageCache,
     pub(crate) streams: Streams,
     /// Computes `Retry-After` for rejected requests.
@@ -111,6 +113,16 @@ impl AppState {
         Self::from(AppStateFields {
             access_codes: AccessCodeService::new(&ctx, &queue),
             tours: TourService::new(&ctx, &sales),
+            readiness: ReadinessService {
+                ctx: Arc::clone(&ctx),
+                notifications: Arc::clone(&notifications),
+                queue: Arc::clone(&queue),
+                sales: Arc::clone(&sales),
+                payments: Arc::clone(&payments),
+                passes: Arc::clone(&passes),
+                drand: Default::default(),
+                probes: Default::default(),
+            },
             jobs: JobService {
                 ctx: Arc::clone(&ctx),
                 accounts: Arc::clone(&accounts),

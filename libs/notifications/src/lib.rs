@@ -17,7 +17,7 @@
 //!   emails. `accounts`: account and invitation emails.
 //! - `waitlist_offer`: the notification of a waitlist offer, and its link. `ballots`: emails to a ballot's entrants.
 //! - `suppression`: opt-outs and hard bounces. `placeholders`: finds mistyped placeholders in templates.
-//! - `mailbox`: the demo's in-memory mailbox. [`mail_rate`]: the mail server's limit.
+//! - `mailbox`: the demo's in-memory mailbox. [`site_settings`]: such as the mail server's limit.
 
 #![cfg_attr(not(test), warn(clippy::disallowed_methods, clippy::disallowed_types))]
 
@@ -34,7 +34,6 @@ mod email_template;
 pub mod entry_days;
 mod error;
 pub mod links;
-pub mod mail_rate;
 mod mailbox;
 mod notice;
 mod order_emails;
@@ -46,6 +45,7 @@ mod placeholders;
 mod reader;
 pub mod seats;
 mod setting;
+pub mod site_settings;
 mod staff_alerts;
 mod suppression;
 mod waitlist_news;

@@ -31,6 +31,9 @@ pub(crate) struct HealthMonitor {
     groups: BTreeMap<GroupId, Findings>,
     /// When this node was last found to be degraded.
     degraded_at: Option<Instant>,
+    /// Since when it has been degraded, and whether that was logged.
+    degraded_since: Option<Instant>,
+    has_warned: bool,
     /// How late the last checks began.
     delays: VecDeque<Duration>,
 }
@@ -73,6 +76,8 @@ impl HealthMonitor {
             node,
             groups: BTreeMap::new(),
             degraded_at: None,
+            degraded_since: None,
+            has_warned: false,
             delays: VecDeque::from([Duration::ZERO; STALL_WINDOW]),
         }
     }
@@ -105,7 +110,6 @@ impl HealthMonitor {
     fn check(&mut self) {
         let node = self.node.clone();
         let health = &node.peers.health;
-        let was_degraded = self.degraded_at.is_some();
         if health.has_suspects() || !self.groups.is_empty() {
             let reports = health.reports();
             let mut earlier = std::mem::take(&mut self.groups);
@@ -115,14 +119,19 @@ impl HealthMonitor {
         }
         self.degraded_at.take_if(|at| at.elapsed() >= HOLD_DOWN);
         let is_degraded = self.degraded_at.is_some();
-        if is_degraded && !was_degraded {
+        track(&mut self.degraded_since, is_degraded);
+        // Peers that have just stopped look better than this node, until their last reports expire.
+        let seen_for = self.degraded_at.zip(self.degraded_since).map(|(at, since)| at.saturating_duration_since(since));
+        if !self.has_warned && seen_for > Some(health.report_age_max()) {
+            self.has_warned = true;
             tracing::warn!(
                 event = "node_degraded",
                 sync_ms = health.own().sync_ms,
                 stall_ms = health.own().stall_ms,
                 "this node's disk or network is much slower than its peers': it gives up its leaderships"
             );
-        } else if was_degraded && !is_degraded {
+        } else if self.has_warned && !is_degraded {
+            self.has_warned = false;
             tracing::info!(event = "node_recovered", "this node is as fast as its peers again");
         }
         let cannot_lead = node.cannot_lead();

@@ -102,10 +102,15 @@ impl PeerHealth {
         own
     }
 
+    /// For how long a peer's last report counts.
+    pub(crate) fn report_age_max(&self) -> Duration {
+        REPORT_INTERVAL + 2 * self.probe_timeout()
+    }
+
     /// This node's report, and the recent ones of its peers.
     pub(crate) fn reports(&self) -> HealthReports {
         let mut reports = HealthReports::default();
-        let age_max = REPORT_INTERVAL + 2 * self.probe_timeout();
+        let age_max = self.report_age_max();
         reports.nodes.insert(self.node, self.own());
         for (node, link) in &self.state().links {
             if let Some((Some(report), at)) = &link.report

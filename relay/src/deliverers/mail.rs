@@ -14,7 +14,8 @@ use vestibule_engine::{
     OrderId, OrganisationId, OutboxMessage, RelayJob, ShardCommand, TicketId,
 };
 use vestibule_mail::{FailureScope, Mail, OutgoingMail, Part, Smtp, Unsent, is_hard_bounce};
-use vestibule_notifications::{ComposeError, Composer, Email, Mailbox, mail_rate, sinks};
+use vestibule_notifications::site_settings::{self, MAIL_PER_MINUTE};
+use vestibule_notifications::{ComposeError, Composer, Email, Mailbox, sinks};
 
 const RESENT_PER_HOUR: usize = 300;
 /// A per-organisation rate limit, because an organisation can invite any address.
@@ -397,7 +398,8 @@ impl Deliverer for MailDeliverer {
                 return Ok(());
             }
             let rates = [self.limits.per_second.map(|rate| rate.saturating_mul(60)), self.limits.per_minute];
-            mail_rate::store(self.composer.cluster(), self.composer.request(), rates.into_iter().flatten().min()).await
+            let rate = rates.into_iter().flatten().min();
+            site_settings::store(self.composer.cluster(), self.composer.request(), MAIL_PER_MINUTE, rate.as_ref()).await
         })
     }
 

@@ -3,7 +3,7 @@
 
 import { one } from "./dom.js";
 import { BLOCKED, COMPANION, FREE, HELD, RESTRICTED, SOLD, WHEELCHAIR } from "./venue.js";
-import { text } from "./texts.js";
+import { seatName, text } from "./texts.js";
 
 /** @typedef {import("./seat-map.js").SeatMap} SeatMap */
 
@@ -67,7 +67,7 @@ export class SeatTooltip {
     const { element, map, map: { venue } } = this;
     one(".need", element)?.toggleAttribute("hidden", !question);
     if (question) element.append(question);
-    /** @type {HTMLElement} */ (one("strong", element)).textContent = text("seat", venue.name(seat));
+    /** @type {HTMLElement} */ (one("strong", element)).textContent = seatName(venue.name(seat));
     /** @type {HTMLElement} */ (one("span", element)).textContent = this.describe(seat);
     const button = /** @type {HTMLElement} */ (one("button", element));
     button.hidden = !canTake;

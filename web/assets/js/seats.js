@@ -17,7 +17,7 @@ import { SeatList } from "./seat-list.js";
 import { SeatMap } from "./seat-map.js";
 import { AccessibilityPrompt } from "./accessibility-prompt.js";
 import { SeatTooltip } from "./seat-tooltip.js";
-import { counted, list as joined, money, text } from "./texts.js";
+import { counted, list as joined, money, seatName, text } from "./texts.js";
 
 /** @typedef {import("./venue.js").Venue} Venue */
 
@@ -53,7 +53,7 @@ function seatOf(id) {
 /** "Stalls, row H, seat 7". @param {string} id */
 function nameOf(id) {
   const seat = seatOf(id);
-  return venue && seat >= 0 ? text("seat", venue.name(seat)) : id;
+  return venue && seat >= 0 ? seatName(venue.name(seat)) : id;
 }
 
 /** @param {number} seat */

@@ -27,6 +27,14 @@ export function counted(name, count, values = {}) {
   return fill(find(name)?.children[count]?.textContent ?? number(count), values);
 }
 
+/**
+ * A seat's name, as the server writes it.
+ * @param {{section: string, row: string, seat: string}} name
+ */
+export function seatName(name) {
+  return text("seat", { ...name, section: /^\d+$/.test(name.section) ? text("section", name) : name.section });
+}
+
 /** @param {number} value */
 export function number(value) {
   return new Intl.NumberFormat(language).format(value);

@@ -25,7 +25,7 @@ const ACTIONS: &str = "invite withdraw join role remove leave sign-out add-key r
     complimentary void exchange exchange-waived counter-payment write-off undo-scan read-codes release-code \
     revoke-code shared-code something-new";
 /// Each change as `action|field|before|after|label`.
-const CHANGES: [&str; 26] = [
+const CHANGES: [&str; 27] = [
     "other-dates|copied||price:Stalls|",
     "prices|price|€48|€52.50|Stalls",
     "prices|price|€30|€32|",

@@ -356,5 +356,4 @@ fn add_sale_pages(samples: &mut Vec<Sample>) {
     ] {
         copy_sample(samples, "organiser-terms", what).details.organiser.terms.transfers = Some((forms, has_account));
     }
-    copy_sample(samples, "organiser-live-early", "too-fast").details.organiser.console.payments_max = Some(30);
 }

@@ -33,6 +33,9 @@ fn schedules() -> BTreeMap<String, SaleSchedule> {
     schedule.phase = "Presale".to_owned();
     schedule.next = Some(("General sale".to_owned(), day(2)));
     schedule.tier = Some(("Early bird".to_owned(), euros(39), Some(day(7))));
+    schedule.sold_out_tiers = vec!["Friends".to_owned()];
+    schedule.later_price = Some(euros(48));
+    schedule.needs_code = true;
     schedule.windows = vec![(day(88), day(89), vec!["Stalls".to_owned(), "Circle".to_owned()])];
     [(show().showtime, schedule)].into()
 }

@@ -42,6 +42,8 @@ mod planner;
 mod pricing;
 #[path = "queue_banner.rs"]
 mod queue_banner;
+#[path = "readiness.rs"]
+mod readiness;
 #[path = "receipts.rs"]
 mod receipts;
 #[path = "reports.rs"]
@@ -215,6 +217,7 @@ pub(crate) fn all(language: Language) -> Vec<Sample> {
     queue_banner::add_sale_terms(&mut samples);
     tours::add_all(&mut samples);
     ballots::add_all(&mut samples);
+    readiness::add_all(&mut samples);
     // Without a number, pages would show the order's id.
     for Sample { page, details, .. } in &mut samples {
         if details.ticket.number.is_empty() {

@@ -97,11 +97,12 @@ fn add_buyer_pages(samples: &mut Vec<Sample>) {
 
 fn add_dashboards(samples: &mut Vec<Sample>) {
     let figures = |state, sold, is_replaced| json!({"show": show(), "figures": sale_stats(state, sold), "is_replaced": is_replaced});
-    let dates = [
+    let mut dates = [
         figures(SaleState::Closed, 12, true),
         figures(SaleState::SoldOut, 980, false),
         figures(SaleState::Selling, 574, false),
     ];
+    dates[2]["tiers"] = json!([{"name": "Early bird", "left": 14}]);
     let whole = &mut copy_sample(samples, "organiser-live-selling", "tour-dashboard").details;
     whole.tour_nav = nav(true);
     whole.organiser.console.tour_dates = Some(SerialisedView::part(&json!({"dates": dates, "has_one_currency": true})));
@@ -143,8 +144,11 @@ fn add_rounds(samples: &mut Vec<Sample>) {
 fn add_reviews(samples: &mut Vec<Sample>) {
     let first = copy_sample(samples, "plan-review", "tour-review");
     first.details.organiser.planner.has_rounds = true;
+    first.details.organiser.planner.asks_picture = true;
+    first.details.organiser.planner.submitted.insert("presale".to_owned(), "1".to_owned());
     if let Page::Planner(planner) = &mut first.page {
         planner.wrong.insert("general".to_owned(), PlannerFieldError::Number);
+        planner.wrong.insert("code".to_owned(), PlannerFieldError::Text);
     }
     let added = copy_sample(samples, "plan-review", "tour-review-added");
     added.details.organiser.planner.joinable_tour = Some("tour_3".to_owned());

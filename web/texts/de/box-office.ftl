@@ -150,6 +150,7 @@ place-tickets-secret = Wer diesen Link hat, kann Ihre Tickets nutzen. Geben Sie 
 office-counter-payment = An der Kasse bezahlt
 form-consentText = Einwilligung in Werbung (optional)
 form-consentText-hint = Die Kasse zeigt diesen Text neben einem leeren Kästchen, etwa „Ich möchte E-Mails zu künftigen Veranstaltungen erhalten und kann mich jederzeit abmelden.“
+form-consentTextDe = Einwilligung in Werbung auf Deutsch (optional)
 office-consent = Einwilligung in Werbung
 blocked-revoke = Codes widerrufen
 blocked-revoke-hint = Alle Codes und Links dieser Sperrung werden ungültig. Damit gekaufte Tickets bleiben gültig.

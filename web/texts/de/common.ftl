@@ -32,7 +32,11 @@ seats-left = { $count ->
    *[other] Noch { $count } Plätze sind frei.
 }
 only-accessible = Es gibt nur noch Rollstuhl- und Begleitplätze.
-seat-name = { $section }, Reihe{"\u00A0"}{ $row }, Platz{"\u00A0"}{ $seat }
+section-numbered = Block{"\u00A0"}{ $section }
+seat-name = { KIND($section) ->
+    [number] { section-numbered }
+   *[name] { $section }
+}, Reihe{"\u00A0"}{ $row }, Platz{"\u00A0"}{ $seat }
 places = { $quantity ->
     [one] { $quantity } Ticket, { $area }
    *[other] { $quantity } Tickets, { $area }

@@ -9,7 +9,9 @@ audit-field-promo-code = Aktionscode
 
 pricing-types = Ticketarten
 pricing-types-text = Kunden wählen beim Bestellen für jedes Ticket eine Ticketart.
-pricing-plan-text = Optional. Ergänzen Sie Preise wie „Ermäßigt“ oder „Kind“, oder löschen Sie einen Namen, um die Ticketart zu entfernen. Nachweise und Limits legen Sie nach dem Veröffentlichen fest.
+pricing-plan-text = Optional. Ergänzen Sie Preise wie „Ermäßigt“ oder „Kind“. Mit Kontingent oder Ende wird daraus eine Preisstufe wie „Frühbucher“, die alle erhalten, solange sie gilt. Löschen Sie einen Namen, um die Ticketart zu entfernen.
+plan-type-quota = Kontingent pro Termin
+plan-type-until = Im Verkauf bis
 pricing-plan-row = Ticketart { $number }
 pricing-full = Normalpreis
 pricing-add-type = Ticketart hinzufügen

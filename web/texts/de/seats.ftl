@@ -15,6 +15,10 @@ legend-sold = Verkauft
 best-head = Bestplatzbuchung
 best-quantity = Anzahl der Tickets
 best-find = Plätze suchen
+best-find-count = { $count ->
+    [one] Besten Platz suchen
+   *[other] { $count } beste Plätze suchen
+}
 best-other = Andere Plätze
 best-beside = Nachbarplatz hinzufügen
 best-wishes = Nach Bereich oder Preis filtern

@@ -63,6 +63,7 @@ tour-date = Termin
 tour-sold = Verkauft
 tour-held = Reserviert
 tour-free = Verfügbar
+tour-tier-left = { $name }: noch { $count }
 tour-replaced = Ersetzt
 tour-add-date = Termin hinzufügen
 tour-add-date-hint = Er beginnt als Kopie des letzten Termins. Nach dem Veröffentlichen können die Wartenden ihn kaufen, ohne sich neu anzustellen.
@@ -102,8 +103,8 @@ plan-copy-tour = Übernommen werden Preisphasen, Rabattcodes, Einlasstage, Rück
 plan-with-tour = Mit dem bereits veröffentlichten Verkauf
 plan-meet-tour = Die Wartenden behalten ihren Platz und können den neuen Termin kaufen, wenn sie an der Reihe sind.
 plan-presale-rounds = { $count ->
-    [one] Zunächst können sich nur Personen mit Zugangscode anstellen. Erstellen Sie die Codes nach dem Veröffentlichen unter „Presale und Zugang“.
-   *[other] Zunächst können sich nur Personen mit Zugangscode anstellen, in einer Warteschlange für alle Termine. Erstellen Sie die Codes nach dem Veröffentlichen unter „Presale und Zugang“.
+    [one] Zunächst können sich nur Personen mit Zugangscode anstellen.
+   *[other] Zunächst können sich nur Personen mit Zugangscode anstellen, in einer Warteschlange für alle Termine.
 }
 plan-general = Beginn des allgemeinen Verkaufs (optional)
 plan-general-hint = Er hat seine eigene Warteschlange und Auslosung. Sie können ihn auch später planen.

@@ -150,6 +150,7 @@ place-tickets-secret = Anyone with this link can use your tickets, so don’t sh
 office-counter-payment = Paid at the box office
 form-consentText = Marketing consent (optional)
 form-consentText-hint = Checkout shows this text beside an unticked box, for example “Email me about future events. I can unsubscribe at any time.”
+form-consentTextDe = Marketing consent in German (optional)
 office-consent = Marketing consent
 blocked-revoke = Revoke codes
 blocked-revoke-hint = All codes and links for this hold stop working. Tickets that were bought with them stay valid.

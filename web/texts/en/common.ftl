@@ -32,7 +32,11 @@ seats-left = { $count ->
    *[other] { $count } seats left.
 }
 only-accessible = Only wheelchair spaces and companion seats are left.
-seat-name = { $section }, row{"\u00A0"}{ $row }, seat{"\u00A0"}{ $seat }
+section-numbered = Section{"\u00A0"}{ $section }
+seat-name = { KIND($section) ->
+    [number] { section-numbered }
+   *[name] { $section }
+}, row{"\u00A0"}{ $row }, seat{"\u00A0"}{ $seat }
 places = { $quantity ->
     [one] { $quantity } ticket, { $area }
    *[other] { $quantity } tickets, { $area }

@@ -9,7 +9,9 @@ audit-field-promo-code = Promo code
 
 pricing-types = Ticket types
 pricing-types-text = Customers choose a type for each ticket at checkout.
-pricing-plan-text = Optional. Add reduced prices such as Concession or Child, or clear a name to remove its type. You can set conditions and limits after publishing.
+pricing-plan-text = Optional. Add reduced prices such as Concession or Child. With a quota or an end, a type is a tier, such as Early bird, which every buyer gets while it lasts. Clear a name to remove its type.
+plan-type-quota = Quota per date
+plan-type-until = On sale until
 pricing-plan-row = Ticket type { $number }
 pricing-full = Full price
 pricing-add-type = Add ticket type

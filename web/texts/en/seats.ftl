@@ -15,6 +15,10 @@ legend-sold = Sold
 best-head = Best available
 best-quantity = Number of tickets
 best-find = Find seats
+best-find-count = { $count ->
+    [one] Find the best seat
+   *[other] Find { $count } best seats
+}
 best-other = Find other seats
 best-beside = Add an adjacent seat
 best-wishes = Filter by section or price

@@ -63,6 +63,7 @@ tour-date = Date
 tour-sold = Sold
 tour-held = Held
 tour-free = Available
+tour-tier-left = { $name }: { $count } left
 tour-replaced = Replaced
 tour-add-date = Add a date
 tour-add-date-hint = It starts as a copy of the last date. Once you publish it, people in the queue can buy it without queueing again.
@@ -102,8 +103,8 @@ plan-copy-tour = It gets the original’s price phases, promo codes, entry days,
 plan-with-tour = With the sale that is already published
 plan-meet-tour = People who are in the queue keep their place, and can buy the new date at their turn.
 plan-presale-rounds = { $count ->
-    [one] Only customers with an access code can join at first. After publishing, create codes under “Presale and access”.
-   *[other] Only customers with an access code can join at first, in one queue for all dates. After publishing, create codes under “Presale and access”.
+    [one] Only customers with an access code can join at first.
+   *[other] Only customers with an access code can join at first, in one queue for all dates.
 }
 plan-general = General sale opens (optional)
 plan-general-hint = It has its own queue and random draw. You can also schedule it later.

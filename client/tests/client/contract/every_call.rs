@@ -641,7 +641,7 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
         change_venue(token, venue, &with!(VenueChange::default(), name: Some(text()), city: Some(text()),
             time_zone: Some(text()), address: Some(text()), access: Some(text())), key);
         change_seller(token, &SellerChange::default(), key);
-        change_seller(token, &with!(SellerChange::default(), consent_text: Some(text()), email: Some(text()), phone: Some(text()),
+        change_seller(token, &with!(SellerChange::default(), consent_text: Some(text()), consent_text_de: Some(text()), email: Some(text()), phone: Some(text()),
             returns: Some(text()), terms_url: Some(text()), imprint_url: Some(text()), privacy_url: Some(text()),
             accessibility_url: Some(text()), account_holder: Some(text()), iban: Some(text()), bic: Some(text()), time_zone: Some(text()), currency: Some(text())), key);
         about(event);

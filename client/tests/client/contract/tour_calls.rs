@@ -37,6 +37,7 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
         change_ballot(token, id, showtime, &turn, key);
         stop_waiting_for_invitations(token, id, showtime, key);
         pass_terms(token, showtime);
+        readiness(token, showtime);
         change_pass_terms(token, showtime, &PassTermsChange::default(), key);
         change_pass_terms(token, showtime, &terms, key);
         change_pass_terms(token, showtime, &with!(PassTermsChange::default(), code_hours: Some(None)), key);

@@ -344,6 +344,8 @@ pub enum ShardQuery {
     LeadBookers(ShowtimeId, u64),
     /// One entry of a ballot: [`ShardAnswer::BallotEntry`].
     BallotEntry(crate::TicketId),
+    /// The sales and rounds that are scheduled to open by this time, and have not: [`ShardAnswer::Openings`].
+    Openings(Timestamp),
 }
 
 /// The answer of a shard. Missing entities are `None`.
@@ -556,4 +558,6 @@ pub enum ShardAnswer {
     LeadBookers(crate::LeadBookerPage),
     /// The answer to [`ShardQuery::BallotEntry`].
     BallotEntry(Option<Box<crate::BallotEntry>>),
+    /// The answer to [`ShardQuery::Openings`], earliest first, 1,000 at most.
+    Openings(Vec<crate::Opening>),
 }

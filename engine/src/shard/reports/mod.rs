@@ -2,6 +2,7 @@
 //! venue can have a hundred thousand.
 
 mod demand;
+mod openings;
 
 use super::Shard;
 use super::orders::{has_refund_due, net_captured};

@@ -157,6 +157,17 @@ fn entrants_are_published_before_the_beacon() {
 }
 
 #[test]
+fn upcoming_openings_are_listed_earliest_first() {
+    let mut world = World::new();
+    for (showtime, opens) in [(1, 30), (2, 20), (3, 5), (4, 90)] {
+        assert!(world.run(&format!("0s org sale draw opens={opens}s showtime={showtime}")).starts_with("created"));
+    }
+    world.run("10s org tick");
+    let ShardAnswer::Openings(all) = world.shard.query(&ShardQuery::Openings(Timestamp(60_000))) else { panic!() };
+    assert_eq!(all.iter().map(|it| it.at.0).collect::<Vec<_>>(), [20_000, 30_000]);
+}
+
+#[test]
 fn planned_beacons_can_be_queried() {
     let mut world = World::new();
     for line in [

@@ -66,6 +66,7 @@ fn no_query_reads_many_orders_at_once() {
         ShardQuery::Belongings(UserId(1)),
         ShardQuery::PaymentsUnderWay { after: None, limit: 100 },
         ShardQuery::Blocks(showtime),
+        ShardQuery::Openings(Timestamp(u64::MAX)),
         ShardQuery::Beacons,
     ];
     for query in short {

@@ -690,7 +690,7 @@ pub struct PassList {
 pub struct Pass {
     #[prost(string, tag = "1")]
     pub pass_id: ::prost::alloc::string::String,
-    /// The text of the QR code. Unset if the pass is void or was sent to somebody else.
+    /// The text of the QR code. Unset if the pass is void, was sent to somebody else, or its code is withheld.
     #[prost(string, optional, tag = "2")]
     pub code: ::core::option::Option<::prost::alloc::string::String>,
     /// Either the seat or the area is set.
@@ -704,6 +704,9 @@ pub struct Pass {
     /// Whether the pass has been scanned at the door.
     #[prost(bool, tag = "6")]
     pub used: bool,
+    /// When a withheld code appears.
+    #[prost(message, optional, tag = "7")]
+    pub code_available_at: ::core::option::Option<::prost_types::Timestamp>,
 }
 /// A scan. Give either `code` or `pass_id`.
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
@@ -742,6 +745,9 @@ pub struct CheckInResult {
     /// For ALREADY_USED, the time of the earlier check-in.
     #[prost(message, optional, tag = "4")]
     pub first_at: ::core::option::Option<::prost_types::Timestamp>,
+    /// The name to check at the door. Set only for a valid pass of a showtime that checks names.
+    #[prost(string, optional, tag = "5")]
+    pub lead_booker: ::core::option::Option<::prost::alloc::string::String>,
 }
 /// The place that a pass admits to.
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]

@@ -234,7 +234,7 @@ pub(crate) async fn event(Id(id): Id<EventId>, mut visit: Visit, headers: Header
     visit.add_picture(&cached_event);
     visit.details.brand.clone_from(&cached_event.brand);
     let about = &mut visit.details.about;
-    about.seller = Some(seller(&cached_event));
+    about.seller = Some(seller(&cached_event, visit.language));
     about.facts = event_facts(&cached_event);
     about.url = Some(app.ctx.site().url(&format!("/events/{id}")));
     let details = &cached_event.event.details;

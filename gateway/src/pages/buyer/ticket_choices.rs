@@ -97,8 +97,13 @@ pub(super) async fn add_choices(
     let place_choice = |line_id: LineId| {
         let category = layout.category_of(line_id)?;
         let full = *terms.prices_of(hold.hold).get(usize::from(category.0))?;
+        let chosen = selection.types.iter().find(|it| it.0 == line_id).map_or(TicketTypeId::FULL_PRICE, |it| it.1);
+        let is_tier = |id: TicketTypeId| prices.tiers.iter().any(|tier| tier.id == id);
+        let is_concession = chosen != TicketTypeId::FULL_PRICE && !is_tier(chosen);
+        let tier = if is_concession { prices.categories.get(usize::from(category.0))?.ticket_type } else { chosen };
         let option = |(it, number): (&TicketType, u8)| {
             let is_offered = match it.audience {
+                _ if is_tier(TicketTypeId(number)) => number == tier.0,
                 _ if limits.tickets_left(TicketTypeId(number), now) == Some(0) => false,
                 TicketAudience::Anybody => true,
                 TicketAudience::PromoCode => {
@@ -111,9 +116,10 @@ pub(super) async fn add_choices(
             Some(TypeOption::new(number, it.name.clone(), it.condition.clone(), money(Money { amount, ..full })))
         };
         let offered: Vec<TypeOption> = options.types.iter().zip(1..=u8::MAX).filter_map(option).collect();
-        let chosen = selection.types.iter().find(|it| it.0 == line_id).map_or(0, |it| it.1.0);
         let item = line_item(layout, line_id, full).filter(|_| !offered.is_empty())?;
-        Some(PlaceChoice::new(format!("type-{}", line_id.0), item, offered, chosen))
+        let mut choice = PlaceChoice::new(format!("type-{}", line_id.0), item, offered, chosen.0);
+        choice.tier = tier.0;
+        Some(choice)
     };
     line_ids.sort_by_cached_key(|&line_id| line_sort_key(layout, line_id));
     choices.places = line_ids.into_iter().filter_map(place_choice).collect();

@@ -2,6 +2,7 @@
 //! offers an undo and carries the previous values in its URL.
 
 use super::edit_conflicts::{Field, field_fingerprints, merge_concurrent_changes};
+use super::readiness::readiness_part;
 use super::sales_chart::build_sales_chart;
 use super::stats::sale_stats;
 use super::tour_stats::TourStats;
@@ -82,10 +83,12 @@ fn path_of(id: ShowtimeId) -> String {
 pub(crate) async fn show_live(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
-    visit: Visit,
+    mut visit: Visit,
     query: Query,
 ) -> Result<Response, Problem> {
     let is_new = query.text("did") == Some(PUBLISHED);
+    visit.details.organiser.console.is_beacon_rejected = query.text("wrong") == Some("beacon");
+    visit.details.organiser.console.is_picture_lost = query.text("wrong") == Some("picture");
     render_page(id, caller, visit, Extras { undo: undo(&query), is_new, ..Extras::default() }).await
 }
 
@@ -151,8 +154,10 @@ async fn render_page(
         app.inventory.list_areas(caller, id).await.into_iter().flatten().map(super::seats::area_places).collect();
     visit.details.organiser.console.ballot = super::ballot::figures(&status);
     visit.details.room = showtime.info.room.map(|room| room.to_string());
-    visit.details.organiser.console.payments_max =
-        app.payments.provider_capabilities(showtime.info.organisation).per_minute;
+    visit.details.readiness = readiness_part(&app, app.readiness.check_sale(&showtime).boxed().await).await;
+    if !id.is_round() && showtime.info.room.is_none() {
+        visit.add_sale_schedule(&showtime, cached_event.as_deref()).boxed().await;
+    }
     visit.details.channels = app.notifications.cached_relay_capabilities(id.group()).await;
     // If this fails, only the warning is missing.
     let late = app.notifications.are_turn_messages_late(id.group(), status.view.sale.admission.claim_ttl).await;

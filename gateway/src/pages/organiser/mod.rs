@@ -1,7 +1,7 @@
 //! The back office pages. Organisers see only their own organisation's data.
 //!
 //! - `sign_in` exchanges a link for a session. `showtimes` is the start page, and `planner` the wizard for a new sale.
-//! - Running a sale: `console` with its `sales_chart`, `seats` (blocked seats), `terms` (settings), `transfer_terms`
+//! - Running a sale: `console` with its `sales_chart` and `readiness`, `seats` (blocked seats), `terms` (settings), `transfer_terms`
 //!   (bank transfer deadlines), `return_terms`, `resale` and `waitlist`.
 //! - Tours: `rounds` (their limit and rounds). Their dashboard is the `console` of a round, with `tour_stats` and `ballot`.
 //! - Changing a showtime: `change` (reschedule, reprice, cancel), `about` (public profiles) and `cancelled`
@@ -44,6 +44,7 @@ pub(super) mod planner;
 pub(super) mod pricing;
 mod pricing_forms;
 mod profile_form;
+pub(super) mod readiness;
 pub(super) mod receipts;
 mod refund_confirmation;
 pub(super) mod report;

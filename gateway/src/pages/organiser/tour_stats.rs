@@ -9,7 +9,7 @@ use crate::tokens::Caller;
 use futures::{StreamExt, TryStreamExt, stream};
 use serde::Serialize;
 use std::sync::Arc;
-use vestibule_engine::{ShowtimeId, ShowtimeState};
+use vestibule_engine::{ShowtimeId, ShowtimeState, Tier};
 use vestibule_web::views::{SaleStatsView, Show};
 
 const CONCURRENCY: usize = 8;
@@ -30,6 +30,14 @@ struct DateStats {
     is_cancelled: bool,
     /// A replaced date's successor has its sold seats as blocked ones.
     is_replaced: bool,
+    tiers: Vec<TierStock>,
+}
+
+/// The tickets that are left in a tier with a quota.
+#[derive(Serialize)]
+struct TierStock {
+    name: String,
+    left: u32,
 }
 
 impl TourStats {
@@ -78,12 +86,17 @@ async fn load_date(
     state: ShowtimeState,
 ) -> Result<DateStats, Problem> {
     let showtime = app.ctx.cache.showtime(id).await?;
-    let figures = sale_stats(app, caller, &showtime, event, &showtime.status().await?).await?;
+    let status = showtime.status().await?;
+    let figures = sale_stats(app, caller, &showtime, event, &status).await?;
+    let options = showtime.options().await?;
+    let now = app.ctx.clock.now();
+    let stock = |tier: &Tier| Some(TierStock { name: tier.name.clone(), left: options.tickets_left(tier.id, now)? });
     Ok(DateStats {
         show: show(&showtime, event),
         figures,
         is_cancelled: showtime.terms().cancellation.is_some(),
         is_replaced: state == ShowtimeState::Archived,
+        tiers: status.sale.prices.tiers.iter().filter_map(stock).collect(),
         showtime,
     })
 }

@@ -14,6 +14,7 @@ use http::header;
 use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_engine::{EventId, OrganisationId, ProfileOf};
+use vestibule_web::Language;
 use vestibule_web::views::{Change, Facts, Picture, Seller, VenueAccess};
 
 /// Used only as a link target. No page loads anything from this host.
@@ -38,7 +39,7 @@ impl Visit {
 
     /// Adds an event's seller with its branding.
     pub(crate) fn add_seller(&mut self, cached_event: &CachedEvent) {
-        let mut seller = seller(cached_event);
+        let mut seller = seller(cached_event, self.language);
         if !self.app.ctx.level.is_known_to_support(Feature::CreateOrder) {
             // Checkout does not ask for a consent that the order would be refused for.
             seller.consent = None;
@@ -93,7 +94,7 @@ impl Visit {
     }
 }
 
-pub(crate) fn seller(cached_event: &CachedEvent) -> Seller {
+pub(crate) fn seller(cached_event: &CachedEvent, language: Language) -> Seller {
     let text =
         |name| cached_event.text(ProfileOf::Organisation(cached_event.event.organisation), name).map(str::to_owned);
     let mut seller = Seller::default();
@@ -101,7 +102,7 @@ pub(crate) fn seller(cached_event: &CachedEvent) -> Seller {
     seller.email = text("email");
     seller.phone = text("phone");
     seller.returns = text("returns");
-    seller.consent = text("consentText");
+    seller.consent = text("consentTextDe").filter(|_| language == Language::German).or_else(|| text("consentText"));
     seller.links = LINKS.into_iter().filter_map(|(what, name)| Some((what, text(name)?))).collect();
     seller
 }

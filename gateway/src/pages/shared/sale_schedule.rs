@@ -8,13 +8,27 @@ use crate::common::time_zones;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::timeout;
-use vestibule_engine::CategoryId;
+use vestibule_engine::{CategoryCounts, CategoryId, Money, SaleAudience, Tier, TierState};
 use vestibule_notifications::entry_days::former_entry;
 use vestibule_notifications::passes::OrderPass;
 use vestibule_web::views::SaleSchedule;
 
 /// The page is shown without the schedule if the group takes longer.
 const TIMEOUT: Duration = Duration::from_millis(250);
+
+/// Notes the tiers before and after the one in which a price band costs `current`.
+fn add_other_tiers(schedule: &mut SaleSchedule, tiers: &[Tier], band: &CategoryCounts, current: Money) {
+    let mut later = band.price;
+    for tier in tiers {
+        let Some(&Some(price)) = tier.prices.get(usize::from(band.category.0)) else { continue };
+        match tier.state {
+            TierState::SoldOut if price.amount < current.amount => schedule.sold_out_tiers.push(tier.name.clone()),
+            TierState::OnSale if price.amount > current.amount && price.amount < later.amount => later = price,
+            _ => {}
+        }
+    }
+    schedule.later_price = Some(money(later));
+}
 
 impl Visit {
     pub(crate) async fn add_sale_schedule(&mut self, showtime: &Arc<Showtime>, event: Option<&CachedEvent>) {
@@ -55,8 +69,12 @@ impl Visit {
             for (band, tier, price) in in_tiers.clone() {
                 schedule.band_tiers.insert(band.name.clone(), (tier.name.clone(), money(price)));
             }
-            let cheapest = in_tiers.min_by_key(|(_, _, price)| price.amount);
-            schedule.tier = cheapest.map(|(_, tier, price)| (tier.name.clone(), money(price), tier.until.map(local)));
+            if let Some((band, tier, price)) = in_tiers.min_by_key(|(_, _, price)| price.amount) {
+                schedule.tier = Some((tier.name.clone(), money(price), tier.until.map(local)));
+                add_other_tiers(&mut schedule, &prices.tiers, band, price);
+            }
+            let first_round = status.tour().and_then(|tour| live_rounds(tour).into_iter().next());
+            schedule.needs_code = first_round.is_some_and(|round| round.gate.admits == SaleAudience::Invited);
         }
         if schedule != SaleSchedule::default() {
             self.details.run.schedules.insert(showtime.id().to_string(), schedule);

@@ -70,6 +70,7 @@ pub(crate) const SELLER_PROFILE_FIELDS: &[(&str, ProfileFieldKind)] = &[
     ("phone", ProfileFieldKind::Phone),
     ("returns", ProfileFieldKind::Line),
     ("consentText", ProfileFieldKind::Line),
+    ("consentTextDe", ProfileFieldKind::Line),
     ("termsUrl", ProfileFieldKind::Link),
     ("imprintUrl", ProfileFieldKind::Link),
     ("privacyUrl", ProfileFieldKind::Link),
@@ -378,7 +379,7 @@ impl CatalogueService {
     }
 
     /// Sanitises and resizes an uploaded image.
-    pub(super) async fn prepare_picture(&self, file: Option<Bytes>) -> Result<Option<Picture>, ServiceError> {
+    pub(crate) async fn prepare_picture(&self, file: Option<Bytes>) -> Result<Option<Picture>, ServiceError> {
         let Some(file) = file else { return Ok(None) };
         let made = self.ctx.file_pool.run(move || vestibule_picture::prepare(&file)).await?;
         let made = made.map_err(ServiceError::InvalidImage)?;

@@ -88,6 +88,12 @@ pub(in crate::services) struct Publication {
     pub(in crate::services) original: Option<ShowtimeId>,
     /// Whether buyers need an invitation code from the start.
     pub(in crate::services) is_presale: bool,
+    /// When that presale ends.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(in crate::services) general_sale_at: Option<Timestamp>,
+    /// The shared access code of each date, or of the tour's first round.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(in crate::services) shared_code: Option<String>,
     /// The running time of a new event.
     pub(in crate::services) length_minutes: Option<u32>,
     #[serde(skip_serializing_if = "Option::is_none")]

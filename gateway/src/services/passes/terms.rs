@@ -9,7 +9,7 @@ use crate::common::idempotency::IdempotencyKey;
 use crate::services::context::write_result::WriteResult;
 use crate::tokens::Caller;
 use vestibule_engine::{Millis, PassRules, PassTerms, ShowtimeChange, ShowtimeId, TransferPolicy};
-use vestibule_notifications::mail_rate;
+use vestibule_notifications::site_settings::{self, MAIL_PER_MINUTE};
 
 /// The rate that is assumed for a mail server without a configured limit.
 const ASSUMED_EMAILS_PER_MINUTE: u32 = 600;
@@ -66,7 +66,8 @@ impl PassService {
         let Some(hours) = rules.terms.code_hours.filter(|_| rules.withholds_codes) else { return Ok(None) };
         let places = status.view.availability.iter().flat_map(|it| [it.available, it.held, it.sold]);
         let emails = places.map(u64::from).sum::<u64>().div_ceil(SEATS_PER_ORDER);
-        let per_minute = mail_rate::read(&self.ctx.cluster).await?.unwrap_or(ASSUMED_EMAILS_PER_MINUTE);
+        let per_minute =
+            site_settings::read(&self.ctx.cluster, MAIL_PER_MINUTE).await?.unwrap_or(ASSUMED_EMAILS_PER_MINUTE);
         let minutes = emails.div_ceil(per_minute.max(1).into()) + doors.0 / 60_000;
         let hours_min = minutes.div_ceil(60);
         Ok((hours_min > hours.into()).then_some(LateMailing { emails, per_minute, hours_min }))

@@ -208,17 +208,22 @@ impl AccessCodeService {
         text: &str,
         orders_max: Option<u32>,
     ) -> Result<SharedCode, ServiceError> {
-        check_line("code", text)?;
-        let letters = text.chars().filter(|it| it.is_alphanumeric()).count();
-        if letters < SHARED_CODE_LEN_MIN || text.chars().count() > SHARED_CODE_LEN_MAX {
-            let reason = format!(
-                "expected at least {SHARED_CODE_LEN_MIN} letters or digits, and at most {SHARED_CODE_LEN_MAX} characters"
-            );
-            return Err(out_of_bounds("code", reason));
-        }
+        check_shared_code(text)?;
         if self.find_code(id, text).await?.is_some() {
             return Err(out_of_bounds("code", "the sale has this code as a personal one"));
         }
         Ok(SharedCode::new(text.to_owned(), invitation_code_id(self.queue.code_salt(id).await?, text), orders_max))
     }
+}
+
+pub(crate) fn check_shared_code(text: &str) -> Result<(), ServiceError> {
+    check_line("code", text)?;
+    let letters = text.chars().filter(|it| it.is_alphanumeric()).count();
+    if letters < SHARED_CODE_LEN_MIN || text.chars().count() > SHARED_CODE_LEN_MAX {
+        let reason = format!(
+            "expected at least {SHARED_CODE_LEN_MIN} letters or digits, and at most {SHARED_CODE_LEN_MAX} characters"
+        );
+        return Err(out_of_bounds("code", reason));
+    }
+    Ok(())
 }

@@ -176,19 +176,13 @@ impl DateSettings {
 
     /// The timetable without the running time, which belongs to the event.
     pub(super) fn timetable(&self) -> Timetable {
-        let sale = &self.view.sale;
         Timetable {
-            zone: self.zone.clone(),
-            prequeue_at: sale.prequeue_at,
-            opens_at: sale.opens_at,
             phases: self.details.options.phases.clone(),
             types: self.type_settings(),
-            closes_at: sale.closes_at,
-            starts_at: self.record.starts_at,
-            running_time: None,
             windows: self.details.options.windows.clone(),
             transfers_until: self.transfers.map(|it| it.until),
             returns_until: self.returns.map(|it| it.until),
+            ..Timetable::of_sale(&self.view.sale, self.record.starts_at, self.zone.clone())
         }
     }
 

@@ -67,6 +67,10 @@ pub(crate) struct PublishOptions {
     /// How to treat overlapping showtimes at the venue. `None` skips the overlap check.
     pub(crate) overlaps: Option<OverlapResolution>,
     pub(crate) is_presale: bool,
+    /// When a presale without rounds ends.
+    pub(crate) general_sale_at: Option<Timestamp>,
+    /// The access code of the presale.
+    pub(crate) shared_code: Option<String>,
     pub(crate) tour: TourChoice,
 }
 
@@ -278,6 +282,9 @@ impl SalesService {
         if options.is_presale || type_limits.iter().any(|it| *it != TypeLimits::default()) {
             self.ctx.level.require(Feature::Jobs).await?;
         }
+        if options.shared_code.is_some() {
+            self.ctx.level.require(Feature::AccessCodes).await?;
+        }
         let numbered = (1..=u8::MAX).map(TicketTypeId).zip(&outline.ticket_types);
         let tier_choices: TierChoices = numbered.filter_map(|(id, it)| Some((id, it.is_tier?))).collect();
         if !tier_choices.is_empty() {
@@ -297,6 +304,8 @@ impl SalesService {
             type_limits,
             original,
             is_presale: options.is_presale,
+            general_sale_at: options.general_sale_at,
+            shared_code: options.shared_code.clone(),
             length_minutes: running_time.map(|it| it.minutes),
             local_length_minutes: running_time.and_then(|it| it.local_minutes),
             tier_choices,

@@ -12,17 +12,28 @@ use crate::common::running_time::RunningTime;
 use crate::services::context::Context;
 use crate::services::context::jobs::{Fence, Publication, require_applied};
 use crate::services::pricing::PricingService;
+use crate::services::queue::QueueService;
 use std::sync::Arc;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
     ActivateShowtime, ChangeProfile, CreateShowtime, DirectoryCommand, Gate, IdentityAnswer, IdentityQuery, ProfileOf,
-    RequestId, SaleAudience, ShardCommand, ShowtimeChange, ShowtimeId, ShowtimeRecord, ShowtimeState, UserId,
+    RequestId, SaleAudience, SalePhase, ShardCommand, ShowtimeChange, ShowtimeId, ShowtimeRecord, ShowtimeState,
+    Timestamp, TourId, UserId,
 };
 
 /// The steps for one showtime.
 pub(super) struct Provisioner {
     pub(super) ctx: Arc<Context>,
     pub(super) pricing: Arc<PricingService>,
+    pub(super) queue: Arc<QueueService>,
+}
+
+fn general_sale(starts_at: Timestamp) -> SalePhase {
+    let mut phase = SalePhase::default();
+    "General sale".clone_into(&mut phase.name);
+    phase.starts_at = starts_at;
+    phase.gate = Some(Gate::default());
+    phase
 }
 
 impl Provisioner {
@@ -48,6 +59,9 @@ impl Provisioner {
             let (mut changes, replaced) = self.create_in_shard(fence, &record).await?;
             changes.extend(self.own_settings(&record, publication).await?);
             self.apply_settings(fence, &record, changes, &replaced, publication).await?;
+            if let Some(code) = &publication.shared_code {
+                self.queue.store_shared_code(showtime.tour().map_or(showtime, TourId::first_round), code).await?;
+            }
             let activate = DirectoryCommand::ActivateShowtime(ActivateShowtime { showtime, expected_version: None });
             self.ctx.cluster.directory(step(RequestId(showtime.0.into()), "activate"), activate).await?.outcome()?;
         } else if !self.ctx.level.supports(Feature::Jobs).await? {
@@ -103,16 +117,18 @@ impl Provisioner {
         let details = if tax.is_some() { Some(self.ctx.document_details(record, tax.as_ref()).await?) } else { None };
         let transfers = default_transfer_terms(record.starts_at);
         let offers_transfers = publication.offers_transfers && transfers.until > self.ctx.clock.now();
+        // An outage may have delayed the job until the presale is over.
+        let is_presale =
+            publication.is_presale && publication.general_sale_at.is_none_or(|at| at > self.ctx.clock.now());
+        let general_sale = publication.general_sale_at.filter(|at| *at < record.starts_at).map(general_sale);
         let changes = [
             Some(ShowtimeChange::Start(record.starts_at, record.version)),
             self.ctx.cluster.scheduled_hours(record.showtime).await?.map(ShowtimeChange::AccessibleHours),
             details.map(ShowtimeChange::DocumentDetails),
             tax.map(|it| ShowtimeChange::TaxTerms(Box::new(it.terms))),
             publication.limits_by_address.then_some(ShowtimeChange::LimitByAddress),
-            publication
-                .is_presale
-                .then_some(ShowtimeChange::Gate(Gate { admits: SaleAudience::Invited, needs_work: false })),
-            publication.is_presale.then(|| ShowtimeChange::Phases("Presale".to_owned(), Vec::new())),
+            is_presale.then_some(ShowtimeChange::Gate(Gate { admits: SaleAudience::Invited, needs_work: false })),
+            is_presale.then(|| ShowtimeChange::Phases("Presale".to_owned(), Vec::from_iter(general_sale))),
             offers_transfers.then_some(ShowtimeChange::TransferTerms(transfers)),
         ];
         Ok(changes.into_iter().flatten().collect())

@@ -26,7 +26,7 @@ impl SalesService {
             ctx: Arc::clone(ctx),
             queue: Arc::clone(queue),
             pricing: Arc::clone(pricing),
-            provisioner: Provisioner { ctx: Arc::clone(ctx), pricing: Arc::clone(pricing) },
+            provisioner: Provisioner { ctx: Arc::clone(ctx), pricing: Arc::clone(pricing), queue: Arc::clone(queue) },
             deadlines: Deadlines { ctx: Arc::clone(ctx) },
         })
     }

@@ -88,6 +88,23 @@ pub(crate) enum Move<'a> {
 }
 
 impl Timetable {
+    /// A timetable with only the start and the times of the sale.
+    pub(crate) fn of_sale(sale: &vestibule_engine::Sale, starts_at: Timestamp, zone: TimeZone) -> Self {
+        Self {
+            zone,
+            prequeue_at: sale.prequeue_at,
+            opens_at: sale.opens_at,
+            phases: Vec::new(),
+            types: Vec::new(),
+            closes_at: sale.closes_at,
+            starts_at,
+            running_time: None,
+            windows: Vec::new(),
+            transfers_until: None,
+            returns_until: None,
+        }
+    }
+
     /// A timetable that has only a start.
     pub(crate) const fn new(starts_at: Timestamp, zone: TimeZone) -> Self {
         Self {

@@ -9,7 +9,7 @@ use crate::support::shop::{DAY, HOUR, ORGANISATION, SECOND, lines, text};
 use http::StatusCode;
 use serde_json::{Value, json};
 use vestibule_engine::RequestId;
-use vestibule_notifications::mail_rate;
+use vestibule_notifications::site_settings::{self, MAIL_PER_MINUTE};
 
 /// It is 20 November, 9:00. The show is on 24 December at 18:30.
 async fn shop_with(terms: Value) -> RelayFixture {
@@ -126,7 +126,7 @@ async fn page_warns_if_the_mailing_would_outlast_the_doors() {
     let page = staff.submit(&path, &[("transfers", "never"), ("code-hours", "1"), ("names", "1")]).await;
     assert!(page.contains("We’ve saved the terms") && !page.contains("after the doors open"), "{}", page.html);
 
-    mail_rate::store(&it.world.calls(), RequestId(1), Some(1)).await.unwrap();
+    site_settings::store(&it.world.calls(), RequestId(1), MAIL_PER_MINUTE, Some(&1)).await.unwrap();
     it.world.advance(SECOND).await;
     assert_contains_all(&staff.open(&path).await.html, &["about 10 emails, at 1 a minute", "at least 2 hours"]);
 }
@@ -136,5 +136,7 @@ async fn relay_publishes_the_limit_of_its_mail_server() {
     let mut fixture = RelayFixture::without_relay().await;
     fixture.start_relay("[mail]\nhost = \"127.0.0.1\"\nfrom = \"a@b.example\"\nper_second = 14").await;
     let cluster = fixture.world.calls();
-    fixture.until("the limit is stored", async || mail_rate::read(&cluster).await == Ok(Some(840))).await;
+    fixture
+        .until("the limit is stored", async || site_settings::read(&cluster, MAIL_PER_MINUTE).await == Ok(Some(840)))
+        .await;
 }

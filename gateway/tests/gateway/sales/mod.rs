@@ -9,6 +9,7 @@ mod dedicated_groups;
 mod drafts;
 mod long_runs;
 mod organisers;
+mod readiness;
 pub(crate) mod runs;
 mod sale_phases;
 mod selling_prices;

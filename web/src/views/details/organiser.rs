@@ -92,11 +92,16 @@ pub struct ConsoleDetails {
     pub tour_dates: Option<crate::views::SerialisedView>,
     /// For a ballot: its entries and invitations.
     pub ballot: Option<crate::views::SerialisedView>,
+    /// Whether the value for an overdue draw was not the announced one.
+    pub is_beacon_rejected: bool,
+    /// Whether the event was published without the picture that was uploaded with it.
+    pub is_picture_lost: bool,
     /// The unsaved input of the two admission limit fields.
     pub admission_input: Option<[String; 2]>,
     /// The id of the showtime that has replaced this one.
     pub successor: Option<String>,
     /// The provider's limit on payments per minute.
+    /// No page shows it: the readiness check does.
     pub payments_max: Option<u32>,
     /// Whether the queue calls people faster than their "your turn" messages can be sent.
     pub are_turn_messages_late: bool,
@@ -348,6 +353,12 @@ pub struct PlannerDetails {
     pub inherits_blocks: Option<bool>,
     /// Prices step: the ticket types, followed by empty rows.
     pub ticket_types: Vec<super::PlannedTypeRow>,
+    /// Prices step: the quota and the end of each row of `ticket_types`.
+    pub type_limits: Vec<super::PlannedTypeLimits>,
+    /// Review step: whether the draft creates its event, which then needs a picture.
+    pub asks_picture: bool,
+    /// Review step: why the picture was rejected.
+    pub picture_error: Option<&'static str>,
     /// Venue step: the labels of the seating plan.
     pub labels: super::PlanLabels,
     /// Venue step: when venues with the same name were created, by venue id.

@@ -89,6 +89,9 @@ pub struct PageDetails {
     /// On the page of a paid order, the buyer's turn if it goes on for another date.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub remaining_turn: Option<crate::views::SerialisedView>,
+    /// For organisers, what would stop the sale.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub readiness: Option<crate::views::SerialisedView>,
     /// The terms that limit resale, unless they restrict nothing.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub pass_terms: Option<crate::views::SerialisedView>,

@@ -59,12 +59,14 @@ pub struct PlaceChoice {
     pub options: Vec<TypeOption>,
     /// The number of the chosen type.
     pub chosen: u8,
+    /// The number of the tier that takes the place of the full price, or 0.
+    pub tier: u8,
 }
 
 impl PlaceChoice {
     /// A choice between the full price of `item` and `options`.
     pub const fn new(field: String, item: HoldItem, options: Vec<TypeOption>, chosen: u8) -> Self {
-        Self { field, item, options, chosen }
+        Self { field, item, options, chosen, tier: 0 }
     }
 }
 

@@ -84,6 +84,12 @@ pub struct SaleSchedule {
     pub next: Option<(String, Moment)>,
     /// The name, lowest price and end of the cheapest open tier.
     pub tier: Option<(String, Money, Option<Moment>)>,
+    /// The names of the cheaper tiers that have sold out.
+    pub sold_out_tiers: Vec<String>,
+    /// What that tier's price band costs after it.
+    pub later_price: Option<Money>,
+    /// Whether the current round of the tour needs an access code.
+    pub needs_code: bool,
     /// The entry windows, with the names of their price bands.
     pub windows: Vec<(Moment, Moment, Vec<String>)>,
     /// The price bands whose last entry day has ended.

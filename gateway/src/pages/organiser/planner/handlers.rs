@@ -105,7 +105,7 @@ pub(crate) async fn save(
     // Read the body before the draft, because another user may save a step during a long upload.
     let (form, file) = Form::with_file(request, &app).await?;
     if step == "publish" {
-        return publish::publish(id, caller, visit, &form).await;
+        return publish::publish(id, caller, visit, &form, Some(file).filter(|file| !file.is_empty())).await;
     }
     let draft = match draft_or_redirect(&app, caller, id).await {
         // Duplicate submission: the draft is already deleted.
@@ -172,7 +172,7 @@ pub(crate) async fn save(
         }
     }
     if step == Step::Prices {
-        visit.details.organiser.planner.ticket_types = ticket_types::rows(&context, Some(&form));
+        ticket_types::add_rows(&context, Some(&form), &mut visit.details.organiser.planner);
     }
     let now = match step {
         Step::Venue => PlanStep::House(Box::new(venue::view(&context, Some(&form), seen))),
@@ -193,7 +193,7 @@ async fn render_conflict(
     let mut both = form.clone();
     context.conflicts = Some(changes::merge_step_changes(&context, step, &mut both));
     if step == Step::Prices {
-        visit.details.organiser.planner.ticket_types = ticket_types::rows(&context, Some(&both));
+        ticket_types::add_rows(&context, Some(&both), &mut visit.details.organiser.planner);
     }
     let now = context.view(step, Some(&both));
     context.render_page(visit, now, PlannerErrors::new(), None).await

@@ -5,6 +5,7 @@ use super::step::Step;
 use super::{changes, drawing, limits, overlaps, prices, review, schedule, show, ticket_types, tour, venue};
 use crate::http::problem::Problem;
 use crate::pages::organiser::fields::PlannerErrors;
+use crate::pages::organiser::readiness::readiness_part;
 use crate::pages::organiser::timetable::inherited_part;
 use crate::pages::shared::form::Form;
 use crate::pages::shared::view_models::moment;
@@ -43,7 +44,7 @@ impl PlannerContext {
         if matches!(step_view, PlanStep::Prices(_) | PlanStep::Review(_))
             && visit.details.organiser.planner.ticket_types.is_empty()
         {
-            visit.details.organiser.planner.ticket_types = ticket_types::rows(&self, None);
+            ticket_types::add_rows(&self, None, &mut visit.details.organiser.planner);
         }
         if let PlanStep::Review(_) = step_view {
             visit.details.organiser.planner.has_draw = self.outline.sale.lots_until().is_some();
@@ -52,6 +53,10 @@ impl PlannerContext {
             visit.details.organiser.planner.has_bank_account = seller.is_ok_and(|seller| seller.contains_key("iban"));
             overlaps::add_overlaps(&self, &mut visit.details.organiser.planner).await;
             tour::add_choices(&self, &mut visit.details.organiser.planner).await?;
+            if let Some(draft) = &self.draft {
+                let checked = Box::pin(self.app.readiness.check_draft(draft)).await;
+                visit.details.readiness = readiness_part(&self.app, checked).await;
+            }
             let inherited = self.app.runs.preview_draft(&self.outline, self.outline.original).await?;
             let zone = self.outline.effective_time_zone(&self.venues);
             visit.details.organiser.planner.inherited = inherited_part(&inherited, false, zone);

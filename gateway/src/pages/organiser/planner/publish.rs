@@ -5,19 +5,23 @@ use super::context::PlannerContext;
 use super::overlaps::{OVERLAPS_MAX, overlaps_on_other_plans};
 use super::step::Step;
 use super::{changes, tour};
+use crate::common::error::ServiceError;
 use crate::http::problem::Problem;
+use crate::pages::organiser::about::image_error_reason;
 use crate::pages::organiser::console::PUBLISHED;
 use crate::pages::organiser::fields::PlannerErrors;
 use crate::pages::shared::form::Form;
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::visit::Visit;
-use crate::services::{OverlapResolution, PublishOptions, TourChoice};
+use crate::services::{AppState, OverlapResolution, PublishOptions, TourChoice, check_shared_code};
 use crate::tokens::Caller;
+use axum::body::Bytes;
 use axum::response::Response;
 use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_engine::ShowtimeId;
 use vestibule_web::Words;
+use vestibule_web::views::PlannerFieldError;
 
 fn parse_answers(form: &Form, tour: TourChoice) -> PublishOptions {
     let mut named = OverlapResolution::default();
@@ -36,7 +40,41 @@ fn parse_answers(form: &Form, tour: TourChoice) -> PublishOptions {
         // In a tour, the presale is a round.
         is_presale: form.has("presale") && matches!(tour, TourChoice::Separate),
         tour,
+        ..PublishOptions::default()
     }
+}
+
+/// Reads all answers of the review step.
+async fn parse_options(
+    context: &PlannerContext,
+    form: &Form,
+    words: Words,
+    errors: &mut PlannerErrors,
+) -> Result<PublishOptions, Problem> {
+    let mut options = parse_answers(form, tour::parse_choice(context, form, words, errors).await?);
+    if options.is_presale {
+        options.general_sale_at = tour::parse_general_opening(context, form, errors);
+    }
+    let code = form.text("code");
+    if form.has("presale") && !code.is_empty() && !matches!(options.tour, TourChoice::Existing(_)) {
+        match check_shared_code(code) {
+            Ok(()) => options.shared_code = Some(code.to_owned()),
+            Err(_) => errors.extend([("code".to_owned(), PlannerFieldError::Text)]),
+        }
+    }
+    Ok(options)
+}
+
+async fn store_picture(
+    app: &AppState,
+    caller: Caller,
+    date: ShowtimeId,
+    form: &Form,
+    file: Bytes,
+) -> Result<(), ServiceError> {
+    let (_, showtime) = app.ctx.get_own_showtime(caller, date).await?;
+    let event = app.catalogue.get_own_event(caller, showtime.info.event).await?;
+    app.catalogue.put_picture(event, &form.key.step("picture"), Some(file)).await.map(drop)
 }
 
 /// Publishes a draft, or resumes an interrupted publication. Shows the review step again if a value or an answer is
@@ -46,16 +84,23 @@ pub(super) async fn publish(
     caller: Caller,
     mut visit: Visit,
     form: &Form,
+    picture: Option<Bytes>,
 ) -> Result<Response, Problem> {
     let app = Arc::clone(&visit.app);
+    let picture_error =
+        app.catalogue.prepare_picture(picture.clone()).await.err().map(image_error_reason).transpose()?;
+    visit.details.organiser.planner.picture_error = picture_error;
     let seen = changes::version_of(form);
     let words = Words::of(visit.language);
     let publish = async || {
-        let mut choice = TourChoice::Separate;
+        let mut options = parse_answers(form, TourChoice::Separate);
         if let Ok(draft) = app.sales.get_own_draft(caller, id).await {
             let context = PlannerContext::from_draft(&app, caller, draft).await?;
             let mut errors = PlannerErrors::new();
-            choice = tour::parse_choice(&context, form, words, &mut errors).await?;
+            options = parse_options(&context, form, words, &mut errors).await?;
+            if picture_error.is_some() {
+                errors.insert("picture".to_owned(), PlannerFieldError::File);
+            }
             if !errors.is_empty() {
                 return Ok(Err(errors));
             }
@@ -64,11 +109,19 @@ pub(super) async fn publish(
                 return Err(Problem::new(Code::VenueTaken, "the venue has another show at that time"));
             }
         }
-        let first = app.sales.publish_draft(caller, &form.key, id, seen, &parse_answers(form, choice)).await?.value;
-        Ok(Ok(app.queue.queue_of(first).await?))
+        let first = app.sales.publish_draft(caller, &form.key, id, seen, &options).await?.value;
+        Ok(Ok((first, app.queue.queue_of(first).await?)))
     };
     let (errors, problem) = match with_retry(publish).await {
-        Ok(Ok(queue)) => return visit.redirect(&format!("/organiser/showtimes/{queue}?did={PUBLISHED}"), None, None),
+        Ok(Ok((first, queue))) => {
+            let mut path = format!("/organiser/showtimes/{queue}?did={PUBLISHED}");
+            if let Some(file) = picture
+                && with_retry(|| store_picture(&app, caller, first, form, file.clone())).await.is_err()
+            {
+                path.push_str("&wrong=picture");
+            }
+            return visit.redirect(&path, None, None);
+        }
         Ok(Err(errors)) => (errors, None),
         Err(problem) => (PlannerErrors::new(), Some(problem)),
     };

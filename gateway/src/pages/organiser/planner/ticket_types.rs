@@ -1,18 +1,19 @@
-//! The ticket types in the prices step. Their conditions and limits are set once the performance is published.
+//! The ticket types in the prices step. A quota or an end makes a type a tier.
 
 use super::context::PlannerContext;
 use crate::common::spreadsheet::decimal;
 use crate::pages::organiser::edit_conflicts::Field;
-use crate::pages::organiser::fields::{PlannerErrors, submitted_or_saved};
+use crate::pages::organiser::fields::{PlannerErrors, parse_number_field, submitted_or_saved};
 use crate::pages::shared::form::Form;
 use crate::services::TicketTypeSpec;
 use vestibule_engine::{Currency, Money, TICKET_TYPES_MAX};
 use vestibule_seatlist::ListedTicketType;
 use vestibule_web::minor_digits;
-use vestibule_web::views::{PlannedTypeRow, PlannerFieldError};
+use vestibule_web::views::{PlannedTypeLimits, PlannedTypeRow, PlannerDetails, PlannerFieldError};
 
 /// The number of empty rows for new types.
-const NEW_ROWS: usize = 2;
+const NEW_ROWS: usize = 3;
+const QUOTA_MAX: u32 = 10_000_000;
 
 /// Reads the rows. A saved type whose name is cleared is removed.
 pub(super) fn apply_form(
@@ -38,6 +39,7 @@ pub(super) fn apply_form(
                 None => {}
             }
         }
+        read_limits(context, form, row, &mut spec, wrong);
         if spec.name.is_empty() {
             if saved.is_none() && !spec.prices.is_empty() {
                 wrong.insert(field, PlannerFieldError::Needed);
@@ -56,8 +58,52 @@ pub(super) fn apply_form(
     }
 }
 
+/// A form without these fields keeps the saved limits.
+fn read_limits(
+    context: &PlannerContext,
+    form: &Form,
+    row: usize,
+    spec: &mut TicketTypeSpec,
+    wrong: &mut PlannerErrors,
+) {
+    let [quota, until] = limit_fields(row);
+    if !form.has(&quota) || spec.name.is_empty() {
+        return;
+    }
+    spec.quota = (!form.text(&quota).is_empty()).then(|| parse_number_field(form, &quota, QUOTA_MAX, wrong));
+    let saved = Vec::from_iter(spec.until.take());
+    if form.text(&until).is_empty() {
+        return;
+    }
+    match context.clock().parse(form.text(&until), form.text(&format!("{until}-which")), &saved) {
+        Ok(at) if at > context.now || saved.contains(&at) => spec.until = Some(at),
+        Ok(_) => wrong.extend([(until, PlannerFieldError::Passed)]),
+        Err(error) => wrong.extend([(until, error)]),
+    }
+}
+
+fn limit_fields(row: usize) -> [String; 2] {
+    ["quota", "until"].map(|name| format!("type-{row}-{name}"))
+}
+
+fn limits(context: &PlannerContext, form: Option<&Form>, row: usize) -> PlannedTypeLimits {
+    let saved = context.outline.ticket_types.get(row);
+    let saved_quota = saved.and_then(|spec| spec.quota).map(|quota| quota.to_string());
+    let saved_until = saved.and_then(|spec| spec.until).map(|at| context.clock().format(at));
+    let [quota, until] = limit_fields(row);
+    let mut limits = PlannedTypeLimits::default();
+    limits.quota = submitted_or_saved(form, &quota, || saved_quota.unwrap_or_default());
+    limits.until = submitted_or_saved(form, &until, || saved_until.unwrap_or_default());
+    limits
+}
+
+pub(super) fn add_rows(context: &PlannerContext, form: Option<&Form>, details: &mut PlannerDetails) {
+    details.ticket_types = rows(context, form);
+    details.type_limits = (0..details.ticket_types.len()).map(|row| limits(context, form, row)).collect();
+}
+
 /// The saved types and the empty rows. There are none if the cluster has no ticket types yet.
-pub(super) fn rows(context: &PlannerContext, form: Option<&Form>) -> Vec<PlannedTypeRow> {
+fn rows(context: &PlannerContext, form: Option<&Form>) -> Vec<PlannedTypeRow> {
     let Some(layout) = context.layout.as_ref().filter(|_| context.has_pricing) else { return Vec::new() };
     let saved = &context.outline.ticket_types;
     let view = |row: usize| {
@@ -80,6 +126,10 @@ pub(super) fn fields(context: &PlannerContext) -> Vec<Field> {
     let mut fields = Vec::new();
     for (row, it) in rows(context, None).into_iter().take(context.outline.ticket_types.len()).enumerate() {
         fields.push(Field::new(&format!("type-{row}"), &it.name).of_group(format!("#{}", row + 1)));
+        let PlannedTypeLimits { quota, until, .. } = limits(context, None, row);
+        for (name, value) in limit_fields(row).iter().zip([quota, until]) {
+            fields.push(Field::new(name, &value).of_group(it.name.clone()));
+        }
         let categories = context.layout.iter().flat_map(|layout| &layout.map.categories);
         for (at, (category, price)) in categories.zip(&it.prices).enumerate() {
             let group = format!("{}, {}", it.name, category.name);

@@ -29,6 +29,7 @@ async fn can_have_rounds(context: &PlannerContext) -> Result<bool, Problem> {
 pub(super) async fn add_choices(context: &PlannerContext, details: &mut PlannerDetails) -> Result<(), Problem> {
     details.joinable_tour = joinable_tour(context).await?.map(|tour| tour.to_string());
     details.has_rounds = can_have_rounds(context).await?;
+    details.asks_picture = context.draft.as_ref().is_some_and(|draft| draft.event.is_none());
     Ok(())
 }
 
@@ -84,16 +85,7 @@ fn parse_general_sale(
     presale: &Sale,
     errors: &mut PlannerErrors,
 ) -> Result<Option<Sale>, Problem> {
-    if form.text("general").is_empty() {
-        return Ok(None);
-    }
-    let earliest = presale.opens_at.unwrap_or_default().max(context.now);
-    let latest = context.outline.dates.iter().max().copied();
-    let opens_at = context.clock().parse_earlier(form.text("general"));
-    let Some(opens_at) = opens_at.filter(|at| *at > earliest && Some(*at) < latest) else {
-        errors.insert("general".to_owned(), PlannerFieldError::Number);
-        return Ok(None);
-    };
+    let Some(opens_at) = parse_general_opening(context, form, errors) else { return Ok(None) };
     let settings = SalePatch {
         method: Some(Method::Draw),
         prequeue_at: Some(None),
@@ -101,4 +93,22 @@ fn parse_general_sale(
         ..SalePatch::default()
     };
     Ok(Some(SaleChange { settings, ..SaleChange::default() }.round_patch(presale)?.apply(presale)))
+}
+
+pub(super) fn parse_general_opening(
+    context: &PlannerContext,
+    form: &Form,
+    errors: &mut PlannerErrors,
+) -> Option<Timestamp> {
+    if form.text("general").is_empty() {
+        return None;
+    }
+    let earliest = context.outline.sale.opens_at.unwrap_or_default().max(context.now);
+    let latest = context.outline.dates.iter().max().copied();
+    let opens_at =
+        context.clock().parse_earlier(form.text("general")).filter(|at| *at > earliest && Some(*at) < latest);
+    if opens_at.is_none() {
+        errors.insert("general".to_owned(), PlannerFieldError::Number);
+    }
+    opens_at
 }

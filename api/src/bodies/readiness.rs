@@ -1,0 +1,40 @@
+//! What would stop a sale.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+/// The name of the site's setting in which gateways store the [`ReadinessBody`] of all upcoming sales.
+pub const READINESS_SETTING: &str = "readiness";
+
+/// The result of the readiness check. No item stops a sale from being published.
+#[derive(Debug, Default, Serialize, Deserialize, ToSchema)]
+#[non_exhaustive]
+pub struct ReadinessBody {
+    /// Empty if the sale is ready.
+    pub items: Vec<ReadinessItem>,
+}
+
+/// Something that would stop or harm a sale.
+#[derive(Debug, Default, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct ReadinessItem {
+    /// `no_payment_method`, `no_access_codes`, `no_general_sale`, `beacon_unreachable`, `draw_overdue`,
+    /// `timetable_conflict`, `no_email`, `late_codes`, `shared_shard`, `above_payment_limit` or `above_email_limit`.
+    /// More may follow.
+    pub code: String,
+    /// Who must act: `organiser` or `operator`.
+    pub actor: String,
+    /// The draft, date or round that it concerns.
+    pub showtime_id: String,
+    /// What is wrong and what to do, in English.
+    pub detail: String,
+    /// The back office page on which it is resolved or shown.
+    pub url: String,
+}
+
+impl FromIterator<ReadinessItem> for ReadinessBody {
+    fn from_iter<I: IntoIterator<Item = ReadinessItem>>(items: I) -> Self {
+        Self { items: items.into_iter().collect() }
+    }
+}

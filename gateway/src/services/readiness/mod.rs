@@ -1,0 +1,11 @@
+//! The readiness check: what would stop a sale, days ahead. It only warns.
+//!
+//! `service` reads the facts of a draft or a sale, `rules` turns them into `warning`s, and `watcher` checks all upcoming
+//! sales for the metric and for `ctl status`.
+
+mod rules;
+mod service;
+pub(super) mod warning;
+mod watcher;
+
+pub(crate) use service::ReadinessService;

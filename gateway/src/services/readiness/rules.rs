@@ -1,0 +1,111 @@
+//! Decides from plain facts what would stop a sale.
+
+use super::warning::Risk;
+use vestibule_engine::{Gate, Method, Sale, SaleAudience};
+
+/// A queue with this many seats or people should have a shard of its own.
+const LARGE_SALE: u64 = 10_000;
+const SEATS_PER_ORDER: u64 = 2;
+
+/// What the operator has set up for an organisation.
+#[derive(Debug, Clone, Copy, Default)]
+pub(super) struct SiteFacts {
+    pub(super) has_provider: bool,
+    pub(super) payments_per_minute: Option<u32>,
+    pub(super) sends_email: bool,
+    pub(super) emails_per_minute: Option<u32>,
+}
+
+/// A date's own settings.
+#[derive(Debug, Clone, Copy, Default)]
+pub(super) struct DateFacts {
+    pub(super) has_prices: bool,
+    pub(super) offers_transfers: bool,
+    /// Whether it has a waitlist or withholds its codes.
+    pub(super) needs_email: bool,
+    pub(super) has_conflict: bool,
+    /// See [`Risk::LateCodes`].
+    pub(super) code_hours_min: Option<u64>,
+}
+
+/// The settings of a round, or those of a date that a round would have.
+#[derive(Debug, Clone, Default)]
+pub(super) struct QueueFacts {
+    pub(super) sale: Sale,
+    pub(super) gate: Gate,
+    pub(super) is_ballot: bool,
+    pub(super) seats: u64,
+    pub(super) waiting: u64,
+    /// Whether a phase or the current gate asks for codes, and there are none.
+    pub(super) lacks_codes: bool,
+    /// Whether it is a presale, and no round or phase without codes follows.
+    pub(super) lacks_general_sale: bool,
+    pub(super) is_beacon_unreachable: bool,
+    /// The beacon round for which the draw has waited too long.
+    pub(super) overdue_round: Option<u64>,
+    pub(super) wants_own_shard: bool,
+    pub(super) shares_shard: bool,
+}
+
+pub(super) fn check_date(date: &DateFacts, site: &SiteFacts) -> Vec<Risk> {
+    let mut risks = Vec::new();
+    if date.has_prices && !site.has_provider && !date.offers_transfers {
+        risks.push(Risk::NoPaymentMethod {});
+    }
+    if date.needs_email && !site.sends_email {
+        risks.push(Risk::NoEmail {});
+    }
+    if date.has_conflict {
+        risks.push(Risk::TimetableConflict {});
+    }
+    risks.extend(date.code_hours_min.map(|hours| Risk::LateCodes { hours }));
+    risks
+}
+
+pub(super) fn check_queue(queue: &QueueFacts, site: &SiteFacts) -> Vec<Risk> {
+    let mut risks = Vec::new();
+    risks.extend(queue.overdue_round.map(|round| Risk::DrawOverdue { round }));
+    if queue.is_beacon_unreachable {
+        risks.push(Risk::BeaconUnreachable {});
+    }
+    if queue.lacks_codes {
+        risks.push(Risk::NoAccessCodes {});
+    }
+    if queue.lacks_general_sale {
+        risks.push(Risk::NoGeneralSale {});
+    }
+    if queue.gate.admits == SaleAudience::Confirmed && !site.sends_email {
+        risks.push(Risk::NoEmail {});
+    }
+    let has_queue = matches!(queue.sale.method, Method::Draw | Method::Fifo);
+    let is_large = has_queue && queue.seats.max(queue.waiting) >= LARGE_SALE;
+    if queue.shares_shard && (queue.wants_own_shard || is_large) {
+        risks.push(Risk::SharedShard {});
+    }
+    // The winners of a ballot buy over days, and it waits for their emails.
+    if has_queue && !queue.is_ballot {
+        let rate = queue.sale.admission.rate_per_minute;
+        let is_exceeded = |max: &u32| rate > *max && queue.seats / SEATS_PER_ORDER > u64::from(*max);
+        risks.extend(site.payments_per_minute.filter(is_exceeded).map(|max| Risk::AbovePaymentLimit { rate, max }));
+        risks.extend(site.emails_per_minute.filter(is_exceeded).map(|max| Risk::AboveEmailLimit { rate, max }));
+    }
+    risks
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn rate_and_shard_matter_only_for_a_large_queue() {
+        let site = SiteFacts { payments_per_minute: Some(500), emails_per_minute: Some(60), ..SiteFacts::default() };
+        let codes = |seats, is_ballot| {
+            let queue = QueueFacts { seats, is_ballot, shares_shard: true, ..QueueFacts::default() };
+            check_queue(&queue, &site).into_iter().map(Risk::code).collect::<Vec<_>>().join(" ")
+        };
+        assert_eq!(codes(100, false), "");
+        assert_eq!(codes(400, false), "above_email_limit");
+        assert_eq!(codes(20_000, false), "shared_shard above_payment_limit above_email_limit");
+        assert_eq!(codes(20_000, true), "shared_shard");
+    }
+}
