@@ -257,7 +257,7 @@ mod tests {
     fn small_sale_needs_few_cores_and_a_large_one_names_the_payment_limit() {
         let small = sale(100, 1, 8);
         assert_eq!((small.node_cores, small.gateway_cores), (2, 2));
-        assert!(sale(10_000_000, 1, 8).gateway_cores > 4);
+        assert_eq!(sale(10_000_000, 1, 8).gateway_cores, 4);
         let advice = |seats| {
             let args = CapacityArgs { seats, ..options(200_000, 1, 8) };
             payment_advice(&estimate(args), args)

@@ -55,7 +55,7 @@ fn wheelchair_seat_selection_works_on_a_small_laptop() {
     axe::check(&window, "an offer");
     window.click("#offer button[value=swap]");
     has(6);
-    for part in [".basket .total", HOLD_TIMER, ".basket button.main"] {
+    for part in [".basket .total", HOLD_TIMER, ".basket button[value=keep]"] {
         let in_sight = window.run(&format!(
             "const part = document.querySelector('{part}'), box = part.getBoundingClientRect();
              return box.bottom <= innerHeight && part.contains(document.elementFromPoint(box.left + 9, box.bottom - 9))"

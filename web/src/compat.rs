@@ -435,7 +435,7 @@ mod tests {
             details.organiser.planner.has_rounds = false;
             details.organiser.planner.asks_picture = false;
             details.organiser.planner.picture_error = None;
-            details.organiser.planner.type_limits.clear();
+            details.organiser.planner.type_limits = None;
             details.organiser.planner.joinable_tour = None;
             details.organiser.planner.adds_tour_date = false;
             details.organiser.console.are_turn_messages_late = false;

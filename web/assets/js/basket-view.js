@@ -33,7 +33,7 @@ export class BasketView {
     for (const part of all("[data-held]")) part.hidden = !basket.hold;
     for (const part of all("[data-filled]")) part.hidden = basket.count === 0;
     for (const part of all("[data-seated]")) part.hidden = (part.dataset.seated === "yes") !== basket.held.size > 0;
-    const pay = /** @type {HTMLButtonElement | null} */ (one("button.main", element));
+    const pay = /** @type {HTMLButtonElement | null} */ (one("button[value=keep]", element));
     if (pay) pay.disabled = basket.count === 0;
   }
 
@@ -66,7 +66,7 @@ export class BasketView {
     if (!focused) return;
     // After removing a seat with the keyboard, the focus moves to the next one.
     const same = [...seats, ...areas].find(({ dataset }) => dataset.seat === focused.seat && dataset.area === focused.area);
-    ((same && one("button", same)) ?? one("button", lines) ?? one("button.main", this.element))?.focus();
+    ((same && one("button", same)) ?? one("button", lines) ?? one("button[value=keep]", this.element))?.focus();
   }
 
   /** The total from the server, or our own sum until it has answered. @returns {Money | null} */

@@ -48,7 +48,7 @@ export class SeatForm {
       if (body.has("held")) body.set("held", String(this.basket.held.size));
       const isAnswered = await this.post(body);
       // The pressed button may have been removed with its offer.
-      const next = one("#offer") ?? (button?.isConnected ? null : one(".basket button.main"));
+      const next = one("#offer") ?? (button?.isConnected ? null : one(".basket button[value=keep]"));
       if (isAnswered) next?.focus({ preventScroll: true });
       if (isAnswered) (one("#offer") ?? (button?.value === "find" && this.basket.count ? one(".map") : null))?.scrollIntoView({ block: "nearest" });
     } finally {

@@ -236,7 +236,7 @@ document.addEventListener("click", async (event) => {
   const link = event.target instanceof Element ? event.target.closest("a") : null;
   if (link?.matches(".to-basket")) {
     event.preventDefault();
-    return one("button.main", basketElement)?.focus();
+    return one("button[value=keep]", basketElement)?.focus();
   }
   if (!link?.closest("[data-live=list]") || event.ctrlKey || event.metaKey || event.shiftKey) return;
   event.preventDefault();

@@ -13,6 +13,7 @@ queue-waiting-now = { $count ->
 queue-no-hurry = Keine Eile: Unter allen, die sich bis dahin anstellen, wird die Reihenfolge ausgelost.
 queue-lots = Keine Eile: Unter allen, die sich bis { $clock } anstellen, wird die Reihenfolge ausgelost. Wer später kommt, reiht sich dahinter ein.
 queue-full = Im Moment sind keine Tickets verfügbar. Es können aber wieder welche frei werden.
+queue-joining-head = Sie können sich jetzt anstellen
 queue-enter-code = Zugangscode eingeben
 queue-join = Warteschlange beitreten
 

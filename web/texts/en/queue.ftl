@@ -13,6 +13,7 @@ queue-waiting-now = { $count ->
 queue-no-hurry = No need to rush: everyone who joins by then will get a random queue position.
 queue-lots = No need to rush: everyone who joins by { $clock } will get a random queue position, ahead of those who join later.
 queue-full = No tickets are available right now, but more may be released.
+queue-joining-head = You can join the queue now
 queue-enter-code = Enter your access code
 queue-join = Join the queue
 

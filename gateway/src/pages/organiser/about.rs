@@ -1,6 +1,7 @@
 //! The form for an event's public details. Field names and validation match the API.
 
 use super::change::field_of;
+use super::fields::image_error_reason;
 use super::form_state::{RejectedForm, form_state};
 use super::profile_form::read_profile;
 use super::{settings, venues};
@@ -21,9 +22,7 @@ use axum::response::Response;
 use bytes::Bytes;
 use http::StatusCode;
 use std::collections::BTreeMap;
-use vestibule_api::Code;
 use vestibule_engine::{EventId, Profile, ProfileOf, ShowtimeId};
-use vestibule_picture::ImageError;
 use vestibule_web::Page;
 use vestibule_web::views::DescribeShow;
 
@@ -100,17 +99,6 @@ async fn store_show(
     match app.catalogue.put_picture(event, &form.key.step("picture"), file).await {
         Ok(_) => Ok(None),
         Err(error) => image_error_reason(error).map(Some),
-    }
-}
-
-/// The reason that a form shows for a rejected image. Any other error is passed on.
-pub(super) fn image_error_reason(error: ServiceError) -> Result<&'static str, ServiceError> {
-    match error {
-        ServiceError::InvalidImage(ImageError::Kind | ImageError::Damaged) => Ok("no-picture"),
-        ServiceError::InvalidImage(ImageError::TooLarge) => Ok("large"),
-        ServiceError::InvalidImage(ImageError::TooSmall) => Ok("small"),
-        error if matches!(error.code(), Code::AtCapacity | Code::LimitReached) => Ok("quota"),
-        error => Err(error),
     }
 }
 

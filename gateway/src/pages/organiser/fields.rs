@@ -1,7 +1,10 @@
 //! Reads the fields of the forms whose released view models take a [`PlannerFieldError`].
 
+use crate::common::error::ServiceError;
 use crate::pages::shared::form::Form;
 use std::collections::BTreeMap;
+use vestibule_api::Code;
+use vestibule_picture::ImageError;
 use vestibule_seatlist::whole_number as whole;
 use vestibule_web::views::PlannerFieldError;
 
@@ -22,6 +25,17 @@ pub(super) fn parse_number_field(form: &Form, name: &str, max: u32, wrong: &mut 
             wrong.insert(name.to_owned(), what);
             1
         }
+    }
+}
+
+/// The reason that a form shows for a rejected image. Any other error is passed on.
+pub(super) fn image_error_reason(error: ServiceError) -> Result<&'static str, ServiceError> {
+    match error {
+        ServiceError::InvalidImage(ImageError::Kind | ImageError::Damaged) => Ok("no-picture"),
+        ServiceError::InvalidImage(ImageError::TooLarge) => Ok("large"),
+        ServiceError::InvalidImage(ImageError::TooSmall) => Ok("small"),
+        error if matches!(error.code(), Code::AtCapacity | Code::LimitReached) => Ok("quota"),
+        error => Err(error),
     }
 }
 

@@ -51,11 +51,13 @@ impl Visit {
         }
         if let Ok(Ok(status)) = timeout(TIMEOUT, showtime.status()).await {
             // Rounds say who can buy, which matters more than a phase's prices.
+            let mut later = None;
             for round in status.tour().into_iter().flat_map(live_rounds).filter(|round| !round.name.is_empty()).rev() {
                 if !is_ahead(round) {
                     schedule.phase.clone_from(&round.name);
                 } else if let Some(opens_at) = round.opens_at {
-                    schedule.next = Some((round.name.clone(), local(opens_at)));
+                    schedule.after_next = later.replace((round.name.clone(), local(opens_at)));
+                    schedule.next.clone_from(&later);
                 }
             }
             let bands = &status.view.availability;

@@ -79,18 +79,6 @@ impl QueueService {
         self.gates.get(id, |_| !bypass_cache, read).await
     }
 
-    /// Whether a sale has a personal or a shared access code.
-    pub(in crate::services) async fn has_access_codes(&self, id: ShowtimeId) -> Result<bool, ServiceError> {
-        if self.get_gate(id, true).await?.codes > 0 {
-            return Ok(true);
-        }
-        match self.ctx.cluster.ask_people(id.group(), IdentityQuery::SharedCode(id), Consistency::Linearizable).await {
-            Ok(IdentityAnswer::SharedCode(view)) => Ok(view.code.is_some()),
-            Ok(_) | Err(CallError::Upgrading) => Ok(false),
-            Err(error) => Err(error.into()),
-        }
-    }
-
     /// Gives a new sale its shared access code.
     pub(in crate::services) async fn store_shared_code(&self, id: ShowtimeId, text: &str) -> Result<(), ServiceError> {
         let fingerprint = invitation_code_id(self.code_salt(id).await?, text);

@@ -23,7 +23,7 @@ pub(super) struct DateFacts {
     pub(super) offers_transfers: bool,
     /// Whether it has a waitlist or withholds its codes.
     pub(super) needs_email: bool,
-    pub(super) has_conflict: bool,
+    pub(super) conflict: Option<Risk>,
     /// See [`Risk::LateCodes`].
     pub(super) code_hours_min: Option<u64>,
 }
@@ -55,9 +55,7 @@ pub(super) fn check_date(date: &DateFacts, site: &SiteFacts) -> Vec<Risk> {
     if date.needs_email && !site.sends_email {
         risks.push(Risk::NoEmail {});
     }
-    if date.has_conflict {
-        risks.push(Risk::TimetableConflict {});
-    }
+    risks.extend(date.conflict);
     risks.extend(date.code_hours_min.map(|hours| Risk::LateCodes { hours }));
     risks
 }

@@ -14,16 +14,17 @@ use crate::services::pricing::ticket_type_spec::TicketTypeSpec;
 use crate::services::queue::QueueService;
 use crate::services::sales::SalesService;
 use crate::services::sales::drafts::Draft;
-use crate::services::sales::timetable::Timetable;
+use crate::services::sales::timetable::{Slot, Timetable};
 use crate::tokens::Caller;
 use parking_lot::Mutex;
 use std::collections::BTreeMap;
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 use tokio::time::Instant;
+use vestibule_cluster::{CallError, Consistency};
 use vestibule_engine::{
-    Method, Millis, OrganisationId, ProfileOf, QueueState, RoundStatus, Sale, SaleAudience, ShowtimeId, Timestamp,
-    TourId, TypeSettings,
+    IdentityAnswer, IdentityQuery, Method, Millis, OrganisationId, ProfileOf, QueueState, RoundStatus, Sale,
+    SaleAudience, ShowtimeId, Timestamp, TourId, TypeSettings,
 };
 use vestibule_notifications::site_settings::{self, MAIL_PER_MINUTE};
 
@@ -109,7 +110,7 @@ impl ReadinessService {
             let types = outline.ticket_types.iter().zip(types).map(|(spec, it)| spec.settings(it)).collect();
             let timetable =
                 Timetable { types, ..Timetable::of_sale(&outline.sale, starts_at, time_zones::named(None)) };
-            date.has_conflict = !timetable.conflicts(self.ctx.clock.now()).is_empty();
+            date.conflict = first_conflict(&timetable, self.ctx.clock.now());
         }
         let mut warnings = Vec::new();
         add(&mut warnings, check_date(&date, &site), draft.id, true);
@@ -165,7 +166,7 @@ impl ReadinessService {
             has_prices: status.view.availability.iter().any(|counts| counts.price.amount > 0),
             offers_transfers: !site.has_provider && self.payments.bank_transfer_deadline(showtime).await?.is_some(),
             needs_email: status.view.sale.waitlist || status.sale.pass_rules.withholds_codes,
-            has_conflict: !timetable.conflicts(self.ctx.clock.now()).is_empty(),
+            conflict: first_conflict(&timetable, self.ctx.clock.now()),
             code_hours_min: late.map(|it| it.hours_min),
         })
     }
@@ -186,13 +187,25 @@ impl ReadinessService {
             is_ballot: status.ballot().is_some(),
             seats: in_tour.unwrap_or_else(|| status.view.availability.iter().map(|it| u64::from(it.available)).sum()),
             waiting: status.sale.queue.waiting,
-            lacks_codes: needs_codes && !self.queue.has_access_codes(id).await?,
+            lacks_codes: needs_codes && !self.has_access_codes(id).await?,
             lacks_general_sale: lacks_general_sale(&status),
             is_beacon_unreachable: is_undrawn && self.is_beacon_unreachable(sale).await,
             overdue_round: if is_undrawn { self.overdue_round(sale) } else { None },
             wants_own_shard: occupancy.as_ref().and_then(|it| it.kept).is_some_and(|kept| kept.showtime == reserving),
             shares_shard: is_undrawn && occupancy.is_some_and(|it| it.others > 0),
         })
+    }
+
+    /// Whether a sale has a personal or a shared access code.
+    async fn has_access_codes(&self, id: ShowtimeId) -> Result<bool, ServiceError> {
+        if self.queue.get_gate(id, true).await?.codes > 0 {
+            return Ok(true);
+        }
+        match self.ctx.cluster.ask_people(id.group(), IdentityQuery::SharedCode(id), Consistency::Linearizable).await {
+            Ok(IdentityAnswer::SharedCode(view)) => Ok(view.code.is_some()),
+            Ok(_) | Err(CallError::Upgrading) => Ok(false),
+            Err(error) => Err(error.into()),
+        }
     }
 
     fn overdue_round(&self, sale: &Sale) -> Option<u64> {
@@ -218,6 +231,16 @@ impl ReadinessService {
         self.probes.lock().insert(chain.name, (Instant::now(), has_answered));
         !has_answered
     }
+}
+
+fn first_conflict(timetable: &Timetable, now: Timestamp) -> Option<Risk> {
+    let page = match timetable.conflicts(now).first()?.slot {
+        Slot::Phase(_) => "/phases",
+        Slot::TypeEnd(_) => "/pricing",
+        Slot::DayFrom(_) | Slot::DayUntil(_) => "/days",
+        _ => "/sale",
+    };
+    Some(Risk::TimetableConflict { page })
 }
 
 /// A sale for invited guests is no presale unless its phase or round has a name.

@@ -16,7 +16,10 @@ pub(crate) enum Risk {
     DrawOverdue {
         round: u64,
     },
-    TimetableConflict {},
+    TimetableConflict {
+        /// The date's page that has the time.
+        page: &'static str,
+    },
     NoEmail {},
     /// The codes should appear at least this many hours before the start.
     LateCodes {
@@ -49,7 +52,7 @@ impl Risk {
             Self::NoGeneralSale {} => "no_general_sale",
             Self::BeaconUnreachable {} => "beacon_unreachable",
             Self::DrawOverdue { .. } => "draw_overdue",
-            Self::TimetableConflict {} => "timetable_conflict",
+            Self::TimetableConflict { .. } => "timetable_conflict",
             Self::NoEmail {} => "no_email",
             Self::LateCodes { .. } => "late_codes",
             Self::SharedShard {} => "shared_shard",
@@ -80,7 +83,7 @@ impl Risk {
             Self::DrawOverdue { round } => {
                 format!("the draw is waiting for beacon round {round}: enter it on the dashboard, or with `vestibule ctl beacon`")
             }
-            Self::TimetableConflict {} => {
+            Self::TimetableConflict { .. } => {
                 "a phase, tier, deadline or entry day does not fit the times of the sale: correct it".to_owned()
             }
             Self::NoEmail {} => "the sale depends on email, and none is sent: start a relay with [mail]".to_owned(),
@@ -109,12 +112,13 @@ impl Warning {
         match (self.risk, id.tour()) {
             (Risk::NoPaymentMethod {}, _) => "/organiser/money".to_owned(),
             (Risk::NoEmail {}, _) => "/organiser/mail".to_owned(),
-            (Risk::TimetableConflict {}, _) if self.is_draft => draft("prices"),
+            (Risk::TimetableConflict { .. }, _) if self.is_draft => draft("prices"),
             (Risk::BeaconUnreachable {}, _) if self.is_draft => draft("schedule"),
             _ if self.is_draft => draft("limits"),
             (Risk::NoAccessCodes {}, _) => showtime("/entry"),
             (Risk::NoGeneralSale {} | Risk::BeaconUnreachable {}, Some(tour)) => format!("/organiser/tours/{tour}"),
-            (Risk::NoGeneralSale {} | Risk::TimetableConflict {}, _) => showtime("/phases"),
+            (Risk::NoGeneralSale {}, _) => showtime("/phases"),
+            (Risk::TimetableConflict { page }, _) => showtime(page),
             (Risk::LateCodes { .. }, _) => showtime("/resale"),
             (Risk::SharedShard {}, _) if !id.is_round() => showtime("/sale#rush"),
             (Risk::AbovePaymentLimit { .. } | Risk::AboveEmailLimit { .. }, _) => showtime("#rate"),

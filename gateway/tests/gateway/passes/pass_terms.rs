@@ -24,7 +24,7 @@ async fn withheld_code_is_nowhere_until_its_time() {
     let order = fixture.order_of(json!({"seats": ["Stalls-A-1", "Stalls-A-2"]})).await;
     fixture.pay_by(&order, "pay", json!({"type": "card", "token": "tok_ok"})).await.expect(StatusCode::OK);
     let [confirmation] = fixture.expect_emails().await;
-    assert_contains_all(&confirmation.text, &["will appear on Tue 22 December", "row A"]);
+    assert_contains_all(&confirmation.text, &["will appear on Tue 22 December", "Stalls, row"]);
     assert!(confirmation.pictures().unwrap().is_empty());
     assert!(confirmation.attachment_names().iter().all(|name| name.ends_with(".ics")));
 

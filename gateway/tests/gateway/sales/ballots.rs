@@ -78,6 +78,7 @@ async fn unused_invitation_passes_down_and_everybody_is_told_of_the_end() {
     let text_to = |to: &str| &over.iter().find(|email| email.to == to).unwrap().text;
     assert!(text_to(&second.to).contains("Your invitation is still valid"));
     assert!(text_to(third).contains("we couldn’t offer you tickets"));
+    world.advance(2 * SECOND).await;
     assert!(waiting.open(&round).await.contains("we couldn’t offer you tickets"));
 
     // The end of the ballot does not end a turn.

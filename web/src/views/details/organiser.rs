@@ -354,7 +354,7 @@ pub struct PlannerDetails {
     /// Prices step: the ticket types, followed by empty rows.
     pub ticket_types: Vec<super::PlannedTypeRow>,
     /// Prices step: the quota and the end of each row of `ticket_types`.
-    pub type_limits: Vec<super::PlannedTypeLimits>,
+    pub type_limits: Option<crate::views::SerialisedView>,
     /// Review step: whether the draft creates its event, which then needs a picture.
     pub asks_picture: bool,
     /// Review step: why the picture was rejected.

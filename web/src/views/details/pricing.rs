@@ -76,13 +76,3 @@ pub struct PlannedTypeRow {
     /// The price in each band.
     pub prices: Vec<String>,
 }
-
-/// What makes a [`PlannedTypeRow`] a tier, as typed.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
-pub struct PlannedTypeLimits {
-    /// The number of tickets for each date.
-    pub quota: String,
-    /// When its sale ends.
-    pub until: String,
-}

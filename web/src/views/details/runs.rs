@@ -82,6 +82,8 @@ pub struct SaleSchedule {
     pub phase: String,
     /// The name and start of the next phase.
     pub next: Option<(String, Moment)>,
+    /// In a tour, the round after that.
+    pub after_next: Option<(String, Moment)>,
     /// The name, lowest price and end of the cheapest open tier.
     pub tier: Option<(String, Money, Option<Moment>)>,
     /// The names of the cheaper tiers that have sold out.

@@ -5,7 +5,7 @@ use crate::cache::logo_name;
 use crate::common::error::ServiceError;
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
-use crate::pages::organiser::about::image_error_reason;
+use crate::pages::organiser::fields::image_error_reason;
 use crate::pages::shared::form::Form;
 use crate::pages::shared::form_reader::FieldErrors;
 use crate::pages::shared::retry::with_retry;

@@ -5,15 +5,47 @@ use crate::common::spreadsheet::decimal;
 use crate::pages::organiser::edit_conflicts::Field;
 use crate::pages::organiser::fields::{PlannerErrors, parse_number_field, submitted_or_saved};
 use crate::pages::shared::form::Form;
+use crate::pages::shared::view_models::{moment, money};
 use crate::services::TicketTypeSpec;
+use serde::Serialize;
+use std::collections::BTreeMap;
 use vestibule_engine::{Currency, Money, TICKET_TYPES_MAX};
 use vestibule_seatlist::ListedTicketType;
 use vestibule_web::minor_digits;
-use vestibule_web::views::{PlannedTypeLimits, PlannedTypeRow, PlannerDetails, PlannerFieldError};
+use vestibule_web::views::{self, Moment, PlannedTypeRow, PlannerDetails, PlannerFieldError, SerialisedView};
 
 /// The number of empty rows for new types.
 const NEW_ROWS: usize = 3;
 const QUOTA_MAX: u32 = 10_000_000;
+
+/// The limits of a row, as typed.
+#[derive(Serialize)]
+struct TypedLimits {
+    quota: String,
+    until: String,
+    saved: Option<SavedType>,
+}
+
+/// What the review step says about a type.
+#[derive(Serialize)]
+struct SavedType {
+    name: String,
+    prices: BTreeMap<String, views::Money>,
+    until: Option<Moment>,
+    is_tier: bool,
+}
+
+impl SavedType {
+    fn of(spec: &TicketTypeSpec, zone: Option<&str>) -> Self {
+        let has_limits = spec.quota.is_some() || spec.until.is_some();
+        Self {
+            name: spec.name.clone(),
+            prices: spec.prices.iter().map(|(band, &price)| (band.clone(), money(price))).collect(),
+            until: spec.until.map(|at| moment(at, zone)),
+            is_tier: spec.is_tier.unwrap_or(has_limits && spec.condition.is_empty()),
+        }
+    }
+}
 
 /// Reads the rows. A saved type whose name is cleared is removed.
 pub(super) fn apply_form(
@@ -86,20 +118,22 @@ fn limit_fields(row: usize) -> [String; 2] {
     ["quota", "until"].map(|name| format!("type-{row}-{name}"))
 }
 
-fn limits(context: &PlannerContext, form: Option<&Form>, row: usize) -> PlannedTypeLimits {
+fn limits(context: &PlannerContext, form: Option<&Form>, row: usize) -> TypedLimits {
     let saved = context.outline.ticket_types.get(row);
     let saved_quota = saved.and_then(|spec| spec.quota).map(|quota| quota.to_string());
     let saved_until = saved.and_then(|spec| spec.until).map(|at| context.clock().format(at));
     let [quota, until] = limit_fields(row);
-    let mut limits = PlannedTypeLimits::default();
-    limits.quota = submitted_or_saved(form, &quota, || saved_quota.unwrap_or_default());
-    limits.until = submitted_or_saved(form, &until, || saved_until.unwrap_or_default());
-    limits
+    TypedLimits {
+        quota: submitted_or_saved(form, &quota, || saved_quota.unwrap_or_default()),
+        until: submitted_or_saved(form, &until, || saved_until.unwrap_or_default()),
+        saved: saved.map(|spec| SavedType::of(spec, context.outline.effective_time_zone(&context.venues))),
+    }
 }
 
 pub(super) fn add_rows(context: &PlannerContext, form: Option<&Form>, details: &mut PlannerDetails) {
     details.ticket_types = rows(context, form);
-    details.type_limits = (0..details.ticket_types.len()).map(|row| limits(context, form, row)).collect();
+    let limits: Vec<_> = (0..details.ticket_types.len()).map(|row| limits(context, form, row)).collect();
+    details.type_limits = Some(SerialisedView::part(&limits));
 }
 
 /// The saved types and the empty rows. There are none if the cluster has no ticket types yet.
@@ -126,7 +160,7 @@ pub(super) fn fields(context: &PlannerContext) -> Vec<Field> {
     let mut fields = Vec::new();
     for (row, it) in rows(context, None).into_iter().take(context.outline.ticket_types.len()).enumerate() {
         fields.push(Field::new(&format!("type-{row}"), &it.name).of_group(format!("#{}", row + 1)));
-        let PlannedTypeLimits { quota, until, .. } = limits(context, None, row);
+        let TypedLimits { quota, until, .. } = limits(context, None, row);
         for (name, value) in limit_fields(row).iter().zip([quota, until]) {
             fields.push(Field::new(name, &value).of_group(it.name.clone()));
         }
