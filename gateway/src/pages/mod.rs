@@ -196,6 +196,7 @@ table! {
     GET "/organiser/orders/{order}" Organisation(Orders) => organiser::order::show_one;
     POST "/organiser/orders/{order}/refund" Organisation(Money, "refund") => organiser::order::refund;
     POST "/organiser/orders/{order}/address" Organisation(Orders, "readdress") => organiser::order::change_buyer;
+    GET "/organiser/orders/{order}/passes.pdf" Organisation(Orders) => organiser::receipts::download_tickets;
     GET "/organiser/orders/{order}/receipts" Organisation(Orders) => organiser::receipts::download;
     POST "/organiser/orders/{order}/invoice" Organisation(Orders, "billing-address") => organiser::receipts::request_invoice;
     POST "/organiser/orders/{order}/deadline" Organisation(Orders, "deadline") => organiser::finance::booking::extend_deadline;

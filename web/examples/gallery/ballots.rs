@@ -7,8 +7,8 @@ use serde_json::{Value, json};
 use vestibule_web::views::{OrderState, PlannerFieldError, SerialisedView, Show};
 use vestibule_web::{Page, PageView};
 
-const STATES: [&str; 10] =
-    ["not-yet", "open", "drawn", "over", "entered", "waiting", "invited", "used", "expired", "not-invited"];
+const STATES: [&str; 11] =
+    ["not-yet", "open", "drawn", "over", "entered", "waiting", "invited", "used", "expired", "not-invited", "left"];
 
 #[derive(Serialize)]
 struct Ballot(Value);
@@ -51,6 +51,14 @@ fn add_ballots(samples: &mut Vec<Sample>) {
         sample.page = Page::from_view(&Ballot(view));
         let terms = json!({"terms": [{"name": "transfers-from", "hours": 72}], "varies": true});
         sample.details.pass_terms = Some(SerialisedView::part(&terms));
+    }
+    let event = copy_sample(samples, "event", "ballot-event");
+    if let Page::Event(page) = &event.page {
+        for (index, row) in page.showtimes.iter().enumerate() {
+            let schedule = event.details.run.schedules.entry(row.show.showtime.clone()).or_default();
+            schedule.is_ballot = true;
+            schedule.entries_close_at = (index > 0).then(|| moment(OPENING));
+        }
     }
     let figures = json!({"entries": 412_806, "invited": 9_120, "purchases": 6_411, "undeliverable": 38, "unsent": 500});
     for (base, name) in [("tour-dashboard", "ballot-dashboard"), ("tour-superseded", "ballot-dashboard-ended")] {

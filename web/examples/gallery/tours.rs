@@ -129,12 +129,13 @@ fn add_rounds(samples: &mut Vec<Sample>) {
         json!({"round": format!("showtime_3{number}"), "name": "", "state": state, "is_ahead": number > 2, "is_ballot": number == 3, "entry": entry})
     };
     let rounds: Vec<_> = (0..).zip(["closed", "open", "paused", "prequeue", "scheduled"]).map(round).collect();
-    let wrong = json!({"opens-new": "round-opens", "joins-new": "round-joins", "hours-showtime_33": "ballot-hours", "ends-showtime_33": "ballot-ends"});
+    let wrong = json!({"opens-new": "round-opens", "joins-new": "round-joins", "hours-showtime_33": "ballot-hours", "ends-showtime_33": "ballot-ends", "tour-limit": "ballot-gate"});
     let forms = json!({"values": {"tour-limit": "4", "addresses": "1"}, "saved": {}, "wrong": wrong, "done": "rounds"});
     let path = "/organiser/tours/tour_3";
     let mut view = json!({"show": show(), "path": path, "forms": forms, "zone": "Europe/Dublin", "rounds": rounds, "can_add": true});
     for (name, has_limit) in [("tour-rounds", true), ("tour-rounds-unlimited", false)] {
         view["has_limit"] = has_limit.into();
+        view["refusal"] = if has_limit { "ballot-keeps-limit" } else { "round-times-refused" }.into();
         let sample = copy_sample(samples, "tour-dashboard", name);
         sample.page = Page::from_view(&Rounds(view.clone()));
         sample.frame.path = path.to_owned();
@@ -145,7 +146,6 @@ fn add_reviews(samples: &mut Vec<Sample>) {
     let first = copy_sample(samples, "plan-review", "tour-review");
     first.details.organiser.planner.has_rounds = true;
     first.details.organiser.planner.asks_picture = true;
-    first.details.organiser.planner.submitted.insert("presale".to_owned(), "1".to_owned());
     if let Page::Planner(planner) = &mut first.page {
         planner.wrong.insert("general".to_owned(), PlannerFieldError::Number);
         planner.wrong.insert("code".to_owned(), PlannerFieldError::Text);

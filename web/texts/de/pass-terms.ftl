@@ -9,7 +9,7 @@ email-codes-head = Ihre Tickets sind bereit
 email-codes-text = Zeigen Sie diese Tickets am Einlass vor, auf dem Handy oder ausgedruckt.
 ## Kundschaft
 
-pass-terms-vary = Für manche Termine gilt:
+pass-terms-vary = Die Bedingungen hängen vom Termin ab. Die Ihres Termins sehen Sie vor dem Bezahlen. Dazu gehören:
 pass-terms-transfers-never = Tickets können nicht weitergegeben werden.
 pass-terms-transfers-from = { $hours ->
     [one] Sie können Tickets ab einer Stunde vor Beginn weitergeben.

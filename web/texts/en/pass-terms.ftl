@@ -9,7 +9,7 @@ email-codes-head = Your tickets are ready
 email-codes-text = Show these tickets at the door, on your phone or printed.
 ## Buyers
 
-pass-terms-vary = For some dates:
+pass-terms-vary = The terms differ by date. You’ll see those of your date before you pay. They include:
 pass-terms-transfers-never = Tickets can’t be passed on to somebody else.
 pass-terms-transfers-from = { $hours ->
     [one] You can send tickets to somebody else from one hour before the start.

@@ -8,7 +8,7 @@ use axum::response::Response;
 use http::StatusCode;
 use serde::Serialize;
 use vestibule_api::Code;
-use vestibule_engine::{QueueState, TicketState};
+use vestibule_engine::{QueueState, TicketState, TicketView};
 use vestibule_web::views::{Moment, Notice, Show};
 use vestibule_web::{Page, PageView};
 
@@ -47,6 +47,7 @@ enum BallotState {
     Waiting,
     Invited,
     Used,
+    Left,
     Expired,
     NotInvited,
 }
@@ -71,15 +72,18 @@ pub(super) async fn render(
     let sale = &status.view.sale;
     let (round, ballot) = status.round().zip(status.ballot()).ok_or_else(|| Problem::internal("not a ballot"))?;
     let ticket = context.standing.ticket.as_ref();
-    let ticket = ticket.filter(|ticket| ticket.showtime == round.round && ticket.state != TicketState::Left);
+    // Somebody who withdraws before the draw can enter again.
+    let may_return = |ticket: &TicketView| ticket.state == TicketState::Left && ticket.place.is_none();
+    let ticket = ticket.filter(|ticket| ticket.showtime == round.round && !may_return(ticket));
     let takes_entries = status.view.entrants == 0 && sale.opens_at.is_none_or(|at| context.now < at);
     let state = match (ticket.map(|ticket| ticket.state), round.state) {
         (Some(TicketState::Prequeue), _) => BallotState::Entered,
+        (Some(TicketState::Closed), _) | (Some(TicketState::Waiting), QueueState::Closed) => BallotState::NotInvited,
         (Some(TicketState::Waiting), _) => BallotState::Waiting,
         (Some(TicketState::Called), _) => BallotState::Invited,
         (Some(TicketState::Expired), _) => BallotState::Expired,
-        (Some(TicketState::Closed), _) => BallotState::NotInvited,
-        (Some(TicketState::Shopping | TicketState::Done | TicketState::Left), _) => BallotState::Used,
+        (Some(TicketState::Left), _) => BallotState::Left,
+        (Some(TicketState::Shopping | TicketState::Done), _) => BallotState::Used,
         (None, QueueState::Scheduled) => BallotState::NotYet,
         (None, QueueState::Prequeue) if takes_entries => BallotState::Open,
         (None, QueueState::Closed) => BallotState::Over,

@@ -93,6 +93,7 @@ pub(super) fn to_field_error(problem: Problem) -> Result<(&'static str, &'static
         (Code::SharedCodeUsedUp, _) => ("invitation", "code-used-up"),
         (Code::ProofOfWorkRequired, _) => ("page", "needs-work"),
         (Code::NotEligible, _) => ("page", "entry"),
+        (Code::OutOfBounds, "admits") => ("page", "ballot-gate"),
         (_, "email") => ("email", "own-email"),
         (_, "name") => ("name", "name"),
         (_, "code") => ("code", "code"),

@@ -1,12 +1,14 @@
-//! Staff download an order's receipts, and request its invoice.
+//! Staff download an order's tickets and receipts, and request its invoice.
 
 use super::order;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
+use crate::http::responses;
 use crate::pages::shared::form::Form;
 use crate::pages::shared::invoice_form::{download_pdf, redirect, rejected, save};
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::visit::Visit;
+use crate::services::OrderDocumentKind;
 use crate::tokens::Caller;
 use axum::response::Response;
 use vestibule_engine::OrderId;
@@ -15,6 +17,12 @@ use vestibule_engine::OrderId;
 pub(crate) async fn download(Id(id): Id<OrderId>, caller: Caller, visit: Visit) -> Result<Response, Problem> {
     let (here, _) = with_retry(|| visit.app.ctx.get_organisation_order(caller, id)).await?;
     download_pdf(&visit, &here.order).await
+}
+
+/// `GET /organiser/orders/{order}/passes.pdf`. The API's route for it does not read the staff's cookie.
+pub(crate) async fn download_tickets(Id(id): Id<OrderId>, caller: Caller, visit: Visit) -> Result<Response, Problem> {
+    let read = || visit.app.checkout.get_order_document(caller, id, OrderDocumentKind::Tickets, visit.language);
+    responses::download(with_retry(read).await?)
 }
 
 /// `POST /organiser/orders/{order}/invoice`

@@ -37,6 +37,8 @@ struct RoundsPage {
     rounds: Vec<RoundRow>,
     can_add: bool,
     has_limit: bool,
+    /// The text that says why a change was refused.
+    refusal: Option<&'static str>,
 }
 
 impl PageView for RoundsPage {
@@ -248,6 +250,14 @@ fn read_times(
     SaleChange { settings, ..SaleChange::default() }
 }
 
+fn refusal_text(problem: &Problem) -> Option<&'static str> {
+    match problem.member("field")?.as_str()? {
+        "maxSeatsPerBuyer" => Some("ballot-keeps-limit"),
+        "beacon" | "method" | "opensAt" | "prequeueAt" | "closesAt" => Some("round-times-refused"),
+        _ => None,
+    }
+}
+
 async fn respond(
     tour: TourId,
     caller: Caller,
@@ -308,6 +318,7 @@ async fn render(
         forms.values.insert("public-ballot".to_owned(), "1".to_owned());
     }
     let mut notice = None;
+    let mut refusal = None;
     let mut code = StatusCode::OK;
     if let Some((form, rejection)) = rejected {
         forms.values.extend(form.to_resend());
@@ -316,7 +327,8 @@ async fn render(
             Rejection::Fields(errors) => forms.wrong = errors,
             Rejection::Refused(problem) => {
                 code = problem.status();
-                notice = error_notice(&problem);
+                refusal = refusal_text(&problem);
+                notice = error_notice(&problem).filter(|_| refusal.is_none());
             }
         }
     }
@@ -329,6 +341,7 @@ async fn render(
         has_limit: state.limit.seats_max.is_some(),
         can_add: rounds.len() < TOUR_ROUNDS_MAX,
         rounds,
+        refusal,
     };
     let settings = FrameSettings { heading: Some(event.seller.clone()), notice, ..FrameSettings::default() };
     visit.render(code, &Page::from_view(&view), settings).await

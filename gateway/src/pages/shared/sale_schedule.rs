@@ -55,7 +55,7 @@ impl Visit {
             for round in status.tour().into_iter().flat_map(live_rounds).filter(|round| !round.name.is_empty()).rev() {
                 if !is_ahead(round) {
                     schedule.phase.clone_from(&round.name);
-                } else if let Some(opens_at) = round.opens_at {
+                } else if let Some(opens_at) = round.opens_at.filter(|_| round.ballot.is_none()) {
                     schedule.after_next = later.replace((round.name.clone(), local(opens_at)));
                     schedule.next.clone_from(&later);
                 }
@@ -77,6 +77,10 @@ impl Visit {
             }
             let first_round = status.tour().and_then(|tour| live_rounds(tour).into_iter().next());
             schedule.needs_code = first_round.is_some_and(|round| round.gate.admits == SaleAudience::Invited);
+            if let Some(ballot) = first_round.filter(|round| round.ballot.is_some()) {
+                schedule.is_ballot = true;
+                schedule.entries_close_at = ballot.opens_at.filter(|_| is_ahead(ballot)).map(local);
+            }
         }
         if schedule != SaleSchedule::default() {
             self.details.run.schedules.insert(showtime.id().to_string(), schedule);

@@ -40,6 +40,7 @@ struct RoundRow<'a> {
     state: &'static str,
     opens_at: Option<Moment>,
     needs_code: bool,
+    is_ballot: bool,
     /// Whether the page shows this round's queue.
     is_shown: bool,
 }
@@ -84,6 +85,7 @@ pub(crate) fn tour_view(status: &Status) -> Option<SerialisedView> {
         state: round.state.as_str(),
         opens_at: round.opens_at.map(|at| moment(at, tour_zone(status))),
         needs_code: round.gate.admits == SaleAudience::Invited,
+        is_ballot: round.ballot.is_some(),
         is_shown: round.round == status.queue(),
     });
     Some(SerialisedView::part(&TourView {

@@ -83,8 +83,10 @@ pub(super) fn check_queue(queue: &QueueFacts, site: &SiteFacts) -> Vec<Risk> {
     // The winners of a ballot buy over days, and it waits for their emails.
     if has_queue && !queue.is_ballot {
         let rate = queue.sale.admission.rate_per_minute;
+        let payment_limit = site.payments_per_minute.filter(|max| rate > *max);
+        risks.extend(payment_limit.map(|max| Risk::AbovePaymentLimit { rate, max }));
+        // Emails wait in a queue, so a short rush does no harm.
         let is_exceeded = |max: &u32| rate > *max && queue.seats / SEATS_PER_ORDER > u64::from(*max);
-        risks.extend(site.payments_per_minute.filter(is_exceeded).map(|max| Risk::AbovePaymentLimit { rate, max }));
         risks.extend(site.emails_per_minute.filter(is_exceeded).map(|max| Risk::AboveEmailLimit { rate, max }));
     }
     risks
@@ -95,15 +97,15 @@ mod tests {
     use super::*;
 
     #[test]
-    fn rate_and_shard_matter_only_for_a_large_queue() {
-        let site = SiteFacts { payments_per_minute: Some(500), emails_per_minute: Some(60), ..SiteFacts::default() };
+    fn email_rate_and_shard_matter_only_for_a_large_queue() {
+        let site = SiteFacts { payments_per_minute: Some(675), emails_per_minute: Some(60), ..SiteFacts::default() };
         let codes = |seats, is_ballot| {
             let queue = QueueFacts { seats, is_ballot, shares_shard: true, ..QueueFacts::default() };
             check_queue(&queue, &site).into_iter().map(Risk::code).collect::<Vec<_>>().join(" ")
         };
         assert_eq!(codes(100, false), "");
         assert_eq!(codes(400, false), "above_email_limit");
-        assert_eq!(codes(20_000, false), "shared_shard above_payment_limit above_email_limit");
+        assert_eq!(codes(20_000, false), "shared_shard above_email_limit");
         assert_eq!(codes(20_000, true), "shared_shard");
     }
 }

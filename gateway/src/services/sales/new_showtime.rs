@@ -59,9 +59,6 @@ impl Provisioner {
             let (mut changes, replaced) = self.create_in_shard(fence, &record).await?;
             changes.extend(self.own_settings(&record, publication).await?);
             self.apply_settings(fence, &record, changes, &replaced, publication).await?;
-            if let Some(code) = &publication.shared_code {
-                self.queue.store_shared_code(showtime.tour().map_or(showtime, TourId::first_round), code).await?;
-            }
             let activate = DirectoryCommand::ActivateShowtime(ActivateShowtime { showtime, expected_version: None });
             self.ctx.cluster.directory(step(RequestId(showtime.0.into()), "activate"), activate).await?.outcome()?;
         } else if !self.ctx.level.supports(Feature::Jobs).await? {
@@ -75,6 +72,9 @@ impl Provisioner {
         }
         self.ctx.cache.record_created(showtime);
         self.ctx.event_cache.evict(record.event);
+        if let Some(code) = &publication.shared_code {
+            self.queue.store_shared_code(showtime.tour().map_or(showtime, TourId::first_round), code).await?;
+        }
         Ok(())
     }
 

@@ -125,6 +125,16 @@ async fn order_page_shows_the_ticket_link_only_on_request() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn staff_print_tickets_with_their_cookie() {
+    let it = RelayFixture::without_relay().await;
+    let path = format!("/organiser/orders/{}", it.sold("A-1").await.id);
+    let mut staff = signed_in(&it.world, ORGANISATION).await;
+    let link = staff.open(&path).await.link(&format!("{path}/passes.pdf"));
+    assert_eq!(staff.open(&link).await.headers["content-type"], "application/pdf");
+    assert_eq!(it.read("/audit-log").await["items"][0]["action"], "read-codes");
+}
+
+#[tokio::test(start_paused = true)]
 async fn refund_confirmation_names_a_ticket_on_its_way_to_a_friend() {
     let it = RelayFixture::open().await;
     let order = it.sold("A-1").await;

@@ -48,12 +48,14 @@ async fn withheld_code_is_nowhere_until_its_time() {
     let link = fixture.ticket_link(&order).await;
     let mut ann = Browser::new(&fixture.world);
     assert!(ann.open(&link).await.contains("Your entry code appears on"));
-    assert!(!ann.page.contains("class=\"qr"), "{}", ann.page.html);
+    // The page also has the QR code of its own link.
+    let entry_codes = |html: &str| html.matches("class=\"qr").count() - html.matches("class=\"link-code").count();
+    assert_eq!(entry_codes(&ann.page.html), 0);
 
     fixture.world.advance(32 * DAY + 10 * HOUR).await;
     let released: [_; 2] = fixture.expect_emails().await;
     assert!(released.iter().all(|email| email.pictures().unwrap().len() == 1));
-    assert!(ann.open(&link).await.contains("class=\"qr"));
+    assert_eq!(entry_codes(&ann.open(&link).await.html), 1);
     assert!(bob.open(&received).await.contains("class=\"qr"));
 }
 

@@ -94,8 +94,9 @@ async fn wizard_publishes_a_ready_run_with_tiers_and_a_presale() {
     let prices = publish.replace("publish", "prices");
     staff.open(&prices).await;
     let tiers = |until| {
+        let full = [("currency", "EUR"), ("price-0", "50"), ("price-1", "25")];
         let early = [("type-0", "Early bird"), ("type-0-price-1", "15"), ("type-0-quota", "2")];
-        [early, [("type-1", "Second release"), ("type-1-price-1", "20"), ("type-1-until", until)]].concat()
+        [full, early, [("type-1", "Second release"), ("type-1-price-1", "20"), ("type-1-until", until)]].concat()
     };
     assert!(staff.submit(&prices, &tiers("2026-11-01T10:00")).await.contains("This is in the past"));
     staff.submit(&prices, &tiers("2026-12-01T10:00")).await.expect(200, "planner");

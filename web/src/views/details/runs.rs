@@ -92,6 +92,10 @@ pub struct SaleSchedule {
     pub later_price: Option<Money>,
     /// Whether the current round of the tour needs an access code.
     pub needs_code: bool,
+    /// Whether that round is a ballot.
+    pub is_ballot: bool,
+    /// The time of its draw, while that is ahead.
+    pub entries_close_at: Option<Moment>,
     /// The entry windows, with the names of their price bands.
     pub windows: Vec<(Moment, Moment, Vec<String>)>,
     /// The price bands whose last entry day has ended.

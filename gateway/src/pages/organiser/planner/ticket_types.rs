@@ -99,7 +99,7 @@ fn read_limits(
     wrong: &mut PlannerErrors,
 ) {
     let [quota, until] = limit_fields(row);
-    if !form.has(&quota) || spec.name.is_empty() {
+    if !(form.has(&quota) || form.has(&until)) || spec.name.is_empty() {
         return;
     }
     spec.quota = (!form.text(&quota).is_empty()).then(|| parse_number_field(form, &quota, QUOTA_MAX, wrong));
