@@ -202,8 +202,9 @@ impl Tour {
             sleep(pauses[2]).await;
             self.add_date(2).await;
             if let Some(second) = second {
-                // The date is brought forward, so that its codes appear and its transfers begin.
-                let start = ShowtimeChange::Start(Timestamp((EPOCH + HOUR).as_millis() as u64), 2);
+                // The date is brought forward, so that its codes appear and its transfers begin. The version must
+                // exceed that of the directory, whose start a relay may have stored meanwhile.
+                let start = ShowtimeChange::Start(Timestamp((EPOCH + HOUR).as_millis() as u64), 100);
                 self.apply(second, vec![start]).await;
             }
             sleep(pauses[3]).await;

@@ -272,4 +272,5 @@ fn add_entry_rule_pages(samples: &mut Vec<Sample>) {
         add(samples, &format!("entry-{name}"), topic, &[("url", "/account/with/github")]);
     }
     add_variant(samples, "queue-outside", "gate").entry_requirements = Some(asks("confirmed"));
+    add_variant(samples, "queue-before", "gate").entry_requirements = Some(asks("confirmed"));
 }

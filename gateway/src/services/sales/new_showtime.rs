@@ -72,7 +72,7 @@ impl Provisioner {
         }
         self.ctx.cache.record_created(showtime);
         self.ctx.event_cache.evict(record.event);
-        if let Some(code) = &publication.shared_code {
+        if let (Some(code), Fence::Job(_)) = (&publication.shared_code, fence) {
             self.queue.store_shared_code(showtime.tour().map_or(showtime, TourId::first_round), code).await?;
         }
         Ok(())

@@ -130,7 +130,9 @@ async fn staff_print_tickets_with_their_cookie() {
     let path = format!("/organiser/orders/{}", it.sold("A-1").await.id);
     let mut staff = signed_in(&it.world, ORGANISATION).await;
     let link = staff.open(&path).await.link(&format!("{path}/passes.pdf"));
-    assert_eq!(staff.open(&link).await.headers["content-type"], "application/pdf");
+    let cookie = format!("__Host-organiser={}", staff.cookies["__Host-organiser"]);
+    let pdf = it.world.plain("GET", &link).header("cookie", &cookie).send().await;
+    assert_eq!(pdf.headers["content-type"], "application/pdf");
     assert_eq!(it.read("/audit-log").await["items"][0]["action"], "read-codes");
 }
 
