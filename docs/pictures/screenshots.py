@@ -147,7 +147,7 @@ def capture_guide(organiser: Browser, url: str, showtime: str) -> None:
     organiser.open(f"{url}/organiser/orders")
     organiser.click("tbody a[href^='/organiser/orders/order_']")
     organiser.click("input[name=seat]")
-    save("order", organiser.capture_down_to("section:has(a[href$='passes.pdf'])"))
+    save("order", organiser.capture_down_to("section:has(a[href*='link=1'])"))
 
     organiser.open(f"{url}/organiser/new")
     organiser.set("#title", "The Tempest")
