@@ -105,7 +105,9 @@ pub(super) async fn compare(
         None => {
             let mut dates = app.ctx.calendar(organisation, Period::Current(app.ctx.clock.now())).await?;
             dates.truncate(COMPARED_MAX);
-            app.ctx.performances_on(&dates).await?.iter().take(COMPARED_MAX).map(|it| it.record.showtime).collect()
+            let mut upcoming = app.ctx.performances_on(&dates).await?;
+            upcoming.sort_by_key(|it| (it.record.starts_at, it.record.showtime));
+            upcoming.iter().take(COMPARED_MAX).map(|it| it.record.showtime).collect()
         }
     };
     for id in ids.iter_mut().take(COMPARED_MAX) {
