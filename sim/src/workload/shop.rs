@@ -3,9 +3,9 @@
 use crate::history::{History, Sent};
 use crate::web_state::Web;
 use std::sync::atomic::{AtomicBool, AtomicU8, AtomicU32, Ordering};
-use std::sync::{Arc, Mutex};
+use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
-use vestibule_engine::{EventId, HoldId, OrganisationId, SeatMap, ShowtimeId, VenueId};
+use vestibule_engine::{EventId, HoldId, OrderId, OrganisationId, SeatMap, ShowtimeId, VenueId};
 
 /// The stage of a run, as its clients see it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -47,6 +47,8 @@ pub struct Shop {
     has_ticket_types: Arc<AtomicBool>,
     /// Locked while the catalogue workload creates, cancels and refunds a showtime. A crash of its gateway unlocks it.
     pub(crate) cancellation: Arc<tokio::sync::RwLock<()>>,
+    /// What the tour workload must settle, also after a crash of its gateway.
+    unsettled_tour: Arc<Mutex<UnsettledTour>>,
     /// The hold most recently shared with other buyers.
     shared_hold: Arc<Mutex<Option<HoldId>>>,
     /// Events sent to sinks that the checkers have not seen yet.
@@ -71,6 +73,7 @@ impl Shop {
             has_staff: true,
             has_ticket_types: Arc::default(),
             cancellation: Arc::default(),
+            unsettled_tour: Arc::default(),
             shared_hold: Default::default(),
             sent: Default::default(),
         }
@@ -152,6 +155,10 @@ impl Shop {
     pub(super) fn set_catalogue(&self, catalogue: SaleCatalogue) {
         *self.catalogue.lock().expect("no holder of this lock panics") = Some(Arc::new(catalogue));
     }
+
+    pub(super) fn unsettled_tour(&self) -> MutexGuard<'_, UnsettledTour> {
+        self.unsettled_tour.lock().expect("no holder of this lock panics")
+    }
 }
 
 /// The organisation that sells, and what it has on sale.
@@ -167,4 +174,11 @@ pub struct SaleCatalogue {
     pub seat_map: Arc<SeatMap>,
     /// The showtimes. Each id includes its group.
     pub showtimes: Vec<ShowtimeId>,
+}
+
+/// The orders of a tour, and the date that is cancelled. No provider takes their payments, so no gateway refunds them.
+#[derive(Clone, Default)]
+pub(super) struct UnsettledTour {
+    pub(super) orders: Vec<OrderId>,
+    pub(super) cancelled: Option<ShowtimeId>,
 }

@@ -5,6 +5,7 @@
 use super::cancellation::refund_order;
 use super::closing::{due, order};
 use super::setup::prices;
+use super::shop::UnsettledTour;
 use super::{Client, SaleCatalogue, Shop, Stage};
 use crate::clock::EPOCH;
 use crate::dice::Dice;
@@ -41,6 +42,7 @@ const HOUR: Duration = Duration::from_secs(3_600);
 
 struct Tour {
     client: Client,
+    shop: Shop,
     id: TourId,
     catalogue: Arc<SaleCatalogue>,
     venue: VenueId,
@@ -50,6 +52,7 @@ struct Tour {
 
 /// Sells one tour in some runs. Below level 6, the cluster refuses it.
 pub(crate) async fn sell_tour(client: Client, shop: Shop, mut dice: Dice) {
+    settle_all(&client, &shop, &mut dice).await;
     if !dice.percent(SHARE) {
         return;
     }
@@ -58,10 +61,40 @@ pub(crate) async fn sell_tour(client: Client, shop: Shop, mut dice: Dice) {
         let (Some(catalogue), true) = (shop.catalogue(), shop.stage() < Stage::Still) else { continue };
         // The run must not end before the refunds are paid.
         let _running = shop.cancellation.try_read();
-        if let Some(tour) = Tour::create(&client, catalogue, &mut dice).await {
+        if let Some(tour) = Tour::create(&client, &shop, catalogue, &mut dice).await {
             return tour.sell(&mut dice).await;
         }
     }
+}
+
+async fn cancel(client: &Client, showtime: ShowtimeId) {
+    let cancel = ShardCommand::CancelShowtime(CancelShowtime { showtime, reason: "a storm".to_owned() });
+    while client.shard(showtime.group(), cancel.clone()).await.is_none() {
+        sleep(POLL_INTERVAL).await;
+    }
+}
+
+/// Pays back what the tour's orders are owed: late payments that were refused, and the tickets of the cancelled date.
+async fn settle_all(client: &Client, shop: &Shop, dice: &mut Dice) {
+    let UnsettledTour { orders, cancelled } = shop.unsettled_tour().clone();
+    let _running = shop.cancellation.try_read();
+    // The gateway may have crashed before the cancellation was applied.
+    if let Some(showtime) = cancelled {
+        cancel(client, showtime).await;
+    }
+    for id in orders {
+        while let Some(found) = order(client, id).await {
+            if Some(found.showtime) == cancelled {
+                refund_order(client, id, dice).await;
+                break;
+            }
+            let Some(&amount) = due(&found).first() else { break };
+            let refund = PaymentId(dice.number());
+            let refund = RecordRefund { order: id, refund, outcome: PaymentOutcome::Succeeded, amount };
+            client.shard(id.group(), ShardCommand::RecordRefund(refund)).await;
+        }
+    }
+    *shop.unsettled_tour() = UnsettledTour::default();
 }
 
 fn sale(method: Method) -> Sale {
@@ -86,7 +119,7 @@ fn round(method: Method, admits: SaleAudience, dice: &mut Dice) -> NewRound {
 }
 
 impl Tour {
-    async fn create(client: &Client, catalogue: Arc<SaleCatalogue>, dice: &mut Dice) -> Option<Self> {
+    async fn create(client: &Client, shop: &Shop, catalogue: Arc<SaleCatalogue>, dice: &mut Dice) -> Option<Self> {
         let create = DirectoryCommand::CreateTour(CreateTour::new(catalogue.event, None));
         let Outcome::TourCreated { tour: id } = client.directory(create).await?.ok()? else { return None };
         let mut map = layout(100);
@@ -103,7 +136,15 @@ impl Tour {
         else {
             return None;
         };
-        let tour = Self { client: client.clone(), id, catalogue, venue, map, has_ballot: dice.percent(50) };
+        let tour = Self {
+            client: client.clone(),
+            shop: shop.clone(),
+            id,
+            catalogue,
+            venue,
+            map,
+            has_ballot: dice.percent(50),
+        };
         let mut presale = round(Method::Draw, SaleAudience::Invited, dice);
         if tour.has_ballot {
             presale.gate.admits = SaleAudience::Confirmed;
@@ -208,38 +249,17 @@ impl Tour {
                 self.apply(second, vec![start]).await;
             }
             sleep(pauses[3]).await;
-            let cancel =
-                ShardCommand::CancelShowtime(CancelShowtime { showtime: first?, reason: "a storm".to_owned() });
-            while self.client.shard(self.id.group(), cancel.clone()).await.is_none() {
-                sleep(POLL_INTERVAL).await;
+            if let Some(first) = first {
+                self.shop.unsettled_tour().cancelled = Some(first);
+                cancel(&self.client, first).await;
             }
-            first
         };
-        let (orders, cancelled, ()) = futures::join!(join_all(buyers), organise, relay);
-        for id in orders.into_iter().flatten() {
-            self.settle(id, cancelled, dice).await;
-        }
+        futures::join!(join_all(buyers), organise, relay);
+        settle_all(&self.client, &self.shop, dice).await;
     }
 
-    /// Pays back what an order is owed: a late payment that was refused, or the tickets of the cancelled date.
-    async fn settle(&self, id: OrderId, cancelled: Option<ShowtimeId>, dice: &mut Dice) {
-        while let Some(found) = order(&self.client, id).await {
-            if Some(found.showtime) == cancelled {
-                return refund_order(&self.client, id, dice).await;
-            }
-            let Some(&amount) = due(&found).first() else { return };
-            let refund = RecordRefund {
-                order: id,
-                refund: PaymentId(dice.number()),
-                outcome: PaymentOutcome::Succeeded,
-                amount,
-            };
-            self.send(ShardCommand::RecordRefund(refund)).await;
-        }
-    }
-
-    /// Joins both rounds, and shops in each turn. Returns the buyer's orders.
-    async fn buy(&self, number: u128, mut dice: Dice) -> Vec<OrderId> {
+    /// Joins both rounds, and shops in each turn.
+    async fn buy(&self, number: u128, mut dice: Dice) {
         let user = UserId(FIRST_BUYER + number);
         let email = format!("fan{}@example.org", number % ADDRESSES);
         let turns = [0, 1].map(|index| {
@@ -250,15 +270,15 @@ impl Tour {
                 sleep(dice.millis(0..=600)).await;
                 let is_absent = self.has_ballot && index == 0 && dice.percent(40);
                 let Some(ticket) = self.wait_for_turn(self.id.round(index), user, code, is_absent).await else {
-                    return Vec::new();
+                    return;
                 };
                 let purchases = [0..=300, 200..=1_500].map(|delay| {
                     self.purchase(user, ticket, email, dice.millis(delay), Dice::new(dice.number(), "purchase"))
                 });
-                join_all(purchases).await.into_iter().flatten().collect()
+                join_all(purchases).await;
             }
         });
-        join_all(turns).await.concat()
+        join_all(turns).await;
     }
 
     async fn wait_for_turn(
@@ -305,7 +325,7 @@ impl Tour {
         email: &str,
         delay: Duration,
         mut dice: Dice,
-    ) -> Option<OrderId> {
+    ) -> Option<Outcome> {
         sleep(delay).await;
         let showtime = self.id.date(dice.within(0..=2) as u16);
         let first = dice.within(0..=u64::from(SEATS) - 1) as u32;
@@ -318,8 +338,9 @@ impl Tour {
             false => ShardCommand::PlaceOrder(place),
         };
         let Outcome::Ordered { order } = self.send(place).await? else { return None };
+        self.shop.unsettled_tour().orders.push(order.order);
         match dice.within(0..=9) {
-            0 => return Some(order.order),
+            0 => return None,
             1..=5 => sleep(dice.millis(1_500..=4_000)).await,
             _ => {}
         }
@@ -334,7 +355,6 @@ impl Tour {
             email: "friend@example.org".to_owned(),
             language: LanguageCode::USUAL,
         };
-        self.send(ShardCommand::TransferPass(gift)).await;
-        Some(order.order)
+        self.send(ShardCommand::TransferPass(gift)).await
     }
 }
