@@ -604,7 +604,7 @@ tests:
         eval_time: 20m
         exp_alerts: []
       - alertname: VestibuleDrawOverdue
-        eval_time: 32m
+        eval_time: 35m
         exp_alerts:
           - exp_labels: {severity: critical}
             exp_annotations:

@@ -49,6 +49,7 @@ fn order_search_and_seat_refund_are_keyboard_operable() {
     office.wait_for(".notice.done");
     let left = office.run("return document.querySelectorAll('input[name=seat]').length");
     assert_eq!(left, 1, "{}", office.wait_for("main"));
+    focus_and_press(&office, "a[href*='link=1']", ENTER);
     office.wait_for("#link");
     axe::check(&office, "order with a link");
 
