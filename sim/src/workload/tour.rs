@@ -17,7 +17,7 @@ use tokio::time::sleep;
 use vestibule_engine::{
     ActivateShowtime, AddressKey, Admission, ApplyChanges, CancelShowtime, ChangeTour, ClaimAdmission, CreateShowtime,
     CreateTour, CreateVenue, Credentials, DirectoryCommand, Gate, HoldSeats, IdentityCommand, InvitationResult,
-    LanguageCode, LineId, Method, Millis, NewRound, OpenQueue, OrderId, Outcome, PassHolder, PassTerms, PaymentId,
+    LanguageCode, LineId, Method, Millis, NewRound, OpenQueue, Outcome, PassHolder, PassTerms, PaymentId,
     PaymentOutcome, PlaceNamedOrder, PlaceOrder, Planned, RecordPayment, RecordRefund, Sale, SaleAudience,
     ScheduleInTour, ScheduleOverlapping, ScheduleShowtime, SeatChoice, SeatId, SeatMap, ShardAnswer, ShardCommand,
     ShardQuery, ShowtimeChange, ShowtimeId, TicketId, TicketNumber, TicketState, Timestamp, TourChange, TourId,
