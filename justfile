@@ -303,8 +303,9 @@ bench-opening *options:
 bench-arrivals *options:
     {{cluster_bench}} arrivals {{options}}
 
-# A million browsers wait while 20,000 seats sell out and the leader is killed. The chart is target/arrivals.svg.
-bench-million: (bench-arrivals "--rounds 0 --people 1000000 --minutes 15 --sell-out --cdn")
+# A tour sells out to 14 million entrants while nodes fail. Needs nginx and 24 GB. The results are target/tour.txt and target/tour.svg.
+bench-million *options:
+    {{cluster_bench}} tour {{options}}
 
 # A ballot with a million entries, which enter through the nodes' interface.
 bench-ballot *options:

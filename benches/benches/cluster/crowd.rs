@@ -6,6 +6,7 @@ use crate::http::{Answer, Proxy, Request};
 use crate::processes::TIMEOUT;
 use crate::{millis, quantile};
 use std::collections::BTreeMap;
+use std::net::SocketAddr;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 use tokio::time::{Instant, sleep, sleep_until};
@@ -39,7 +40,11 @@ pub(crate) struct Person {
 
 impl Crowd {
     pub(crate) fn new(gateways: &[Gateway]) -> Arc<Self> {
-        let proxies = gateways.iter().map(|gateway| Proxy::new(gateway.address, CONNECTIONS)).collect();
+        Self::with_servers(gateways.iter().map(|gateway| gateway.address))
+    }
+
+    pub(crate) fn with_servers(addresses: impl IntoIterator<Item = SocketAddr>) -> Arc<Self> {
+        let proxies = addresses.into_iter().map(|address| Proxy::new(address, CONNECTIONS)).collect();
         Arc::new(Self { proxies, steps: Mutex::default() })
     }
 

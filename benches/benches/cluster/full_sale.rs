@@ -34,13 +34,13 @@ const ARRIVALS: f64 = 8_000.0;
 const STEPS: [&str; 8] = ["join", "status", "place", "claim", "seats", "hold", "order", "pay"];
 
 /// A purchase, as reported to the buyer.
-pub(crate) struct Bought {
+struct Bought {
     seats: Vec<String>,
     amount: i64,
 }
 
 impl Bought {
-    pub(crate) fn of(order: &Value) -> Self {
+    fn of(order: &Value) -> Self {
         let seats = order["seats"].as_array().into_iter().flatten().map(|seat| seat["id"].to_string()).collect();
         Self { seats, amount: order["total"]["amount"].as_i64().expect("an order has a total") }
     }
@@ -133,7 +133,7 @@ pub(crate) fn share(seed: u64) -> f64 {
     (mixed ^ mixed >> 32).wrapping_mul(0xd6e8_feb8_6659_fd93) as f64 / 2_f64.powi(64)
 }
 
-pub(crate) fn check_sales_report(report: &Value, bought: &[Bought], joined: usize) {
+fn check_sales_report(report: &Value, bought: &[Bought], joined: usize) {
     let seats: BTreeSet<&String> = bought.iter().flat_map(|bought| &bought.seats).collect();
     let amount: i64 = bought.iter().map(|bought| bought.amount).sum();
     let all =

@@ -119,7 +119,7 @@ fn read_head(bytes: &[u8]) -> io::Result<Option<(u16, Range<usize>)>> {
     let mut headers = [httparse::EMPTY_HEADER; 24];
     let mut head = httparse::Response::new(&mut headers);
     let httparse::Status::Complete(start) = head.parse(bytes).map_err(io::Error::other)? else { return Ok(None) };
-    let len = head.headers.iter().find(|header| header.name == "content-length");
+    let len = head.headers.iter().find(|header| header.name.eq_ignore_ascii_case("content-length"));
     let len: Option<usize> = len.and_then(|header| std::str::from_utf8(header.value).ok()?.parse().ok());
     Ok(Some((head.code.unwrap_or(0), start..start + len.unwrap_or(0))))
 }

@@ -69,6 +69,8 @@ enum Benchmark {
     Profile(profile::Sizes),
     /// Browsers arrive, wait and learn their places in a draw.
     Arrivals(arrivals::Sizes),
+    /// A tour sells out to millions of entrants, while nodes fail.
+    Tour(arrivals::tour::Sizes),
     /// A ballot with a million entries.
     Ballot(ballot::Sizes),
     /// The first seconds of an on-sale.
@@ -127,6 +129,7 @@ async fn main() {
             Benchmark::Archive(sizes) => archive::run(&sizes).await,
             Benchmark::Profile(sizes) => profile::run(&sizes).await,
             Benchmark::Arrivals(sizes) => arrivals::run(&sizes).await,
+            Benchmark::Tour(sizes) => arrivals::tour::run(&sizes).await,
             Benchmark::Ballot(sizes) => ballot::run(&sizes).await,
             Benchmark::Opening(sizes) => opening::run(&sizes).await,
             Benchmark::SignIns(sizes) => sign_ins::run(&sizes).await,

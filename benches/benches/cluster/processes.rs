@@ -1,5 +1,6 @@
 //! Runs nodes as separate processes, as in production, with their data on the build disk.
 
+use crate::gateway::capture_output;
 use std::fs;
 use std::io::{self, Read, Write};
 use std::net::{SocketAddr, TcpListener, TcpStream};
@@ -59,6 +60,10 @@ pub(crate) struct Nodes {
     addresses: Vec<SocketAddr>,
     metrics: Vec<SocketAddr>,
     groups: u32,
+    /// Only a named node can replace itself. The others have fixed ids.
+    is_named: bool,
+    /// Further options of `vestibule node`.
+    options: Vec<String>,
     processes: Vec<Option<Child>>,
     // Dropped last: nodes that still run must not lose their files.
     root: tempfile::TempDir,
@@ -90,6 +95,22 @@ impl Nodes {
 
     /// Starts a cluster of `count` nodes.
     pub(crate) fn many(count: usize, groups: u32, options: &[&str]) -> Self {
+        let mut nodes = Self::prepare(count, groups, options);
+        (1..=count).for_each(|id| nodes.run(id));
+        nodes
+    }
+
+    /// Starts a cluster of named nodes with one shard group, and with extra options for each node.
+    pub(crate) fn named(options: Vec<String>) -> Self {
+        let mut nodes = Self::prepare(NODES, 1, &[]);
+        nodes.is_named = true;
+        nodes.options = options;
+        (1..=NODES).for_each(|id| nodes.run(id));
+        capture_output(nodes.command().args(["ctl", "init", "--nodes", &nodes.addresses()]));
+        nodes
+    }
+
+    fn prepare(count: usize, groups: u32, options: &[&str]) -> Self {
         let root = directory();
         let binary = build(root.path(), options);
         let held: Vec<TcpListener> =
@@ -99,19 +120,20 @@ impl Nodes {
         drop(held);
         let metrics = addresses.split_off(count);
         let processes = (0..count).map(|_| None).collect();
-        let mut nodes = Self { binary, addresses, metrics, groups, processes, root };
-        for id in 1..=count {
-            nodes.run(id);
-        }
-        nodes
+        Self { binary, addresses, metrics, groups, is_named: false, options: Vec::new(), processes, root }
     }
 
     /// Starts or restarts a node.
     pub(crate) fn run(&mut self, id: usize) {
         let peers: Vec<String> = (1..).zip(&self.addresses).map(|(id, at)| format!("{id}={at}")).collect();
         let mut command = self.command();
-        command.args(["node", "--id", &id.to_string(), "--listen", &self.addresses[id - 1].to_string()]);
-        command.args(["--peers", &peers.join(","), "--groups", &self.groups.to_string()]);
+        command.args(["node", "--listen", &self.addresses[id - 1].to_string()]);
+        if self.is_named {
+            command.args(["--name", &format!("node-{id}"), "--seeds", &self.addresses()]);
+        } else {
+            command.args(["--id", &id.to_string(), "--peers", &peers.join(",")]);
+        }
+        command.args(["--groups", &self.groups.to_string()]).args(&self.options);
         command.args(["--metrics", &self.metrics[id - 1].to_string()]).arg("--data").arg(self.data(id));
         self.processes[id - 1] = Some(command.stdout(Stdio::null()).spawn().expect("the binary starts"));
     }
@@ -162,7 +184,7 @@ impl Nodes {
         loop {
             for (id, address) in (1..).zip(&self.addresses) {
                 let Ok(status) = client.status(&address.to_string(), Duration::from_secs(1)).await else { continue };
-                if status.groups.iter().any(|entry| entry.group == group.0 && entry.leader == id as u64) {
+                if status.groups.iter().any(|entry| entry.group == group.0 && entry.leader == status.node) {
                     return id;
                 }
             }
@@ -182,34 +204,33 @@ impl Nodes {
     }
 
     async fn wait(&self, client: &GrpcCluster, lag_max: u64) {
-        // With more nodes than voters per group, the number of replicas per node varies slightly.
-        let share = self.groups as usize * NODES / self.processes.len();
-        let share_min = if self.processes.len() > NODES { share.saturating_sub(NODES) } else { share };
         let deadline = Instant::now() + TIMEOUT;
-        loop {
-            let mut settled = true;
-            for (address, _) in self.addresses.iter().zip(&self.processes).filter(|(_, process)| process.is_some()) {
-                let status = client.status(&address.to_string(), Duration::from_secs(1)).await;
-                settled &= status.is_ok_and(|status| {
-                    let is_settled = |group: &GroupStatus| {
-                        let lags = group
-                            .followers
-                            .iter()
-                            .map(|follower| group.last_log_index.saturating_sub(follower.matched_index));
-                        group.leader != 0
-                            && group.voters.len() == NODES
-                            && group.last_log_index <= group.applied_index + lag_max
-                            && lags.max().unwrap_or(0) <= lag_max
-                    };
-                    status.groups.len() > share_min && status.groups.iter().all(is_settled)
-                });
-            }
-            if settled {
-                return;
-            }
+        while !self.is_settled(client, lag_max).await {
             assert!(Instant::now() < deadline, "the groups do not settle");
             tokio::time::sleep(Duration::from_millis(50)).await;
         }
+    }
+
+    /// Whether every running node votes in its groups, and lacks at most `lag_max` entries.
+    pub(crate) async fn is_settled(&self, client: &GrpcCluster, lag_max: u64) -> bool {
+        // With more nodes than voters per group, the number of replicas per node varies slightly.
+        let share = self.groups as usize * NODES / self.processes.len();
+        let share_min = if self.processes.len() > NODES { share.saturating_sub(NODES) } else { share };
+        for (address, _) in self.addresses.iter().zip(&self.processes).filter(|(_, process)| process.is_some()) {
+            let Ok(status) = client.status(&address.to_string(), Duration::from_secs(1)).await else { return false };
+            let is_settled = |group: &GroupStatus| {
+                let lags = group.followers.iter().map(|it| group.last_log_index.saturating_sub(it.matched_index));
+                group.leader != 0
+                    && group.voters.len() == NODES
+                    && group.voters.contains(&status.node)
+                    && group.last_log_index <= group.applied_index + lag_max
+                    && lags.max().unwrap_or(0) <= lag_max
+            };
+            if status.groups.len() <= share_min || !status.groups.iter().all(is_settled) {
+                return false;
+            }
+        }
+        true
     }
 
     /// A metric of a node, summed over its groups.

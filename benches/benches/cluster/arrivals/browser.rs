@@ -1,17 +1,16 @@
 //! One browser with scripts. Its timing is that of `web/assets/js/queue-place.js`.
 
-use super::site::Site;
-use crate::full_sale::{Bought, share};
+use super::site::{Site, place_of};
+use crate::full_sale::share;
 use crate::http::{Answer, Request};
 use http_body_util::BodyExt;
 use hyper::body::Incoming;
-use serde_json::{Value, json};
+use serde_json::Value;
 use std::net::Ipv4Addr;
 use std::sync::Arc;
 use std::sync::atomic::Ordering::Relaxed;
 use std::time::Duration;
-use tokio::sync::Semaphore;
-use tokio::time::{Instant, sleep, sleep_until, timeout};
+use tokio::time::{Instant, sleep};
 
 const CHROME: &str = "user-agent: Mozilla/5.0 (Linux; Android 10; K) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/141.0.0.0 Mobile Safari/537.36\r\n\
     sec-ch-ua: \"Chromium\";v=\"141\", \"Not?A_Brand\";v=\"8\"\r\nsec-ch-ua-mobile: ?1\r\nsec-ch-ua-platform: \"Android\"\r\n\
@@ -20,32 +19,32 @@ const NAVIGATION: &str = "accept: text/html,application/xhtml+xml,application/xm
     sec-fetch-mode: navigate\r\nsec-fetch-dest: document\r\nsec-fetch-user: ?1\r\nupgrade-insecure-requests: 1\r\n";
 const FETCH: &str = "accept: application/vnd.vestibule.seats.compact+json, application/json\r\nsec-fetch-mode: cors\r\nsec-fetch-dest: empty\r\n";
 /// Of the cookies, only these outlive the first minute.
-const LASTING_COOKIES: [&str; 2] = ["session=", "queues="];
-
-/// Real browsers reload on schedule. These wait for a slot, so that a machine which is too slow for that still checks every place.
-static RELOAD_SLOTS: Semaphore = Semaphore::const_new(256);
+const LASTING_COOKIES: [&str; 3] = ["session=", "queues=", "admitted="];
 
 pub(super) struct Browser {
-    site: Arc<Site>,
-    id: usize,
+    pub(super) site: Arc<Site>,
+    pub(super) id: usize,
+    /// The address of the current page.
+    page: String,
     cookies: Vec<String>,
     /// The form key of the last page.
     key: String,
     requests: usize,
     stream: Option<Incoming>,
     unread: String,
-    pub(super) uses_cdn: bool,
+    /// The status that brought the draw.
+    status: Option<Arc<Value>>,
 }
 
-pub(super) struct Visit {
+#[derive(Clone, Copy)]
+pub(super) struct Entrant {
     pub(super) place: u64,
     /// The time from the announced opening until the browser knew its place.
     pub(super) learnt_after: Duration,
     pub(super) has_stream: bool,
-    pub(super) bought: Option<Bought>,
 }
 
-fn attribute<'a>(page: &'a Answer, name: &str) -> &'a str {
+pub(super) fn attribute<'a>(page: &'a Answer, name: &str) -> &'a str {
     let found = page.body().split_once(name).and_then(|(_, rest)| rest.split('"').nth(1));
     found.unwrap_or_else(|| panic!("{} without {name}: {}", page.status, page.body()))
 }
@@ -55,12 +54,13 @@ impl Browser {
         Self {
             site: site.clone(),
             id,
+            page: site.landing_page(id).to_owned(),
             cookies: Vec::new(),
             key: String::new(),
             requests: 0,
             stream: None,
             unread: String::new(),
-            uses_cdn: false,
+            status: None,
         }
     }
 
@@ -68,7 +68,7 @@ impl Browser {
         let kind = if is_page { NAVIGATION } else { FETCH };
         let address = Ipv4Addr::from_bits(0x6440_0000 + self.id as u32);
         let language = if self.id.is_multiple_of(3) { "de-DE,de;q=0.9,en;q=0.8" } else { "en-GB,en;q=0.9" };
-        let page = &self.site.page;
+        let page = &self.page;
         let cookies = self.cookies.join("; ");
         format!(
             "{CHROME}{kind}accept-language: {language}\r\nx-forwarded-for: {address}\r\nreferer: http://bench{page}\r\ncookie: {cookies}\r\n"
@@ -76,7 +76,7 @@ impl Browser {
     }
 
     /// Sends each request to the other gateway. One with a body is a POST.
-    async fn send(&mut self, step: &'static str, path: String, body: &str, due: Instant) -> Answer {
+    pub(super) async fn send(&mut self, step: &'static str, path: String, body: &str, due: Instant) -> Answer {
         self.requests += 1;
         let is_page = !path.starts_with("/api/");
         let mut headers = self.headers(is_page);
@@ -95,41 +95,35 @@ impl Browser {
     }
 
     pub(super) async fn open_page(&mut self, step: &'static str, due: Instant) -> Answer {
-        let page = self.send(step, self.site.page.clone(), "", due).await;
+        let page = self.send(step, self.page.clone(), "", due).await;
         self.key = attribute(&page, r#"name="key" value="#).to_owned();
         self.cookies.retain(|cookie| LASTING_COOKIES.iter().any(|name| cookie.starts_with(name)));
         page
     }
 
     pub(super) async fn submit(&mut self, action: &'static str, fields: &str) {
-        let path = format!("{}/{action}", self.site.page);
+        let (page, _) = self.page.split_once('?').unwrap_or((&self.page, ""));
+        let path = format!("{page}/{action}");
         let form = format!("key={}&{fields}", self.key);
-        assert_eq!(self.send(action, path, &form, Instant::now()).await.status, 303);
+        let answer = self.send(action, path, &form, Instant::now()).await;
+        self.page = answer.headers("location").next().expect("a form redirects").to_owned();
     }
 
     pub(super) async fn poll(&mut self) -> Arc<Value> {
-        let answer = self.send("status", format!("{}/queue", self.site.api), "", Instant::now()).await;
-        self.site.parse(answer.bytes())
-    }
-
-    /// Stands in for a CDN, which fetches the status once a second for all browsers.
-    async fn poll_cdn(&mut self) -> Arc<Value> {
         let site = self.site.clone();
-        let mut cached = site.cached.lock().await;
-        if let Some((_, status)) = cached.as_ref().filter(|(expires, _)| Instant::now() < *expires) {
+        if let Some(cache) = &site.status_cache {
             self.requests += 1;
-            return status.clone();
+            return cache.get(self).await;
         }
-        let status = self.poll().await;
-        *cached = Some((Instant::now() + Duration::from_secs(1), status.clone()));
-        status
+        let answer = self.send("status", format!("{}/queue", site.api), "", Instant::now()).await;
+        site.parse(answer.bytes())
     }
 
     /// The stream's next status, or else a poll's after `delay`.
     async fn next_status(&mut self, delay: Duration) -> Arc<Value> {
         let Some(stream) = &mut self.stream else {
             sleep(delay).await;
-            return if self.uses_cdn { self.poll_cdn().await } else { self.poll().await };
+            return self.poll().await;
         };
         loop {
             let frame = stream.frame().await.expect("the stream stays open").expect("a frame");
@@ -162,81 +156,37 @@ impl Browser {
         Duration::from_secs_f64(needed.min(number(&status["refreshIntervalSeconds"]) * (0.8 + 0.4 * random)))
     }
 
-    /// Joins and waits for the draw. If it `buys`, it then waits for its turn or for the sell-out.
-    pub(super) async fn visit(mut self, due: Instant, buys: bool) -> Visit {
+    /// Joins, and waits until the status has the draw.
+    pub(super) async fn enter_draw(&mut self, due: Instant) -> Entrant {
         let site = self.site.clone();
         self.open_page("landing page", due).await;
         self.submit("join", "enter=1").await;
-        let (number, version) = {
-            let page = self.open_page("waiting page", Instant::now()).await;
-            (attribute(&page, "data-number=").parse().expect("a number"), attribute(&page, "data-version=").to_owned())
-        };
+        let number = attribute(&self.open_page("waiting page", Instant::now()).await, "data-number=").parse();
+        let number = number.expect("a number");
         site.joined.fetch_add(1, Relaxed);
         self.stream = Box::pin(site.stream(self.id, self.headers(false))).await;
         let mut status = self.next_status(Duration::ZERO).await;
         let place = loop {
-            match site.place(number, &status) {
-                Some(place) => break place,
+            match site.shuffle(&status) {
+                Some(shuffle) => break place_of(shuffle, number),
                 None => status = self.next_status(self.poll_delay(&status, None)).await,
             }
         };
-        let mut visit =
-            Visit { place, learnt_after: site.opens_at.elapsed(), has_stream: self.stream.is_some(), bought: None };
-        if !buys {
-            // Closing the streams would disturb the measurement.
-            sleep_until(site.opens_at + Duration::from_secs(8)).await;
-            return visit;
-        }
+        self.status = Some(status);
+        Entrant { place, learnt_after: site.opens_at.elapsed(), has_stream: self.stream.is_some() }
+    }
+
+    /// Follows the status until the queue has reached this place.
+    pub(super) async fn wait_for_turn(&mut self, place: u64) -> Arc<Value> {
+        let mut status = self.status.take().expect("the browser has seen the draw");
         while let Some(ahead) = place.checked_sub(status["cursor"].as_u64().expect("a cursor") + 1) {
             let delay = self.poll_delay(&status, Some(ahead));
-            if status["detailsVersion"] != version {
-                let _ = timeout(Duration::from_secs_f64(ahead as f64 / 2_000.0 + 1.0), async {
-                    loop {
-                        self.next_status(delay).await;
-                    }
-                })
-                .await;
-                self.stream = None;
-                let _slot = RELOAD_SLOTS.acquire().await;
-                let page = self.open_page("sold-out page", Instant::now()).await;
-                assert_eq!(attribute(&page, "data-place=").parse(), Ok(place));
-                return visit;
-            }
             status = self.next_status(delay).await;
         }
-        visit.bought = Box::pin(self.buy()).await;
-        visit
+        status
     }
 
-    /// Claims the turn on the page, and buys with the API. Returns `None` if no seat is left.
-    async fn buy(mut self) -> Option<Bought> {
-        let mut page = self.open_page("called page", Instant::now()).await;
-        // This gateway's cached status may be older than the other's.
-        while ["before", "waiting"].contains(&attribute(&page, "data-stand=")) {
-            sleep(Duration::from_secs(2)).await;
-            page = self.open_page("called page", Instant::now()).await;
-        }
-        let ticket = format!("ticket={}", attribute(&page, r#"name="ticket" value="#));
-        let site = self.site.clone();
-        self.submit("claim", &ticket).await;
-        self.send("seats", format!("{}/seats", site.api), "", Instant::now()).await;
-        for quantity in [2, 1] {
-            let held = self.post("hold", format!("{}/holds", site.api), json!({"best": {"quantity": quantity}})).await;
-            if held.status == 409 {
-                continue;
-            }
-            let order = json!({"holdId": held.text("holdId"), "email": format!("{}@example.org", self.id)});
-            let order = self.post("order", "/api/v1/orders".to_owned(), order).await;
-            let payments = format!("/api/v1/orders/{}/payments", order.text("orderId"));
-            self.post("pay", payments, json!({"method": {"type": "card", "token": "tok_ok"}})).await;
-            site.sold.fetch_add(quantity, Relaxed);
-            return Some(Bought::of(&order.json()));
-        }
-        self.submit("leave", &ticket).await;
-        None
-    }
-
-    async fn post(&mut self, step: &'static str, path: String, body: Value) -> Answer {
-        self.send(step, path, &body.to_string(), Instant::now()).await
+    pub(super) fn close_stream(&mut self) {
+        self.stream = None;
     }
 }

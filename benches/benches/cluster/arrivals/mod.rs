@@ -1,32 +1,27 @@
 //! What browsers do at an on-sale, through two gateways with address limits. `costs` measures each request beside a bare axum.
-//! Then a crowd of `browser`s waits for a draw, and optionally buys, while `timeline` samples the servers.
+//! Then a crowd of `browser`s waits for a draw. In `tour`, such a crowd also buys.
 
 mod browser;
 mod costs;
 mod site;
-mod timeline;
+mod status_cache;
+pub(crate) mod tour;
 
 use crate::crowd::{Crowd, HEADING};
-use crate::full_sale::check_sales_report;
-use crate::gateway::{Gateway, capture_output};
+use crate::gateway::Gateway;
 use crate::http::Request;
-use crate::processes::{Nodes, target_directory};
+use crate::processes::Nodes;
 use crate::quantile;
-use browser::{Browser, Visit};
+use browser::{Browser, Entrant};
 use clap::Args;
-use serde_json::{Value, json};
-use site::Site;
+use site::{Organiser, Site};
 use std::sync::Arc;
-use std::sync::atomic::Ordering::Relaxed;
 use std::time::Duration;
-use timeline::Timeline;
-use tokio::time::{Instant, sleep, sleep_until};
+use tokio::time::{Instant, sleep_until};
 
 /// The time between the last arrival and the draw.
 const PAUSE: Duration = Duration::from_secs(20);
-const SALE_TIMEOUT: Duration = Duration::from_secs(1_800);
-/// How long the killed leader stays down, in seconds.
-const DOWN_SECS: usize = 5;
+const SEATS: usize = 20_000;
 
 #[derive(Debug, Clone, Copy, Args)]
 pub(crate) struct Sizes {
@@ -42,24 +37,13 @@ pub(crate) struct Sizes {
     /// Minutes within which they arrive.
     #[arg(long, default_value_t = 2)]
     minutes: u32,
-    /// Seats, in whole thousands.
-    #[arg(long, default_value_t = 20_000)]
-    seats: usize,
-    /// Sell all seats after the draw, kill the leader meanwhile, and then check everybody's place.
-    #[arg(long)]
-    sell_out: bool,
-    /// Answer polls from a one-second cache in the load generator, as a CDN would.
-    #[arg(long)]
-    cdn: bool,
 }
 
-async fn start(streams: usize) -> (Nodes, [Gateway; 2]) {
-    let nodes = Nodes::start(1);
+async fn start_gateways(nodes: &Nodes, streams: usize) -> [Gateway; 2] {
     let streams = streams.max(1).to_string();
     nodes.settle(&nodes.client()).await;
     let options = ["--trusted-proxies", "127.0.0.1", "--streams", &streams];
-    let gateways = [Gateway::with_options(&nodes, &options).await, Gateway::with_options(&nodes, &options).await];
-    (nodes, gateways)
+    [Gateway::with_options(nodes, &options).await, Gateway::with_options(nodes, &options).await]
 }
 
 pub(crate) async fn run(args: &Sizes) {
@@ -67,88 +51,73 @@ pub(crate) async fn run(args: &Sizes) {
         costs::run(args.rounds).await;
     }
     if args.people > 0 {
-        on_sale(args).await;
+        wait_for_draw(args).await;
     }
 }
 
-async fn on_sale(args: &Sizes) {
-    let (mut nodes, gateways) = start(args.streams).await;
+async fn wait_for_draw(args: &Sizes) {
+    let nodes = Nodes::start(1);
+    let gateways = start_gateways(&nodes, args.streams).await;
+    let organiser = Organiser::new(&nodes, &gateways[0], SEATS).await;
     let arrival = Duration::from_secs(60) * args.minutes;
-    let site = Site::new(&nodes, &gateways, args.seats, Some(arrival + PAUSE), args.streams).await;
+    let showtime = organiser.create_showtime(Some(arrival + PAUSE)).await;
+    let site = Arc::new(Site::new(&gateways, showtime, Instant::now() + arrival + PAUSE, args.streams));
     let others = load_other_pages(&gateways, &site);
-    let crowd = tokio::spawn(arrive(site.clone(), *args, arrival));
-    let mut timeline = Timeline::default();
-    let mut killed = None;
-    while !crowd.is_finished() {
-        assert!(site.opens_at.elapsed() < SALE_TIMEOUT, "the sale does not end");
-        let second = timeline.sample(&nodes, &gateways, &site);
-        match killed {
-            None if site.sold.load(Relaxed) > args.seats / 4 => {
-                let leader = nodes.leader(&nodes.client(), site.showtime.group()).await;
-                nodes.kill(leader);
-                timeline.mark("leader killed", Instant::now());
-                killed = Some((leader, second));
-            }
-            Some((leader, at)) if second == at + DOWN_SECS => nodes.run(leader),
-            _ => {}
-        }
-        sleep(Duration::from_secs(1)).await;
-    }
-    let visits = crowd.await.expect("every browser succeeds");
+    let closes_at = site.opens_at + Duration::from_secs(8);
+    let visit = move |mut browser: Browser, due| async move {
+        let entrant = browser.enter_draw(due).await;
+        // Closing the streams would disturb the measurement.
+        sleep_until(closes_at).await;
+        entrant
+    };
+    let entrants = arrive(&site, args.people, arrival, visit).await;
     println!("{:>14} {HEADING}", "step");
-    for step in [
-        "landing page",
-        "join",
-        "waiting page",
-        "status",
-        "called page",
-        "claim",
-        "seats",
-        "hold",
-        "order",
-        "pay",
-        "sold-out page",
-    ] {
+    for step in ["landing page", "join", "waiting page", "status"] {
         println!("{step:>14} {}", site.crowd.table_row(step));
     }
     println!("{:>14} {}", "other pages", others.join().expect("the pages load"));
-    for (kind, has_stream) in [("with a stream", true), ("that poll", false)] {
-        let mut delays: Vec<_> =
-            visits.iter().filter(|it| it.has_stream == has_stream).map(|it| it.learnt_after).collect();
-        delays.sort_unstable();
-        let [median, last] = [0.5, 1.0].map(|share| quantile(&delays, share));
-        println!("{} browsers {kind} knew their place after {median:.1?}, the last after {last:.1?}.", delays.len());
-    }
-    let mut places: Vec<u64> = visits.iter().map(|it| it.place).collect();
+    println!("{}", draw_delays(&entrants));
+    let mut places: Vec<u64> = entrants.iter().map(|it| it.place).collect();
     places.sort_unstable();
     assert!(places.into_iter().eq(1..=args.people as u64), "everybody has a place of their own");
-    timeline.mark("draw", site.opens_at);
-    let usage = timeline.finish(&target_directory().join("arrivals.svg"));
-    if args.sell_out {
-        let report = site::call(&gateways[1], "GET", &format!("{}/report", site.api), &site.token, json!(null)).await;
-        check_sales_report(&report, &visits.into_iter().filter_map(|it| it.bought).collect::<Vec<_>>(), args.people);
-        assert_eq!(site.sold.load(Relaxed), args.seats);
-        compare_with_capacity(&nodes, args, usage);
-    }
 }
 
-async fn arrive(site: Arc<Site>, args: Sizes, within: Duration) -> Vec<Visit> {
+/// Starts a visit for each browser, evenly within a time. Returns their results.
+async fn arrive<F>(
+    site: &Arc<Site>,
+    people: usize,
+    within: Duration,
+    visit: impl Fn(Browser, Instant) -> F,
+) -> Vec<F::Output>
+where
+    F: Future<Output: Send> + Send + 'static,
+{
     let begun = Instant::now();
     let mut tasks = Vec::new();
-    let mut visits = Vec::new();
-    for id in 0..args.people {
-        let due = begun + within.mul_f64(id as f64 / args.people as f64);
+    let mut results = Vec::new();
+    for id in 0..people {
+        let due = begun + within.mul_f64(id as f64 / people as f64);
         if due > Instant::now() {
             sleep_until(due).await;
         }
-        let mut browser = Browser::new(&site, id);
-        browser.uses_cdn = args.cdn;
-        tasks.push(tokio::spawn(browser.visit(due, args.sell_out)));
+        tasks.push(tokio::spawn(visit(Browser::new(site, id), due)));
     }
     for task in tasks {
-        visits.push(task.await.expect("the browser succeeds"));
+        results.push(task.await.expect("the browser succeeds"));
     }
-    visits
+    results
+}
+
+/// Says how long after the opening the browsers knew their places.
+fn draw_delays(entrants: &[Entrant]) -> String {
+    let describe = |(kind, has_stream)| {
+        let of_kind = entrants.iter().filter(|it| it.has_stream == has_stream);
+        let mut delays: Vec<_> = of_kind.map(|it| it.learnt_after).collect();
+        delays.sort_unstable();
+        let [median, last] = [0.5, 1.0].map(|share| quantile(&delays, share));
+        format!("{} browsers {kind} knew their place after {median:.1?}, the last after {last:.1?}.", delays.len())
+    };
+    [("with a stream", true), ("that poll", false)].map(describe).join("\n")
 }
 
 /// Loads a hundred pages a second during the first five seconds of the draw. With a thread of their own, these requests
@@ -161,7 +130,7 @@ fn load_other_pages(gateways: &[Gateway], site: &Arc<Site>) -> std::thread::Join
             let due = site.opens_at + Duration::from_millis(10 * number as u64);
             let headers = Browser::new(&site, number).headers(true);
             sleep_until(due).await;
-            let path = ["/", "/tickets", &site.page][number % 3];
+            let path = ["/", "/tickets", site.landing_page(number)][number % 3];
             crowd.send("page", number, due, Request { headers: &headers, ..Request::get(path) }).await;
         };
         futures::future::join_all((0..500).map(load)).await;
@@ -170,25 +139,4 @@ fn load_other_pages(gateways: &[Gateway], site: &Arc<Site>) -> std::thread::Join
     std::thread::spawn(|| {
         tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime").block_on(load)
     })
-}
-
-fn compare_with_capacity(nodes: &Nodes, args: &Sizes, measured: [f64; 3]) {
-    let Sizes { people, seats, minutes, streams, .. } = args;
-    let sale_minutes = (seats / 2).div_ceil(site::CALLS_PER_MINUTE);
-    let command = format!(
-        "capacity --json --megabits 100000 --buyers {people} --seats {seats} --minutes {minutes} --sale-minutes {sale_minutes} --streams {}{}",
-        streams / 2,
-        if args.cdn { " --cdn" } else { "" }
-    );
-    let estimate: Value =
-        serde_json::from_str(&capture_output(nodes.command().args(command.split(' ')))).expect("JSON");
-    println!("vestibule {command}");
-    for (name, measured) in ["processorSeconds", "nodePeakMegabytes", "gatewayPeakMegabytes"].into_iter().zip(measured)
-    {
-        let predicted = estimate[name].as_f64().expect("a number");
-        println!(
-            "{name:>22}: {predicted:.0} predicted, {measured:.0} measured ({:+.0}%)",
-            (predicted / measured - 1.0) * 100.0
-        );
-    }
 }

@@ -1,5 +1,6 @@
 //! The sale that the browsers visit, and their shared connections.
 
+use super::status_cache::StatusCache;
 use crate::crowd::Crowd;
 use crate::gateway::{Gateway, capture_output};
 use crate::http::{Connection, Request};
@@ -20,7 +21,8 @@ use tokio::time::Instant;
 use vestibule_engine::ShowtimeId;
 use vestibule_engine::draw::Shuffle;
 
-pub(super) const CALLS_PER_MINUTE: usize = 5_000;
+/// The seats that one person may buy on a tour.
+pub(super) const LIMIT: usize = 4;
 const STREAMS_PER_CONNECTION: usize = 250;
 const STATUSES_KEPT: usize = 32;
 
@@ -28,29 +30,26 @@ type Http2 = OnceCell<SendRequest<Empty<Bytes>>>;
 
 pub(super) struct Site {
     pub(super) crowd: Arc<Crowd>,
-    pub(super) showtime: ShowtimeId,
-    pub(super) token: String,
-    /// The showtime's paths.
-    pub(super) page: String,
+    /// The path of the queue's showtime or round in the API.
     pub(super) api: String,
+    /// The pages on which browsers arrive.
+    landing_pages: Vec<String>,
     pub(super) opens_at: Instant,
-    pub(super) joined: AtomicUsize,
-    pub(super) sold: AtomicUsize,
+    pub(super) joined: Arc<AtomicUsize>,
+    /// Without it, polls go to the gateways.
+    pub(super) status_cache: Option<StatusCache>,
     connections: Vec<(SocketAddr, Http2)>,
     /// Real browsers have their own processors, so these share the work of parsing.
     statuses: Mutex<VecDeque<(Vec<u8>, Arc<Value>)>>,
     shuffle: OnceLock<Shuffle>,
-    /// The status that a CDN would have, and when it expires.
-    pub(super) cached: tokio::sync::Mutex<Option<(Instant, Arc<Value>)>>,
 }
 
-pub(super) async fn call(gateway: &Gateway, method: &str, path: &str, token: &str, body: Value) -> Value {
-    let headers = format!("authorization: Bearer {token}\r\ncontent-type: application/json\r\n");
-    let mut connection = Connection::open(gateway.address).await.expect("a connection");
-    let body = body.to_string();
-    let answer = connection.send(Request { method, ..Request::post(path, &headers, &body) }).await.expect("an answer");
-    assert!(answer.status < 300, "{path}: {}", answer.body());
-    answer.json()
+/// An organiser with one venue and one event.
+pub(super) struct Organiser {
+    gateway: SocketAddr,
+    token: String,
+    venue: Value,
+    event: Value,
 }
 
 /// Blocks of a thousand seats, none of them reserved for wheelchairs, so that all can sell.
@@ -73,58 +72,102 @@ fn plan(seats: usize) -> Value {
     json!({"name": "Arena", "categories": categories, "zones": (0..seats / 1_000).map(block).collect::<Value>()})
 }
 
-impl Site {
-    /// Creates a sale with a draw after `draw_in`, or else an open queue that admits one buyer.
-    pub(super) async fn new(
-        nodes: &Nodes,
-        gateways: &[Gateway],
-        seats: usize,
-        draw_in: Option<Duration>,
-        streams: usize,
-    ) -> Arc<Self> {
+fn time_in(span: Duration) -> String {
+    (jiff::Timestamp::now() + span).to_string()
+}
+
+fn id_in(body: &Value, name: &str) -> ShowtimeId {
+    body[name].as_str().and_then(|id| id.parse().ok()).expect("an id")
+}
+
+impl Organiser {
+    pub(super) async fn new(nodes: &Nodes, gateway: &Gateway, seats: usize) -> Self {
         let token = capture_output(nodes.command().args(["ctl", "token", "--nodes", &nodes.addresses()]));
-        let create =
-            async |path: &str, body| call(&gateways[0], "POST", &format!("/api/v1/{path}"), &token, body).await;
-        let venue =
-            create("venues", json!({"name": "Arena", "city": "Vienna", "country": "AT", "plan": plan(seats)})).await;
-        let event = create("events", json!({"title": "First Light"})).await;
-        let opens_at = Instant::now() + draw_in.unwrap_or_default();
-        let now = jiff::Timestamp::now();
-        let sale = json!({
-            "method": if draw_in.is_some() { "draw" } else { "fifo" },
-            "opensAt": (now + draw_in.unwrap_or_default()).to_string(),
-            "admission": {"ratePerMinute": CALLS_PER_MINUTE, "maxActive": draw_in.map_or(1, |_| CALLS_PER_MINUTE)},
-        });
+        let mut it = Self { gateway: gateway.address, token, venue: Value::Null, event: Value::Null };
+        let venue = json!({"name": "Arena", "city": "Vienna", "country": "AT", "plan": plan(seats)});
+        it.venue = it.call("POST", "/venues", venue).await["venueId"].take();
+        it.event = it.call("POST", "/events", json!({"title": "First Light"})).await["eventId"].take();
+        it
+    }
+
+    pub(super) async fn call(&self, method: &str, path: &str, body: Value) -> Value {
+        let headers = format!("authorization: Bearer {}\r\ncontent-type: application/json\r\n", self.token);
+        let path = format!("/api/v1{path}");
+        let body = body.to_string();
+        let mut connection = Connection::open(self.gateway).await.expect("a connection");
+        let answer = connection.send(Request { method, ..Request::post(&path, &headers, &body) }).await;
+        let answer = answer.expect("an answer");
+        assert!(answer.status < 300, "{path}: {}", answer.body());
+        answer.json()
+    }
+
+    fn date(&self, day: usize) -> Value {
         let price = json!({"amount": 8_900, "currency": "EUR"});
-        let showtime = json!({
-            "eventId": event["eventId"], "venueId": venue["venueId"], "sale": sale,
-            "startsAt": (now + Duration::from_secs(30 * 86_400)).to_string(),
+        json!({
+            "eventId": self.event, "venueId": self.venue,
+            "startsAt": time_in(Duration::from_secs((30 + day as u64) * 86_400)),
             "prices": {"Floor": price, "Lower tier": price, "Upper tier": price},
+        })
+    }
+
+    /// Creates a sale with a draw after `draw_in`, or else an open queue that admits one buyer.
+    pub(super) async fn create_showtime(&self, draw_in: Option<Duration>) -> ShowtimeId {
+        let mut showtime = self.date(0);
+        showtime["sale"] = json!({
+            "method": if draw_in.is_some() { "draw" } else { "fifo" },
+            "opensAt": time_in(draw_in.unwrap_or_default()),
+            "admission": {"ratePerMinute": 5_000, "maxActive": draw_in.map_or(1, |_| 5_000)},
         });
-        let showtime =
-            create("showtimes", showtime).await["showtimeId"].as_str().and_then(|id| id.parse().ok()).expect("an id");
-        let connections = gateways
-            .iter()
-            .cycle()
-            .take(streams / STREAMS_PER_CONNECTION)
-            .map(|it| (it.address, OnceCell::new()))
-            .collect();
-        let page = format!("/showtimes/{showtime}");
-        let api = format!("/api/v1/showtimes/{showtime}");
-        Arc::new(Self {
+        id_in(&self.call("POST", "/showtimes", showtime).await, "showtimeId")
+    }
+
+    /// Creates a tour whose only round takes entries for a draw tomorrow. Returns the round and the dates.
+    pub(super) async fn create_tour(&self, count: usize, admission: &Value) -> (ShowtimeId, Vec<ShowtimeId>) {
+        let tomorrow = time_in(Duration::from_secs(86_400));
+        let sale = json!({"prequeueAt": time_in(Duration::ZERO), "opensAt": tomorrow, "admission": admission});
+        let tour = json!({"eventId": self.event, "maxSeatsPerBuyer": LIMIT, "rounds": [{"sale": sale}]});
+        let round = id_in(&self.call("POST", "/tours", tour).await, "currentRoundId");
+        let mut dates = Vec::new();
+        for day in 0..count {
+            dates.push(self.add_date(round, day).await);
+        }
+        (round, dates)
+    }
+
+    pub(super) async fn add_date(&self, round: ShowtimeId, day: usize) -> ShowtimeId {
+        let path = format!("/tours/{}/showtimes", round.tour().expect("a round has a tour"));
+        id_in(&self.call("POST", &path, self.date(day)).await, "showtimeId")
+    }
+
+    pub(super) async fn schedule_draw(&self, round: ShowtimeId, draw_in: Duration) {
+        self.call("PATCH", &format!("/showtimes/{round}/sale"), json!({"opensAt": time_in(draw_in)})).await;
+    }
+}
+
+impl Site {
+    pub(super) fn new(gateways: &[Gateway], queue: ShowtimeId, opens_at: Instant, streams: usize) -> Self {
+        let connections = gateways.iter().cycle().take(streams / STREAMS_PER_CONNECTION);
+        Self {
             crowd: Crowd::new(gateways),
-            showtime,
-            token,
-            page,
-            api,
+            api: format!("/api/v1/showtimes/{queue}"),
+            landing_pages: vec![format!("/showtimes/{queue}")],
             opens_at,
-            joined: Default::default(),
-            sold: Default::default(),
-            connections,
+            joined: Arc::default(),
+            status_cache: None,
+            connections: connections.map(|it| (it.address, OnceCell::new())).collect(),
             statuses: Default::default(),
             shuffle: Default::default(),
-            cached: Default::default(),
-        })
+        }
+    }
+
+    /// Lets browsers arrive on the pages of a tour's dates.
+    pub(super) fn with_dates(self, dates: &[ShowtimeId]) -> Self {
+        Self { landing_pages: dates.iter().map(|date| format!("/showtimes/{date}")).collect(), ..self }
+    }
+
+    pub(super) fn landing_page(&self, browser: usize) -> &str {
+        // A browser's language depends on its remainder by three.
+        &self.landing_pages[browser / 3 % self.landing_pages.len()]
     }
 
     /// Opens the stream of this browser, if it is one of those that get one.
@@ -161,12 +204,15 @@ impl Site {
         known[0].1.clone()
     }
 
-    /// The place of a ticket, once the status has the seed.
-    pub(super) fn place(&self, number: u64, status: &Value) -> Option<u64> {
+    /// The order of the draw, once a status has had the seed.
+    pub(super) fn shuffle(&self, status: &Value) -> Option<&Shuffle> {
         let seed = status["drawSeed"].as_str()?;
         let entrants = status["entrants"].as_u64()?;
         let byte = |at: usize| u8::from_str_radix(&seed[2 * at..2 * at + 2], 16).expect("hexadecimal");
-        let shuffle = self.shuffle.get_or_init(|| Shuffle::new(std::array::from_fn(byte), entrants));
-        Some(shuffle.position_of(number - 1).expect("everybody joined before the draw") + 1)
+        Some(self.shuffle.get_or_init(|| Shuffle::new(std::array::from_fn(byte), entrants)))
     }
+}
+
+pub(super) fn place_of(shuffle: &Shuffle, number: u64) -> u64 {
+    shuffle.position_of(number - 1).expect("everybody joined before the draw") + 1
 }
