@@ -6,6 +6,7 @@
 //! a queue takes constant time.
 
 use sha2::{Digest, Sha256};
+use std::hint::select_unpredictable;
 
 /// Rounds of the shuffle.
 pub const ROUNDS: u8 = 90;
@@ -56,17 +57,38 @@ impl Shuffle {
         (position < self.count).then(|| (0..ROUNDS).rev().fold(position, |index, round| self.swap_or_not(index, round)))
     }
 
+    /// The [position](Self::position_of) of every entrant, by index. This needs one hash for 256 entrants in each round,
+    /// instead of one for each.
+    pub fn positions(&self) -> Vec<u64> {
+        let mut positions: Vec<u64> = (0..self.count).collect();
+        for round in 0..ROUNDS {
+            let sources: Vec<_> = (0..self.count.div_ceil(256)).map(|block| self.source(round, block)).collect();
+            for position in &mut positions {
+                *position = self.swap_with(*position, round, |block| sources[block as usize]);
+            }
+        }
+        positions
+    }
+
     fn swap_or_not(&self, index: u64, round: u8) -> u64 {
+        self.swap_with(index, round, |block| self.source(round, block))
+    }
+
+    fn swap_with(&self, index: u64, round: u8, source: impl Fn(u64) -> [u8; 32]) -> u64 {
         let pivot = self.pivots[usize::from(round)];
-        let flip = if pivot >= index { pivot - index } else { pivot + self.count - index };
+        let flip = select_unpredictable(pivot >= index, pivot, pivot + self.count) - index;
         let position = index.max(flip);
+        let bit = source(position / 256)[(position % 256 / 8) as usize] >> (position % 8) & 1;
+        select_unpredictable(bit == 1, flip, index)
+    }
+
+    /// The random bits for a block of 256 positions.
+    fn source(&self, round: u8, block: u64) -> [u8; 32] {
         let mut input = [0; 37];
         input[..32].copy_from_slice(&self.seed);
         input[32] = round;
-        input[33..].copy_from_slice(&((position / 256) as u32).to_le_bytes());
-        let source: [u8; 32] = Sha256::digest(input).into();
-        let bit = source[(position % 256 / 8) as usize] >> (position % 8) & 1;
-        if bit == 1 { flip } else { index }
+        input[33..].copy_from_slice(&(block as u32).to_le_bytes());
+        Sha256::digest(input).into()
     }
 }
 
@@ -93,6 +115,15 @@ mod tests {
     }
 
     #[test]
+    fn all_positions_equal_single_ones() {
+        for count in [0, 1, 255, 256, 257, 700] {
+            let shuffle = Shuffle::new([count as u8; 32], count);
+            let single: Vec<_> = (0..count).filter_map(|index| shuffle.position_of(index)).collect();
+            assert_eq!(shuffle.positions(), single);
+        }
+    }
+
+    #[test]
     fn shuffle_matches_specification_vectors() {
         let file = include_str!("../tests/fixtures/draw-vectors.json");
         let Vectors { vectors } = serde_json::from_str(file).unwrap();
@@ -100,6 +131,7 @@ mod tests {
         for vector in vectors {
             assert_eq!(vector.rounds, ROUNDS);
             let shuffle = Shuffle::new(bytes(&vector.seed), vector.count);
+            assert_eq!(shuffle.positions(), vector.mapping);
             for (index, &position) in vector.mapping.iter().enumerate() {
                 assert_eq!(shuffle.position_of(index as u64), Some(position));
                 assert_eq!(shuffle.index_at(position), Some(index as u64));

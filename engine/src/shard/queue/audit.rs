@@ -14,6 +14,9 @@ impl Queue {
     /// Checks that the segments follow each other and end at the cursor.
     pub(super) fn check_segments(&self) -> Result<(), String> {
         let head = &self.head;
+        if head.entrants > head.joined || head.joined != self.tickets().count() as u64 {
+            return Err(format!("{} entrants of {} tickets", head.entrants, head.joined));
+        }
         let mut next = head.dropped_to.saturating_add(1);
         for number in head.first_segment..head.next_segment {
             let segment = self.segments.get(number).ok_or("a segment is missing")?;
@@ -44,14 +47,15 @@ impl Queue {
         let mut called_in = BTreeMap::new();
         let mut gaps = Gaps::default();
         let mut unplaced = BTreeSet::new();
+        let drawn = self.shuffle.as_ref().map(Shuffle::positions).unwrap_or_default();
         for (number, ticket) in self.tickets() {
             // A buyer who rejoined is indexed by the later ticket.
             let known = self.ticket_of(ticket.user());
             if known != Some(number) && (known < Some(number) || !self.standing(number).is_over()) {
                 return Err(format!("ticket {number} is not found by its owner"));
             }
-            let place = self.position_of(number);
-            match self.standing(number) {
+            let place = drawn.get(number.0 as usize - 1).map_or(number.0, |position| position + 1);
+            match self.standing_at(number, || place) {
                 TicketStanding::Prequeue | TicketStanding::Waiting => waiting += 1,
                 TicketStanding::Called { segment, .. } => {
                     active += 1;
@@ -116,9 +120,6 @@ impl Queue {
         let are_fixed = head.awaits_beacon || head.draw.is_some();
         if (head.active > 0 || head.entrants > 0 && !are_fixed || head.cursor > 0) && !has_opened {
             return Err("somebody is inside, called or drawn before the opening".into());
-        }
-        if head.entrants > head.joined || head.joined != self.tickets().count() as u64 {
-            return Err(format!("{} entrants of {} tickets", head.entrants, head.joined));
         }
         self.check_segments()?;
         self.check_calls()?;

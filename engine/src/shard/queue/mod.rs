@@ -303,6 +303,15 @@ impl Queue {
 
     /// The state of a ticket, which must exist.
     pub(crate) fn standing(&self, number: TicketNumber) -> TicketStanding {
+        self.standing_at(number, || self.position_of(number))
+    }
+
+    /// Like [`Self::standing`], for a caller who has a cheaper way to the ticket's position.
+    pub(in crate::shard::queue) fn standing_at(
+        &self,
+        number: TicketNumber,
+        position: impl FnOnce() -> u64,
+    ) -> TicketStanding {
         let ticket = self.ticket(number).expect("the caller found the ticket");
         match ticket.flag() {
             Flag::Shopping | Flag::ShoppingBought => TicketStanding::Shopping { until: Timestamp(ticket.detail()) },
@@ -310,7 +319,7 @@ impl Queue {
             Flag::Left | Flag::LeftCalled | Flag::LeftShopping => TicketStanding::Left,
             Flag::Expired => TicketStanding::Expired,
             Flag::Queued => {
-                let place = self.position_of(number);
+                let place = position();
                 let in_line = if self.is_drawn() { TicketStanding::Waiting } else { TicketStanding::Prequeue };
                 if place > self.head.cursor {
                     return in_line;
