@@ -1,7 +1,7 @@
 //! A cache of public pages and waiting pages, rendered once per change.
 //!
 //! A cached page is used only if all its inputs are equal, so it is never stale. Placeholders stand for the values that
-//! differ between visitors: the form key, and a waiting visitor's ticket and position.
+//! differ between visitors: the form key, a queue page's query string, and a waiting visitor's ticket and position.
 
 use crate::common::shared_body::SharedBody;
 use lru::LruCache;
@@ -20,6 +20,7 @@ const LEN_MAX: usize = 256 << 10;
 pub(crate) struct PageCache {
     /// Random, so that it cannot occur in user content.
     placeholder: String,
+    query_placeholder: String,
     secret: u64,
     pages: Mutex<LruCache<Name, Arc<CachedPage>>>,
 }
@@ -46,10 +47,20 @@ pub(crate) enum PageBody {
     Private(String),
 }
 
+impl PageBody {
+    fn bytes(&self) -> &[u8] {
+        match self {
+            Self::Public(body) => body.plain(),
+            Self::Private(text) => text.as_bytes(),
+        }
+    }
+}
+
 impl PageCache {
     pub(crate) fn new(mark: u128) -> Self {
         Self {
             placeholder: format!("key-{mark:032x}"),
+            query_placeholder: format!("query-{mark:032x}"),
             secret: (mark as u64).wrapping_mul(0xd6e8_feb8_6659_fd93),
             pages: Mutex::new(LruCache::new(PAGES_MAX)),
         }
@@ -62,29 +73,38 @@ impl PageCache {
         mut frame: Frame,
         details: &mut PageDetails,
     ) -> Result<PageBody, RenderError> {
-        // The query string appears in the page's links, and may differ for each visitor.
-        let is_shared = !frame.path.contains('?') && !has_personal_notice(details);
-        match page {
-            Page::Queue(queue) if is_shared && queue.ticket.is_some() => {
-                // This makes every test that opens a waiting page a test of the placeholders.
-                let expected = cfg!(debug_assertions).then(|| page.render(&frame, details)).transpose()?;
-                let values = queue.personal_values(&frame, &details.queue)?;
-                let mut shared = queue.clone();
-                if let variant @ Some(_) = shared.anonymise(&mut frame, &mut details.queue, self.secret) {
-                    let body = self.render_shared(&Page::Queue(shared), frame, details, variant, values)?;
-                    debug_assert!(
-                        matches!(&body, PageBody::Private(text) if Some(text) == expected.as_ref()),
-                        "the cached page differs"
-                    );
-                    return Ok(body);
-                }
-            }
-            Page::Home(_) | Page::Event(_) | Page::Canceled(_) | Page::Queue(_) if is_shared => {
-                return self.render_shared(page, frame, details, None, Vec::new());
-            }
-            _ => {}
+        let is_shared = match page {
+            // Other pages show what their query string asks for. A queue page only repeats it in its links.
+            Page::Queue(_) => query_of(&frame).is_none_or(is_form_encoded),
+            Page::Home(_) | Page::Event(_) | Page::Canceled(_) => query_of(&frame).is_none(),
+            _ => false,
+        };
+        if !is_shared || has_personal_notice(details) {
+            return page.render(&frame, details).map(PageBody::Private);
         }
-        page.render(&frame, details).map(PageBody::Private)
+        let Page::Queue(queue) = page else { return self.render_shared(page, frame, details, None, Vec::new()) };
+        // This makes every test that opens a queue page a test of the placeholders.
+        let expected = cfg!(debug_assertions).then(|| page.render(&frame, details)).transpose()?;
+        let body = if queue.ticket.is_some() {
+            let values = queue.personal_values(&frame, &details.queue)?;
+            let mut shared = queue.clone();
+            match shared.anonymise(&mut frame, &mut details.queue, self.secret) {
+                None => return page.render(&frame, details).map(PageBody::Private),
+                variant => self.render_shared(&Page::Queue(shared), frame, details, variant, values)?,
+            }
+        } else {
+            self.render_shared(page, frame, details, None, Vec::new())?
+        };
+        debug_assert!(expected.is_some_and(|text| text.as_bytes() == body.bytes()), "the cached page differs");
+        Ok(body)
+    }
+
+    /// Puts a placeholder in place of the frame's query string, and returns that as HTML.
+    fn take_query(&self, frame: &mut Frame) -> String {
+        let Some((path, query)) = frame.path.split_once('?') else { return String::new() };
+        let html = query.replace('&', "&amp;");
+        frame.path = format!("{path}?{}", self.query_placeholder);
+        html
     }
 
     fn render_shared(
@@ -96,10 +116,13 @@ impl PageCache {
         mut values: Vec<String>,
     ) -> Result<PageBody, RenderError> {
         values.push(std::mem::replace(&mut frame.key, self.placeholder.clone()));
+        values.push(self.take_query(&mut frame));
         let name = (frame.path.clone(), frame.language.code(), variant);
         let known = self.pages.lock().get(&name).cloned();
-        if let Some(known) =
-            known.filter(|known| (&known.page, &known.frame, &known.details) == (page, &frame, details))
+        if let Some(known) = known
+            && known.page == *page
+            && known.frame == frame
+            && known.details.is_same_for_buyers(details)
         {
             return Ok(known.text.fill(&values));
         }
@@ -108,6 +131,7 @@ impl PageCache {
             _ => Vec::new(),
         };
         placeholders.push(self.placeholder.clone());
+        placeholders.push(self.query_placeholder.clone());
         let html = page.render(&frame, details)?;
         let len = html.len() + frame.path.len();
         let text = Text::split(html, &placeholders);
@@ -154,6 +178,15 @@ impl Text {
             }
         }
     }
+}
+
+fn query_of(frame: &Frame) -> Option<&str> {
+    frame.path.split_once('?').map(|(_, query)| query)
+}
+
+/// Whether `&` is the only character of a query string that HTML must escape.
+fn is_form_encoded(query: &str) -> bool {
+    query.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"*-._+%=&".contains(&byte))
 }
 
 /// Whether the page mentions the visitor's orders, waitlist entry or other queues.

@@ -21,8 +21,8 @@ use crate::common::shared_body::SharedBody;
 use crate::common::single_flight::SingleFlight;
 use futures::future::BoxFuture;
 use parking_lot::Mutex;
-use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 use tokio::sync::{Notify, watch};
 use tokio::time::Instant;
@@ -38,6 +38,7 @@ use vestibule_engine::{
     Currency, Event, EventId, EventRecord, GroupId, Money, OrganisationId, PublicStatus, QueueState, RoomId,
     SaleStatus, SeatsView, Sequence, ShowtimeId, ShowtimeRecord, ShowtimeView, Timestamp, TourListing, VenueId,
 };
+use vestibule_web::views::SerialisedView;
 
 /// Stale-while-revalidate: during a refresh, the old status is served for up to this multiple of its TTL.
 const STALE_FACTOR: u32 = 4;
@@ -134,8 +135,9 @@ pub(crate) struct Status {
     /// The log index that it reflects.
     index: u64,
     fetched_at: Instant,
-    /// Beyond this age, the status is served only as a fallback.
-    age_max: Duration,
+    stale_age: Option<Duration>,
+    /// The pages' view of the tour, which the first of them builds.
+    pub(crate) tour_view: Arc<OnceLock<Option<SerialisedView>>>,
 }
 
 impl Status {
@@ -144,9 +146,17 @@ impl Status {
         QueuePace::after_calls(&self.view, self.sale.queue.called, self.sale.queue.claimed)
     }
 
-    /// The age of the status, if it is stale because the group is not responding.
-    pub(crate) fn stale_age(&self) -> Option<Duration> {
-        Some(self.fetched_at.elapsed()).filter(|age| *age > self.age_max)
+    /// The age of the status, if it is stale because the group is not responding. A status does not become stale while
+    /// a request works with it, because a slow request is no sign of an outage.
+    pub(crate) const fn stale_age(&self) -> Option<Duration> {
+        self.stale_age
+    }
+
+    /// This status, for a caller who cannot get a newer one.
+    fn into_fallback(self, ttl: Duration) -> Self {
+        let age = self.fetched_at.elapsed();
+        let is_stale = age > ttl * STALE_FACTOR + LATE_MIN;
+        Self { stale_age: is_stale.then_some(age), ..self }
     }
 }
 
@@ -215,8 +225,11 @@ impl Showtime {
         if let Some(status) = &known {
             let age = status.fetched_at.elapsed();
             let is_current = status.index >= index_min;
-            if is_current && age < age_max || self.cluster.is_silent(self.group()) {
+            if is_current && age < age_max {
                 return Ok(status.clone());
+            }
+            if self.cluster.is_silent(self.group()) {
+                return Ok(status.clone().into_fallback(age_max));
             }
             if is_current && age < age_max * STALE_FACTOR {
                 drop(self.fetching.start(index_min, fetch));
@@ -224,9 +237,14 @@ impl Showtime {
             }
         }
         match (self.fetching.join(index_min, fetch).await, known) {
-            (Err(error), Some(status)) if error.is_server_error() => Ok(status),
+            (Err(error), Some(status)) if error.is_server_error() => Ok(status.into_fallback(age_max)),
             (fetched, _) => fetched,
         }
+    }
+
+    /// Whether the group has answered with a status within this time.
+    pub(crate) fn had_status_within(&self, span: Duration) -> bool {
+        self.status.lock().as_ref().is_some_and(|status| status.fetched_at.elapsed() < span)
     }
 
     /// The cached status body, if it is fresh. The status of a closed sale is returned only if `may_be_closed` agrees.
@@ -267,7 +285,8 @@ impl Showtime {
             draw_seed,
             index: position.index,
             fetched_at: Instant::now(),
-            age_max: self.config.status_age_max * STALE_FACTOR + LATE_MIN,
+            stale_age: None,
+            tour_view: Arc::default(),
         };
         let mut index_min = self.index_min.lock();
         if position.index >= *index_min {

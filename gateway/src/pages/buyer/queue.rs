@@ -13,6 +13,7 @@ use crate::services::{AppState, ticket_id};
 use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
+use std::time::Duration;
 use vestibule_api::bodies::queue_pace::is_full;
 use vestibule_api::pace::poll_after_secs;
 use vestibule_api::since::history_name;
@@ -27,6 +28,8 @@ const IDLE_REFRESH_SECS: u32 = 30;
 /// The first `NEAR_POSITIONS` buyers in a queue refresh as if their turn were at most `NEAR_SECS` away.
 const NEAR_POSITIONS: u64 = 10;
 const NEAR_SECS: u64 = 20;
+/// During an outage up to this length, pages try again as soon as they may.
+const SHORT_OUTAGE: Duration = Duration::from_secs(10);
 /// How many other showtimes are suggested when this one is sold out.
 const OTHERS_MAX: usize = 5;
 
@@ -320,7 +323,9 @@ async fn alternative_showtimes(app: &AppState, context: &ShowtimeContext) -> Vec
 /// Renders the page shown while the group is unavailable. It says that the queue position is safe, and shows the last
 /// known one.
 pub(super) async fn render_unavailable(visit: Visit, showtime: &Showtime, show: Show) -> Result<Response, Problem> {
-    let retry_after = visit.retry_secs();
+    // A short outage is usually an election. The schedule alone keeps a crowd from returning at once.
+    let is_short = showtime.had_status_within(SHORT_OUTAGE);
+    let retry_after = if is_short { visit.app.retry_after.next_secs() } else { visit.retry_secs() };
     let last = visit.caller.and_then(|caller| visit.app.queue.cached_buyer_state(caller, showtime.id()));
     let last = last.and_then(|(standing, at)| {
         let ticket = standing.ticket.as_ref()?;

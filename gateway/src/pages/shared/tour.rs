@@ -63,6 +63,10 @@ pub(crate) fn live_rounds(tour: &TourStatus) -> Vec<&RoundStatus> {
 
 /// `None` unless the status is that of a tour's round or date.
 pub(crate) fn tour_view(status: &Status) -> Option<SerialisedView> {
+    status.tour_view.get_or_init(|| build_tour_view(status)).clone()
+}
+
+fn build_tour_view(status: &Status) -> Option<SerialisedView> {
     let tour = status.tour()?;
     let are_waitlists_open = !tour.rounds.iter().any(is_ahead);
     let dates = status.tour_dates().map(|(date, left)| {

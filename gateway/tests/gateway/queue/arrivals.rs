@@ -64,16 +64,21 @@ async fn altered_guest_cookie_is_refused() {
     assert_eq!(status(&ann.cookies["__Host-joined"].replacen("join", "guest", 1)).await, 401);
 }
 
-/// A page with a query is rendered in full. Its links carry the query, and every page has its own form key.
-async fn assert_equals_full_page(browser: &mut Browser<'_>, path: &str) {
+/// A debug build also compares each shared page with one that is rendered in full.
+async fn assert_query_changes_only_links(browser: &mut Browser<'_>, path: &str) {
     for language in ["en", "de"] {
         browser.cookies.insert("__Host-lang".to_owned(), language.to_owned());
         let mut open = async |path: &str| {
             let html = &browser.open(path).await.html;
             html.replace(&html.split_once(r#"name="key" value=""#).unwrap().1[..32], "")
         };
-        let full = open(&format!("{path}?a=1")).await.replace("a=1&amp;", "").replace("?a=1", "");
-        assert_eq!(open(path).await, full);
+        let plain = open(path).await;
+        for query in ["a=1", "b=%3C&c=2"] {
+            let html = open(&format!("{path}?{query}")).await;
+            let escaped = query.replace('&', "&amp;");
+            assert!(html.contains(&escaped), "{html}");
+            assert_eq!(html.replace(&format!("{escaped}&amp;"), "").replace(&format!("?{escaped}"), ""), plain);
+        }
     }
 }
 
@@ -87,7 +92,7 @@ async fn shared_pages_equal_full_ones_and_the_status_gives_their_places() {
     control("message").json(json!({"text": "<b>{count}</b> & 1"})).send().await.expect(StatusCode::OK);
     for _ in 0..8 {
         crowd.push(join(&world, &path).await);
-        assert_equals_full_page(crowd.last_mut().unwrap(), &path).await;
+        assert_query_changes_only_links(crowd.last_mut().unwrap(), &path).await;
     }
     let before = status(&world, &path).await;
     assert!(before["drawSeed"].is_null() && before["pace"].is_null(), "{before}");
@@ -100,7 +105,7 @@ async fn shared_pages_equal_full_ones_and_the_status_gives_their_places() {
     for (action, state) in [("pause", "paused"), ("resume", "waiting")] {
         control(action).send().await.expect(StatusCode::OK);
         for (index, browser) in (0..).zip(&mut crowd) {
-            assert_equals_full_page(browser, &path).await;
+            assert_query_changes_only_links(browser, &path).await;
             let expected = match shuffle.position_of(index).unwrap() + 1 {
                 1 => r#"data-stand="called""#.to_owned(),
                 place => {

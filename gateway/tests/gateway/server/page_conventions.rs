@@ -147,6 +147,34 @@ async fn pages_retry_during_election_then_report_outage() {
     assert!(!answer.header("retry-after").is_empty());
 }
 
+/// A browser whose turn has come, with the path of its page.
+async fn called_browser(world: &World) -> (Browser<'_>, String) {
+    let path = format!("/showtimes/{}", world.showtime(slow_queue()).await);
+    let mut ann = Browser::new(world);
+    ann.open(&path).await;
+    ann.submit(&format!("{path}/join"), &[]).await.expect(200, "called");
+    (ann, path)
+}
+
+#[tokio::test(start_paused = true)]
+async fn slow_reads_are_not_shown_as_an_outage() {
+    let world = World::new().with_public_url(ORIGIN);
+    let (mut ann, path) = called_browser(&world).await;
+    *world.cluster.query_latency.lock() = Duration::from_millis(1_100);
+    assert!(!ann.open(&path).await.expect(200, "called").contains("reconnecting"));
+}
+
+#[tokio::test(start_paused = true)]
+async fn page_retries_sooner_in_a_short_outage_than_in_a_long_one() {
+    let world = World::new().with_public_url(ORIGIN);
+    let (mut ann, path) = called_browser(&world).await;
+    world.cluster.down.store(true, Ordering::SeqCst);
+    for (outage_secs, retry_after) in [(3, "1"), (30, "6")] {
+        world.advance(Duration::from_secs(outage_secs)).await;
+        assert_eq!(ann.open(&path).await.expect(503, "lost").headers["retry-after"], retry_after);
+    }
+}
+
 #[tokio::test(start_paused = true)]
 async fn pages_use_selected_language() {
     let world = World::new().with_public_url(ORIGIN);

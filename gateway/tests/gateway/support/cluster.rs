@@ -64,6 +64,8 @@ pub struct LocalCluster {
     pub stalled: watch::Sender<bool>,
     /// How long each command takes before it is applied, so that concurrent requests read before either writes.
     pub latency: Mutex<Duration>,
+    /// How long each query takes.
+    pub query_latency: Mutex<Duration>,
     /// Whether replicas other than the leader are still empty.
     pub behind: AtomicBool,
     /// Nodes that do not answer.
@@ -133,6 +135,7 @@ impl LocalCluster {
             watches: AtomicU64::new(0),
             stalled: watch::Sender::new(false),
             latency: Mutex::default(),
+            query_latency: Mutex::default(),
             unreachable_nodes: Mutex::default(),
             unreachable_groups: Mutex::default(),
             unanswered_requests: AtomicU64::new(0),
@@ -326,6 +329,10 @@ impl Cluster for LocalCluster {
             }
             if self.down.load(Ordering::SeqCst) {
                 return Err(QueryError::Unavailable(group));
+            }
+            let latency = *self.query_latency.lock();
+            if !latency.is_zero() {
+                tokio::time::sleep(latency).await;
             }
             self.queries.fetch_add(1, Ordering::SeqCst);
             let machines = self.machines.lock();

@@ -102,6 +102,27 @@ pub struct PageDetails {
     pub run: super::RunDetails,
 }
 
+impl PageDetails {
+    /// Whether a buyer's page is the same with both. This leaves out `organiser`, which only staff pages read: comparing
+    /// its many empty strings would take a tenth of the time of a cached page.
+    #[expect(deprecated, reason = "the deprecated fields still count")]
+    pub fn is_same_for_buyers(&self, other: &Self) -> bool {
+        // The pattern has no `..`, so that a new field cannot be forgotten.
+        macro_rules! are_equal {
+            ($($field:ident),*) => {{
+                let Self { organiser: _, $($field),* } = self;
+                $(*$field == other.$field)&&*
+            }};
+        }
+        are_equal! {
+            about, brand, is_branding_page, ticket, queue, waitlist, suspended_keys, room_exit, draw, seats, pay, room,
+            rooms, cluster, jobs, is_sandbox_exposed, channels, member, performance, entry_requirements,
+            only_accessible, areas, site_url, session, form, member_keys, refund_warnings, pager, tour, remaining_turn,
+            readiness, pass_terms, tour_nav, run
+        }
+    }
+}
+
 /// The branding of the page's seller, or of the site's only seller.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
