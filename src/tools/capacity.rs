@@ -43,14 +43,18 @@ const ORDER_REQUESTS: f64 = 10.0;
 // Bytes of memory on a node: `docs/operations/run.md`, "Memory".
 const NODE_BYTES: f64 = 100e6;
 const SEAT_BYTES: f64 = 85.0 + 143.0 + (800.0 + 1_000.0) / 2.0;
-const QUEUE_TICKET_BYTES: f64 = 47.0;
+const QUEUE_TICKET_BYTES: f64 = 80.0;
 /// The record that a buyer has passed a gate, with their code.
 const GATE_BYTES: f64 = 245.0;
 const ACCOUNT_BYTES: f64 = 400.0;
-/// The stored reply and event of one join, fitted to the peak of `just bench-million`. A group retains at most
-/// a million replies and four million events.
-const RETAINED_BYTES: f64 = 900.0;
-const RETAINED_MAX: f64 = 4e6;
+/// The stored reply and the event of one join, and how many of them a group retains.
+const REPLY_BYTES: f64 = 150.0;
+const REPLIES_MAX: f64 = 1e6;
+const EVENT_BYTES: f64 = 240.0;
+const EVENTS_MAX: f64 = 4e6;
+/// What a node needs temporarily while a long queue sells, for each buyer and at most.
+const SELLING_BYTES: f64 = 400.0;
+const SELLING_BYTES_MAX: f64 = 400e6;
 /// The log of a node, with its spare files.
 const LOG_BYTES: f64 = 300e6;
 /// A checkpoint is smaller than the state, but sled keeps old pages for a while, and a second one may be received.
@@ -117,8 +121,10 @@ fn estimate(args: CapacityArgs) -> Estimate {
     let gate_bytes = if args.gate || args.ballot { GATE_BYTES } else { 0.0 };
     let account_bytes = if args.ballot { ACCOUNT_BYTES } else { 0.0 };
     let buyer_bytes = QUEUE_TICKET_BYTES + gate_bytes + account_bytes;
-    let show_bytes =
-        (seats * SEAT_BYTES + buyers * buyer_bytes) / shows + (buyers / shows).min(RETAINED_MAX) * RETAINED_BYTES;
+    let joined = buyers / shows;
+    let retained_bytes = joined.min(REPLIES_MAX) * REPLY_BYTES + joined.min(EVENTS_MAX) * EVENT_BYTES;
+    let selling_bytes = (joined * SELLING_BYTES).min(SELLING_BYTES_MAX);
+    let show_bytes = seats / shows * SEAT_BYTES + joined * buyer_bytes + retained_bytes + selling_bytes;
     let state_bytes = show_bytes * (3 * args.shows).div_ceil(nodes) as f64;
     // One spare gateway is added below, to tolerate a failure.
     let megabits = round_up(a_second(|cost| cost.bytes) * 8.0 / 1e6);
