@@ -46,7 +46,8 @@ pub(super) struct Entrant {
 
 pub(super) fn attribute<'a>(page: &'a Answer, name: &str) -> &'a str {
     let found = page.body().split_once(name).and_then(|(_, rest)| rest.split('"').nth(1));
-    found.unwrap_or_else(|| panic!("{} without {name}: {}", page.status, page.body()))
+    let main = || page.body().split_once("<main").map_or(page.body(), |(_, main)| main);
+    found.unwrap_or_else(|| panic!("{} without {name}: {:.500}", page.status, main()))
 }
 
 impl Browser {

@@ -121,10 +121,9 @@ impl Organiser {
         id_in(&self.call("POST", "/showtimes", showtime).await, "showtimeId")
     }
 
-    /// Creates a tour whose only round takes entries for a draw tomorrow. Returns the round and the dates.
+    /// Creates a tour whose only round takes entries for a draw. Returns the round and the dates.
     pub(super) async fn create_tour(&self, count: usize, admission: &Value) -> (ShowtimeId, Vec<ShowtimeId>) {
-        let tomorrow = time_in(Duration::from_secs(86_400));
-        let sale = json!({"prequeueAt": time_in(Duration::ZERO), "opensAt": tomorrow, "admission": admission});
+        let sale = json!({"prequeueAt": time_in(Duration::ZERO), "admission": admission});
         let tour = json!({"eventId": self.event, "maxSeatsPerBuyer": LIMIT, "rounds": [{"sale": sale}]});
         let round = id_in(&self.call("POST", "/tours", tour).await, "currentRoundId");
         let mut dates = Vec::new();

@@ -1,7 +1,7 @@
 //! Entrants who join and buy through the nodes' interface, because a machine cannot run so many browsers.
 
 use super::super::browser::Browser;
-use super::super::site::{LIMIT, Site, place_of};
+use super::super::site::{LIMIT, Site};
 use super::sale::{Purchase, Sale, preferred_dates};
 use crate::buyers::next_request;
 use crate::processes::{Nodes, TIMEOUT};
@@ -134,15 +134,26 @@ impl DirectEntrants {
         self.sale.record(Purchase { order: order.order, date: hold.showtime, amount: order.total.amount });
     }
 
+    /// What became of the turns of all entrants.
+    pub(super) async fn queue_report(&self) -> QueueReport {
+        let round = self.sale.round;
+        let query = ShardQuery::Report(round);
+        match self.cluster.query::<Shard>(round.group(), &query, Consistency::Linearizable, TIMEOUT).await {
+            Ok((ShardAnswer::Report(Some(report)), _)) => report.queue,
+            other => panic!("the round has no report: {other:?}"),
+        }
+    }
+
     /// Asks for every entrant's ticket, and compares its place with the draw.
     pub(super) async fn check_places(&self, shuffle: &Shuffle) {
         let calls = ClusterCalls::new(self.cluster.clone(), Arc::new(()), TIMEOUT, TIMEOUT);
         let round = self.sale.round;
+        let positions = shuffle.positions();
         let check = async |(number, &owner): (u64, &u32)| {
             let query = ShardQuery::TicketOf { showtime: round, user: user_of(owner) };
             let answer = calls.ask_shard(round.group(), &query, Consistency::AppliedMin(0)).await;
             let Ok((ShardAnswer::Ticket(Some(ticket)), _)) = answer else { panic!("ticket {number}: {answer:?}") };
-            assert_eq!((ticket.number.0, ticket.place), (number, Some(place_of(shuffle, number))));
+            assert_eq!((ticket.number.0, ticket.place), (number, Some(positions[number as usize - 1] + 1)));
         };
         stream::iter((1..).zip(&self.owners)).for_each_concurrent(IN_FLIGHT / 4, check).await;
     }

@@ -28,7 +28,7 @@ use std::sync::Arc;
 use std::time::Duration;
 use timeline::Timeline;
 use tokio::time::{Instant, sleep_until};
-use vestibule_engine::ShowtimeId;
+use vestibule_engine::{QueueReport, ShowtimeId};
 
 const STEPS: [&str; 11] = [
     "landing page",
@@ -128,19 +128,19 @@ pub(crate) async fn run(args: &Sizes) {
     let at_end_of_sale = timeline.usage();
     sale.end();
     let entrants = browsers.await.expect("every browser succeeds");
-    timeline.mark("places checked");
+    timeline.mark("last pages loaded");
     let at_last_page = timeline.usage();
     write_latencies(&timeline, &site, &entrants);
 
     // The nodes' work during the sale is shared by all buyers.
     let for_direct = (at_end_of_sale.node_seconds - at_draw.node_seconds) * prediction.direct_share;
     let seconds = at_last_page.seconds() - at_arrival.seconds() - for_direct;
-    direct.check_places(&shuffle).await;
-    timeline.write(&format!("All {} entrants have the place that the draw gave them.", shuffle.count()));
     timeline.write(&prediction.compare(seconds, &timeline.usage()));
     timeline.write(&verify_draw(&nodes, &organiser, &sale).await);
     let dates = [dates, vec![added]].concat();
-    timeline.write(&check_books(&organiser, &sale, &dates, args).await);
+    timeline.write(&check_books(&organiser, &sale, &dates, &direct.queue_report().await, args).await);
+    direct.check_places(&shuffle).await;
+    timeline.write(&format!("All {} entrants have the place that the draw gave them.", shuffle.count()));
 
     shipper.finish(&nodes, &timeline).await;
     drop((gateways, site));
@@ -173,11 +173,16 @@ async fn verify_draw(nodes: &Nodes, organiser: &Organiser, sale: &Sale) -> Strin
 }
 
 /// Compares the organiser's reports with what the buyers were told.
-async fn check_books(organiser: &Organiser, sale: &Sale, dates: &[ShowtimeId], args: &Sizes) -> String {
-    let report_of = async |id| organiser.call("GET", &format!("/showtimes/{id}/report"), Value::Null).await;
+async fn check_books(
+    organiser: &Organiser,
+    sale: &Sale,
+    dates: &[ShowtimeId],
+    queue: &QueueReport,
+    args: &Sizes,
+) -> String {
     let purchases = sale.purchases();
     for &date in dates {
-        let report = report_of(date).await;
+        let report = organiser.call("GET", &format!("/showtimes/{date}/report"), Value::Null).await;
         let amounts: Vec<_> = purchases.iter().filter(|it| it.date == date).map(|it| it.amount).collect();
         let sold = report["categories"].as_array().into_iter().flatten().filter_map(|it| it["sold"].as_u64());
         assert_eq!(sold.sum::<u64>(), args.seats as u64, "{report}");
@@ -185,8 +190,7 @@ async fn check_books(organiser: &Organiser, sale: &Sale, dates: &[ShowtimeId], a
         assert_eq!(report["captured"]["amount"], amounts.iter().sum::<i64>(), "{report}");
         assert_eq!(report["refundDue"]["amount"], 0, "{report}");
     }
-    let queue = &report_of(sale.round).await["queue"];
-    assert_eq!(queue["joined"], args.people + args.direct as usize, "{queue}");
-    assert_eq!((&queue["missed"], &queue["expired"]), (&json!(0), &json!(0)), "no turn has run out: {queue}");
-    format!("The reports of {} dates agree with {} orders. The queue: {queue}", dates.len(), purchases.len())
+    assert_eq!(queue.joined, args.people as u64 + u64::from(args.direct));
+    assert_eq!((queue.missed, queue.expired), (0, 0), "no turn has run out: {queue:?}");
+    format!("The reports of {} dates agree with {} orders. {queue:?}", dates.len(), purchases.len())
 }
