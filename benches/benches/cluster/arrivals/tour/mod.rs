@@ -71,7 +71,7 @@ pub(crate) struct Sizes {
     #[arg(long, default_value_t = 20_000)]
     calls_per_minute: usize,
     /// Minutes between full backups.
-    #[arg(long, default_value_t = 15)]
+    #[arg(long, default_value_t = 10)]
     full_every_minutes: u32,
     /// The memory limit of each node.
     #[arg(long, default_value_t = 6_144)]
