@@ -33,6 +33,13 @@ pub(crate) fn browsers_of_seed(seed: u64) -> usize {
     if matches!(seed % 12, 2 | 3 | 6) { 2 } else { 0 }
 }
 
+/// The first round of a tour.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum FirstRound {
+    Presale,
+    Ballot,
+}
+
 /// The complete input of a run.
 #[derive(Debug, Clone)]
 pub(crate) struct Plan {
@@ -61,6 +68,8 @@ pub(crate) struct Plan {
     pub(crate) browsers: usize,
     /// Whether background clients edit the catalogue, change retention limits and read the event feeds.
     pub(crate) has_staff: bool,
+    /// The tour that the staff must sell. Without one, the seed decides.
+    pub(crate) tour: Option<FirstRound>,
     /// Whether the run ends with the [back office](crate::back_office).
     pub(crate) has_back_office: bool,
     /// The fault with which the run ends in the [liveness mode](crate::liveness).
@@ -81,6 +90,7 @@ impl Plan {
             adapter: seed.and_then(adapter_of_seed),
             browsers: seed.map_or(0, browsers_of_seed),
             has_staff: true,
+            tour: None,
             has_back_office: seed.is_some_and(|seed| seed % 5 == 4),
             liveness: seed.and_then(LastingFault::of_seed),
             disaster: seed.and_then(Disaster::of_seed),

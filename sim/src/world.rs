@@ -135,6 +135,7 @@ impl World {
         shop.needs_receipts = plan.backup_at.is_some();
         shop.clerks = plan.clerks;
         shop.has_staff = plan.has_staff;
+        shop.tour = plan.tour;
         plan.adapter.into_iter().for_each(|service| shop.web.books.use_fake(service));
         if let count @ 1.. = plan.browsers {
             own.workloads.push((BROWSERS_HOST, Box::new(move |site| Box::pin(crate::browsers::run(site, count)))));

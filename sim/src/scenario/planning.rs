@@ -39,6 +39,9 @@ impl Script {
             }
         }
         plan.steps.clone_from(&self.steps);
+        if plan.tour.is_some() && !plan.has_staff {
+            return Err("only the staff sell a `tour`: remove `staff = no`".to_owned());
+        }
         let options = &mut plan.options;
         if options.upgrade.is_some() && (plan.adapter.is_some() || plan.browsers > 0) {
             return Err("older levels support neither `adapter` nor `browsers`: add `upgrade = no`".to_owned());

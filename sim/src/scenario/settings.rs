@@ -5,7 +5,7 @@ use crate::options::market::{Market, Opening};
 use crate::options::mix::Mix;
 use crate::options::web::{PageOptions, ProviderOptions};
 use crate::options::{Options, Tuning};
-use crate::plan::Plan;
+use crate::plan::{FirstRound, Plan};
 use crate::power::EDGES;
 use crate::sentence::read_span;
 use std::ops::RangeInclusive;
@@ -251,6 +251,9 @@ pub(crate) const SETTINGS: &[Setting] = &[
     }),
     setting!("staff", "yes", "background clients edit the catalogue, change limits and read events", |plan, value| {
         plan.has_staff = choice(value, YES)?
+    }),
+    setting!("tour", "", "the staff sell a tour that begins with a `presale` or a `ballot`", |plan, value| {
+        plan.tour = Some(choice(value, &[("presale", FirstRound::Presale), ("ballot", FirstRound::Ballot)])?)
     }),
     setting!("attempts", "4", "the most attempts of one HTTP call", |plan, value| {
         plan.options.web.client.attempts_max = number(value, 1..=10)? as u32

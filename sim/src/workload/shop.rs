@@ -1,6 +1,7 @@
 //! State shared by a run's clients.
 
 use crate::history::{History, Sent};
+use crate::plan::FirstRound;
 use crate::web_state::Web;
 use std::sync::atomic::{AtomicBool, AtomicU8, AtomicU32, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard};
@@ -43,6 +44,8 @@ pub struct Shop {
     pub(crate) clerks: usize,
     /// Whether background clients edit the catalogue, change retention limits and read the event feeds.
     pub(crate) has_staff: bool,
+    /// The tour that the staff must sell. Without one, the seed decides.
+    pub(crate) tour: Option<FirstRound>,
     /// Whether ticket types and promo codes are on offer.
     has_ticket_types: Arc<AtomicBool>,
     /// Locked while the catalogue workload creates, cancels and refunds a showtime. A crash of its gateway unlocks it.
@@ -71,6 +74,7 @@ impl Shop {
             needs_receipts: false,
             clerks: 0,
             has_staff: true,
+            tour: None,
             has_ticket_types: Arc::default(),
             cancellation: Arc::default(),
             unsettled_tour: Arc::default(),

@@ -9,6 +9,7 @@ use super::shop::UnsettledTour;
 use super::{Client, SaleCatalogue, Shop, Stage};
 use crate::clock::EPOCH;
 use crate::dice::Dice;
+use crate::plan::FirstRound;
 use crate::venue::layout;
 use futures::future::join_all;
 use std::sync::Arc;
@@ -31,7 +32,7 @@ const FIRST_BUYER: u128 = 920_000;
 const BUYERS: u128 = 7;
 /// Fewer than there are buyers, so that some share one.
 const CODES: u128 = 5;
-const ADDRESSES: u128 = 5;
+const ADDRESSES: u128 = 3;
 const SEATS: u32 = 3;
 const LIMIT: u32 = 2;
 const BY: UserId = UserId(1);
@@ -53,7 +54,7 @@ struct Tour {
 /// Sells one tour in some runs. Below level 6, the cluster refuses it.
 pub(crate) async fn sell_tour(client: Client, shop: Shop, mut dice: Dice) {
     settle_all(&client, &shop, &mut dice).await;
-    if !dice.percent(SHARE) {
+    if shop.tour.is_none() && !dice.percent(SHARE) {
         return;
     }
     while shop.stage() < Stage::Still {
@@ -143,7 +144,7 @@ impl Tour {
             catalogue,
             venue,
             map,
-            has_ballot: dice.percent(50),
+            has_ballot: shop.tour.map_or_else(|| dice.percent(50), |first| first == FirstRound::Ballot),
         };
         let mut presale = round(Method::Draw, SaleAudience::Invited, dice);
         if tour.has_ballot {
@@ -272,7 +273,7 @@ impl Tour {
                 let Some(ticket) = self.wait_for_turn(self.id.round(index), user, code, is_absent).await else {
                     return;
                 };
-                let purchases = [0..=300, 200..=1_500].map(|delay| {
+                let purchases = [0..=300, 200..=1_900].map(|delay| {
                     self.purchase(user, ticket, email, dice.millis(delay), Dice::new(dice.number(), "purchase"))
                 });
                 join_all(purchases).await;
