@@ -14,12 +14,13 @@ struct Cost {
 
 // The highest value at any cluster size in `docs/performance.md`, "More nodes".
 const HOLD: Cost = Cost { nodes: 50.0, gateway: 87.0, bytes: 1_720.0 };
-// From the section "Arrivals", with a margin. An arrival is the landing page, the join and the first waiting page.
+// From the section "Arrivals", with a margin, for a machine on which a bare request takes 34 µs.
+// An arrival is the landing page, the join and the first waiting page.
 const ARRIVAL: Cost = Cost { nodes: 100.0, gateway: 510.0, bytes: 20_000.0 };
 /// Every buyer loads the page once more: for their turn, or at the sell-out.
 const LATER_PAGE: Cost = Cost { nodes: 28.0, gateway: 220.0, bytes: 12_000.0 };
 const STATUS: Cost = Cost { nodes: 1.0, gateway: 47.0, bytes: 1_700.0 };
-/// Fitted to that benchmark's on-sale, like the cost of a busy group's many small log entries, in microseconds a second.
+/// Fitted to `just bench-million`, like the cost of a busy group's many small log entries, in microseconds a second.
 const STREAM_EVENT: Cost = Cost { nodes: 0.0, gateway: 25.0, bytes: 1_000.0 };
 
 const BUSY_GROUP: f64 = 500e3;
@@ -28,7 +29,7 @@ const BUSY_GROUP: f64 = 500e3;
 const HEADROOM: f64 = 2.0;
 /// One core for the requests, and one for everything else.
 const CORES_MIN: u64 = 2;
-/// The maximum commands per second for one group, such as single-seat holds.
+/// The maximum commands per second for one group on that machine, such as single-seat holds.
 const GROUP_COMMANDS_MAX: f64 = 57_000.0;
 /// The range of the status polling interval. Larger queues poll less often.
 const POLL_INTERVAL_SECS: (f64, f64) = (5.0, 60.0);

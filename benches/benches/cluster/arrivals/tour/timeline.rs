@@ -218,8 +218,9 @@ impl State {
         for (row, (name, at)) in self.marks.iter().enumerate() {
             let x = x(*at);
             let y = 14 + 14 * row;
+            let anchor = if x < WIDTH / 4.0 { "start" } else { "end" };
             svg += &format!(
-                r#"<path d="M{x:.0} {y}V{bottom}" stroke="firebrick" opacity="0.5"/><text x="{x:.0}" y="{y}" text-anchor="end" fill="firebrick">{name}</text>"#
+                r#"<path d="M{x:.0} {y}V{bottom}" stroke="firebrick" opacity="0.5"/><text x="{x:.0}" y="{y}" text-anchor="{anchor}" fill="firebrick">{name}</text>"#
             );
         }
         for (series, name) in SERIES.iter().enumerate() {
