@@ -145,7 +145,7 @@ impl Organiser {
 
 impl Site {
     pub(super) fn new(gateways: &[Gateway], queue: ShowtimeId, opens_at: Instant, streams: usize) -> Self {
-        let connections = gateways.iter().cycle().take(streams / STREAMS_PER_CONNECTION);
+        let connections = gateways.iter().cycle().take(streams.div_ceil(STREAMS_PER_CONNECTION));
         Self {
             crowd: Crowd::new(gateways),
             api: format!("/api/v1/showtimes/{queue}"),

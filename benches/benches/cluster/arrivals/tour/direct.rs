@@ -116,7 +116,8 @@ impl DirectEntrants {
             if ticket.0.is_multiple_of(GREEDY_ONE_IN)
                 && let Some(&other) = dates.iter().find(|other| **other != date)
             {
-                assert!(hold(other, 1).await.is_err(), "the limit spans the dates");
+                let refused = hold(other, 1).await;
+                assert!(matches!(refused, Err(Refusal::BuyerLimit { .. })), "the limit spans the dates: {refused:?}");
             }
             return self.pay(&held).await;
         }

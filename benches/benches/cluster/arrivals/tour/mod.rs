@@ -140,7 +140,7 @@ pub(crate) async fn run(args: &Sizes) {
     let dates = [dates, vec![added]].concat();
     timeline.write(&check_books(&organiser, &sale, &dates, &direct.queue_report().await, args).await);
     direct.check_places(&shuffle).await;
-    timeline.write(&format!("All {} entrants have the place that the draw gave them.", shuffle.count()));
+    timeline.write(&format!("All {} direct entrants have the place that the draw gave them.", args.direct));
 
     shipper.finish(&nodes, &timeline).await;
     drop((gateways, site));

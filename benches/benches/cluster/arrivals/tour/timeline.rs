@@ -105,8 +105,13 @@ impl Timeline {
             let mut longest = Duration::ZERO;
             while Instant::now() < sample_at {
                 let begun = Instant::now();
-                // A refusal for overload is an answer too.
-                let _ = cluster.propose::<Shard>(sale.round.group(), &tick, TIMEOUT).await;
+                if let Err(error) = cluster.propose::<Shard>(sale.round.group(), &tick, TIMEOUT).await {
+                    let mut state = self.lock();
+                    if state.is_finished {
+                        return;
+                    }
+                    state.write(&format!("A command failed: {error}"));
+                }
                 longest = longest.max(begun.elapsed());
                 tokio::time::sleep(PROBE_INTERVAL).await;
             }
