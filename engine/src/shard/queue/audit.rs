@@ -11,8 +11,8 @@ use crate::{Method, QueueReport, QueueState, Sale, Timestamp};
 use std::collections::{BTreeMap, BTreeSet};
 
 impl Queue {
-    /// Checks that the segments follow each other and end at the cursor.
-    pub(super) fn check_segments(&self) -> Result<(), String> {
+    /// Checks the number of tickets, and that the segments follow each other and end at the cursor.
+    pub(super) fn check_structure(&self) -> Result<(), String> {
         let head = &self.head;
         if head.entrants > head.joined || head.joined != self.tickets().count() as u64 {
             return Err(format!("{} entrants of {} tickets", head.entrants, head.joined));
@@ -121,7 +121,7 @@ impl Queue {
         if (head.active > 0 || head.entrants > 0 && !are_fixed || head.cursor > 0) && !has_opened {
             return Err("somebody is inside, called or drawn before the opening".into());
         }
-        self.check_segments()?;
+        self.check_structure()?;
         self.check_calls()?;
         self.audit_returned()?;
         for number in head.first_segment..head.next_segment {

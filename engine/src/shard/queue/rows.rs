@@ -171,7 +171,7 @@ impl Queue {
             let root = *self.roots.get(page).ok_or("a root over a page of entrants is missing")?;
             self.update_upper_roots(page, root);
         }
-        self.check_segments()?;
+        self.check_structure()?;
         self.check_calls()?;
         self.load_returned()?;
         self.load_presence()?;
