@@ -61,7 +61,6 @@ tour-dashboard = Dashboard der Tour öffnen
 tour-shared-queue = Alle Termine teilen sich diese Warteschlange. Eine Pause, ein anderes Tempo oder eine Nachricht gilt für jeden Termin.
 tour-date = Termin
 tour-sold = Verkauft
-tour-held = Reserviert
 tour-free = Verfügbar
 tour-tier-left = { $name }: noch { $count }
 tour-replaced = Ersetzt

@@ -61,7 +61,6 @@ tour-dashboard = Open the tour’s dashboard
 tour-shared-queue = All dates share this queue. Pausing it, changing its pace or showing a message affects every date.
 tour-date = Date
 tour-sold = Sold
-tour-held = Held
 tour-free = Available
 tour-tier-left = { $name }: { $count } left
 tour-replaced = Replaced

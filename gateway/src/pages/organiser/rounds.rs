@@ -296,10 +296,12 @@ async fn render(
             let method = sale.method.to_string();
             fields.extend([("method", method), ("opens", time(it.opens_at)), ("joins", time(it.prequeue_at))]);
         }
+        if is_ahead(it) && sale.method == Method::Draw {
+            fields.push(("public", if sale.beacon.is_some() { "1" } else { "" }.to_owned()));
+        }
         if let Some(ballot) = it.ballot {
-            let public = if sale.beacon.is_some() { "1" } else { "" }.to_owned();
             let hours = ballot.turn.0.div_ceil(HOUR.0).to_string();
-            fields.extend([("hours", hours), ("ends", time(sale.closes_at)), ("public", public)]);
+            fields.extend([("hours", hours), ("ends", time(sale.closes_at))]);
         }
         saved.extend(fields.into_iter().map(|(name, value)| (format!("{name}-{}", it.round), value)));
         rounds.push(RoundRow {

@@ -123,9 +123,28 @@ async fn review_step_publishes_a_tour_with_two_rounds() {
     assert_eq!([&tour["maxSeatsPerBuyer"], &tour["limitByAddress"]], [&json!(4), &json!(true)]);
     assert_eq!(
         lines(&tour["rounds"], &["/name", "/entry/admits", "/state"]),
-        ["Presale invited prequeue", "General sale anybody prequeue"]
+        ["Presale invited prequeue", "General sale anybody scheduled"]
     );
     assert_eq!(tour["dates"].as_array().unwrap().len(), 2);
+}
+
+#[tokio::test(start_paused = true)]
+async fn general_sale_can_get_another_joining_time_and_public_randomness_after_publishing() {
+    let world = World::new().with_public_url(ORIGIN);
+    let (mut staff, publish) = review(&world, json!("2026-12-20T19:30:00Z")).await;
+    staff.submit(&publish, &[("presale", "1"), ("general", "2026-11-22T10:00")]).await.expect(200, "console");
+    let tour = linked_tour(&world, &staff).await;
+    let id = text(&tour["rounds"][1]["roundId"]);
+    let path = format!("/organiser/tours/{}", text(&tour["tourId"]));
+    assert!(staff.open(&path).await.contains(r#"value="2026-11-22T09:00""#), "the presale's hour");
+
+    let joins = format!("joins-{id}");
+    let public = format!("public-{id}");
+    let saved = staff.submit(&format!("{path}/rounds/{id}"), &[(&joins, "2026-11-22T09:30"), (&public, "1")]).await;
+    assert_eq!(saved.status, 200);
+    assert!(saved.contains(r#"value="2026-11-22T09:30""#));
+    let sale = world.ok(&world.organizer().await, &format!("GET /showtimes/{id}/sale"), Value::Null).await;
+    assert!(text(&sale["beacon"]["source"]).starts_with("drand"), "{sale}");
 }
 
 #[tokio::test(start_paused = true)]

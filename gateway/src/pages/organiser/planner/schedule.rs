@@ -12,7 +12,7 @@ const DAY: u64 = 24 * 60 * MINUTE;
 /// when the form arrives.
 const PAST_OPENING_TOLERANCE: u64 = 60 * MINUTE;
 /// How long before the opening people can join, unless the organiser sets another time.
-const DEFAULT_PREQUEUE_LEAD: u64 = 30 * MINUTE;
+pub(super) const DEFAULT_PREQUEUE_LEAD: u64 = 30 * MINUTE;
 
 pub(super) fn apply_form(context: &mut PlannerContext, form: &Form) -> PlannerErrors {
     let mut wrong = PlannerErrors::new();

@@ -2,6 +2,7 @@
 //! or a ballot.
 
 use super::context::PlannerContext;
+use super::schedule::DEFAULT_PREQUEUE_LEAD;
 use crate::common::cluster_level::Feature;
 use crate::http::problem::Problem;
 use crate::pages::organiser::fields::PlannerErrors;
@@ -78,7 +79,7 @@ fn ballot(context: &PlannerContext, name: String, draw_at: Timestamp) -> Result<
     Ok(RoundPlan::ballot(name, SaleChange { settings, ..SaleChange::default() }, BALLOT_TURN_DEFAULT)?)
 }
 
-/// The general sale has the draft's pace, and always a draw. Buyers can join it at once.
+/// The general sale has the draft's pace, and always a draw. Buyers can join it as long before its opening as the presale.
 fn parse_general_sale(
     context: &PlannerContext,
     form: &Form,
@@ -86,9 +87,13 @@ fn parse_general_sale(
     errors: &mut PlannerErrors,
 ) -> Result<Option<Sale>, Problem> {
     let Some(opens_at) = parse_general_opening(context, form, errors) else { return Ok(None) };
+    let lead = match (presale.prequeue_at, presale.opens_at) {
+        (Some(joins), Some(opens)) => (opens - joins).0,
+        _ => DEFAULT_PREQUEUE_LEAD,
+    };
     let settings = SalePatch {
         method: Some(Method::Draw),
-        prequeue_at: Some(None),
+        prequeue_at: Some(Some(Timestamp(opens_at.0.saturating_sub(lead)))),
         opens_at: Some(Some(opens_at)),
         ..SalePatch::default()
     };
