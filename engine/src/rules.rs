@@ -182,6 +182,8 @@ pub struct Rules {
     pub ties_consent_to_address: bool,
     /// An access code moves to another buyer until its holder has a place, a hold, a waitlist entry or an order.
     pub moves_unused_codes: bool,
+    /// Order numbers also skip ahead after a restore if the group had no events in the backup.
+    pub skips_in_unused_groups: bool,
     /// There are tours, and the limits on access codes and on buyers who have passed a gate are high enough for them.
     pub has_tours: bool,
     /// [`OrganisationId::SITE`](crate::OrganisationId::SITE) can have settings.
@@ -273,6 +275,7 @@ impl Rules {
             keeps_replacements_together: is_sixth,
             ties_consent_to_address: is_sixth,
             moves_unused_codes: is_sixth,
+            skips_in_unused_groups: is_sixth,
             has_tours: is_sixth,
             has_site_settings: is_sixth,
             dates_write_offs: is_sixth,

@@ -200,7 +200,10 @@ impl GroupState {
 
     /// The first event after the latest restore, if there was one.
     pub(crate) fn restored_at(&self) -> Option<Sequence> {
-        self.raised.as_ref()?.histories.last().map(|history| history.from).filter(|from| *from > 1)
+        let histories = &self.raised.as_ref()?.histories;
+        let from = histories.last()?.from;
+        let is_restored = from > 1 || histories.len() > 1 && self.rules().skips_in_unused_groups;
+        is_restored.then_some(from)
     }
 
     /// The retention limits of the idempotency cache at the current time.

@@ -40,6 +40,21 @@ fn two_restores_of_one_backup_issue_different_ids_and_codes() {
 }
 
 #[test]
+fn two_restores_of_an_unused_group_issue_different_ids_from_level_6() {
+    for (level, differ) in [(5, false), (6, true)] {
+        let mut unused = World::with_bounds(Bounds::PRODUCTION);
+        script(&mut unused, &format!("0s org raise {level}"));
+        assert_eq!(unused.shard.last_sequence(), 0);
+        let [first, second] = [100, 101].map(|at| {
+            let mut world = restore(&unused.shard);
+            script(&mut world, &format!("{at}s org sale passthrough; {at}s bob hold B1; {at}s bob order h1"));
+            world.shard.counters.order
+        });
+        assert_eq!(first != second, differ, "level {level}: {first}, {second}");
+    }
+}
+
+#[test]
 fn pass_without_generations_left_is_not_transferred() {
     let mut world = restore(&backup());
     world.shard.passes.attributes.get_or_default([1, u64::from(seat_id("A1").0)]).skipped_generations =
