@@ -237,7 +237,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: vestibule-node, instance: n1}
             exp_annotations:
-              summary: A node uses 80% of its memory, so new shows are refused.
+              summary: A node uses 80% of its memory, so new performances are refused.
               runbook_url: docs/operations/messages.md#new-performances-are-refused-or-queues-are-full
   - name: memory suffices
     interval: 1m

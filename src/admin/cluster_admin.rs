@@ -286,7 +286,7 @@ pub(crate) async fn groups(nodes: Nodes, count: Option<u32>, until: WaitArgs) ->
     }
     match plan.planned - plan.count {
         0 => println!("Groups: {}.", plan.count),
-        more => println!("Groups: {}, and {more} more that get shows once they are formed.", plan.count),
+        more => println!("Groups: {}, and {more} more that get performances once they are formed.", plan.count),
     }
     for (group, kept) in &plan.kept {
         println!("{group} is dedicated to {} until {}.", kept.showtime, utc(kept.until));

@@ -4,13 +4,13 @@ use clap::Args;
 
 #[derive(Debug, Clone, Copy, Args)]
 pub(crate) struct CapacityArgs {
-    /// Buyers who join a queue, across all shows and rounds.
+    /// Buyers who join a queue, across all performances and rounds.
     #[arg(long, value_parser = clap::value_parser!(u64).range(1..=1_000_000_000))]
     pub(crate) buyers: u64,
-    /// Seats on sale, in all shows together.
+    /// Seats on sale, in all performances together.
     #[arg(long, value_parser = clap::value_parser!(u64).range(1..=100_000_000))]
     pub(crate) seats: u64,
-    /// Shows that open at the same moment, each with an equal share of buyers and seats. A tour counts as one.
+    /// Sales that open at the same moment, each with an equal share of buyers and seats. A tour counts as one.
     #[arg(long, default_value_t = 1, value_parser = clap::value_parser!(u64).range(1..=512))]
     pub(crate) shows: u64,
     /// Minutes within which all buyers join.

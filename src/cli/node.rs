@@ -71,7 +71,7 @@ pub(crate) struct NodeArgs {
     #[arg(long, alias = "calm-minutes", value_name = "MINUTES")]
     #[arg(env = "VESTIBULE_CALM_MINUTES", default_value_t = 5, value_parser = clap::value_parser!(u64).range(0..=1440))]
     pub(crate) rebalance_freeze_minutes: u64,
-    /// Hours after which shows and orders that have not changed are compressed in memory.
+    /// Hours after which performances and orders that have not changed are compressed in memory.
     #[arg(long, alias = "pack-after-hours", value_name = "HOURS")]
     #[arg(env = "VESTIBULE_PACK_AFTER_HOURS", default_value_t = 168, value_parser = clap::value_parser!(u64).range(0..=87_600))]
     pub(crate) compress_after_hours: u64,

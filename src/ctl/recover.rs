@@ -76,11 +76,11 @@ async fn write(survivors: &[Survivor], draft: &Path, args: &RecoverArgs) -> anyh
         } else {
             ensure!(
                 args.without_lost_groups,
-                "none of these nodes has {group}. Name more with --data, or give up its shows with --without-lost-groups"
+                "none of these nodes has {group}. Name more with --data, or give up its performances with --without-lost-groups"
             );
             writer.begin_group(&GroupHead { group, last: None })?;
             writer.end_group()?;
-            println!("{name:>6}  lost, with all its shows");
+            println!("{name:>6}  lost, with all its performances");
         }
     }
     Ok(writer.finish()?.sync_all()?)

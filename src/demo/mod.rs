@@ -121,7 +121,7 @@ pub(crate) async fn run(args: DemoArgs) -> anyhow::Result<ExitCode> {
             tracing::warn!(
                 event = "demo_details_failed",
                 %error,
-                "failed to add pictures and details to the demo shows"
+                "failed to add pictures and details to the demo performances"
             );
         }
     }
@@ -136,7 +136,7 @@ pub(crate) async fn run(args: DemoArgs) -> anyhow::Result<ExitCode> {
         let token = Token::new(token.clone());
         let cluster = vestibule_relay::calls(security::cluster(&nodes_at)?);
         if let Err(error) = create_sold_out_show(&client, &token, &cluster, args.extra_hold_seconds()).await {
-            tracing::warn!(event = "demo_sold_out_show_failed", %error, "failed to create the demo's sold-out show");
+            tracing::warn!(event = "demo_sold_out_show_failed", %error, "failed to create the demo's sold-out performance");
         }
         if let Err(error) = create_room(&client, &token, &url).await {
             tracing::warn!(event = "demo_room_failed", %error, "failed to create the demo's waiting room");
@@ -303,8 +303,8 @@ fn print_banner(
     }
     let what = match on_sale {
         Some(on_sale) => format!(
-            "Three shows are on sale: {} with {} seats has a queue, one has a draw that opens in three minutes, and one \
-             has no queue. A fourth is sold out and has a waitlist. The promo code {} takes 10 % off.",
+            "Three performances are on sale: {} with {} seats has a queue, one has a draw that opens in three minutes, and one \
+             has no queue. A fourth is sold out and has a waiting list. The promo code {} takes 10 % off.",
             on_sale.venue,
             on_sale.seats,
             pricing::PROMO_CODE

@@ -1,4 +1,4 @@
-//! The demo's sold-out show. Its waitlist is on and its buyers may return tickets, so a visitor can join the waitlist
+//! The demo's sold-out performance. Its waitlist is on and its buyers may return tickets, so a visitor can join the waitlist
 //! and then release seats from a ticket email in the mailbox.
 
 use super::show_details::describe_show;

@@ -195,8 +195,8 @@ pub(crate) fn run(args: CapacityArgs) -> anyhow::Result<ExitCode> {
     let it = estimate(args);
     anyhow::ensure!(
         args.minutes >= it.minutes_min,
-        "each show runs on one group, which cannot process this many joins in {} min. \
-         Let buyers join for {} minutes or more before a draw, or sell more shows",
+        "each sale runs on one group, which cannot process this many joins in {} min. \
+         Let buyers join for {} minutes or more before a draw, or split the sale",
         args.minutes,
         it.minutes_min
     );

@@ -32,7 +32,7 @@ fn sales_continue_while_a_node_is_low_on_memory() {
         let status = text(&output);
         (status.contains("of 2 MiB of memory") && !output.status.success()).then_some(status)
     });
-    assert!(status.contains("! node 3 uses ") && status.contains("no new venues, drafts and shows"), "{status}");
+    assert!(status.contains("! node 3 uses ") && status.contains("no new venues, drafts and performances"), "{status}");
     let node = cluster.status().into_iter().find(|node| node["node"] == 3).expect("node 3 answers");
     assert_eq!(node["memoryLimitBytes"], 2 << 20);
     assert!(node["memoryUsedBytes"].as_u64().is_some_and(|used| used > 2 << 20), "{node}");
@@ -54,7 +54,7 @@ fn sales_continue_while_a_node_is_low_on_memory() {
         let output = vestibule(&args).output().expect("the command runs");
         (!output.status.success()).then(|| text(&output))
     });
-    assert!(refused.contains("node 3 has too little memory for new venues, drafts and shows"), "{refused}");
+    assert!(refused.contains("node 3 has too little memory for new venues, drafts and performances"), "{refused}");
     clean_report(cluster.start_rush(&sale, "60", &["--seed", "61"]).finish());
     let join_as_new_buyer = || {
         runtime.block_on(async {

@@ -55,7 +55,7 @@ fn demo_accepts_bank_transfers() {
     let Demo { showtime, token, client, .. } = &demo("passthrough");
     block_on(async {
         for event in client.search_events(&EventSearch::default()).await?.items {
-            // The sold-out show takes no transfers, so that a waitlist offer is paid at once.
+            // The sold-out performance takes no transfers, so that a waitlist offer is paid at once.
             let days = (event.text.title != "Eight Chairs").then_some(7);
             for listed in client.event_details(&event.event_id).await?.showtimes {
                 assert_eq!(client.transfer_terms(token, &listed.showtime_id).await?.days, days);

@@ -174,10 +174,10 @@ impl fmt::Display for HealthIssue {
                 write!(out, "node {node} uses {} of {} MiB of memory", used >> 20, limit >> 20)?;
                 out.write_str(match state {
                     MemoryState::Enough => "",
-                    MemoryState::Scarce => ": if usage keeps growing, no new venues, drafts and shows will be accepted",
-                    MemoryState::Short => ": no new venues, drafts and shows are accepted until it has more",
+                    MemoryState::Scarce => ": if usage keeps growing, no new venues, drafts and performances will be accepted",
+                    MemoryState::Short => ": no new venues, drafts and performances are accepted until it has more",
                     MemoryState::Spent => {
-                        ": it gives up its leaderships and may run out; no new venues, drafts and shows are accepted, and nobody can join a queue whose quorum needs it"
+                        ": it gives up its leaderships and may run out; no new venues, drafts and performances are accepted, and nobody can join a queue whose quorum needs it"
                     }
                 })
             }
@@ -195,7 +195,7 @@ pub fn version(status: &StatusResponse) -> &str {
     if status.version.is_empty() { "0.1.0" } else { &status.version }
 }
 
-/// Whether a node has too little memory for new venues, drafts and shows.
+/// Whether a node has too little memory for new venues, drafts and performances.
 pub fn is_short_of_memory(status: &StatusResponse) -> bool {
     status.memory() >= MemoryState::Short
 }
@@ -566,7 +566,7 @@ mod tests {
         assert!(short.faults().is_empty(), "nothing is refused yet");
         assert!(texts(short.filling())[0].starts_with("node 3 uses 290 of 400 MiB of memory: if usage keeps growing"));
         short.reports[2].1.as_mut().expect("the node has a report").set_memory(MemoryState::Short);
-        let expected = "node 3 uses 290 of 400 MiB of memory: no new venues, drafts and shows are accepted until it \
+        let expected = "node 3 uses 290 of 400 MiB of memory: no new venues, drafts and performances are accepted until it \
          has more";
         assert_eq!(texts(short.faults()), [expected]);
         assert!(short.filling().is_empty() && short.differences().is_empty());

@@ -107,7 +107,7 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: A node uses 80% of its memory, so new shows are refused.
+          summary: A node uses 80% of its memory, so new performances are refused.
           runbook_url: docs/operations/messages.md#new-performances-are-refused-or-queues-are-full
       - alert: VestibuleClockSkewed
         expr: vestibule_node_clock_off == 1 or abs(vestibule_gateway_clock_ahead_milliseconds) > 1000

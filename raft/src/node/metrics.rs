@@ -367,7 +367,7 @@ impl MetricSources {
         scrape.gauge("memory_used_bytes", "Memory that the node uses", signed(measured.used_bytes))?;
         let help = "Memory that the node may use; 0 if unknown";
         scrape.gauge("memory_limit_bytes", help, signed(measured.limit_bytes))?;
-        let help = "Whether there is too little memory for new venues, drafts and shows";
+        let help = "Whether there is too little memory for new venues, drafts and performances";
         scrape.gauge("memory_short", help, i64::from(state >= MemoryState::Short))?;
         let help = "Whether memory is about to run out. Queues close if their quorum needs this node";
         scrape.gauge("memory_spent", help, i64::from(state >= MemoryState::Spent))

@@ -27,7 +27,7 @@ use std::rc::Rc;
 use std::time::Duration;
 use vestibule_engine::GroupId;
 
-/// How long the cluster may take to put its shows on sale, and the buyers to finish.
+/// How long the cluster may take to put its performances on sale, and the buyers to finish.
 const STAGE_MAX: Duration = Duration::from_secs(120);
 /// Idle groups become quiescent in this time.
 const WARM_UP: Duration = Duration::from_secs(3);

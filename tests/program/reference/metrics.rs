@@ -39,7 +39,7 @@ fn page_is_current() {
     );
     page.text(
         "Only a group's leader reports its buyers, orders and payments, so add these up over all nodes. They are \
-         not accounts: a change of leader can miss or repeat a second of them. A queue is active until its show has \
+         not accounts: a change of leader can miss or repeat a second of them. A queue is active until its performance has \
          not changed for a day. After a restart, a node may count a quiet queue only from its next join or \
          admission.",
     );

@@ -138,7 +138,7 @@ fn log_memory(node: NodeId, state: MemoryState, used_mib: u64, limit_mib: u64) {
                 node,
                 used_mib,
                 limit_mib,
-                "memory is running low: at 80%, the cluster accepts no new venues, drafts and shows"
+                "memory is running low: at 80%, the cluster accepts no new venues, drafts and performances"
             );
         }
         MemoryState::Short => {
@@ -147,7 +147,7 @@ fn log_memory(node: NodeId, state: MemoryState, used_mib: u64, limit_mib: u64) {
                 node,
                 used_mib,
                 limit_mib,
-                "memory is low: the cluster accepts no new venues, drafts and shows; running sales continue"
+                "memory is low: the cluster accepts no new venues, drafts and performances; running sales continue"
             );
         }
         MemoryState::Spent => {
@@ -156,7 +156,7 @@ fn log_memory(node: NodeId, state: MemoryState, used_mib: u64, limit_mib: u64) {
                 node,
                 used_mib,
                 limit_mib,
-                "memory is critical: this node gives up its leaderships, and the cluster accepts no new shows"
+                "memory is critical: this node gives up its leaderships, and the cluster accepts no new performances"
             );
         }
     }

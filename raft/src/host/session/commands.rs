@@ -76,7 +76,7 @@ impl GroupCommands {
             return Ok(None);
         };
         let what = match growth {
-            Growth::Catalogue => "venues, drafts and shows",
+            Growth::Catalogue => "venues, drafts and performances",
             Growth::Line => "places in line",
         };
         if caller.level >= SHORT_OF_MEMORY_LEVEL {
