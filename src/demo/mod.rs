@@ -303,8 +303,8 @@ fn print_banner(
     }
     let what = match on_sale {
         Some(on_sale) => format!(
-            "Three performances are on sale: {} with {} seats has a queue, one has a draw that opens in three minutes, and one \
-             has no queue. A fourth is sold out and has a waiting list. The promo code {} takes 10 % off.",
+            "{} with {} seats has a queue. The shop also has a draw that opens in three minutes, a sale without a \
+             queue, a waiting list, a run, a festival and a tour with a presale. The promo code {} takes 10% off.",
             on_sale.venue,
             on_sale.seats,
             pricing::PROMO_CODE
