@@ -17,6 +17,7 @@
 
 mod counter;
 mod register;
+mod search;
 #[cfg(test)]
 mod tests;
 
@@ -24,8 +25,9 @@ use super::checker::undoes_turns;
 use super::{Checker, Observation, hold_request, joined_waitlist, ordered_hold, taken_back};
 use crate::clock::{EPOCH, LOG_TIME_AHEAD_MAX};
 use crate::history::{Answer, Ask, Call, Happening};
-use register::{Effect, Register};
-use std::collections::{BTreeMap, BTreeSet, HashSet};
+use register::Effect;
+use search::{Operation, search};
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 use vestibule_cluster::Consistency;
@@ -37,83 +39,6 @@ use vestibule_engine::{
 
 /// The search gives up after this many states.
 const STATES_MAX: usize = 400_000;
-
-/// One operation. Its times are indexes into the history.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-struct Operation {
-    effect: Effect,
-    called: usize,
-    /// `usize::MAX` if its outcome is not known.
-    returned: usize,
-    /// Whether the operation might not have taken effect.
-    is_optional: bool,
-}
-
-/// A search state: the linearized operations, the register's value and the number of strangers used.
-type State = (Vec<u64>, Register, usize);
-
-/// Searches for an order of operations that is valid for a register and respects real time. Each stranger may take the
-/// seat once, at or after its history index in `strangers`.
-fn search(operations: &[Operation], strangers: &[usize], states_max: usize) -> Result<(), String> {
-    let count = operations.len();
-    let has = |done: &[u64], index: usize| done[index / 64] >> (index % 64) & 1 == 1;
-    let mut seen: HashSet<State, BuildFixed> = HashSet::default();
-    let mut stack = vec![(vec![0u64; count.div_ceil(64)], Register::Free, 0)];
-    while let Some((done, register, used)) = stack.pop() {
-        let open: Vec<usize> = (0..count).filter(|&index| !has(&done, index)).collect();
-        let must = || open.iter().map(|&index| &operations[index]).filter(|operation| !operation.is_optional);
-        // An operation that was called after a required one had returned cannot come before it.
-        let Some(bound) = must().map(|operation| operation.returned).min() else { return Ok(()) };
-        let mut next: Vec<(bool, usize, State)> = Vec::new();
-        for &index in open.iter().filter(|&&index| operations[index].called <= bound) {
-            let operation = &operations[index];
-            // Using the earliest stranger rules out the fewest orders.
-            let stranger = strangers.get(used).filter(|&&called| called <= bound && register == Register::Free);
-            let (after, called, used) = match (register.after(operation.effect), stranger) {
-                (Some(after), _) => (after, operation.called, used),
-                (None, Some(&stranger)) if operation.effect == Effect::SeeTaken => {
-                    (Register::Stranger, operation.called.max(stranger), used + 1)
-                }
-                _ => continue,
-            };
-            // An optional operation that changes nothing explains nothing, and equal operations are interchangeable.
-            let mut earlier = open.iter().take_while(|&&other| other < index);
-            if operation.is_optional && (after == register || earlier.any(|&other| operations[other] == *operation)) {
-                continue;
-            }
-            let mut with = done.clone();
-            with[index / 64] |= 1 << (index % 64);
-            let mut forfeits = false;
-            for &other in open.iter().filter(|&&other| operations[other].returned < called) {
-                // The other operation has already returned without being linearized, so it can no longer take effect.
-                with[other / 64] |= 1 << (other % 64);
-                forfeits = true;
-            }
-            let only_reads = matches!(operation.effect, Effect::See(_) | Effect::SeeTaken) && after == register;
-            if only_reads && !operation.is_optional && !forfeits {
-                // A read-only operation that rules nothing out can safely be linearized now, without trying
-                // alternatives. A repeated block does not qualify: it has no effect now, but could have one later.
-                next = vec![(false, 0, (with, after, used))];
-                break;
-            }
-            next.push((operation.is_optional, operation.returned, (with, after, used)));
-        }
-        // Required operations are tried first, in the order in which they returned.
-        next.sort_by_key(|&(is_optional, returned, _)| std::cmp::Reverse((is_optional, returned)));
-        for (.., state) in next {
-            if seen.insert(state.clone()) {
-                stack.push(state);
-            }
-        }
-        if seen.len() > states_max {
-            return Err(format!("the search gave up after {states_max} states of {count} operations"));
-        }
-    }
-    Err(format!("no linearization of the {count} operations explains the clients' responses"))
-}
-
-/// Hashes the same way in every process, so that every run of a seed searches in the same order.
-type BuildFixed = std::hash::BuildHasherDefault<std::hash::DefaultHasher>;
 
 /// A call and its first reply, each with its history index.
 type RecordedCall = (Arc<Call>, usize, Option<(Reply, usize)>);

@@ -33,7 +33,7 @@ pub(super) enum Effect {
     Void(HoldId),
 }
 
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Register {
     Free,
     Blocked,

@@ -1,7 +1,10 @@
 //! Tests of the linearizability checker.
 
 use super::super::stage::{Stage, joined};
+use super::register::Register;
 use super::*;
+use rand::rngs::StdRng;
+use rand::{RngExt, SeedableRng};
 use vestibule_engine::{JoinWaitlist, ReleaseHold};
 
 const ANN: UserId = UserId(7);
@@ -84,6 +87,56 @@ fn equal_optional_operations_apply_once_each_and_keep_the_search_small() {
     with_blocks(20).expect("each refusal has its block");
     let error = with_blocks(19).expect_err("one block is missing");
     assert!(error.contains("no linearization"), "{error}");
+}
+
+#[test]
+fn holds_that_explain_nothing_keep_the_search_small() {
+    let mut operations = vec![operation(Effect::See(HoldId(0)), 100, 101)];
+    for hold in (1..=12).map(HoldId) {
+        operations.push(operation(Effect::Take(hold), 0, usize::MAX));
+        let free = |at| Operation { is_optional: true, ..operation(Effect::Free(hold), at, at + 1) };
+        operations.extend((0..20).map(|round| free(2 * round)));
+    }
+    let error = explain(&operations).expect_err("nobody took the seat for the hold that was seen");
+    assert!(error.contains("no linearization"), "{error}");
+    operations.push(operation(Effect::Take(HoldId(0)), 0, usize::MAX));
+    explain(&operations).expect("a call with an unknown outcome took the seat");
+}
+
+/// Tries every order of every subset that includes the required operations.
+fn some_order_explains(operations: &[Operation], register: Register) -> bool {
+    if operations.iter().all(|operation| operation.is_optional) {
+        return true;
+    }
+    operations.iter().enumerate().any(|(index, first)| {
+        let mut rest = operations.to_vec();
+        rest.remove(index);
+        rest.retain(|other| !other.is_optional || other.returned >= first.called);
+        let is_in_time = rest.iter().all(|other| other.returned >= first.called);
+        is_in_time && register.after(first.effect).is_some_and(|after| some_order_explains(&rest, after))
+    })
+}
+
+#[test]
+fn pruning_changes_no_result() {
+    use Effect::{Block, Free, See, SeeTaken, Take, Unblock};
+    let one = HoldId(1);
+    let other = HoldId(2);
+    let effects = [Take(one), Take(other), Free(one), Free(one), Free(other), See(one), SeeTaken, Block, Unblock];
+    let mut random = StdRng::seed_from_u64(1);
+    let mut explained = 0;
+    for _ in 0..20_000 {
+        let operations = [(); 8].map(|()| {
+            let effect = effects[random.random_range(0..effects.len())];
+            let called = random.random_range(0..12);
+            let returned = called + random.random_range(0..8);
+            Operation { effect, called, returned, is_optional: random.random() }
+        });
+        let expected = some_order_explains(&operations, Register::Free);
+        assert_eq!(explain(&operations).is_ok(), expected, "{operations:?}");
+        explained += usize::from(expected);
+    }
+    assert!((2_000..18_000).contains(&explained), "both results must be common: {explained}");
 }
 
 #[test]
