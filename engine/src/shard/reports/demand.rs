@@ -86,7 +86,7 @@ impl Shard {
                 count.orders_counted += 1;
                 budget.spend(self.orders.read_cost(counter));
                 if let Some(order) = self.orders.get(counter) {
-                    count.add_sale(showtime, order);
+                    count.add_sale(order, |at| self.on_sale_since(showtime, at));
                     if !has_queue || order.ticket.is_none() {
                         self.count_buyer_without_ticket(showtime, order, has_queue, &mut count, &mut budget);
                     }
@@ -112,12 +112,20 @@ impl Shard {
         }
         let is_ahead = matches!(showtime.queue.head.state, QueueState::Scheduled | QueueState::Prequeue);
         if demand.opened_at.is_none() && !is_ahead {
-            demand.opened_at = opening(showtime, self.state.now);
+            demand.opened_at = self.on_sale_since(showtime, self.state.now);
         }
         demand.line = has_queue.then_some(funnel);
         demand.sold = sold;
         demand.for_sale = demand.for_sale.max(sold);
         QueryStep::Answer(ShardAnswer::Demand(Some(Box::new(demand))))
+    }
+
+    /// When a showtime went on sale, if that was by `until`. A tour's date waits for the first round that opens.
+    fn on_sale_since(&self, showtime: &Showtime, until: Timestamp) -> Option<Timestamp> {
+        let own = opening(showtime, until);
+        let Some(tour) = self.tour_of_date(showtime.id) else { return own };
+        let first_round = self.showtimes.range(tour.round_ids()).filter_map(|round| opening(round, until)).min()?;
+        own.max(Some(first_round))
     }
 
     /// A buyer's orders, oldest first.
@@ -178,7 +186,7 @@ impl Shard {
 
 impl DemandScan {
     /// Adds the money and the places of the next order.
-    fn add_sale(&mut self, showtime: &Showtime, order: &OrderView) {
+    fn add_sale(&mut self, order: &OrderView, on_sale_since: impl FnOnce(Timestamp) -> Option<Timestamp>) {
         let demand = &mut self.demand;
         demand.gross = demand.gross.saturating_add(order.captured.amount);
         demand.returned = demand.returned.saturating_add(order.refunded.amount).saturating_add(order.refund_due.amount);
@@ -187,7 +195,7 @@ impl DemandScan {
         }
         let at = order.placed_at;
         let places = u64::from(count(&order.places));
-        let opened_at = *demand.opened_at.get_or_insert_with(|| opening(showtime, at).unwrap_or(at));
+        let opened_at = *demand.opened_at.get_or_insert_with(|| on_sale_since(at).unwrap_or(at));
         self.sold += places;
         for (sold, span) in demand.sold_within.iter_mut().zip(Demand::SPANS) {
             *sold += if at < opened_at + span { places } else { 0 };

@@ -14,8 +14,39 @@ fn check(expect: Expect) {
             format!("{} paused", world.shard.paused_by_restore().len())
         }
         "count" => format!("{} showtimes", world.shard.showtimes.len()),
+        "pace" => pace(&world.shard),
         _ => world.run(line),
     });
+}
+
+/// When the first date went on sale, and how many seats it sold in the first ten minutes.
+fn pace(shard: &Shard) -> String {
+    let step = shard.look(&ShardQuery::Demand(parse_showtime("date1")));
+    let QueryStep::Answer(ShardAnswer::Demand(Some(demand))) = step else { panic!("another answer") };
+    match demand.opened_at {
+        Some(opened_at) => format!("since {}s, {} sold", opened_at.0 / 1_000, demand.sold_within[0]),
+        None => "not on sale".to_owned(),
+    }
+}
+
+#[test]
+fn sales_pace_counts_from_the_first_round() {
+    check(expect![[r#"
+        0s org raise 6                      => done
+        0s org tour create fifo opens=900s  => done
+        0s org repeat 2 sale fifo on=date{} => created
+        0s org repeat 2 tour join on=date{} => applied except []
+        0s org tour round fifo opens=1800s  => created
+        pace                                => not on sale
+        900s ann join on=date1              => #1 called, place 1, 0 ahead, claim by 1020s
+        900s ann claim on=round1            => #1 shopping until 1500s, place 1, 0 ahead
+        pace                                => since 900s, 0 sold
+        902s ann hold A1 A2 on=date1        => h1 of ann: A1 A2, 10000 until 1202s
+        902s ann order h1                   => o1 pendingPayment until 1502s: A1 A2, 10000
+        902s ann pay o1 p1 ok 10000         => o1 completed: A1 A2, 10000, captured 10000
+        1801s bob join on=date1             => #1 called, place 1, 0 ahead, claim by 1921s
+        pace                                => since 900s, 2 sold
+    "#]]);
 }
 
 #[test]
