@@ -109,15 +109,21 @@ impl Session {
         Ok(Some(app.sessions.resolve_acting_user(caller, ResourceId::Showtime(showtime)).await?))
     }
 
-    /// The caller, for a request with these path parameters.
-    pub(crate) async fn caller(&self, app: &AppState, params: &PathParams) -> Result<Option<Caller>, Problem> {
+    /// The caller, for a request with these path parameters. `own` yields the result of [`Self::own`], so that a
+    /// caller who has it already does not verify the cookie twice.
+    pub(crate) async fn caller(
+        &self,
+        app: &AppState,
+        params: &PathParams,
+        own: impl Future<Output = Result<Option<Verified>, Problem>>,
+    ) -> Result<Option<Caller>, Problem> {
         if !self.places.is_empty()
             && let Some(showtime) = showtime_of(app, params).await?
             && let Some(verified) = self.place(app, showtime).await?
         {
             return Ok(Some(verified.caller));
         }
-        let Some(Verified { caller, .. }) = self.own(app).await? else { return Ok(None) };
+        let Some(Verified { caller, .. }) = own.await? else { return Ok(None) };
         resolve_owner(app, caller, params).await.map(Some)
     }
 }
@@ -190,7 +196,7 @@ impl FromRequestParts<Arc<AppState>> for Caller {
         }
         let params = PathParams::from_request_parts(parts, app).await;
         let params = params.map_err(|error| Problem::malformed(error.body_text()))?;
-        session.caller(app, &params).await?.ok_or_else(missing)
+        session.caller(app, &params, session.own(app)).await?.ok_or_else(missing)
     }
 }
 

@@ -142,12 +142,13 @@ impl FromRequestParts<Arc<AppState>> for Visit {
                 require_same_origin(&site, &parts.headers)?;
             }
             session = Session::read(&parts.headers, &site);
-            if let Some(own) = session.own(app).await? {
-                cookies.extend(session::renew_cookie(app, &own).await?);
+            let own = session.own(app).await?;
+            if let Some(own) = &own {
+                cookies.extend(session::renew_cookie(app, own).await?);
             }
             let params = PathParams::from_request_parts(parts, app).await;
             let params = params.map_err(|error| Problem::malformed(error.body_text()))?;
-            session.caller(app, &params).await?
+            session.caller(app, &params, std::future::ready(Ok(own))).await?
         };
         let queues = JoinedQueues::read(&parts.headers, &site);
         // The list must last as long as the session that was just renewed.
