@@ -16,8 +16,12 @@ use serde::{Serialize, de::DeserializeOwned};
 use std::collections::BTreeSet;
 use std::fmt::Debug;
 
-fn hex(bytes: &[u8]) -> String {
+pub(super) fn hex(bytes: &[u8]) -> String {
     bytes.iter().map(|byte| format!("{byte:02x}")).collect()
+}
+
+pub(super) fn unhex(hex: &str) -> Vec<u8> {
+    (0..hex.len()).step_by(2).map(|at| u8::from_str_radix(&hex[at..at + 2], 16).expect("hexadecimal digits")).collect()
 }
 
 /// Formats a row as a fixture line that [`rows_of`] can parse.
@@ -36,12 +40,9 @@ pub(crate) fn short_row_line(row: &Row) -> String {
 
 /// The rows of a fixture.
 pub(crate) fn rows_of(fixture: &str) -> Vec<Row> {
-    let bytes = |hex: &str| -> Vec<u8> {
-        (0..hex.len()).step_by(2).map(|at| u8::from_str_radix(&hex[at..at + 2], 16).unwrap()).collect()
-    };
     let row = |line: &str| {
         let (key, value) = line.split_once(" = ").unwrap();
-        Row { key: bytes(key), value: bytes(value) }
+        Row { key: unhex(key), value: unhex(value) }
     };
     fixture.lines().map(row).collect()
 }

@@ -2,5 +2,6 @@
 
 pub(crate) mod golden;
 pub(crate) mod precedence;
+mod released_log;
 pub(crate) mod rng;
 pub(crate) mod transcript;

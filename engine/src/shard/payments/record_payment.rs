@@ -93,6 +93,7 @@ impl Shard {
             events.push(showtime, Event::PaymentSucceeded { order: id, payment, amount });
             self.capture_payment(id, amount, effect, accumulates, events);
         } else {
+            self.mark_changed(id);
             events.push(showtime, Event::PaymentFailed { order: id, payment, amount });
         }
         Ok(Outcome::Ordered { order: Box::new(self.order_mut(id).clone()) })

@@ -42,6 +42,9 @@ impl Shard {
     }
 
     /// Moves an order, which must exist, behind all others in the list of changes. A new order enters the list.
+    ///
+    /// Each call takes the next stored number. A released command must therefore make as many calls as it did in its
+    /// release, also through `order_mut`, or replicas differ during an upgrade.
     pub(in crate::shard) fn mark_changed(&mut self, id: OrderId) {
         let counter = id.counter();
         let showtime = self.orders.get(counter).expect("the caller found the order").showtime;

@@ -1,0 +1,50 @@
+//! Replays random commands that release bab44497 applied. During a rolling upgrade both programs apply one log, so every
+//! command must give the same reply and the same rows in both.
+//!
+//! A fixture is zlib-compressed text. The line `small` or `production` starts a new machine with those bounds. Every
+//! other line has a log time, an encoded envelope, and the [`checksum`] that the release had after it.
+
+use super::golden::{hex, unhex};
+use crate::bounds::Bounds;
+use crate::{Directory, Envelope, GroupId, Reply, Shard, StateMachine, Timestamp, codec};
+use sha2::{Digest, Sha256};
+use std::fmt::Debug;
+
+/// The group of the recorded shards.
+const SHARD: GroupId = GroupId(7);
+
+fn checksum(reply: &Reply, state_digest: [u8; 32]) -> String {
+    hex(&Sha256::digest(codec::encode(&(reply, state_digest)))[..2])
+}
+
+fn replay<M: StateMachine<Command: Debug>>(fixture: &[u8], new: impl Fn(Bounds) -> M) {
+    let text = miniz_oxide::inflate::decompress_to_vec_zlib(fixture).expect("the fixture is compressed");
+    let text = String::from_utf8(text).expect("the fixture is text");
+    let mut machine = new(Bounds::SMALL);
+    for (line, number) in text.lines().zip(1..) {
+        match line.split(' ').collect::<Vec<_>>()[..] {
+            ["small"] => machine = new(Bounds::SMALL),
+            ["production"] => machine = new(Bounds::PRODUCTION),
+            [at, envelope, expected] => {
+                let at = Timestamp(at.parse().expect("a log time"));
+                let envelope: Envelope<M::Command> = codec::decode(&unhex(envelope)).expect("a released command");
+                let reply = machine.apply(at, std::slice::from_ref(&envelope)).remove(0);
+                let actual = checksum(&reply, machine.digest());
+                assert!(actual == expected, "the release differs at line {number}: {envelope:?} gave {reply:?}");
+            }
+            _ => panic!("line {number} is malformed"),
+        }
+    }
+}
+
+#[test]
+fn shard_applies_a_log_as_the_last_release_did() {
+    let fixture = include_bytes!("../../tests/fixtures/shard-log-v5.zlib");
+    replay(fixture, |bounds| Shard::with_bounds(SHARD, bounds));
+}
+
+#[test]
+fn directory_applies_a_log_as_the_last_release_did() {
+    let fixture = include_bytes!("../../tests/fixtures/directory-log-v5.zlib");
+    replay(fixture, |bounds| Directory::with_bounds(GroupId::DIRECTORY, bounds));
+}
