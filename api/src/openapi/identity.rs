@@ -54,12 +54,20 @@ fn sessions() -> Vec<Call> {
             .about(
                 "The response does not reveal whether the email address is already registered; \
                  only the email sent to that address does. \
-                 An unconfirmed account has the permissions of a guest for 30 days.",
+                 An unconfirmed account has the permissions of a guest for 30 days. \
+                 A retry gets `already_exists` if the first session has ended: sign in instead.",
             )
             .takes_idempotency_key()
             .takes::<RegisterInput>(json!({"email": EMAIL, "password": PASSWORD, "name": "A. Buyer"}))
             .returns::<SignedInBody>(201, "The account's first session")
-            .errors(&[Code::OutOfBounds, Code::WeakPassword, Code::NotRelayed, Code::InvalidToken, Code::SessionOver]),
+            .errors(&[
+                Code::OutOfBounds,
+                Code::WeakPassword,
+                Code::NotRelayed,
+                Code::InvalidToken,
+                Code::SessionOver,
+                Code::AlreadyExists,
+            ]),
         call("login", "POST /auth/login", "Signs in with a password.")
             .takes_idempotency_key()
             .takes::<LoginInput>(json!({"email": EMAIL, "password": PASSWORD}))
