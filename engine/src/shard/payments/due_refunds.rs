@@ -105,3 +105,13 @@ pub(in crate::shard) fn refund_id(order: OrderId, sequence: u64, amount: Money, 
     let digest = digest.finalize();
     PaymentId(digest.iter().take(8).fold(0, |id, &byte| id << 8 | u64::from(byte)))
 }
+
+#[cfg(test)]
+mod tests {
+    /// The model uses the same function, so the random tests cannot check it.
+    #[test]
+    fn backoff_quadruples_from_five_seconds_up_to_a_day() {
+        let backoffs = [0, 1, 2, 3, u32::MAX].map(super::retry_backoff);
+        assert_eq!(backoffs, [0, 5_000, 20_000, 80_000, 86_400_000]);
+    }
+}

@@ -172,6 +172,24 @@ fn bounced_refund_is_recorded_after_any_number_of_failures() {
 }
 
 #[test]
+fn refunds_stay_within_the_order() {
+    check(expect![[r#"
+        0s org sale passthrough     => created 1
+        0s ann hold A1 A2           => h1 of ann: A1 A2, 10000 until 300s
+        0s ann order h1             => o1 pendingPayment until 600s: A1 A2, 10000
+        0s ann pay o1 p1 ok 10000   => o1 completed: A1 A2, 10000, captured 10000
+        1s org return o1 A1 kept    => o1 completed: A1 A2, 10000, captured 10000, due 5000
+        1s org return o1 A1 A2 kept => refused: at most 5000 can be refunded
+        1s org return o1 4000       => o1 completed: A1 A2, 10000, captured 10000, due 9000
+        1s org return o1 A2         => o1 completed: A1, 10000, captured 10000, due 10000
+        2s bob hold floor x3        => h2 of bob: floor x3, 3000 until 302s
+        2s bob order h2             => o2 pendingPayment until 602s: floor x3, 3000
+        2s bob pay o2 p2 ok 3000    => o2 completed: floor x3, 3000, captured 3000
+        3s org return o2 floor x4   => refused: quantity is out of bounds: the order has 3 there
+    "#]]);
+}
+
+#[test]
 fn standing_places_are_refunded_in_full() {
     check(expect![[r#"
         0s org sale passthrough  => created 1
