@@ -28,54 +28,71 @@ impl QueueService {
         sleep(Duration::from_millis(phase as u64)).await;
         let mut rounds = interval(REPORT_INTERVAL);
         rounds.set_missed_tick_behavior(MissedTickBehavior::Delay);
+        // Only reports make buyers idle, so they go on without requests until nobody counts against capacity.
+        let mut occupied = BTreeSet::new();
         loop {
             rounds.tick().await;
+            let mut showtimes = self.presence.end_round();
+            for queue in occupied {
+                showtimes.entry(queue).or_default();
+            }
             let mut groups = BTreeMap::<GroupId, Vec<_>>::new();
-            for (showtime, received) in self.presence.end_round() {
+            for (showtime, received) in showtimes {
                 groups.entry(showtime.group()).or_default().push((showtime, received));
             }
-            join_all(groups.into_values().map(|showtimes| self.report_group_presence(showtimes))).await;
+            let reports = groups.into_values().map(|showtimes| self.report_group_presence(showtimes));
+            occupied = join_all(reports).await.into_iter().flatten().collect();
         }
     }
 
-    /// Reports presence for one group's showtimes. If the group is unavailable, its remaining reports are deferred so
-    /// that other groups are not delayed.
-    async fn report_group_presence(&self, showtimes: Vec<(ShowtimeId, Vec<ActiveBuyer>)>) {
+    /// Reports presence for one group's showtimes, and returns those that need another report. If the group is
+    /// unavailable, its remaining reports are deferred so that other groups are not delayed.
+    async fn report_group_presence(&self, showtimes: Vec<(ShowtimeId, Vec<ActiveBuyer>)>) -> Vec<ShowtimeId> {
+        let mut occupied = Vec::new();
         let mut is_down = false;
         for (showtime, received) in showtimes {
-            let result = if is_down { None } else { Some(self.report_showtime_presence(showtime, &received).await) };
-            if let Some(Err(error)) = &result {
-                // This also happens during a cluster upgrade.
-                tracing::debug!(%showtime, code = %error.code(), "failed to report presence");
-                is_down = error.is_server_error();
+            if !is_down {
+                match self.report_showtime_presence(showtime, &received).await {
+                    Ok(queue) => occupied.extend(queue),
+                    Err(error) => {
+                        // This also happens during a cluster upgrade.
+                        tracing::debug!(%showtime, code = %error.code(), "failed to report presence");
+                        is_down = error.is_server_error();
+                    }
+                }
             }
             if is_down {
                 self.presence.requeue(showtime, &received);
+                occupied.push(showtime);
             }
         }
+        occupied
     }
 
+    /// Returns the showtime's queue if it has buyers who may become idle.
     async fn report_showtime_presence(
         &self,
         showtime: ShowtimeId,
         received: &[ActiveBuyer],
-    ) -> Result<(), ServiceError> {
+    ) -> Result<Option<ShowtimeId>, ServiceError> {
         let queue = self.queue_of(showtime).await?;
-        let status = self.ctx.cache.showtime_or_run(queue).await?.status().await?.view;
+        let status = self.ctx.cache.showtime_or_run(queue).await?.status().await?;
+        let has_idle_timeout = status.ballot().is_none();
+        let status = &status.view;
         let has_queue = matches!(status.method(), Method::Draw | Method::Fifo);
         let is_inside = |buyer: &ActiveBuyer| matches!(buyer.ticket, KnownTicketState::Inside(_));
         // Send nothing when no buyer is admitted, so that idle groups can become quiescent.
         if !has_queue || status.state == QueueState::Closed || status.active == 0 && !received.iter().any(is_inside) {
-            return Ok(());
+            return Ok(None);
         }
-        let tickets = Vec::from_iter(self.admitted_tickets(showtime, &status, received).await);
+        let tickets = Vec::from_iter(self.admitted_tickets(showtime, status, received).await);
         // An empty list signals that this gateway is still tracking presence.
         let lists = if tickets.is_empty() { vec![&tickets[..]] } else { tickets.chunks(HEARD_MAX).collect() };
         for received in lists {
             let command = ShardCommand::ReportPresence(ReportPresence { showtime: queue, heard: received.to_vec() });
             self.ctx.cluster.shard_idempotent(showtime.group(), command).await?.outcome()?;
         }
-        Ok(())
+        Ok(has_idle_timeout.then_some(queue))
     }
 
     /// The queue tickets of the admitted buyers. Tickets whose state is uncertain are read from the shard.

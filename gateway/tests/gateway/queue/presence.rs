@@ -97,6 +97,25 @@ async fn requests_and_streams_count_as_presence() {
     assert_eq!(queue.state(&bob).await, "called");
 }
 
+#[tokio::test(start_paused = true)]
+async fn last_buyer_becomes_idle_without_further_requests() {
+    let (world, showtime) = world().await;
+    let queue = TestQueue { world: &world, entries: format!("/showtimes/{showtime}/queue/entries") };
+    let ann = queue.join().await;
+    world.post(&format!("{}/{}/claim", queue.entries, ann.1)).token(&ann.0).send().await.expect(StatusCode::OK);
+    let stream = watch(&world, &showtime, &ann.0, "header").await;
+    queue.pass(90).await;
+    drop(stream);
+    queue.pass(120).await;
+
+    let before = commands(&world);
+    queue.pass(60).await;
+    assert_eq!(commands(&world), before, "reports end when nobody counts any more");
+    let bob = queue.join().await;
+    queue.pass(2).await;
+    assert_eq!(queue.state(&bob).await, "called");
+}
+
 /// Opens the queue stream on its own connection, identified by `token`.
 async fn watch(world: &World, showtime: &str, token: &str, how: &str) -> DuplexStream {
     let (mut client, server) = duplex(1 << 16);

@@ -362,6 +362,21 @@ async fn visitor_counts_while_the_guard_sees_them() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn idle_timeout_runs_while_the_room_has_no_requests() {
+    let site = GuardedSite::new(json!({"idleSeconds": 300})).await;
+    let gateway = site.world.gateway.clone();
+    tokio::spawn(async move { gateway.report_presence().await });
+    site.admitted().await;
+    for _ in 0..36 {
+        site.pass(10).await;
+    }
+
+    let mut bob = site.visitor();
+    bob.join("/sale").await;
+    assert_eq!(bob.queue_state().await, "admitted");
+}
+
+#[tokio::test(start_paused = true)]
 async fn bound_cookie_works_only_from_its_address() {
     for is_bound in [true, false] {
         let site = GuardedSite::new(json!({"bindAddress": is_bound})).await;
