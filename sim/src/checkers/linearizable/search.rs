@@ -14,15 +14,37 @@ pub(super) struct Operation {
     pub(super) is_optional: bool,
 }
 
-/// A search state: the linearized operations, the register's value and the number of strangers used.
-type State = (Vec<u64>, Register, usize);
+/// A state of the search.
+#[derive(Clone)]
+struct State {
+    /// One bit for each operation that is linearized, or can no longer take effect.
+    done: Vec<u64>,
+    register: Register,
+    strangers_used: usize,
+}
+
+impl State {
+    /// Whether this state allows every order that another state of its [`StateGroup`] allows. It does if it has used
+    /// only optional operations that the other has used too, and no more strangers.
+    fn dominates(&self, other: &Self) -> bool {
+        let is_subset = self.done.iter().zip(&other.done).all(|(own, other)| own & !other == 0);
+        is_subset && self.strangers_used <= other.strangers_used
+    }
+}
+
+/// What the states have in common that can dominate each other.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct StateGroup {
+    /// One bit for each required operation that is linearized.
+    required_done: Vec<u64>,
+    register: Register,
+}
 
 /// The states that the search has reached.
 struct Visited {
     /// One bit for each required operation.
     required: Vec<u64>,
-    /// The states, grouped by their linearized required operations and their register.
-    states: BTreeMap<(Vec<u64>, Register), Vec<State>>,
+    states: BTreeMap<StateGroup, Vec<State>>,
     count: usize,
 }
 
@@ -35,17 +57,11 @@ impl Visited {
         Self { required, states: BTreeMap::new(), count: 0 }
     }
 
-    /// Records a state and returns true, unless a known state dominates it. A state dominates another of its group if
-    /// it has used only optional operations that the other has used too, and no more strangers. It then allows every
-    /// order that the other allows.
+    /// Records a state and returns true, unless a known state dominates it.
     fn insert(&mut self, state: &State) -> bool {
-        let (done, register, used) = state;
-        let required = done.iter().zip(&self.required).map(|(done, required)| done & required).collect();
-        let group = self.states.entry((required, *register)).or_default();
-        let dominates = |(known_done, _, known_used): &State| {
-            known_used <= used && known_done.iter().zip(done).all(|(known, done)| known & !done == 0)
-        };
-        if group.iter().any(dominates) {
+        let required_done = state.done.iter().zip(&self.required).map(|(done, required)| done & required).collect();
+        let group = self.states.entry(StateGroup { required_done, register: state.register }).or_default();
+        if group.iter().any(|known| known.dominates(state)) {
             return false;
         }
         group.push(state.clone());
@@ -59,11 +75,11 @@ impl Visited {
 pub(super) fn search(operations: &[Operation], strangers: &[usize], states_max: usize) -> Result<(), String> {
     let count = operations.len();
     let has = |done: &[u64], index: usize| done[index / 64] >> (index % 64) & 1 == 1;
-    let start = (vec![0u64; count.div_ceil(64)], Register::Free, 0);
+    let start = State { done: vec![0; count.div_ceil(64)], register: Register::Free, strangers_used: 0 };
     let mut visited = Visited::new(operations);
     visited.insert(&start);
     let mut stack = vec![start];
-    while let Some((done, register, used)) = stack.pop() {
+    while let Some(State { done, register, strangers_used: used }) = stack.pop() {
         let open: Vec<usize> = (0..count).filter(|&index| !has(&done, index)).collect();
         let must = || open.iter().map(|&index| &operations[index]).filter(|operation| !operation.is_optional);
         // An operation that was called after a required one had returned cannot come before it.
@@ -92,14 +108,15 @@ pub(super) fn search(operations: &[Operation], strangers: &[usize], states_max: 
                 with[other / 64] |= 1 << (other % 64);
                 forfeits = true;
             }
+            let state = State { done: with, register: after, strangers_used: used };
             let only_reads = matches!(operation.effect, Effect::See(_) | Effect::SeeTaken) && after == register;
             if only_reads && !operation.is_optional && !forfeits {
                 // A read-only operation that rules nothing out can safely be linearized now, without trying
                 // alternatives. A repeated block does not qualify: it has no effect now, but could have one later.
-                next = vec![(false, 0, (with, after, used))];
+                next = vec![(false, 0, state)];
                 break;
             }
-            next.push((operation.is_optional, operation.returned, (with, after, used)));
+            next.push((operation.is_optional, operation.returned, state));
         }
         // Required operations are tried first, in the order in which they returned.
         next.sort_by_key(|&(is_optional, returned, _)| std::cmp::Reverse((is_optional, returned)));
