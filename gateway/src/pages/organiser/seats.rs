@@ -75,7 +75,8 @@ async fn find_conflicting_blocks(
         // The page was rendered by an older version.
         return Ok(None);
     }
-    let (showtime, blocks) = app.inventory.list_seat_blocks(caller, id).await?;
+    let (showtime, blocks) = app.inventory.list_merged_blocks(caller, id).await?;
+    let seats: BTreeSet<&SeatId> = seats.iter().collect();
     let is_unseen = |block: &&BlockView| {
         let is_wanted = wanted == Some((&block.reason, block.channel.as_deref()));
         !is_wanted
@@ -156,9 +157,9 @@ pub(crate) async fn change(
             }
         }
         Ok(Ok(match written {
-            SeatsDone::Released => app.inventory.unblock_seats(caller, id, seats, &form.key).await?,
+            SeatsDone::Released => app.inventory.unblock_in_batches(caller, id, seats, &form.key).await?,
             SeatsDone::Kept => {
-                app.inventory.block_free_seats(caller, id, seats, (reason, channel.clone()), &form.key).await?
+                app.inventory.block_in_batches(caller, id, seats, (reason, channel.clone()), &form.key).await?
             }
         }))
     };
@@ -203,14 +204,16 @@ pub(crate) async fn release(
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let release = async || {
-        let (showtime, blocks) = app.inventory.list_seat_blocks(caller, id).await?;
+        let (showtime, blocks) = app.inventory.list_merged_blocks(caller, id).await?;
         let seat = showtime.layout.index.seat_id(form.text("seat"));
         let seats: Option<Vec<SeatId>> =
             seat.and_then(|seat| blocks.into_iter().map(|block| block.seats).find(|seats| seats.contains(&seat)));
         match seats {
             Some(seats) => match find_conflicting_blocks(&app, caller, id, (&form, &seats), None).await? {
                 Some(theirs) => Ok(Err(theirs)),
-                None => Ok::<_, Problem>(Ok(Some(app.inventory.unblock_seats(caller, id, seats, &form.key).await?))),
+                None => {
+                    Ok::<_, Problem>(Ok(Some(app.inventory.unblock_in_batches(caller, id, seats, &form.key).await?)))
+                }
             },
             // Somebody else has released them already.
             None => Ok(Ok(None)),
@@ -315,7 +318,7 @@ fn redirect_to_blocks(visit: Visit, id: ShowtimeId, written: SeatsDone, index: u
 async fn render_page(id: ShowtimeId, caller: Caller, mut visit: Visit, extras: Extras) -> Result<Response, Problem> {
     let app = visit.app.clone();
     visit.path = path_of(id);
-    let (showtime, mut blocks) = with_retry(|| app.inventory.list_seat_blocks(caller, id)).await?;
+    let (showtime, mut blocks) = with_retry(|| app.inventory.list_merged_blocks(caller, id)).await?;
     // The engine makes and lifts these by itself.
     blocks.retain(|block| block.reason != vestibule_engine::ENDED_BLOCK_REASON);
     if let Some(path) = super::cancelled::redirect_path(&showtime).await {

@@ -17,7 +17,8 @@ use vestibule_engine::{
     TransferTerms, WaitlistTerms,
 };
 
-const SEATS_PER_CHANGE: usize = 10_000;
+/// The most seats that one command blocks or unblocks.
+pub(in crate::services) const SEATS_PER_CHANGE: usize = 10_000;
 
 /// One part of a setting's value.
 #[derive(Debug, Clone, PartialEq, Eq)]
