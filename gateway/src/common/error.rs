@@ -484,7 +484,8 @@ fn refusal_message(refusal: &Refusal) -> String {
         return limit.message();
     }
     let Refusal::OutOfBounds { field, reason } = refusal else { return refusal.to_string() };
-    if !field.ends_with("Seconds") {
+    // Other reasons are written in the API's units.
+    if !field.ends_with("Seconds") || !reason.contains(" is not between ") {
         return refusal.to_string();
     }
     let in_seconds =
@@ -507,5 +508,7 @@ mod tests {
         assert_eq!(says(hold(1_000)), "holdTotalSeconds is out of bounds: 900 is not between 1000 and 86400");
         let seats = Sale { seats_per_hold_max: 2_000, ..Sale::default() };
         assert_eq!(says(seats), "maxSeatsPerHold is out of bounds: 2000 is not between 1 and 100");
+        let idle = ServiceError::from(Refusal::out_of_bounds("idleSeconds", "must be 60 to 3600"));
+        assert_eq!(idle.to_string(), "idleSeconds is out of bounds: must be 60 to 3600");
     }
 }
