@@ -69,7 +69,7 @@ impl QueueService {
         occupied
     }
 
-    /// Returns the showtime's queue if it has buyers who may become idle.
+    /// Returns the showtime's queue if it needs another report: it has active buyers, and is no ballot.
     async fn report_showtime_presence(
         &self,
         showtime: ShowtimeId,
@@ -77,7 +77,8 @@ impl QueueService {
     ) -> Result<Option<ShowtimeId>, ServiceError> {
         let queue = self.queue_of(showtime).await?;
         let status = self.ctx.cache.showtime_or_run(queue).await?.status().await?;
-        let has_idle_timeout = status.ballot().is_none();
+        // A ballot has no idle timeout, and its turns last for days.
+        let needs_heartbeat = status.ballot().is_none();
         let status = &status.view;
         let has_queue = matches!(status.method(), Method::Draw | Method::Fifo);
         let is_inside = |buyer: &ActiveBuyer| matches!(buyer.ticket, KnownTicketState::Inside(_));
@@ -92,7 +93,7 @@ impl QueueService {
             let command = ShardCommand::ReportPresence(ReportPresence { showtime: queue, heard: received.to_vec() });
             self.ctx.cluster.shard_idempotent(showtime.group(), command).await?.outcome()?;
         }
-        Ok(has_idle_timeout.then_some(queue))
+        Ok(needs_heartbeat.then_some(queue))
     }
 
     /// The queue tickets of the admitted buyers. Tickets whose state is uncertain are read from the shard.
