@@ -32,7 +32,7 @@ fn tours() -> Vec<Call> {
             .takes_idempotency_key()
             .takes::<TourInput>(json!({"eventId": "event_0000000000002", "maxSeatsPerBuyer": 4, "rounds": [presale]}))
             .returns::<TourBody>(201, "The tour")
-            .errors(&[Code::OutOfBounds, Code::NoSuchEvent, Code::AtCapacity]),
+            .errors(&[Code::OutOfBounds, Code::NoSuchEvent, Code::NoGroups, Code::AtCapacity]),
         call("listTours", "GET /events/{event}/tours", "Lists the tours of an event.")
             .returns::<TourList>(200, "The tours"),
         call("getTour", "GET /tours/{tour}", "Returns a tour's limit, rounds and dates.")
@@ -88,6 +88,8 @@ fn tours() -> Vec<Call> {
                 Code::OutOfBounds,
                 Code::NoSuchEvent,
                 Code::NoSuchVenue,
+                Code::NoSuchShowtime,
+                Code::PriceMissing,
                 Code::NoSuchCategory,
                 Code::VenueTaken,
                 Code::AtCapacity,
