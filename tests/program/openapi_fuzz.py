@@ -44,6 +44,8 @@ def before_call(context, case, kwargs):
         case.headers = {**(case.headers or {}), "Authorization": f"Bearer {token}"}
     if "/queue" in case.path:
         ids["showtime"] = ids["line"]
+    elif "/rounds/" in case.path:
+        ids["showtime"] = ids["ballot"]
     elif OF_A_DRAFT.search(call):
         ids["showtime"] = ids["draft"]
     # One request in eight stays as it was made up.

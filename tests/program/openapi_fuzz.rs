@@ -56,8 +56,8 @@ struct Demo {
     _process: Process,
     http: SocketAddr,
     node: String,
-    /// The only target address for webhooks. It never responds.
-    webhook: TcpListener,
+    /// The only target address for webhooks. It closes every connection, so that no test delivery waits for its timeout.
+    webhook: SocketAddr,
 }
 
 fn text(value: &Value) -> String {
@@ -70,7 +70,9 @@ impl Demo {
         let mut process = Process::start("demo", &args);
         let line: Value = serde_json::from_str(&process.first_line()).expect("one line of JSON");
         let http = text(&line["url"]).trim_start_matches("http://").parse().expect("an address");
-        let webhook = TcpListener::bind("127.0.0.1:0").expect("a free port");
+        let listener = TcpListener::bind("127.0.0.1:0").expect("a free port");
+        let webhook = listener.local_addr().expect("the listener is bound");
+        std::thread::spawn(move || listener.incoming().for_each(drop));
         Self { _process: process, http, node: text(&line["nodes"][0]["grpc"]), webhook }
     }
 
@@ -78,7 +80,7 @@ impl Demo {
         let session = (caller.session)(self);
         let buyer = if caller.buys { text(&session["accessToken"]) } else { self.guest() };
         let staff = self.ctl_token(&[]);
-        let webhook = format!("http://{}/", self.webhook.local_addr().expect("the listener is bound"));
+        let webhook = format!("http://{}/", self.webhook);
         // An organisation's endpoints are limited, and earlier callers have added some.
         for old in
             self.call(&staff, "GET", "/webhook-endpoints", &Value::Null)["items"].as_array().into_iter().flatten()
@@ -137,6 +139,7 @@ impl Demo {
             });
             make(staff, "/showtimes", body, "showtimeId")
         });
+        let tour = self.tour(staff, &event, &venue);
         let ticket = make(buyer, &format!("/showtimes/{line}/queue/entries"), Value::Null, "ticketId");
         let hold =
             |seat: &str| make(buyer, &format!("/showtimes/{showtime}/holds"), json!({"seats": [seat]}), "holdId");
@@ -156,7 +159,22 @@ impl Demo {
             "venue": venue, "event": event, "showtime": showtime, "line": line, "draft": draft, "ticket": ticket, "order": order,
             "hold": hold("Stalls-A-19"), "endpoint": endpoint, "channel": "press", "kind": "tickets", "language": "en", "sink": "mail",
             "pass": text(&passes["items"][0]["passId"]), "scanner": text(&pairing["scanner"]["scannerId"]),
+            "tour": tour["tourId"], "ballot": tour["rounds"][0]["roundId"],
         })
+    }
+
+    /// Creates a tour with one date, whose first round is a ballot.
+    fn tour(&self, staff: &str, event: &str, venue: &str) -> Value {
+        let after = |hours| format!("{:.0}", jiff::Timestamp::now() + jiff::SignedDuration::from_hours(hours));
+        let ballot = json!({"ballot": {}, "sale": {"prequeueAt": after(0), "opensAt": after(24), "beacon": null}});
+        let rounds = json!([ballot, {"sale": {"opensAt": after(240)}}]);
+        let tour = self.post(staff, "/tours", &json!({"eventId": event, "maxSeatsPerBuyer": 4, "rounds": rounds}));
+        let date = json!({
+            "eventId": event, "venueId": venue, "startsAt": after(1_300),
+            "prices": {"Stalls": {"amount": 5_000, "currency": "EUR"}},
+        });
+        self.post(staff, &format!("/tours/{}/showtimes", text(&tour["tourId"])), &date);
+        tour
     }
 
     /// Creates a member, an invitation, an API key, a room and an organisation. Returns their ids and the member's token.
