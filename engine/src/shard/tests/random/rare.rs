@@ -1,6 +1,6 @@
 //! Random runs that aim at the commands and events that the other runs hardly reach.
 
-use super::{CommandGenerator, Coverage, EventKind, run};
+use super::{CommandGenerator, Coverage, EventKind, RefusalKind, run};
 use crate::shard::tests::commands::read_plain;
 
 /// The commands that these runs favour, with their weights.
@@ -28,13 +28,32 @@ const START: [&str; 9] = [
     "eve pay o2 p1 ok 5000",
 ];
 
+/// An address has reached its limit, and three other buyers are about to order.
+const START_AT_ADDRESS_LIMIT: [&str; 8] = [
+    "org sale passthrough",
+    "org addresses count",
+    "org update perbuyer=1",
+    "ann hold A1",
+    "ann order h1 a@b.example",
+    "bob hold A2",
+    "cid hold A3",
+    "eve hold A4",
+];
+
+/// A generator whose run begins with these commands, at the newest level.
+fn starting_with(script: &[&str], seed: u64) -> CommandGenerator {
+    let mut planned: Vec<_> = script.iter().rev().map(|line| read_plain(line)).collect();
+    planned.push(read_plain(&format!("org raise {}", crate::LEVEL_MAX)));
+    CommandGenerator { planned, favours_relays: None, ..CommandGenerator::new(seed) }
+}
+
 pub(super) fn run_seeds(tally: &mut Coverage) {
     for seed in 0..200 {
-        let mut planned: Vec<_> = START.into_iter().rev().map(read_plain).collect();
-        planned.push(read_plain(&format!("org raise {}", crate::LEVEL_MAX)));
-        let generator =
-            CommandGenerator { planned, favours_relays: None, favours_rare: true, ..CommandGenerator::new(seed) };
-        run(generator, seed, 90, tally);
+        run(CommandGenerator { favours_rare: true, ..starting_with(&START, seed) }, seed, 90, tally);
+    }
+    for seed in 0..100 {
+        let mix = Some(vec![("PlaceOrder", 2), ("CreateOrder", 1), ("HoldSeats", 1)]);
+        run(CommandGenerator { mix, ..starting_with(&START_AT_ADDRESS_LIMIT, seed) }, seed, 30, tally);
     }
 }
 
@@ -49,4 +68,5 @@ fn long_machine_and_model_agree_on_rare_events() {
     for kind in [EventKind::TransferReminderDue, EventKind::RefundNeedsAttention] {
         assert!(tally.events.get(&kind) >= Some(&20), "{kind:?} hardly happened: {:?}", tally.events);
     }
+    assert!(tally.refusals.get(&RefusalKind::AddressLimit) >= Some(&20), "{:?}", tally.refusals);
 }
