@@ -85,7 +85,10 @@ async fn find_hole(store: &impl ShipperStore, pin: &LogPin, depth: CheckDepth) -
 /// Decides which task is due, and what its result means for the pin.
 pub(super) struct Maintenance {
     backup_interval: Duration,
-    backup_not_before: Instant,
+    /// The earliest start of a full backup, if nothing can be restored without it.
+    first_backup_not_before: Instant,
+    /// The same while an earlier backup still serves. It stops applying if a rollback or a gap ends that backup's chain.
+    later_backup_not_before: Instant,
     backup_failures: u32,
     listing: CheckSchedule,
     contents: CheckSchedule,
@@ -112,7 +115,8 @@ impl Maintenance {
     pub(super) fn new(backup_interval: Duration, pin: &LogPin) -> Self {
         Self {
             backup_interval,
-            backup_not_before: Instant::now(),
+            first_backup_not_before: Instant::now(),
+            later_backup_not_before: Instant::now(),
             backup_failures: 0,
             listing: CheckSchedule::new((backup_interval / 60).max(Duration::from_secs(3))),
             contents: CheckSchedule::new((backup_interval / 6).max(Duration::from_secs(6))),
@@ -132,7 +136,12 @@ impl Maintenance {
         }
         let now = Instant::now();
         let age = Duration::from_millis(polled_at.saturating_sub(pin.backup_at));
-        if (pin.backup_at == 0 || age >= self.backup_interval) && now >= self.backup_not_before {
+        let is_backup_due = if pin.backup_at == 0 {
+            now >= self.first_backup_not_before
+        } else {
+            age >= self.backup_interval && now >= self.later_backup_not_before
+        };
+        if is_backup_due {
             return Some(Task::Backup { begun_at: polled_at, gaps });
         }
         if pin.backup_at == 0 {
@@ -152,6 +161,7 @@ impl Maintenance {
         match finished {
             Finished::Backup { begun_at, gaps, file: Ok(file) } => {
                 self.backup_failures = 0;
+                self.later_backup_not_before = Instant::now();
                 if gaps == current_gaps {
                     pin.backup_at = begun_at;
                     pin.backup_file = file;
@@ -160,8 +170,9 @@ impl Maintenance {
             }
             Finished::Backup { file: Err(error), .. } => {
                 tracing::warn!(event = "archive_backup_failed", error, "a full backup failed, and will be retried");
-                let first = if pin.backup_at == 0 { FIRST_BACKUP_RETRY } else { LATER_BACKUP_RETRY };
-                self.backup_not_before = Instant::now() + backoff(first, self.backup_failures, BACKUP_RETRY_MAX);
+                let retry_at = |first| Instant::now() + backoff(first, self.backup_failures, BACKUP_RETRY_MAX);
+                self.first_backup_not_before = retry_at(FIRST_BACKUP_RETRY);
+                self.later_backup_not_before = retry_at(LATER_BACKUP_RETRY);
                 self.backup_failures += 1;
             }
             // The shipper has given up that chain meanwhile.
@@ -208,7 +219,7 @@ impl Maintenance {
         pin.watermark = 0;
         // A store that keeps losing files must not make the cluster export all the time.
         let delay = schedule.holes.checked_sub(1).map(|earlier| backoff(FIRST_BACKUP_RETRY, earlier, BACKUP_RETRY_MAX));
-        self.backup_not_before = now + delay.unwrap_or_default();
+        self.first_backup_not_before = now + delay.unwrap_or_default();
         schedule.holes += 1;
     }
 }
@@ -249,6 +260,26 @@ mod tests {
         let refuse = |_| Finished::Backup { begun_at: 5, gaps: 0, file: Err("refused".to_owned()) };
         let (seconds, ..) = seconds_of_tasks(LogPin::default(), refuse).await;
         assert_eq!(seconds, [0, 10, 30, 70, 150]);
+    }
+
+    /// The seconds between a failed scheduled backup and the next backup, if the pin then has this `backup_at`.
+    async fn seconds_until_retry(backup_at: u64) -> u64 {
+        let mut pin = inherited_pin();
+        pin.stored_at = 5;
+        let mut maintenance = Maintenance::new(Duration::ZERO, &pin);
+        maintenance.record(Finished::Backup { begun_at: 5, gaps: 0, file: Err("refused".to_owned()) }, &mut pin, 0);
+        pin.backup_at = backup_at;
+        let failed_at = Instant::now();
+        while !matches!(maintenance.next_task(&pin, 5, 0), Some(Task::Backup { .. })) {
+            tokio::time::advance(Duration::from_secs(1)).await;
+        }
+        failed_at.elapsed().as_secs()
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn failed_backup_is_retried_sooner_once_nothing_can_be_restored() {
+        assert_eq!(seconds_until_retry(1).await, 300);
+        assert_eq!(seconds_until_retry(0).await, 10);
     }
 
     #[tokio::test(start_paused = true)]
