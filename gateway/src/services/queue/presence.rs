@@ -69,7 +69,7 @@ impl QueueService {
         occupied
     }
 
-    /// Returns the showtime's queue if it needs another report: it has active buyers, and is no ballot.
+    /// Reports presence for one showtime. Returns its queue if that has active buyers and is no ballot, and so needs another report.
     async fn report_showtime_presence(
         &self,
         showtime: ShowtimeId,
