@@ -266,6 +266,7 @@ fn page_details(old: Details) -> PageDetails {
                 overlaps: old.overlaps,
                 code_channel: old.office.code_for,
                 lacks_name: old.office.lacks_name,
+                wants_code: old.office.lacks_name,
                 is_area_resized: old.is_sized,
                 rejected_area: old.wrong_area,
                 has_area_conflict: old.is_area_theirs,

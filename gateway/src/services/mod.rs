@@ -89,7 +89,7 @@ pub(crate) use inventory::areas::StandingAreaStatus;
 pub(crate) use inventory::blocked_seats::BlocksChanged;
 pub(crate) use inventory::channels::{Channel, IssuedChannelCode};
 pub(crate) use inventory::seat_notation::{
-    find as find_seats, format_places, format_seats, parse_new_numbers, parse_seats,
+    find as find_seats, format_places, format_seats, parse_new_numbers, parse_seats, summarise_seats,
 };
 pub(crate) use inventory::seat_request::{SeatRequest, seat_ids};
 pub(crate) use inventory::ticket_choices::ticket_types_by_line;

@@ -118,7 +118,9 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         kept.done = Some(SeatsDone::Kept);
         kept.taken = vec!["Stalls A 3".to_owned()];
     }
-    add_variant(samples, "office-seats", "no-name").blocked_seats.lacks_name = true;
+    let unnamed = &mut add_variant(samples, "office-seats", "no-name").blocked_seats;
+    unnamed.lacks_name = true;
+    unnamed.wants_code = true;
     let typed = |sample: &&Sample| matches!(&sample.page, Page::BlockedSeats(kept) if kept.code.is_some());
     let coded = samples.iter().find(typed).expect("a sample with a code").name.clone();
     let sponsor = copy_sample(samples, &coded, "sponsor");

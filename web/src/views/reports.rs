@@ -148,7 +148,7 @@ pub struct BlockRow {
     pub quantity: u64,
     /// Labels for the first few rows of the block.
     pub places: Vec<String>,
-    /// The number of further rows that are not listed.
+    /// The number of further rows or whole sections that are not listed.
     pub more: u64,
 }
 

@@ -9,8 +9,8 @@ use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::view_models::{moment, money, show};
 use crate::pages::shared::visit::{FrameSettings, Visit};
 use crate::services::{
-    RevenueReport, RevenueTotals, ShowtimeBreakdown, ShowtimeGuestList, format_places, format_seats, last_name,
-    named_blocks, quantity, wheelchair_spaces,
+    RevenueReport, RevenueTotals, ShowtimeBreakdown, ShowtimeGuestList, format_places, last_name, named_blocks,
+    quantity, summarise_seats, wheelchair_spaces,
 };
 use crate::tokens::Caller;
 use axum::response::Response;
@@ -141,7 +141,7 @@ pub(crate) async fn show_guests(Id(id): Id<ShowtimeId>, caller: Caller, mut visi
     let now = app.ctx.clock.now();
     let heading = app.ctx.organisation_name(guests.showtime.info.organisation).await;
     // Drawing the plan and sorting the list take long, and would hold up other requests.
-    let (_, blocks) = with_retry(|| app.inventory.list_seat_blocks(caller, id)).await?;
+    let (_, blocks) = with_retry(|| app.inventory.list_merged_blocks(caller, id)).await?;
     let sent = guests.list.iter().take(PRINTED_MAX).map(|guest| u64::from(quantity(&guest.sent)));
     visit.details.organiser.guest_list.sent = sent.collect();
     let types = guests.list.iter().take(PRINTED_MAX).map(|guest| guest.ticket_types.clone());
@@ -192,7 +192,7 @@ fn guest_highlights(guests: &ShowtimeGuestList) -> Vec<GuestMarks> {
 
 fn reserved_seats(blocks: Vec<BlockView>, guests: &ShowtimeGuestList) -> Vec<HeldSeats> {
     let held = named_blocks(blocks).into_iter().map(|block| HeldSeats {
-        places: format_seats(&block.seats, &guests.showtime.layout),
+        places: summarise_seats(&block.seats, &guests.showtime.layout),
         quantity: block.seats.len() as u64,
         name: block.reason,
         channel: block.channel,

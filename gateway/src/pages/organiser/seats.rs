@@ -12,6 +12,7 @@ use crate::pages::shared::view_models::{moment, show};
 use crate::pages::shared::visit::{FrameSettings, Visit, error_notice};
 use crate::services::{
     AppState, BlocksChanged, IssuedChannelCode, StandingAreaStatus, WriteResult, format_seats, parse_seats,
+    summarise_seats,
 };
 use crate::tokens::Caller;
 use axum::response::Response;
@@ -26,7 +27,7 @@ use vestibule_web::views::{
     AreaPlaces, BlockRow, BlockedSeatsPage, ChannelCode, SavedField, SeatsDone, SeatsTyped, SeatsUndo,
 };
 
-/// How many rows of seats are named for each block.
+/// How many rows or whole sections are named for each block.
 const ROWS_NAMED: usize = 8;
 /// The longest name of a channel, in bytes.
 const CHANNEL_LEN_MAX: usize = 100;
@@ -42,8 +43,10 @@ struct Extras {
     code: Option<IssuedChannelCode>,
     /// The channel that `code` unlocks.
     code_for: String,
-    /// Whether a code was requested without a usable channel name.
+    /// Whether seats were submitted without a usable name.
     lacks_name: bool,
+    /// Whether that form also requested a code.
+    wants_code: bool,
     typed: SeatsTyped,
     /// Why the typed seats cannot be read.
     list_error: Option<ListError>,
@@ -84,7 +87,7 @@ async fn find_conflicting_blocks(
             && !seen.contains(&block_fingerprint(block).as_str())
     };
     let theirs = blocks.iter().filter(is_unseen).map(|block| {
-        let mut places = format_seats(&block.seats, &showtime.layout);
+        let mut places = summarise_seats(&block.seats, &showtime.layout);
         places.truncate(ROWS_NAMED);
         SavedField { field: "kept".to_owned(), group: Some(block.reason.clone()), value: places.join("; ") }
     });
@@ -123,11 +126,13 @@ pub(crate) async fn change(
         channel: named.clone(),
         wrong,
     };
-    if wants_code && channel.is_none() {
-        return render_page(id, caller, visit, Extras { typed: typed(None), lacks_name: true, ..Extras::default() })
-            .await;
+    let reason = text("reason");
+    let lacks_name = if wants_code { channel.is_none() } else { written == SeatsDone::Kept && reason.is_empty() };
+    if lacks_name {
+        let extras = Extras { typed: typed(None), lacks_name, wants_code, ..Extras::default() };
+        return render_page(id, caller, visit, extras).await;
     }
-    let change = async || {
+    let choose_seats = async || {
         let (_, showtime) = app.ctx.get_own_showtime(caller, id).await?;
         let words = form.untrimmed("words").to_owned();
         let mut seats = match app.ctx.file_pool.run(move || parse_seats(&words, &showtime.layout)).await? {
@@ -137,7 +142,6 @@ pub(crate) async fn change(
         if seats.is_empty() {
             return Err(Problem::new(Code::NothingChosen, "no seats were entered").with("field", "words"));
         }
-        let reason = text("reason");
         let wanted = (written == SeatsDone::Kept).then_some((&*reason, channel.as_deref()));
         if let Some(theirs) = find_conflicting_blocks(&app, caller, id, (&form, &seats), wanted).await? {
             return Ok(Err(Extras { conflicts: Some(theirs), ..Extras::default() }));
@@ -156,14 +160,22 @@ pub(crate) async fn change(
                 return Ok(Err(Extras::default()));
             }
         }
-        Ok(Ok(match written {
-            SeatsDone::Released => app.inventory.unblock_in_batches(caller, id, seats, &form.key).await?,
-            SeatsDone::Kept => {
-                app.inventory.block_in_batches(caller, id, seats, (reason, channel.clone()), &form.key).await?
-            }
-        }))
+        Ok(Ok(seats))
     };
-    match with_retry(change).await {
+    let write = async |seats: Vec<SeatId>| match written {
+        SeatsDone::Released => app.inventory.unblock_in_batches(caller, id, seats, &form.key).await,
+        SeatsDone::Kept => {
+            app.inventory.block_in_batches(caller, id, seats, (reason.clone(), channel.clone()), &form.key).await
+        }
+    };
+    // A retry of the write does not repeat the checks, which would take its finished batches for somebody else's change.
+    let change = async {
+        match with_retry(choose_seats).await? {
+            Ok(seats) => with_retry(|| write(seats.clone())).await.map(Ok),
+            Err(extras) => Ok(Err(extras)),
+        }
+    };
+    match change.await {
         Ok(Ok(changed)) if written == SeatsDone::Kept && channel.is_some() => {
             let (_, showtime) = with_retry(|| app.ctx.get_own_showtime(caller, id)).await?;
             // If creating the code fails, the seats stay blocked and the block shows a retry button.
@@ -203,23 +215,22 @@ pub(crate) async fn release(
     form: Form,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
-    let release = async || {
-        let (showtime, blocks) = app.inventory.list_merged_blocks(caller, id).await?;
+    let release = async {
+        let (showtime, blocks) = with_retry(|| app.inventory.list_merged_blocks(caller, id)).await?;
         let seat = showtime.layout.index.seat_id(form.text("seat"));
         let seats: Option<Vec<SeatId>> =
             seat.and_then(|seat| blocks.into_iter().map(|block| block.seats).find(|seats| seats.contains(&seat)));
-        match seats {
-            Some(seats) => match find_conflicting_blocks(&app, caller, id, (&form, &seats), None).await? {
-                Some(theirs) => Ok(Err(theirs)),
-                None => {
-                    Ok::<_, Problem>(Ok(Some(app.inventory.unblock_in_batches(caller, id, seats, &form.key).await?)))
-                }
-            },
+        let Some(seats) = seats else {
             // Somebody else has released them already.
-            None => Ok(Ok(None)),
+            return Ok(Ok(None));
+        };
+        if let Some(theirs) = with_retry(|| find_conflicting_blocks(&app, caller, id, (&form, &seats), None)).await? {
+            return Ok(Err(theirs));
         }
+        let changed = with_retry(|| app.inventory.unblock_in_batches(caller, id, seats.clone(), &form.key)).await?;
+        Ok::<_, Problem>(Ok(Some(changed)))
     };
-    match with_retry(release).await {
+    match release.await {
         Ok(Ok(Some(changed))) => render_result(id, caller, visit, (SeatsDone::Released, changed)).await,
         Ok(Ok(None)) => redirect_to_blocks(visit, id, SeatsDone::Released, 0),
         Ok(Err(theirs)) => {
@@ -338,7 +349,7 @@ async fn render_page(id: ShowtimeId, caller: Caller, mut visit: Visit, extras: E
     // It begins with a word, so that a page without blocks has one as well.
     let seen = blocks.iter().map(block_fingerprint).fold("blocks".to_owned(), |seen, mark| format!("{seen} {mark}"));
     let blocks = blocks.into_iter().filter_map(|block| {
-        let mut places = format_seats(&block.seats, layout);
+        let mut places = summarise_seats(&block.seats, layout);
         let more = places.len().saturating_sub(ROWS_NAMED);
         places.truncate(ROWS_NAMED);
         Some(BlockRow {
@@ -371,6 +382,7 @@ async fn render_page(id: ShowtimeId, caller: Caller, mut visit: Visit, extras: E
         with_retry(|| app.inventory.list_areas(caller, id)).await?.into_iter().map(area_places).collect();
     visit.details.organiser.blocked_seats.code_channel = extras.code_for;
     visit.details.organiser.blocked_seats.lacks_name = extras.lacks_name;
+    visit.details.organiser.blocked_seats.wants_code = extras.wants_code;
     let view = BlockedSeatsPage {
         taken: format_seats(&taken, layout),
         venue: showtime.info.venue.to_string(),

@@ -1,4 +1,6 @@
 //! Blocks with more seats than one command can name. They are changed in batches, so a failure can leave a part done.
+//!
+//! A retry must pass the same seats, because each batch's idempotency key is its position.
 
 use super::blocked_seats::BlocksChanged;
 use super::service::InventoryService;
@@ -34,7 +36,10 @@ impl InventoryService {
         for (number, batch) in seats.chunks(SEATS_PER_CHANGE).enumerate() {
             let key = key.step(&number.to_string());
             match self.block_free_seats(caller, id, batch.to_vec(), name.clone(), &key).await {
-                Ok(written) => last = Some(written.map(|changed| taken.extend(changed.taken))),
+                Ok(written) => {
+                    taken.extend(&written.value.taken);
+                    last = Some(written);
+                }
                 Err(ServiceError::Refused { refusal: Refusal::SeatsUnavailable { seats }, .. }) => taken.extend(seats),
                 Err(error) => return Err(error),
             }
@@ -43,7 +48,7 @@ impl InventoryService {
             let refusal = Refusal::SeatsUnavailable { seats: taken };
             return Err(ServiceError::refused(refusal, Some(&showtime.layout.index), false));
         };
-        Ok(last.map(|()| BlocksChanged { unblocked: Vec::new(), taken }))
+        Ok(last.map(|_| BlocksChanged { unblocked: Vec::new(), taken }))
     }
 
     /// Like [`Self::unblock_seats`], for any number of seats.
@@ -54,7 +59,8 @@ impl InventoryService {
         mut seats: Vec<SeatId>,
         key: &IdempotencyKey,
     ) -> Result<WriteResult<BlocksChanged>, ServiceError> {
-        // A page names a block by its first seat. That seat goes last, so that a retry still finds the block.
+        // A page names a block by its first seat. That seat goes last, so that a resubmitted form never finds the block gone
+        // while other seats remain.
         let rest = seats.split_off(seats.len().min(SEATS_PER_CHANGE));
         if !rest.is_empty() {
             let (_, showtime) = self.ctx.get_own_showtime(caller, id).await?;
@@ -65,11 +71,10 @@ impl InventoryService {
             let written = self.unblock_seats(caller, id, batch.to_vec(), &key.step(&number.to_string())).await?;
             unblocked.extend(written.value.unblocked);
         }
-        let last = self.unblock_seats(caller, id, seats, key).await?;
-        Ok(last.map(|changed| {
-            unblocked.extend(changed.unblocked);
-            BlocksChanged { unblocked: merge_by_name(unblocked), taken: Vec::new() }
-        }))
+        let mut last = self.unblock_seats(caller, id, seats, key).await?;
+        unblocked.append(&mut last.value.unblocked);
+        last.value.unblocked = merge_by_name(unblocked);
+        Ok(last)
     }
 
     /// Like [`Self::list_seat_blocks`], with one block for each reason and channel.

@@ -346,6 +346,26 @@ fn strip_leading_zeros(mut text: &str) -> &str {
     text
 }
 
+/// Like [`format_seats`], but writes only the name of a section whose seats are all included.
+pub(crate) fn summarise_seats(seats: &[SeatId], layout: &Layout) -> Vec<String> {
+    let mut seats_by_section = BTreeMap::<usize, Vec<SeatId>>::new();
+    for &seat in seats {
+        let Some(span) = layout.index.row_of(seat) else { continue };
+        seats_by_section.entry(span.section as usize).or_default().push(seat);
+    }
+    let mut lines = Vec::new();
+    for (number, seats) in seats_by_section {
+        let Some(section) = layout.map.sections.get(number) else { continue };
+        let size = section.rows.iter().flat_map(|row| &row.seats).filter(|seat| !seat.is_removed()).count();
+        if seats.len() == size {
+            lines.push(section.name.clone());
+        } else {
+            lines.extend(format_seats(&seats, layout));
+        }
+    }
+    lines
+}
+
 /// Formats seats by row, in the notation that [`parse_seats`] accepts: `Stalls H 7–9, 12`.
 pub(crate) fn format_seats(seats: &[SeatId], layout: &Layout) -> Vec<String> {
     let mut rows: BTreeMap<SeatId, (RowSpan, BTreeSet<usize>)> = BTreeMap::new();

@@ -444,7 +444,7 @@ async fn seats_are_blocked_from_text_input() {
     office.submit(&path, &keep).await;
     assert!(office.page.contains("The seats are now on hold."), "{}", office.page.html);
     assert!(
-        office.page.contains("Stalls A 1–3 and Circle A 2, 3") && !office.page.contains("<b>critics"),
+        office.page.contains("Stalls A 1–3; Circle A 2, 3") && !office.page.contains("<b>critics"),
         "{}",
         office.page.html
     );

@@ -21,6 +21,20 @@ fn assert_in_order(html: &str, texts: &[&str]) {
 }
 
 #[tokio::test(start_paused = true)]
+async fn hold_without_a_name_marks_that_field() {
+    let world = World::new().with_public_url(ORIGIN);
+    let showtime = world.showtime(on_sale()).await;
+    let mut office = signed_in(&world, "Theatre Royal").await;
+    let path = format!("/organiser/showtimes/{showtime}/seats");
+    office.open(&path).await;
+    for (code, checkbox) in [("", r#"name="code" value="1">"#), ("1", r#"name="code" value="1" checked>"#)] {
+        let page = office.submit(&path, &[("words", "Stalls B"), ("reason", " "), ("code", code)]).await;
+        assert_eq!(page.status, 422);
+        assert!(page.contains("Enter who the seats are for") && page.contains(checkbox), "{}", page.html);
+    }
+}
+
+#[tokio::test(start_paused = true)]
 async fn a_sponsor_gets_seats_and_a_code_in_one_step_and_is_on_the_guest_list() {
     let world = World::new().with_public_url(ORIGIN);
     let showtime = world.showtime(on_sale()).await;

@@ -1,7 +1,7 @@
 //! The *Holds* page with more seats than one command can name.
 
 use crate::support::browser::{ORIGIN, signed_in};
-use crate::support::{self, World};
+use crate::support::{self, InjectedFault, World};
 use http::StatusCode;
 use serde_json::{Value, json};
 
@@ -67,4 +67,42 @@ async fn batch_without_a_free_seat_does_not_stop_the_others() {
         .expect(200, "other");
     assert_eq!(blocked(&world, &showtime), 10_000);
     assert!(office.page.contains("Stalls 101 1"), "the page names the seat that is taken");
+}
+
+#[tokio::test(start_paused = true)]
+async fn release_is_completed_after_a_leader_change() {
+    let world = World::new().with_public_url(ORIGIN);
+    let showtime = world.showtime_in(arena(), on_sale()).await;
+    let mut office = signed_in(&world, "Theatre Royal").await;
+    let path = format!("/organiser/showtimes/{showtime}/seats");
+    let by_button = (format!("{path}/release"), vec![]);
+    let by_form = (path.clone(), vec![("words", "Stalls"), ("do", "release")]);
+    for (action, fields) in [by_button, by_form] {
+        for fault in [(0, InjectedFault::LostReply), (1, InjectedFault::NoLeader), (1, InjectedFault::LostReply)] {
+            office.open(&path).await;
+            office.submit(&path, &[("words", "Stalls"), ("reason", "General sale")]).await.expect(200, "other");
+            *world.cluster.injected_fault.lock() = Some(fault);
+            office.submit(&action, &fields).await.expect(200, "other");
+            assert_eq!(*world.cluster.injected_fault.lock(), None);
+            assert_eq!(blocked(&world, &showtime), 0, "{action} {fault:?}");
+
+            office.submit(&path, &[]).await.expect(200, "other");
+            assert_eq!(blocked(&world, &showtime), 10_100, "undo after {action} {fault:?}");
+        }
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn whole_section_is_listed_by_its_name() {
+    let world = World::new().with_public_url(ORIGIN);
+    let showtime = world.showtime_in(arena(), on_sale()).await;
+    let mut office = signed_in(&world, "Theatre Royal").await;
+    let path = format!("/organiser/showtimes/{showtime}/seats");
+    office.open(&path).await;
+    office.submit(&path, &[("words", "Stalls"), ("reason", "General sale")]).await.expect(200, "other");
+    assert!(office.page.contains("10,100 seats: <bdi>Stalls</bdi></p>"), "{}", office.page.html);
+
+    office.open(&format!("/organiser/showtimes/{showtime}/guests")).await;
+    assert_eq!(office.page.html.matches("<b>General sale</b>").count(), 1);
+    assert!(office.page.contains("<td><bdi>Stalls</bdi></td>"), "{}", office.page.html);
 }

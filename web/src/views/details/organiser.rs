@@ -144,8 +144,10 @@ pub struct BlockedSeatsDetails {
     pub overlaps: Vec<SeatsUndo>,
     /// The channel of the displayed access code.
     pub code_channel: String,
-    /// Whether an access code was requested without a name.
+    /// Whether seats were submitted without a name.
     pub lacks_name: bool,
+    /// Whether that form also requested an access code.
+    pub wants_code: bool,
     /// Whether a standing area was just changed.
     pub is_area_resized: bool,
     /// A rejected area form: the area's name and the two submitted values.
