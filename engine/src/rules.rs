@@ -16,7 +16,7 @@
 pub type Level = u32;
 
 /// The newest level that this binary supports.
-pub const LEVEL_MAX: Level = 6;
+pub const LEVEL_MAX: Level = 7;
 
 /// The oldest level that this binary supports.
 pub const LEVEL_MIN: Level = 1;
