@@ -87,14 +87,14 @@ lint-scripts:
 # Checks the types of the pages' scripts and of the Python tools. Needs `tsc` and `mypy`.
 types:
     tsc --noEmit --project web
-    mypy --strict --cache-dir {{target}}/mypy tests/compat/*.py sim/seeds/*.py docs/*.py docs/pictures/*.py .ci/*.py
+    mypy --strict --cache-dir {{target}}/mypy sim/seeds/*.py docs/*.py docs/pictures/*.py .ci/*.py
     mypy --strict --cache-dir {{target}}/mypy tests/writes
     mypy --strict --cache-dir {{target}}/mypy --ignore-missing-imports benches/*.py
     mypy --strict --cache-dir {{target}}/mypy --ignore-missing-imports --no-site-packages tests/fakes/*.py
 
-# Lints everything; a warning is a failure. It also checks that released Rust items compile, and that new public types can grow.
+# Lints everything; a warning is a failure.
 clippy:
-    tests/compat/closed_types.py cargo clippy --workspace --all-targets --test chaos --test browser --features full --locked -- -D warnings
+    cargo clippy --workspace --all-targets --test chaos --test browser --features full --locked -- -D warnings
 
 # Checks the program with the features that are shipped. Every other build adds those of the tests.
 check-shipped:
@@ -153,7 +153,7 @@ providers:
 integration:
     cargo test --locked --no-fail-fast --tests -- --ignored --skip long_ --skip nightly_
 
-# Replays the write calls that succeeded with released versions: see docs/compatibility.md.
+# Replays the write calls that succeeded with the last release: see docs/compatibility.md.
 writes: full-program
     python3 -B tests/writes/replay.py {{target}}/full/vestibule
 
@@ -259,7 +259,7 @@ deny:
 
 # Every crate can be packaged: nothing that it needs lies outside of it or lacks a version.
 package:
-    cargo package --workspace --exclude vestibule-compat --exclude vestibule-engine-tests --locked --no-verify --quiet
+    cargo package --workspace --exclude vestibule-engine-tests --locked --no-verify --quiet
 
 # Builds the program as it is shipped, into target/dist.
 dist:

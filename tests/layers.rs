@@ -1,5 +1,5 @@
 //! Architecture tests. A `layers.txt` lists its folder's modules, lowest layer first, and each module may use only
-//! those before it. Test code and each crate's `compat` module are exempt.
+//! those before it. Test code is exempt.
 //!
 //! The code is read as text, so this program needs none of the crates that it checks.
 
@@ -8,8 +8,6 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 const SERVICE_METHODS_MAX: usize = 60;
-/// Every release freezes the exported types, so this number must not grow.
-const WEB_PUBLIC_TYPES_MAX: usize = 302;
 
 #[test]
 fn engine_follows_its_layers() {
@@ -66,17 +64,6 @@ fn services_stay_within_the_method_limit() {
     assert!(counts["CheckoutService"] > 10, "the parser missed methods: {counts:?}");
     counts.retain(|_, count| *count > SERVICE_METHODS_MAX);
     assert!(counts.is_empty(), "split these types, which have more than {SERVICE_METHODS_MAX} methods: {counts:?}");
-}
-
-#[test]
-fn web_exports_no_more_types() {
-    let mut count = 0;
-    for file in rust_files(&repository().join("web/src")) {
-        let code = tokens(&read(&file));
-        count += code.windows(2).filter(|pair| pair[0] == "pub" && ["struct", "enum"].contains(&&*pair[1])).count();
-    }
-    assert!(count > WEB_PUBLIC_TYPES_MAX / 2, "the parser found only {count} types");
-    assert!(count <= WEB_PUBLIC_TYPES_MAX, "web/src has {count} public types: give a new page a private `PageView`");
 }
 
 #[test]
@@ -139,7 +126,7 @@ fn one_statement_does_one_thing() {
     let mut found = Vec::new();
     for file in rust_files(repository()) {
         let name = file.strip_prefix(repository()).expect("the file is inside the repository").display().to_string();
-        if name.contains("/generated/") || name.starts_with("tests/compat/src/release_") {
+        if name.contains("/generated/") {
             continue;
         }
         let statements = packed_statements(&tokens(&read(&file)));
@@ -308,13 +295,6 @@ fn glob_reexports_do_not_hide_cycles() {
 }
 
 #[test]
-fn compat_module_and_its_reexports_are_ignored() {
-    let module = Module::parse(&name(""), "mod compat; mod a; pub use crate::compat::{root::*, B}; use crate::a::A;");
-    assert_eq!(module.children, [name("a")]);
-    assert_eq!(module.uses, [name("a/A")]);
-}
-
-#[test]
 fn methods_are_counted_across_files() {
     let files = [
         ("services/a", "impl A { fn one(_: impl Copy) { fn nested() {} } async fn two() {} } fn free() -> impl B {}"),
@@ -333,7 +313,7 @@ fn assert_none(violations: Vec<String>) {
 /// A path from the root of a crate. This file writes it with slashes: `services/checkout`. The root is empty.
 type Name = Vec<String>;
 
-/// The modules of one crate, except test modules and `compat`.
+/// The modules of one crate, except test modules.
 struct Source {
     folder: PathBuf,
     modules: BTreeMap<Name, Module>,
@@ -593,9 +573,8 @@ fn absolute_path(here: &Name, path: &Name) -> Name {
     name
 }
 
-/// Removes each `mod` and `use` that only tests and the reference models compile, the `compat` module and its re-exports.
+/// Removes each `mod` and `use` that only tests and the reference models compile.
 fn without_exempt_items(code: &[String]) -> Vec<String> {
-    let compat = ["mod compat;", "pub use crate::compat::", "pub use compat::"].map(tokens);
     let marks = ["#[cfg(test)]", "#[cfg(any(test, feature = \"model\"))]"].map(tokens);
     let mut kept = Vec::new();
     let mut at = 0;
@@ -603,8 +582,7 @@ fn without_exempt_items(code: &[String]) -> Vec<String> {
         let is_visibility = |token: &&String| ["pub", "(", "crate", "super", ")"].contains(&token.as_str());
         let marked = marks.iter().find_map(|mark| code[at..].strip_prefix(&mark[..]));
         let item = marked.and_then(|rest| rest.iter().find(|token| !is_visibility(token)));
-        let is_compat = compat.iter().any(|prefix| code[at..].starts_with(prefix));
-        if is_compat || item.is_some_and(|item| item == "mod" || item == "use") {
+        if item.is_some_and(|item| item == "mod" || item == "use") {
             at = end_of_item(code, at);
         } else {
             kept.push(code[at].clone());

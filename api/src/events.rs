@@ -83,7 +83,6 @@ pub const TRIAL_TYPE: &str = "webhooks.test";
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Audience {
     /// The organisation that owns the showtime.
-    #[doc(alias = "Organisation")]
     House,
     /// The public, who see seat and queue events but no buyer, hold, order or payment data.
     Public,

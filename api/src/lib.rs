@@ -16,7 +16,6 @@
 
 pub mod bodies;
 pub mod code;
-mod compat;
 pub mod events;
 pub mod hex;
 pub mod ids;

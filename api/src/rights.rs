@@ -2,9 +2,6 @@
 
 use vestibule_engine::MemberRole;
 
-#[doc(hidden)]
-pub use crate::compat::rights::*;
-
 /// The callers permitted to use a route.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Who {
@@ -15,7 +12,6 @@ pub enum Who {
     /// The resource's owner, and organisers of the organisation that owns the showtime.
     OwnerOrHouse,
     /// Organisers, for their own organisation's resources.
-    #[doc(alias = "Organisation")]
     House,
     /// Operators.
     Admin,

@@ -21,9 +21,6 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 use tokio::time::{Instant, sleep, timeout_at};
 
-#[doc(hidden)]
-pub use crate::compat::client::*;
-
 /// Opens connections: [`HttpConnector`], or a simulated network's connector.
 pub trait Connector: Connect + Clone + Send + Sync + 'static {}
 

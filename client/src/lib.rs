@@ -39,7 +39,6 @@
 mod base_url;
 pub mod buyers;
 pub mod client;
-mod compat;
 mod error;
 mod live;
 mod oauth;
@@ -55,6 +54,3 @@ pub use client::{Client, ClientStats, Connector, IdempotencyKey, Settings, entro
 pub use error::{Error, Problem};
 pub use live::Updates;
 pub use types::*;
-
-#[doc(hidden)]
-pub use crate::compat::root::*;

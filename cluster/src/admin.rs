@@ -20,9 +20,6 @@ pub use health::{HealthIssue, LeaderReport, is_short_of_memory, version, voters}
 pub use nodes::Nodes;
 pub use processes::{Processes, WaitingEmail};
 
-#[doc(hidden)]
-pub use crate::compat::admin::*;
-
 use crate::cluster::{Cluster, Consistency, ProposeError, QueryError};
 use crate::grpc::Isolation;
 use crate::ids::NodeId;

@@ -15,7 +15,6 @@
 pub mod admin;
 pub mod calls;
 pub mod cluster;
-mod compat;
 pub mod grpc;
 pub mod ids;
 pub mod node_health;

@@ -30,9 +30,6 @@ pub use expiry::{CertificateExpiry, CertificateStatus, Reminder, seconds_left};
 pub use identity::{Tls, TlsError, certificate_expiry};
 pub use metrics::CertificateMetrics;
 
-#[doc(hidden)]
-pub use crate::compat::tls::*;
-
 use crate::ids::NodeId;
 use rustls_pki_types::{CertificateDer, ServerName};
 

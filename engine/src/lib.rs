@@ -67,7 +67,6 @@
 mod bounds;
 pub mod calls;
 pub mod codec;
-mod compat;
 pub mod directory;
 pub mod draw;
 mod email_address;
@@ -102,6 +101,7 @@ pub use calls::Calls;
 pub use directory::Directory;
 pub use email_address::{canonical_email, email_spellings, is_same_email, parse_email_address, without_subaddress};
 pub use fingerprint::{Fingerprint, fingerprint};
+pub use group_state::{begin_history, is_of_raised_groups, level_in};
 pub use ids::*;
 pub use limits::fixed_limit;
 pub use machine::{Loader, QueryContinuation, QueryStep, ShareSeatMap, StateMachine};
@@ -126,9 +126,3 @@ pub use shard::Shard;
 pub use status::*;
 pub use text_folding::plain;
 pub use time::*;
-
-#[doc(hidden)]
-#[allow(deprecated, reason = "keeps the released path")]
-pub use crate::compat::planted;
-#[doc(hidden)]
-pub use crate::compat::root::*;

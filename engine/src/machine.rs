@@ -5,9 +5,6 @@ use crate::{
 };
 use std::sync::Arc;
 
-#[doc(hidden)]
-pub use crate::compat::machine::*;
-
 /// A deterministic state machine: a value that changes only through [`apply`](StateMachine::apply).
 ///
 /// Two machines that applied the same commands in the same order are equal, byte for byte, however the commands were

@@ -101,8 +101,6 @@ impl Row {
     }
 }
 
-pub use crate::compat::row::*;
-
 /// Collects the rows that changed, or all rows.
 #[derive(Debug, Default)]
 pub(crate) struct RowWriter(pub(crate) DirtyRows);

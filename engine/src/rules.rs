@@ -60,7 +60,6 @@ pub struct Rules {
     /// A row may have no name: its seats are labelled by section and number.
     pub rows_may_be_unnamed: bool,
     /// The plan of a venue may block a seat from the start.
-    #[doc(alias = "plans_block_seats")]
     pub plans_keep_seats_back: bool,
     /// The calls of a queue are recorded over time, see [`Calls`](crate::Calls).
     pub counts_calls: bool,

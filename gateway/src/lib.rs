@@ -24,7 +24,6 @@
 
 mod cache;
 mod common;
-mod compat;
 pub mod drand;
 mod guard;
 mod http;
@@ -41,10 +40,6 @@ pub use common::node_control::NodeControl;
 pub use routes::openapi;
 pub use server::{Gateway, GatewayError, OldKeys, OrganizerToken, SuspendedKeys, rights, route_permissions, serve};
 pub use services::{ReconcileAction, ReconciledItem, Reconciliation};
-// Release ccc2cee exported `Right` and `Who` in a module named `rights`, too.
 pub use vestibule_api::rights::{self, Right, RoutePermission, Scope, Scopes, Who};
 pub use vestibule_notifications::{Mailbox, PrivateHostAllowlist};
 pub use vestibule_payments::direct::{Charge, ChargeError, NoPayments, PaymentProvider, Refund, RefundError, Sandbox};
-
-#[doc(hidden)]
-pub use crate::compat::root::*;

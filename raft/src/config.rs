@@ -57,7 +57,6 @@ pub struct NodeConfig {
     pub tls: Option<Tls>,
     /// How long a showtime may stay partly created before the controller assumes that its gateway has failed and
     /// completes the creation.
-    #[doc(alias = "showtime_timeout")]
     pub showtime_patience: Duration,
     /// How many commands may wait for a group's proposer, and how many share an entry.
     pub proposals: Bounds,

@@ -26,7 +26,6 @@
 #![cfg_attr(not(test), warn(clippy::disallowed_methods, clippy::disallowed_types))]
 
 pub mod checkpoint;
-mod compat;
 mod config;
 pub mod controller;
 #[expect(clippy::disallowed_methods, reason = "manages the real data directory")]
@@ -45,6 +44,4 @@ pub mod types;
 mod version;
 pub mod wal;
 
-#[doc(hidden)]
-pub use crate::compat::root::*;
 pub use version::set_reported_version;

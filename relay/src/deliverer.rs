@@ -105,7 +105,6 @@ pub struct Delivery {
     /// The delivery id: `{history}-{sequence}`, followed by `-{part}` if the event has parts.
     pub id: String,
     /// The message to deliver.
-    #[doc(alias = "outbox_message")]
     pub parcel: OutboxMessage,
 }
 

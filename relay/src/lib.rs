@@ -21,7 +21,6 @@
 
 #![cfg_attr(not(test), warn(clippy::disallowed_methods, clippy::disallowed_types))]
 
-mod compat;
 mod consumer;
 mod context;
 mod deliverer;
@@ -39,6 +38,3 @@ pub use deliverers::{Bounces, EmailTransport};
 pub use flow::Destination;
 pub use relay::{PARK_AFTER, Relay, calls};
 pub use settings::{Outlets, Settings, SettingsError};
-
-#[doc(hidden)]
-pub use crate::compat::root::*;

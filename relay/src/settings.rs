@@ -59,7 +59,6 @@ pub struct SettingsError {
 /// The components built from the settings. None has opened a connection yet.
 pub struct Outlets {
     /// The deliverers to pass to a [`Relay`](crate::Relay).
-    #[doc(alias = "deliverers")]
     pub couriers: Vec<Arc<dyn Deliverer>>,
     /// How long a lane may fail before it is dead-lettered.
     pub park_after: Duration,

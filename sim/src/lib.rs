@@ -69,7 +69,6 @@ mod browsers;
 pub mod checkers;
 mod cli;
 pub mod clock;
-mod compat;
 pub mod dice;
 mod director;
 pub mod disk;
@@ -117,9 +116,6 @@ pub use checkers::{Checker, Observation};
 pub use cli::Simulation;
 pub use extension::{HostResult, Site};
 pub use turmoil;
-
-#[doc(hidden)]
-pub use crate::compat::root::*;
 
 /// Creates a [`Simulation`]. The calling crate must depend on `mad-turmoil` 0.2, which replaces the clock and
 /// randomness of the whole process. Outside a run, `std::time` does not advance.

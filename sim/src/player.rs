@@ -14,9 +14,6 @@ use vestibule_engine::{
 use vestibule_raft::types::{Batch, NodeId};
 use vestibule_raft::wal::{EntryBody, LogPosition};
 
-#[doc(hidden)]
-pub use crate::compat::player::*;
-
 /// An entry that a node has newly applied.
 #[derive(Debug, Clone)]
 pub struct AppliedEntry {

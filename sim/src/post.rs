@@ -17,7 +17,6 @@ pub struct Arrival {
     /// The id with which the receiver detects duplicates.
     pub id: String,
     /// The delivered message.
-    #[doc(alias = "outbox_message")]
     pub parcel: OutboxMessage,
 }
 

@@ -8,9 +8,6 @@ use std::io;
 use vestibule_raft::data::verify::{Report, verify_parts};
 use vestibule_raft::wal::Owner;
 
-#[doc(hidden)]
-pub use crate::compat::scan::*;
-
 /// Verifies the log and checkpoints. `Err` describes the first corruption found.
 pub fn verify_storage(machine: &Machine) -> Result<(), String> {
     let found = match verify(&machine.disk, &machine.store, machine.owner()) {

@@ -11,9 +11,6 @@ use vestibule_engine::{
     TicketId, Timestamp, UserId,
 };
 
-#[doc(hidden)]
-pub use crate::compat::visits::*;
-
 /// Replaces the card token in [`HttpAction::Pay`] for a hosted payment.
 pub const ON_PAGE: &str = "on the page";
 
@@ -267,7 +264,6 @@ pub struct Visit {
     /// The target gateway and its start count when the request began, or `None` if any gateway may have answered.
     pub through: Option<(usize, u64)>,
     /// The requested action.
-    #[doc(alias = "action")]
     pub deed: HttpAction,
     /// When the request began, in simulated time.
     pub at: Duration,

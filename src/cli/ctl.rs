@@ -253,7 +253,7 @@ pub(crate) enum CtlCommand {
         directory: PathBuf,
         /// Timeout for reading checkpoints, in seconds without progress. On timeout they are reported as not checked.
         /// The whole read may take longer.
-        #[arg(long, alias = "patience-seconds", value_name = "SECONDS", default_value_t = 120)]
+        #[arg(long, value_name = "SECONDS", default_value_t = 120)]
         read_timeout_seconds: u64,
         /// Directory for a temporary copy of the checkpoints; by default the system's temporary directory.
         #[arg(long)]
@@ -342,11 +342,11 @@ pub(crate) struct RotateArgs {
     pub(crate) nodes: Nodes,
     /// A gateway was compromised: rotate without overlap. All users must sign in again; guests keep their queue
     /// positions, and codes stay valid.
-    #[arg(long, alias = "lost")]
+    #[arg(long)]
     pub(crate) compromised: bool,
     /// After a compromise, revoke the old keys completely. Guests lose their queue positions, and codes become invalid.
     /// Requires --compromised.
-    #[arg(long, alias = "spare-nothing", requires = "compromised")]
+    #[arg(long, requires = "compromised")]
     pub(crate) revoke_all: bool,
 }
 

@@ -154,7 +154,7 @@ pub(crate) struct LimitArgs {
     pub(crate) subject_limit: u32,
     /// Rate limit for all staff of an organisation together, and for each API key, in requests per minute; 0 is no
     /// limit. A mutating request counts as ten.
-    #[arg(long, alias = "house-limit")]
+    #[arg(long)]
     #[arg(env = "VESTIBULE_HOUSE_LIMIT", value_name = "REQUESTS", default_value_t = ORGANISATION_LIMIT)]
     pub(crate) organisation_limit: u32,
     /// Origins allowed to call the API from scripts (CORS): `https://shop.example,https://app.example`. They must use

@@ -68,11 +68,11 @@ pub(crate) struct NodeArgs {
     pub(crate) zone: Option<String>,
     /// Rebalancing freeze, in minutes before and after a sale's announced opening. Leaders and replicas then move only
     /// if a node is unreachable. Use the same value on all nodes.
-    #[arg(long, alias = "calm-minutes", value_name = "MINUTES")]
+    #[arg(long, value_name = "MINUTES")]
     #[arg(env = "VESTIBULE_CALM_MINUTES", default_value_t = 5, value_parser = clap::value_parser!(u64).range(0..=1440))]
     pub(crate) rebalance_freeze_minutes: u64,
     /// Hours after which performances and orders that have not changed are compressed in memory.
-    #[arg(long, alias = "pack-after-hours", value_name = "HOURS")]
+    #[arg(long, value_name = "HOURS")]
     #[arg(env = "VESTIBULE_PACK_AFTER_HOURS", default_value_t = 168, value_parser = clap::value_parser!(u64).range(0..=87_600))]
     pub(crate) compress_after_hours: u64,
     /// Name of the cluster: nodes and data of a cluster with another name are refused.

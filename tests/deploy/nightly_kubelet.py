@@ -45,7 +45,7 @@ class RealKubelet(ProcessTest):
         self.assertEqual(self.hooks_without_lookup("cluster.init=true", "pre-upgrade"), {"drain": True})
 
     def upgrade_from_the_released_chart(self):
-        old = released("e017737", self.directory)
+        old = released("3fdb85d", self.directory)
         self.lab("image", "vestibule:old", old / "vestibule")
         self.helm("install", "vestibule", old / "deploy/helm", "-f", "-", "--set", "image.tag=old", *WAIT)
         self.showtime = self.sell()

@@ -106,7 +106,7 @@ class Systemd(ProcessTest):
         wait_for("the missed backup", lambda: self.succeeds("ls /var/lib/vestibule-backups/*.backup"), interval=1)
 
     def test_upgrade_keeps_secrets_and_moved_data_and_waits_for_the_mount(self):
-        old = released("e017737", self.directory)
+        old = released("3fdb85d", self.directory)
         (old / "deploy/licenses").write_text("#!/bin/sh\n")
         maintainer = {"DEBFULLNAME": "Test", "DEBEMAIL": "test@example.org", "SOURCE_DATE_EPOCH": 1}
         run(old / "deploy/debian/build", old / "vestibule", self.directory / "share/old", "-Znone", env=maintainer)
@@ -114,7 +114,7 @@ class Systemd(ProcessTest):
             echo '{MAIL}' >>{CONFIG}
             echo secret | install -o vestibule -m 600 /dev/stdin /etc/vestibule/smtp-password
             sed -i 's|^data = .*|data = "/srv/data/node"\nhold_cluster_version = true|' {CONFIG}
-            install -d -o vestibule -m 700 /srv/disk /srv/data
+            install -d -o vestibule-node -m 700 /srv/disk /srv/data
             cd /etc/systemd/system; mkdir vestibule-node.service.d
             printf '[Service]\nReadWritePaths=/srv/data\n' >vestibule-node.service.d/override.conf
             printf '[Service]\nType=oneshot\nExecStart=sh -c "until [ -e /run/disk ]; do sleep 0.2; done"\n' >disk.service
@@ -145,6 +145,5 @@ class Systemd(ProcessTest):
         self.assertEqual(self.shell("ls -A /srv/data; touch /run/disk"), "")
         assert_sells()
 
-        self.assertIn("chown -R vestibule", self.shell("dpkg --install old/*.deb </dev/null"))
-        self.shell(f"systemctl stop vestibule-node; chown -R vestibule /srv/data; systemctl restart {SERVICES}")
+        self.shell(f"dpkg --install old/*.deb </dev/null; systemctl restart {SERVICES}")
         assert_sells()

@@ -188,10 +188,9 @@ class ChartInstallation(ProcessTest):
 
     def check_repair_and_rollback_of_the_released_chart(self):
         namespace = self.plane.create_namespace("released")
-        namespace.helm("install", "shop", released("e017737", self.directory) / "deploy/helm", "--no-hooks")
+        namespace.helm("install", "shop", released("3fdb85d", self.directory) / "deploy/helm", "--no-hooks")
         repair = ("upgrade", "shop", CHART, "--no-hooks", "--reuse-values", "--set", "repair=true")
-        self.assertIn("once more", namespace.helm(*repair).stdout)
-        namespace.helm(*repair)
+        self.assertIn("no node restarts by itself", namespace.helm(*repair).stdout)
         self.assertEqual(namespace.list("statefulsets")["shop-vestibule-node"]["spec"]["updateStrategy"], {"type": "OnDelete"})
         namespace.helm("rollback", "shop", 1, "--no-hooks")
 

@@ -52,7 +52,7 @@ class Protocols(ProcessTest):
 
         # Released names cannot change, so they are the only exceptions.
         checkout = os.environ.get("VESTIBULE_CHECKOUT", ROOT)
-        run("sh", "-c", 'git -C "$0" archive bab4449 proto/proto | tar --extract', checkout, cwd=self.directory)
+        run("sh", "-c", 'git -C "$0" archive 3fdb85d proto/proto | tar --extract', checkout, cwd=self.directory)
         self.assertEqual(violations(ROOT) - violations(self.directory), Counter())
 
     def grpcurl(self, method, request, token=None):

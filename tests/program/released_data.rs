@@ -1,7 +1,9 @@
 //! Data written by released versions must work with the current version: it passes verification, gives the same
 //! responses before and after the level is raised, and its log replays to the same state.
 
-use crate::support::released::{FIFTH, FIRST, FOURTH, Release, SECOND, THIRD};
+mod killed;
+
+use crate::support::released::{FIFTH, FIRST, FOURTH, Release, SECOND, SIXTH, THIRD};
 use crate::support::{Cluster, TIMEOUT, eventually, hex, http_request, vestibule};
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
@@ -15,10 +17,11 @@ use tokio::runtime::Runtime;
 use tokio_stream::wrappers::TcpListenerStream;
 use tonic::transport::Channel;
 use vestibule_cluster::GrpcCluster;
-use vestibule_engine::{Directory, Envelope, GroupId, LEVEL_MAX, Shard, StateMachine, Timestamp, codec};
+use vestibule_engine::{Directory, Envelope, GroupId, LEVEL_MAX, Level, Shard, StateMachine, Timestamp, codec};
 use vestibule_gateway::{Gateway, GatewayConfig, serve};
+use vestibule_payments::Accounts;
 use vestibule_raft::data::DataDir;
-use vestibule_raft::node::{Node, NodeConfig, NodeSeams, Version};
+use vestibule_raft::node::{Node, NodeConfig, NodeOptions, NodeSeams, Version};
 use vestibule_raft::seams::{Clock, Connector, SystemIds, TcpConnector, ThreadSpawner};
 use vestibule_raft::types::Batch;
 use vestibule_raft::wal::{EntryBody, WalGroup};
@@ -54,20 +57,35 @@ impl Connector for RemappingConnector {
     }
 }
 
+/// How a [`ReleasedCluster`] starts.
+struct Start {
+    cluster: &'static str,
+    at: Timestamp,
+    holds_level: bool,
+}
+
+impl Start {
+    fn at(at: Timestamp) -> Self {
+        Self { cluster: CLUSTER, at, holds_level: false }
+    }
+}
+
 /// A released cluster's data running on the current code. It runs in-process, so that addresses and clock can be
 /// replaced.
 struct ReleasedCluster {
     runtime: Runtime,
     nodes: Vec<(Node, DataDir)>,
+    /// The number of shards.
+    groups: u32,
     http: SocketAddr,
     /// An organiser's token.
     token: String,
 }
 
 impl ReleasedCluster {
-    fn start(data: &Path, at: Timestamp) -> Self {
+    fn start(data: &Path, start: Start) -> Self {
         let runtime = tokio::runtime::Builder::new_multi_thread().enable_all().build().expect("a runtime");
-        let clock = Arc::new(RecordingDayClock { since: Instant::now(), at });
+        let clock = Arc::new(RecordingDayClock { since: Instant::now(), at: start.at });
         let demo = std::fs::read(data.join("demo.json")).expect("the demo wrote down its nodes");
         let demo: Value = serde_json::from_slice(&demo).expect("JSON");
         let peers: BTreeMap<u64, String> = serde_json::from_value(demo["nodes"].clone()).expect("addresses by number");
@@ -83,7 +101,7 @@ impl ReleasedCluster {
             let connector = Arc::new(moved);
             let mut nodes = Vec::new();
             for (id, listener) in listeners {
-                let directory = DataDir::open(&data.join(format!("node{id}")), CLUSTER, id, &SystemIds);
+                let directory = DataDir::open(&data.join(format!("node{id}")), start.cluster, id, &SystemIds);
                 let directory = directory.expect("the data is this node's");
                 let seams = NodeSeams {
                     clock: clock.clone(),
@@ -93,14 +111,18 @@ impl ReleasedCluster {
                     store: directory.checkpoint_store().expect("sled opens"),
                     owner: directory.owner(),
                 };
-                let config = NodeConfig::new(id, CLUSTER, peers.clone(), groups);
+                let config = NodeConfig::new(id, start.cluster, peers.clone(), groups);
                 // No older client is connected, so the groups need not wait before raising their level.
                 let version = Version { client_memory: Duration::ZERO, ..Version::default() };
-                let node = Node::start_as(version, config, seams, TcpListenerStream::new(listener)).await;
+                let mut options = NodeOptions::default();
+                options.version = version;
+                options.hold_cluster_version = start.holds_level;
+                let node = Node::start_with(options, config, seams, TcpListenerStream::new(listener)).await;
                 nodes.push((node.expect("the node starts on what was released"), directory));
             }
             let cluster = GrpcCluster::new(peers.into_values().collect(), connector);
             let gateway = Gateway::new(GatewayConfig::default(), cluster, clock, Arc::new(SystemIds));
+            let gateway = gateway.with_sandbox(Accounts::default()).expect("the default timeouts suit the sandbox");
             let listener = TcpListener::bind("127.0.0.1:0").await.expect("loopback has free ports");
             let http = listener.local_addr().expect("the listener is bound");
             tokio::spawn(serve(listener, gateway.clone(), std::future::pending()));
@@ -115,7 +137,17 @@ impl ReleasedCluster {
             let token = token.await.expect("the cluster gives out a token");
             (nodes, http, token)
         });
-        Self { runtime, nodes, http, token }
+        Self { runtime, nodes, groups, http, token }
+    }
+
+    fn is_at_level(&self, level: Level) -> bool {
+        let is_at_level =
+            |node: &Node, group| node.state(GroupId(group)).is_some_and(|it| it.progress().level == level);
+        (0..=self.groups).all(|group| self.nodes.iter().all(|(node, _)| is_at_level(node, group)))
+    }
+
+    fn wait_for_raise(&self) {
+        eventually("all groups reach the current level", || self.is_at_level(LEVEL_MAX).then_some(()));
     }
 }
 
@@ -163,6 +195,11 @@ fn differences(place: &str, then: &Value, today: &Value) -> Vec<String> {
 
 /// Replays a group's whole log with the current code, and returns the state digest after each entry.
 async fn replay<M: StateMachine>(log: &WalGroup) -> BTreeMap<u64, [u8; 32]> {
+    replay_until::<M>(log, Timestamp(u64::MAX)).await.1
+}
+
+/// Like [`replay`], but stops before the first batch after `until`, and also returns the state.
+async fn replay_until<M: StateMachine>(log: &WalGroup, until: Timestamp) -> (M, BTreeMap<u64, [u8; 32]>) {
     assert_eq!(log.purged(), None, "the log reaches back to the beginning");
     let end = log.last().expect("the group was formed").index + 1;
     let mut machine = M::new(log.id());
@@ -171,13 +208,16 @@ async fn replay<M: StateMachine>(log: &WalGroup) -> BTreeMap<u64, [u8; 32]> {
         for (position, body) in log.read(next, end, 1 << 20).await.expect("the log can be read") {
             if let EntryBody::Batch(bytes) = body {
                 let (at, commands) = Batch::from_bytes(bytes).unpack().expect("a whole batch");
+                if at > until {
+                    return (machine, digests);
+                }
                 let decoded = commands.iter().map(|command| codec::decode(command).expect("a command that is known"));
                 machine.apply(at, &decoded.collect::<Vec<Envelope<M::Command>>>());
             }
             digests.insert(position.index, machine.digest());
         }
     }
-    digests
+    (machine, digests)
 }
 
 /// The output of a `ctl` command, which must succeed.
@@ -227,22 +267,18 @@ fn check_data(release: Release) {
         ctl(&["verify-data"], &data.join(format!("node{id}")));
     }
     let backup = ctl(&["verify-backup"], &backup);
-    let world = ReleasedCluster::start(&data, Timestamp(backup["begunAt"].as_u64().expect("a time")));
+    let world = ReleasedCluster::start(&data, Start::at(Timestamp(backup["begunAt"].as_u64().expect("a time"))));
     check_answers(release, &world);
-    let groups = backup["groups"].as_array().expect("groups").iter();
-    let groups =
-        groups.map(|stored| (GroupId(serde_json::from_value(stored["group"].clone()).expect("a number")), stored));
-    let groups: Vec<(GroupId, &Value)> = groups.collect();
-    eventually("all groups reach the current level", || {
-        let has_risen = |(group, _): &(GroupId, _)| {
-            world.nodes.iter().all(|(node, _)| node.state(*group).is_some_and(|it| it.progress().level == LEVEL_MAX))
-        };
-        groups.iter().all(has_risen).then_some(())
-    });
+    world.wait_for_raise();
     check_answers(release, &world);
     release.recorded_response("answers").inspect(|recorded| check_account(recorded, world.http));
+    check_replay(&world, &backup);
+}
 
-    for (group, stored) in groups {
+/// Replays every node's log, and compares the states with those of the release's backup and of the running nodes.
+fn check_replay(world: &ReleasedCluster, backup: &Value) {
+    for stored in backup["groups"].as_array().expect("groups") {
+        let group = GroupId(serde_json::from_value(stored["group"].clone()).expect("a number"));
         let (last, state) = eventually("all nodes have applied the whole log", || {
             let states = world.nodes.iter().map(|(node, _)| {
                 let (applied, state) = node.state(group)?.digest();
@@ -332,6 +368,11 @@ fn fifth_release_data_reads_and_replays_identically() {
 }
 
 #[test]
+fn sixth_release_data_reads_and_replays_identically() {
+    check_data(SIXTH);
+}
+
+#[test]
 fn first_release_backup_can_be_restored() {
     check_backup(FIRST);
 }
@@ -354,4 +395,9 @@ fn fourth_release_backup_can_be_restored() {
 #[test]
 fn fifth_release_backup_can_be_restored() {
     check_backup(FIFTH);
+}
+
+#[test]
+fn sixth_release_backup_can_be_restored() {
+    check_backup(SIXTH);
 }

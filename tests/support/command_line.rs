@@ -13,11 +13,8 @@ pub(crate) fn describe(program: &Path) -> BTreeSet<String> {
     lines
 }
 
-/// The removed lines, and the newly required arguments of released commands. `today` describes `program`. A released
-/// flag that has become a hidden alias is compared under its current name.
-pub(crate) fn breaking_changes(program: &Path, released: &BTreeSet<String>, today: &BTreeSet<String>) -> Vec<String> {
-    let respell = |line: &String| with_current_flag(program, line, today).unwrap_or_else(|| line.clone());
-    let released: &BTreeSet<String> = &released.iter().map(respell).collect();
+/// The removed lines, and the newly required arguments of released commands.
+pub(crate) fn breaking_changes(released: &BTreeSet<String>, today: &BTreeSet<String>) -> Vec<String> {
     let removed = released.difference(today).filter(|line| !line.ends_with(REQUIRED));
     let is_released = |line: &&String| line.split_once(": ").is_some_and(|(command, _)| released.contains(command));
     let required = today.difference(released).filter(|line| line.ends_with(REQUIRED)).filter(is_released);
@@ -25,34 +22,6 @@ pub(crate) fn breaking_changes(program: &Path, released: &BTreeSet<String>, toda
         .map(|line| format!("removed or changed: {line}"))
         .chain(required.map(|line| format!("new: {line}")))
         .collect()
-}
-
-/// Rewrites a line about a flag that the help no longer lists, using the flag's current name.
-fn with_current_flag(program: &Path, line: &str, today: &BTreeSet<String>) -> Option<String> {
-    let (command, fact) = line.split_once(": ")?;
-    let flag = fact.split(' ').next().filter(|word| word.starts_with("--"))?;
-    let is_listed = ["", " VALUE"].iter().any(|value| today.contains(&format!("{command}: {flag}{value}")));
-    if is_listed || !today.contains(command) {
-        return None;
-    }
-    Some(format!("{command}: {}{}", resolve_alias(program, command, flag)?, &fact[flag.len()..]))
-}
-
-/// Finds a flag's canonical name in clap's error for `--flag=x --flag=x --help`: the value is unexpected or invalid, or
-/// the flag is repeated. An unknown flag resolves to itself. A repeatable flag that accepts `x` causes no error, so it
-/// needs a visible alias.
-///
-/// The command does not run: a flag with an attached value consumes no further argument, so clap stops at `--help` at
-/// the latest.
-fn resolve_alias(program: &Path, command: &str, flag: &str) -> Option<String> {
-    let probe = format!("{flag}=x");
-    let args = command.split(' ').skip(1).chain([probe.as_str(), probe.as_str(), "--help"]);
-    let output = Command::new(program).args(args).env_clear().output().expect("the program runs");
-    let error = String::from_utf8(output.stderr).expect("text");
-    // Only the first line counts, because later lines suggest similar flags.
-    let (_, quoted) = error.lines().next()?.split_once("'--")?;
-    let (name, _) = quoted.split_once(['\'', ' ', '=', '[', '.'])?;
-    Some(format!("--{name}"))
 }
 
 /// The `--help` of a subcommand. The environment is cleared, because released programs print the values of variables.

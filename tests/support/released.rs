@@ -1,4 +1,5 @@
-//! Fixtures of released versions: stored data, recorded API responses, interface snapshots and binaries.
+//! Fixtures of released versions: stored data, recorded API responses and binaries, and the last release's interface
+//! snapshots.
 //!
 //! The stored data is in `tests/released`, one directory per release, compressed with zstd. The binaries are too large
 //! for the repository. They are in the directory `VESTIBULE_SHARED`, which defaults to `../shared` beside the
@@ -11,6 +12,7 @@ use std::io;
 use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
+use vestibule_engine::Level;
 
 /// A release, by its commit.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -26,7 +28,9 @@ pub(crate) const THIRD: Release = Release("4620d53");
 pub(crate) const FOURTH: Release = Release("e017737");
 /// Version 0.5, at cluster level 5.
 pub(crate) const FIFTH: Release = Release("bab4449");
-pub(crate) const ALL: [Release; 5] = [FIRST, SECOND, THIRD, FOURTH, FIFTH];
+/// Version 0.6, at cluster level 6.
+pub(crate) const SIXTH: Release = Release("3fdb85d");
+pub(crate) const ALL: [Release; 6] = [FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH];
 pub(crate) const LAST: Release = ALL[ALL.len() - 1];
 /// The releases before the last, whose programs run only in `just nightly`.
 pub(crate) const OLDER: &[Release] = ALL.split_at(ALL.len() - 1).0;
@@ -43,6 +47,11 @@ const ANSWER_FILES: [(&str, &str); 6] = [
 ];
 
 impl Release {
+    /// Every release has raised the level by one.
+    pub(crate) fn level(self) -> Level {
+        (1..).zip(ALL).find_map(|(level, release)| (release == self).then_some(level)).expect("a listed release")
+    }
+
     fn file(self, name: &str) -> PathBuf {
         Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/released").join(self.0).join(name)
     }
@@ -100,13 +109,18 @@ impl Release {
         assert_eq!(snapshot.symmetric_difference(lines).collect::<Vec<_>>(), [""; 0], "{name} of {}", self.0);
     }
 
-    /// Fails on any breaking change, except corrected results and breaks that were released: see `known-changes.txt`.
+    /// Fails on any breaking change, except the intended ones that `known-changes.txt` lists.
     #[track_caller]
     pub(crate) fn assert_compatible(self, interface: &str, changes: Vec<String>) {
         let known = if self.file("known-changes.txt").exists() { self.lines("known-changes") } else { BTreeSet::new() };
         let changes = changes.into_iter().map(|change| format!("{interface}: {change}"));
         let new: Vec<String> = changes.filter(|change| !known.contains(change)).collect();
-        assert!(new.is_empty(), "this breaks programs written for {}:\n{}", self.0, new.join("\n"));
+        let file = format!("tests/released/{}/known-changes.txt", self.0);
+        assert!(
+            new.is_empty(),
+            "this breaks released programs. If that is intended, add to {file}:\n{}",
+            new.join("\n")
+        );
     }
 
     /// Extracts the release's binary into a directory, and returns the path. Skips the test if the binary is
@@ -125,10 +139,19 @@ impl Release {
 
     /// Extracts the data of the release's three nodes into a directory. Returns the parent of the node directories.
     pub(crate) fn data(self, directory: &Path) -> PathBuf {
+        self.extract("data.tar.zst", directory)
+    }
+
+    /// Like [`Self::data`], for the cluster that was killed during a sale. It also extracts that cluster's `backup`.
+    pub(crate) fn killed_data(self, directory: &Path) -> PathBuf {
+        self.extract("killed.tar.zst", directory)
+    }
+
+    fn extract(self, name: &str, directory: &Path) -> PathBuf {
         let mut command = Command::new("tar");
         let mut tar = command.arg("--extract").current_dir(directory).stdin(Stdio::piped()).spawn().expect("tar runs");
         let mut archive = tar.stdin.take().expect("tar's stdin is piped");
-        io::copy(&mut self.decompressed("data.tar.zst"), &mut archive).expect("tar reads the whole archive");
+        io::copy(&mut self.decompressed(name), &mut archive).expect("tar reads the whole archive");
         drop(archive);
         assert!(tar.wait().expect("the process exits").success(), "tar cannot read the archive");
         directory.join("data")

@@ -1,4 +1,4 @@
-"""An API client that behaves like a program written for 0.4.0, and records the results of its writes."""
+"""An API client that behaves like a program written for a release, and records the results of its writes."""
 
 import re
 import uuid

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Sends one sequence of write calls to a program, and compares the results with those of every release.
+"""Sends one sequence of write calls to a program, and compares the results with those of the last release.
 
 A call that succeeded with a release must have the same status and all of its response fields, unless the release's
 `known-changes.txt` lists the difference after `writes: `. The scenarios are in `scenarios/`.

@@ -21,7 +21,6 @@
 
 mod assets;
 mod brand;
-mod compat;
 mod formats;
 mod language;
 mod phrases;
@@ -41,9 +40,6 @@ pub use render::email::{render_email, render_email_with_images};
 pub use render::queue_banner::render_queue_banner;
 pub use render::{CONTENT_SECURITY_POLICY, RenderError, word};
 pub use views::{Frame, Language, Page, PageView};
-
-#[doc(hidden)]
-pub use crate::compat::root::*;
 
 #[cfg(test)]
 extern crate self as vestibule_web;

@@ -48,9 +48,6 @@ impl Page {
     /// # Ok::<(), vestibule_web::RenderError>(())
     /// ```
     pub fn render(&self, frame: &Frame, details: &PageDetails) -> Result<String, RenderError> {
-        if let Some((page, details)) = crate::compat::without_deprecated_values(self, details) {
-            return page.render(frame, &details);
-        }
         let template =
             environment_for(language_of(self, frame))?.get_template(template(self)).map_err(RenderError::new)?;
         template.render(context(self, frame, details)).map_err(RenderError::new)
@@ -125,8 +122,6 @@ fn template(page: &Page) -> &'static str {
         Page::Phases(..) => "organiser/phases.html",
         Page::EntryDays(..) => "organiser/days.html",
         Page::OtherDates(..) => "organiser/dates.html",
-        #[allow(deprecated, reason = "`Page::render` has replaced it")]
-        Page::Run(..) => "organiser/dates.html",
         Page::View(view) => view.template,
         Page::Pricing(..) => "organiser/pricing.html",
         Page::EventDetails(_) => "organiser/about.html",
@@ -247,8 +242,6 @@ fn serialise_view(page: &Page) -> Value {
         Page::Pass(show, _) => context! { show => Serde(show) },
         Page::Waitlist(view, _) | Page::Pricing(view, _) => Serde(view).into(),
         Page::Phases(view, _) | Page::EntryDays(view, _) | Page::OtherDates(view, _) => Serde(view).into(),
-        #[allow(deprecated, reason = "`Page::render` has replaced it")]
-        Page::Run(view, _) => Serde(view).into(),
         Page::View(view) => view.values.clone(),
         Page::RoomExit(view) => Serde(view).into(),
         Page::Statistics(view) => Serde(view).into(),

@@ -107,6 +107,5 @@ pub struct AreaChange {
     #[schema(maximum = 1000000)]
     pub capacity: Option<u32>,
     /// The number of blocked places.
-    #[doc(alias = "blocked")]
     pub kept_back: Option<u32>,
 }

@@ -6,9 +6,6 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use vestibule_engine::UnmatchedPayment;
 
-#[doc(hidden)]
-pub use crate::compat::bodies_ledger::*;
-
 /// The response to `GET /ledger`.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]

@@ -57,6 +57,3 @@ pub mod tours;
 pub mod venues;
 pub mod waitlist;
 pub mod webhooks;
-
-#[doc(hidden)]
-pub use crate::compat::bodies::*;

@@ -8,9 +8,6 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use vestibule_engine::OrderView;
 
-#[doc(hidden)]
-pub use crate::compat::bodies_orders::*;
-
 /// An order.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]

@@ -5,9 +5,6 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use vestibule_engine::{Gate, SaleAudience};
 
-#[doc(hidden)]
-pub use crate::compat::bodies_teams::*;
-
 /// The body of `POST /invitations`.
 #[derive(Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]

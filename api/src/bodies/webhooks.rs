@@ -4,9 +4,6 @@ use crate::time::Time;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-#[doc(hidden)]
-pub use crate::compat::bodies_webhooks::*;
-
 /// The body of `POST /webhook-endpoints`.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]

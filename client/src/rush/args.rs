@@ -41,8 +41,7 @@ pub struct RushArgs {
     #[arg(long, default_value_t = 1_800)]
     pub time_limit: u64,
     /// Allow for concurrent purchases and refunds by others: their seat changes are not violations.
-    #[arg(long = "allow-other-buyers", alias = "not-alone")]
-    #[doc(alias = "allow_other_buyers")]
+    #[arg(long = "allow-other-buyers")]
     pub not_alone: bool,
     /// Print the report as one JSON object and hide the progress bar.
     #[arg(long)]

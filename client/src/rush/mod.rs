@@ -54,9 +54,6 @@ pub use redirect_report::{RedirectReport, RedirectStats};
 pub use report::{Check, Outcome, RushReport, SeatStats, Step, StepStats, Violation};
 pub use timeline::{Timeline, TimelineSecond};
 
-#[doc(hidden)]
-pub use crate::compat::rush::*;
-
 use crate::client::Connector;
 use crate::{Client, Error, Settings, ShowtimeId};
 use indicatif::{ProgressBar, ProgressStyle};
@@ -101,7 +98,6 @@ pub struct RushOptions {
     /// The maximum staleness of a gateway's reads. Commands never use stale data.
     pub staleness_max: Duration,
     /// Allows for concurrent purchases by others: their held or sold seats are not violations.
-    #[doc(alias = "allow_other_buyers")]
     pub not_alone: bool,
 }
 

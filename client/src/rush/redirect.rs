@@ -15,23 +15,18 @@ pub struct Redirects {
     /// The share of buyers who pay on the page. The other shares are relative to these buyers.
     pub share: f64,
     /// The share whose provider webhook is late.
-    #[doc(alias = "webhooks_late")]
     pub notices_late: f64,
     /// The share whose provider webhook is duplicated.
-    #[doc(alias = "webhooks_twice")]
     pub notices_twice: f64,
     /// The share whose provider webhooks arrive out of order.
-    #[doc(alias = "webhooks_out_of_order")]
     pub notices_out_of_order: f64,
     /// The share whose provider webhook is lost.
-    #[doc(alias = "webhooks_never")]
     pub notices_never: f64,
     /// The share whose bank confirms after a delay.
     pub pay_later: f64,
     /// The share who leave the page without paying.
     pub walk_away: f64,
     /// The share who pay but never return from the page.
-    #[doc(alias = "never_return")]
     pub never_back: f64,
     /// An organiser's token. Without it, the ledger is not checked.
     pub organiser: Option<Token>,
@@ -46,25 +41,21 @@ pub struct RedirectArgs {
     #[arg(long, value_name = "PERCENT", default_value = "0%")]
     pub redirect: Percent,
     /// Share whose provider webhook is 8 seconds late.
-    #[arg(long = "webhooks-late", alias = "notices-late", value_name = "PERCENT")]
+    #[arg(long = "webhooks-late", value_name = "PERCENT")]
     #[arg(default_value = "0%", requires = "redirect")]
-    #[doc(alias = "webhooks_late")]
     pub notices_late: Percent,
     /// Share whose provider webhook is duplicated.
-    #[arg(long = "webhooks-twice", alias = "notices-twice", value_name = "PERCENT")]
+    #[arg(long = "webhooks-twice", value_name = "PERCENT")]
     #[arg(default_value = "0%", requires = "redirect")]
-    #[doc(alias = "webhooks_twice")]
     pub notices_twice: Percent,
     /// Share whose provider webhooks arrive out of order.
-    #[arg(long = "webhooks-out-of-order", alias = "notices-out-of-order", value_name = "PERCENT")]
+    #[arg(long = "webhooks-out-of-order", value_name = "PERCENT")]
     #[arg(default_value = "0%", requires = "redirect")]
-    #[doc(alias = "webhooks_out_of_order")]
     pub notices_out_of_order: Percent,
     /// Share whose provider webhook is lost. If the buyer does not return either, the gateway takes a minute to find
     /// the payment.
-    #[arg(long = "webhooks-never", alias = "notices-never", value_name = "PERCENT")]
+    #[arg(long = "webhooks-never", value_name = "PERCENT")]
     #[arg(default_value = "0%", requires = "redirect")]
-    #[doc(alias = "webhooks_never")]
     pub notices_never: Percent,
     /// Share whose bank confirms after 20 seconds.
     #[arg(long, value_name = "PERCENT", default_value = "0%", requires = "redirect")]
@@ -73,9 +64,8 @@ pub struct RedirectArgs {
     #[arg(long, value_name = "PERCENT", default_value = "0%", requires = "redirect")]
     pub walk_away: Percent,
     /// Share who pay, and do not come back from the page.
-    #[arg(long = "never-return", alias = "never-back", value_name = "PERCENT")]
+    #[arg(long = "never-return", value_name = "PERCENT")]
     #[arg(default_value = "0%", requires = "redirect")]
-    #[doc(alias = "never_return")]
     pub never_back: Percent,
     /// An organiser's token. With redirects, enables checking the ledger against the showtime's report.
     #[arg(long, env = "VESTIBULE_TOKEN", hide_env_values = true)]

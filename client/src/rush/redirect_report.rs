@@ -37,19 +37,14 @@ pub struct RedirectStats {
     /// Orders paid in two tabs.
     pub two_tabs: u64,
     /// Orders whose buyer never returned.
-    #[doc(alias = "never_return")]
     pub never_back: u64,
     /// Orders whose provider webhook was late.
-    #[doc(alias = "webhooks_late")]
     pub notices_late: u64,
     /// Orders whose provider webhook was duplicated.
-    #[doc(alias = "webhooks_twice")]
     pub notices_twice: u64,
     /// Orders whose provider webhooks arrived out of order.
-    #[doc(alias = "webhooks_out_of_order")]
     pub notices_out_of_order: u64,
     /// Orders whose provider webhook was lost.
-    #[doc(alias = "webhooks_never")]
     pub notices_never: u64,
     /// Orders that received tickets.
     pub with_tickets: u64,

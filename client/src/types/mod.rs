@@ -100,6 +100,3 @@ pub use transfers::*;
 pub use venues::*;
 pub use waitlist::*;
 pub use webhooks::*;
-
-#[doc(hidden)]
-pub use crate::compat::types::*;

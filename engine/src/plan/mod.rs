@@ -50,9 +50,6 @@ pub use problems::{PROBLEMS_MAX, PlanProblem, PlanProblems};
 pub use remarks::{Answer, Answers, Question, Remarks};
 pub use text::json_text;
 
-#[doc(hidden)]
-pub use crate::compat::plan::*;
-
 #[cfg(doc)]
 use crate::seat_map::SeatMap;
 

@@ -21,7 +21,6 @@ const OTHERS: &str = "…";
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Answer {
     /// Block the seats.
-    #[doc(alias = "block")]
     KeepBack,
     /// Sell as ordinary seats.
     Sell,

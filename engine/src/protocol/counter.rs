@@ -6,9 +6,6 @@ use crate::{
 };
 use serde::{Deserialize, Serialize};
 
-#[doc(hidden)]
-pub use crate::compat::counter::*;
-
 /// The payment method name for cash.
 pub const BY_CASH: &str = "cash";
 

@@ -3,9 +3,6 @@
 use crate::{Outcome, Refusal};
 use serde::{Deserialize, Serialize};
 
-#[doc(hidden)]
-pub use crate::compat::envelope::*;
-
 /// A command with its request id.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Envelope<C> {

@@ -116,12 +116,10 @@ pub enum RelayJob {
 /// Enqueues a relay job by emitting [`ErrandAsked`](crate::Event::ErrandAsked). Returns
 /// [`Outcome::Stored`](crate::Outcome::Stored) with the event's sequence number.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[doc(alias = "request_job")]
 pub struct AskErrand {
     /// The organisation.
     pub organisation: OrganisationId,
     /// The job.
-    #[doc(alias = "job")]
     pub errand: RelayJob,
 }
 

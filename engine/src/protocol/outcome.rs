@@ -163,7 +163,6 @@ pub enum Outcome {
         parked: Vec<bool>,
     },
     /// Dead-lettered deliveries are retried or dropped.
-    #[doc(alias = "dead_letters_resolved")]
     Mended {
         /// How many lanes were retried, or how many messages dropped.
         count: u64,

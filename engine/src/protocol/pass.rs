@@ -4,9 +4,6 @@
 use crate::{AreaId, CategoryId, LanguageCode, LineId, Money, OrderId, ShowtimeId, Timestamp, UserId};
 use serde::{Deserialize, Serialize};
 
-#[doc(hidden)]
-pub use crate::compat::pass::*;
-
 /// The maximum number of scans in one [`RecordScans`].
 pub const SCANS_MAX: usize = 256;
 

@@ -370,7 +370,6 @@ pub struct MoneyView {
     /// The order.
     pub order: OrderView,
     /// Its transactions.
-    #[doc(alias = "payment_history")]
     pub dealings: PaymentHistory,
     /// The pending payment and the time of its latest attempt.
     pub payment: Option<(PaymentId, Timestamp)>,

@@ -6,9 +6,6 @@ use crate::{
 };
 use serde::{Deserialize, Serialize};
 
-#[doc(hidden)]
-pub use crate::compat::pricing::*;
-
 /// The maximum number of ticket types of a showtime, including retired ones.
 pub const TICKET_TYPES_MAX: usize = 30;
 

@@ -101,7 +101,6 @@ pub struct LaneProgress {
     /// The delivered messages. They leave the lane and reset its failure count. An empty lane is removed.
     pub delivered: Vec<OutboxMessageId>,
     /// Set if the next message failed.
-    #[doc(alias = "delivery_failure")]
     pub setback: Option<DeliveryFailure>,
 }
 
@@ -111,7 +110,6 @@ pub struct DeliveryAttempt {
     /// The receiver.
     pub receiver: u64,
     /// The message.
-    #[doc(alias = "outbox_message")]
     pub parcel: OutboxMessage,
     /// The time of the attempt, by the relay's clock.
     pub at: Timestamp,
@@ -120,7 +118,6 @@ pub struct DeliveryAttempt {
     /// Whether the message was delivered.
     pub is_delivered: bool,
     /// The receiver's response, at most [`RESPONSE_TEXT_LEN_MAX`] bytes.
-    #[doc(alias = "response")]
     pub said: String,
 }
 
@@ -143,10 +140,8 @@ pub struct ParkDelivery {
     /// The lane.
     pub lane: Lane,
     /// The messages, at least one.
-    #[doc(alias = "outbox_messages")]
     pub parcels: Vec<OutboxMessage>,
     /// The failure. A lane that is already dead-lettered keeps its existing failure.
-    #[doc(alias = "delivery_failure")]
     pub setback: DeliveryFailure,
 }
 
@@ -175,14 +170,12 @@ pub enum DeadLetterAction {
 /// Retries or drops dead letters. One command changes a bounded number of lanes or messages, and returns
 /// [`Outcome::Mended`](crate::Outcome::Mended).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[doc(alias = "retry_or_drop_dead_letters")]
 pub struct MendLanes {
     /// The sink.
     pub sink: String,
     /// The lanes.
     pub lanes: Lanes,
     /// The action.
-    #[doc(alias = "dead_letter_action")]
     pub remedy: DeadLetterAction,
 }
 
@@ -195,7 +188,6 @@ pub struct Redeliver {
     /// The receiver.
     pub receiver: u64,
     /// The message.
-    #[doc(alias = "outbox_message")]
     pub parcel: OutboxMessageId,
 }
 
@@ -283,7 +275,6 @@ pub struct LaneView {
     /// The number of failures since the lane was dead-lettered.
     pub failures: u32,
     /// The last failure and the next retry time.
-    #[doc(alias = "delivery_failure")]
     pub setback: DeliveryFailure,
 }
 
@@ -291,7 +282,6 @@ pub struct LaneView {
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ParkedView {
     /// The messages in delivery order. Empty if the lane is not dead-lettered.
-    #[doc(alias = "outbox_messages")]
     pub parcels: Vec<OutboxMessage>,
     /// As in [`LaneView`].
     pub failures: u32,

@@ -49,7 +49,6 @@ pub struct SizeArea {
     /// The total capacity. `None` leaves it unchanged.
     pub capacity: Option<u32>,
     /// The number of blocked places. `None` leaves it unchanged.
-    #[doc(alias = "blocked")]
     pub kept_back: Option<u32>,
 }
 
@@ -107,7 +106,6 @@ pub struct AreaSize {
     /// The total capacity.
     pub capacity: u32,
     /// The number of blocked places.
-    #[doc(alias = "blocked")]
     pub kept_back: u32,
 }
 

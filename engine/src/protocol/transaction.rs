@@ -12,9 +12,6 @@
 use crate::{Money, PaymentId, Timestamp};
 use serde::{Deserialize, Serialize};
 
-#[doc(hidden)]
-pub use crate::compat::transaction::*;
-
 /// The payment method name for bank transfers between buyers and the organisation.
 pub const BY_TRANSFER: &str = "transfer";
 /// The payment method name of a write-off's two ledger lines: one settles the shortfall, and the other is the loss. No

@@ -24,13 +24,6 @@ mod proto {
     include!("generated/vestibule.api.v1.rs");
 }
 
-/// The messages and the service as version 0.5.0 generated them. They stay compatible on the wire, but get no new
-/// fields or methods, because those would break Rust callers. For those, generate code from the `.proto` file.
-#[allow(missing_docs, unreachable_pub, clippy::all, reason = "generated; the .proto file is documented")]
-pub mod v1 {
-    include!("compat/generated/v1.rs");
-}
-
 /// The encoded `FileDescriptorSet` of `vestibule.api.v1` and its imports.
 pub const DESCRIPTORS: &[u8] = include_bytes!("generated/descriptors.binpb");
 

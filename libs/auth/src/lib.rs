@@ -6,12 +6,8 @@
 //! - [`provider`]: single sign-on with OpenID Connect or GitHub.
 //! - [`proof_of_work`]: ALTCHA challenges.
 
-mod compat;
 pub mod passkey;
 pub mod password;
 pub mod proof_of_work;
 pub mod provider;
 pub mod totp;
-
-#[doc(hidden)]
-pub use crate::compat::root::*;

@@ -10,9 +10,6 @@ use ciborium::Value;
 use serde::Deserialize;
 use sha2::{Digest, Sha256};
 
-#[doc(hidden)]
-pub use crate::compat::passkey::*;
-
 /// The maximum size of any field of an authenticator response, in bytes.
 const LEN_MAX: usize = 16 << 10;
 /// The user-present and user-verified flags.

@@ -11,9 +11,6 @@ use tokio::sync::{OwnedSemaphorePermit, Semaphore, oneshot};
 use unicode_normalization::UnicodeNormalization;
 use vestibule_engine::PasswordHash;
 
-#[doc(hidden)]
-pub use crate::compat::password::*;
-
 /// The minimum password length, in characters.
 pub const LEN_MIN: usize = 15;
 /// The maximum password length, in characters.

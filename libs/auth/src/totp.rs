@@ -4,9 +4,6 @@
 use aws_lc_rs::hmac;
 use data_encoding::BASE32_NOPAD;
 
-#[doc(hidden)]
-pub use crate::compat::totp::*;
-
 /// Returns the code for a time step.
 pub fn at(secret: &[u8; 20], step: u64) -> String {
     let tag = hmac::sign(&hmac::Key::new(hmac::HMAC_SHA1_FOR_LEGACY_USE_ONLY, secret), &step.to_be_bytes());

@@ -14,7 +14,6 @@
 mod calendar;
 mod canvas;
 mod colour;
-mod compat;
 mod document;
 mod error;
 mod page;
@@ -35,6 +34,3 @@ pub use paragraph::isolate;
 pub use qr_code::{CODE_LEN_MAX, code_png, payment_code_png};
 pub use receipt::{Receipt, receipts_pdf};
 pub use ticket_document::{FACTS_MAX, TICKETS_MAX, Ticket, TicketDocument, TicketImages};
-
-#[doc(hidden)]
-pub use crate::compat::root::*;

@@ -14,7 +14,6 @@ pub struct TicketDocument {
     /// The title of the document.
     pub title: String,
     /// The name of the selling organisation.
-    #[doc(alias = "organisation")]
     pub house: String,
     /// The organisation's brand colour, as RGB.
     pub colour: [u8; 3],

@@ -52,7 +52,6 @@ pub struct Email {
     /// The recipient's name.
     pub to_name: Option<String>,
     /// The name of the sender.
-    #[doc(alias = "organisation")]
     pub house: String,
     /// The organisation's email address.
     pub reply_to: Option<String>,

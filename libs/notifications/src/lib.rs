@@ -27,7 +27,6 @@ mod attachments;
 mod ballots;
 mod booking_details;
 mod cache;
-mod compat;
 mod composer;
 mod email;
 mod email_template;
@@ -71,9 +70,6 @@ pub use webhook_endpoint::{
     parse_endpoint_name,
 };
 pub use webhook_flow::WebhookFlow;
-
-#[doc(hidden)]
-pub use crate::compat::root::*;
 
 /// Sink names. A gateway uses them to find out which kinds of notification the relays deliver.
 pub mod sinks {

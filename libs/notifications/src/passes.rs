@@ -15,9 +15,6 @@ use vestibule_engine::{
     PassKey, PassTransfer, PassTransferState, Places, PutPassKeys, RequestId, SeatId, ShowtimeId, Timestamp,
 };
 
-#[doc(hidden)]
-pub use crate::compat::passes::*;
-
 /// The engine's reason for the refund of a return. Pages and emails replace it with a translation.
 pub const RETURN_REASON: &str = "returned by the buyer";
 

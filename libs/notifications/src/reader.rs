@@ -44,7 +44,6 @@ pub struct CachedReader {
 #[derive(Debug)]
 pub struct ShowtimeSeats {
     /// The organisation that sells the seats.
-    #[doc(alias = "organisation")]
     pub house: OrganisationId,
     /// The layout.
     pub map: Arc<SeatMap>,

@@ -20,7 +20,6 @@
 
 mod address;
 mod client;
-mod compat;
 mod connector;
 mod network;
 mod proxy;
@@ -31,6 +30,3 @@ pub use address::{Address, BadAddress};
 pub use client::{ANSWER_LEN_MAX, Answer, Outbound, OutboundError, REQUEST_TIMEOUT};
 pub use connector::Connector;
 pub use network::{Network, NetworkError};
-
-#[doc(hidden)]
-pub use crate::compat::root::*;

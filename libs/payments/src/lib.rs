@@ -24,7 +24,6 @@ mod accounts;
 mod amounts;
 mod api_client;
 pub mod bank;
-mod compat;
 pub mod direct;
 pub mod mollie;
 mod movement;
@@ -39,6 +38,3 @@ pub use amounts::decimal;
 pub use api_client::{Reply, Transport};
 pub use movement::{ListedReturn, Movements, TakenPayment};
 pub use provider::*;
-
-#[doc(hidden)]
-pub use crate::compat::root::*;

@@ -13,9 +13,6 @@ use std::sync::Arc;
 use std::time::Duration;
 use vestibule_engine::{Money, OrderId, PaymentHistory, PaymentId, Timestamp, Transaction, TransactionKind};
 
-#[doc(hidden)]
-pub use crate::compat::sandbox::*;
-
 /// The sandbox's account name.
 pub const NAME: &str = "sandbox";
 /// The path prefix of the sandbox's pages on the gateway.
@@ -95,7 +92,6 @@ pub enum Refunds {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Choice {
     /// The buyer's action.
-    #[doc(alias = "action")]
     pub deed: BuyerAction,
     /// How webhooks are delivered.
     pub notices: WebhookTiming,

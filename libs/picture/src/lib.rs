@@ -4,15 +4,11 @@
 //!
 //! [`posters`] draws the demo's images.
 
-mod compat;
 pub mod posters;
 
 use image::codecs::jpeg::JpegEncoder;
 use image::{DynamicImage, ImageDecoder, ImageFormat, ImageReader, Limits, Rgb, RgbImage};
 use std::io::Cursor;
-
-#[doc(hidden)]
-pub use crate::compat::root::*;
 
 /// The maximum file size, in bytes.
 pub const FILE_LEN_MAX: usize = 5 << 20;

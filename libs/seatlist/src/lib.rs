@@ -13,7 +13,6 @@
 //! Other lists share these readers: [`Table`] has the cells of any such file, and [`seat_numbers`] parses the notation.
 
 mod columns;
-mod compat;
 mod csv_file;
 mod line;
 mod parser;
@@ -28,9 +27,6 @@ pub use prices::{Price, PriceError, whole_number};
 pub use seat_names::{is_plausible_seat_number, seat_numbers};
 pub use table::{SeatColumns, Table, TableRow};
 pub use ticket_types::ListedTicketType;
-
-#[doc(hidden)]
-pub use crate::compat::root::*;
 
 use parser::SeatListParser;
 use vestibule_engine::plan::Answers;

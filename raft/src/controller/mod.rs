@@ -12,9 +12,6 @@ mod reasons;
 mod unfinished;
 mod view;
 
-#[doc(hidden)]
-pub use crate::compat::controller::*;
-
 use crate::group::Group;
 use crate::group::Groups;
 use crate::group::leadership::LeadershipWatch;

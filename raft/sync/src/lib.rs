@@ -15,7 +15,6 @@
 
 #![cfg_attr(not(test), warn(clippy::disallowed_methods, clippy::disallowed_types))]
 
-mod compat;
 pub mod distribution;
 pub mod hand_off;
 pub mod monitor;

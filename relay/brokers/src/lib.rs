@@ -25,7 +25,6 @@
 
 mod broker;
 mod client;
-mod compat;
 mod endpoint;
 mod error;
 #[cfg(feature = "kafka")]
@@ -48,6 +47,3 @@ pub use settings::{
     BrokerCredentials, BrokerSettings, BrokerTable, KafkaSettings, Mechanism, NatsSettings, RabbitmqSettings, Sasl,
     Secret,
 };
-
-#[doc(hidden)]
-pub use crate::compat::root::*;

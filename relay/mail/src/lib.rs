@@ -13,7 +13,6 @@
 
 mod address;
 mod bounce;
-mod compat;
 mod header;
 mod inbox;
 mod login;
@@ -30,6 +29,3 @@ pub use mail::{Mail, OutgoingMail, Part, TAG_LEN_MAX};
 pub use send_error::{FailureScope, Unsent};
 pub use settings::{ImapSettings, MailError, Security, SmtpSettings};
 pub use smtp::{DATA_TIMEOUT, MAIL_TIMEOUT, Smtp};
-
-#[doc(hidden)]
-pub use crate::compat::root::*;

@@ -205,7 +205,7 @@ mod tests {
         let read = |member: &str| std::fs::read_to_string(root.join(member).join("Cargo.toml")).expect("a manifest");
         let workspace = read(".");
         let members = workspace.lines().find_map(|line| line.strip_prefix("members = [")).expect("the list of members");
-        let is_shipped = |member: &&str| !member.starts_with("sim") && *member != "tests/compat";
+        let is_shipped = |member: &&str| !member.starts_with("sim");
         for member in members.split('"').skip(1).step_by(2).filter(is_shipped).chain(["."]) {
             let manifest = read(member);
             let own = manifest.split("[package]").last().unwrap_or_default();

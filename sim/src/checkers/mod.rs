@@ -72,6 +72,3 @@ use checker::{
 };
 pub use observation::{NodeObservation, Observation, StateDigest};
 pub use panel::{Panel, Violation, all, finish, observe};
-
-#[doc(hidden)]
-pub use crate::compat::checkers::*;

@@ -47,7 +47,6 @@ pub struct Tuning {
     /// The number of log segments above which groups must purge.
     pub segments_max: usize,
     /// How long a showtime may stay partly created before the controller completes it.
-    #[doc(alias = "showtime_timeout")]
     pub showtime_patience: Duration,
 }
 

@@ -1,6 +1,6 @@
 //! Parses and formats scenario files.
 
-use super::settings::{ADAPTERS, FORMER_NAMES, SETTINGS};
+use super::settings::{ADAPTERS, SETTINGS};
 use crate::options::lasting::{Disaster, LastingFault};
 use crate::plan::{Step, When, adapter_of_seed, browsers_of_seed, clerks_of_seed};
 use crate::sentence::{Meaning, Sentence, Span, Who, read_span};
@@ -75,7 +75,6 @@ impl Script {
     }
 
     fn parse_setting(&mut self, name: &str, value: &str) -> Result<(), String> {
-        let name = FORMER_NAMES.iter().find(|(former, _)| *former == name).map_or(name, |(_, current)| current);
         let Some(setting) = SETTINGS.iter().find(|setting| setting.name == name) else {
             let names: Vec<&str> = SETTINGS.iter().map(|setting| setting.name).collect();
             return Err(format!("there is no setting `{name}`. There are: {}", names.join(", ")));

@@ -306,16 +306,6 @@ pub(crate) const SETTINGS: &[Setting] = &[
     ),
 ];
 
-/// The setting names of earlier releases, with their current names.
-pub(crate) const FORMER_NAMES: &[(&str, &str)] = &[
-    ("line", "queue"),
-    ("room", "concurrency limit"),
-    ("call", "claim time"),
-    ("edge", "crash point"),
-    ("lull", "quiet period"),
-    ("thorough", "run until covered"),
-];
-
 pub(super) const ADAPTERS: &[(&str, Option<Service>)] =
     &[("simulated", None), ("stripe", Some(Service::Stripe)), ("mollie", Some(Service::Mollie))];
 

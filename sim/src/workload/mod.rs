@@ -41,6 +41,3 @@ pub use setup::ORGANISATION;
 pub(crate) use setup::prices;
 pub use shop::{SaleCatalogue, Shop, Stage};
 pub(crate) use tour::sell_tour;
-
-#[doc(hidden)]
-pub use crate::compat::workload::*;

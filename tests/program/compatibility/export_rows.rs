@@ -1,7 +1,7 @@
 //! A released program and this one each restore the release's backup, and must export the same rows from it.
 
 use super::{EXPORTS, get};
-use crate::support::released::{self, FIRST, Release, SECOND};
+use crate::support::released::{self, Release};
 use crate::support::{Cluster, PROGRAM, vestibule};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
@@ -11,13 +11,6 @@ use std::path::Path;
 #[ignore = "needs the released program: just integration"]
 fn rows_equal_those_of_the_last_release() {
     compare_with(released::LAST);
-}
-
-#[test]
-#[ignore = "needs the released programs: just nightly"]
-fn nightly_rows_equal_those_of_older_releases() {
-    // The first release had no exports, and the third replaced those of the second.
-    released::OLDER.iter().copied().filter(|release| ![FIRST, SECOND].contains(release)).for_each(compare_with);
 }
 
 #[test]
@@ -60,10 +53,15 @@ fn exports(program: &Path, release: Release, backup: &Path) -> BTreeMap<String, 
     let day = day_of(backup);
     let mut files = BTreeMap::new();
     for (export, path) in EXPORTS {
+        let period = match export {
+            "ledger" | "receipts" => format!("&from={day}&to={day}"),
+            "cash-up" => format!("&day={day}"),
+            _ => String::new(),
+        };
         let all = showtimes.iter().map(String::as_str).collect();
         for showtime in if path.contains("SHOWTIME") { all } else { vec!["all"] } {
             for language in ["en", "de"] {
-                let path = format!("{}?format=csv&from={day}&to={day}&day={day}", path.replace("SHOWTIME", showtime));
+                let path = format!("{}?format=csv{period}", path.replace("SHOWTIME", showtime));
                 let headers = format!("Authorization: Bearer {token}\r\nAccept-Language: {language}");
                 files.extend(
                     get(&cluster, &path, &headers).map(|file| (format!("{export} {language} {showtime}"), file)),

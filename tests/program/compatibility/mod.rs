@@ -1,11 +1,11 @@
-//! Compares the program's interfaces with the snapshots of each release in `tests/released`. `docs/compatibility.md` has the
-//! rules. Exported Rust items are checked by the crate `tests/compat`.
+//! Compares the program's interfaces with the last release's snapshots in `tests/released`. `docs/compatibility.md` has
+//! the rules.
 
 mod export_rows;
 mod openapi;
 
 use crate::support::relay::Relay;
-use crate::support::released::{self, FIRST, SECOND};
+use crate::support::released::LAST;
 use crate::support::{Cluster, PROGRAM, clean_report, command_line, http_request};
 use serde_json::Value;
 use std::collections::BTreeSet;
@@ -24,28 +24,23 @@ const EXPORTS: [(&str, &str); 7] = [
 
 #[test]
 fn released_flags_and_variables_are_unchanged() {
-    let program = Path::new(PROGRAM);
-    let today = command_line::describe(program);
-    for release in released::ALL {
-        release.assert_compatible("flags", command_line::breaking_changes(program, &release.lines("flags"), &today));
-    }
+    let today = command_line::describe(Path::new(PROGRAM));
+    LAST.assert_compatible("flags", command_line::breaking_changes(&LAST.lines("flags"), &today));
 }
 
 #[test]
-fn flag_check_detects_removed_and_changed_aliases() {
-    let program = Path::new(PROGRAM);
-    let today = command_line::describe(program);
+fn flag_check_detects_removed_and_changed_flags() {
+    let today = command_line::describe(Path::new(PROGRAM));
     for (line, is_compatible) in [
-        ("$ node: --calm-minutes VALUE default 5", true),
-        ("$ node: --calm-minutes VALUE default 6", false),
-        ("$ node: --calm-minutes VALUE env VESTIBULE_OTHER", false),
-        ("$ node: --calm-minutes", false),
-        ("$ node: --rebalance-freeze-minute VALUE", false),
-        ("$ ctl rotate-keys: --lost", true),
-        ("$ ctl rotate-keys: --lost VALUE", false),
+        ("$ node: --rebalance-freeze-minutes VALUE default 5", true),
+        ("$ node: --rebalance-freeze-minutes VALUE default 6", false),
+        ("$ node: --rebalance-freeze-minutes VALUE env VESTIBULE_OTHER", false),
+        ("$ node: --rebalance-freeze-minutes", false),
+        ("$ ctl rotate-keys: --compromised", true),
+        ("$ ctl rotate-keys: --compromised VALUE", false),
         ("$ ctl rotate-keys: --removed", false),
     ] {
-        let changes = command_line::breaking_changes(program, &BTreeSet::from([line.to_owned()]), &today);
+        let changes = command_line::breaking_changes(&BTreeSet::from([line.to_owned()]), &today);
         assert_eq!(changes.is_empty(), is_compatible, "{line}: {changes:?}");
     }
 }
@@ -53,55 +48,39 @@ fn flag_check_detects_removed_and_changed_aliases() {
 #[test]
 fn released_openapi_is_unchanged() {
     let today = serde_json::from_str(&vestibule_gateway::openapi().expect("a document")).expect("JSON");
-    // The first release had no OpenAPI document.
-    for release in released::ALL.into_iter().filter(|&release| release != FIRST) {
-        release.assert_compatible("openapi", openapi::breaking_changes(&release.openapi(), &today));
-    }
+    LAST.assert_compatible("openapi", openapi::breaking_changes(&LAST.openapi(), &today));
 }
 
 #[test]
 fn released_csv_columns_are_unchanged() {
-    let today = csv_columns(&Cluster::start(1, 1));
-    // The first release had no exports.
-    for release in released::ALL.into_iter().filter(|&release| release != FIRST) {
-        release.assert_compatible("csv", removed(&release.lines("csv"), &today));
-    }
+    LAST.assert_compatible("csv", removed(&LAST.lines("csv"), &csv_columns(&Cluster::start(1, 1))));
 }
 
 /// The texts include file names and fixed cell values, which the header row does not show.
 #[test]
 fn released_export_texts_are_unchanged() {
     let today = export_texts();
-    for release in released::ALL.into_iter().filter(|release| ![FIRST, SECOND].contains(release)) {
-        release.record_if_missing("export-texts", &today);
-        release.assert_compatible("export-texts", removed(&release.lines("export-texts"), &today));
-    }
+    LAST.record_if_missing("export-texts", &today);
+    LAST.assert_compatible("export-texts", removed(&LAST.lines("export-texts"), &today));
 }
 
 #[test]
 fn released_metrics_are_unchanged() {
-    let today = metrics(Path::new(PROGRAM), true);
-    for release in released::ALL {
-        release.assert_compatible("metrics", removed(&release.lines("metrics"), &today));
-    }
+    LAST.assert_compatible("metrics", removed(&LAST.lines("metrics"), &metrics(Path::new(PROGRAM))));
 }
 
 /// Shows that each snapshot is what the released program reports. `UPDATE_EXPECT=1` writes the snapshots of a new release.
 #[test]
-#[ignore = "needs the released programs: just nightly"]
-fn nightly_snapshots_match_the_released_programs() {
-    for release in released::ALL {
-        let root = tempfile::tempdir().expect("a temporary directory");
-        let Some(program) = release.program(root.path()) else { return };
-        release.assert_snapshot("flags", &command_line::describe(&program));
-        release.assert_snapshot("metrics", &metrics(&program, ![FIRST, SECOND].contains(&release)));
-        if release != FIRST {
-            let cluster = Cluster::start_version(&program, 1, 1, &[]);
-            release.assert_snapshot("csv", &csv_columns(&cluster));
-            let document = get(&cluster, "/openapi.json", "Accept: application/json").expect("a document");
-            assert!(serde_json::from_str::<Value>(&document).expect("JSON") == release.openapi(), "{release:?}");
-        }
-    }
+#[ignore = "needs the released program: just nightly"]
+fn nightly_snapshots_match_the_released_program() {
+    let root = tempfile::tempdir().expect("a temporary directory");
+    let Some(program) = LAST.program(root.path()) else { return };
+    LAST.assert_snapshot("flags", &command_line::describe(&program));
+    LAST.assert_snapshot("metrics", &metrics(&program));
+    let cluster = Cluster::start_version(&program, 1, 1, &[]);
+    LAST.assert_snapshot("csv", &csv_columns(&cluster));
+    let document = get(&cluster, "/openapi.json", "Accept: application/json").expect("a document");
+    assert!(serde_json::from_str::<Value>(&document).expect("JSON") == LAST.openapi());
 }
 
 fn removed(released: &BTreeSet<String>, today: &BTreeSet<String>) -> Vec<String> {
@@ -146,14 +125,14 @@ fn export_texts() -> BTreeSet<String> {
 }
 
 /// One line for the type of each metric, and one for each of its labels, after a small sale.
-fn metrics(program: &Path, has_relay: bool) -> BTreeSet<String> {
+fn metrics(program: &Path) -> BTreeSet<String> {
     let cluster = Cluster::start_version(program, 3, 1, &[]);
     let showtime = cluster.sell(&cluster.token(), &["--hold-seconds", "5"]);
-    let relay = has_relay.then(|| Relay::start(&cluster, ""));
+    let relay = Relay::start(&cluster, "");
     clean_report(cluster.start_rush(&showtime, "10", &["--abandon", "0%", "--decline", "0%"]).finish());
     let nodes = (1..=3).map(|id| cluster.metrics_address(id));
     let mut lines = BTreeSet::new();
-    for address in nodes.chain([cluster.http_address()]).chain(relay.as_ref().map(|relay| relay.metrics)) {
+    for address in nodes.chain([cluster.http_address()]).chain([relay.metrics]) {
         for line in http_request(address, "GET /metrics HTTP/1.1", "").lines() {
             if let Some(name_and_type) = line.strip_prefix("# TYPE ") {
                 lines.insert(name_and_type.to_owned());

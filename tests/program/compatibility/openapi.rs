@@ -219,7 +219,7 @@ fn problem_codes(document: &Value) -> BTreeSet<&str> {
 
 /// The changes after one value of the last release's document is replaced. `null` removes it.
 fn changes_after(pointer: &str, value: Value) -> Vec<String> {
-    let old = crate::support::released::THIRD.openapi();
+    let old = crate::support::released::LAST.openapi();
     let mut new = old.clone();
     let (parent, key) = pointer.rsplit_once('/').expect("a JSON pointer");
     let parent = new.pointer_mut(parent).and_then(Value::as_object_mut).unwrap_or_else(|| panic!("no {parent}"));

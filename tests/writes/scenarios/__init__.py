@@ -1,8 +1,8 @@
 """The scenarios of the sequence, in order, and the staff who run each.
 
 A recording names a call after its scenario's function and its operation. After renaming a scenario or inserting a
-call before one of the same operation, record every release again. Put the operations of a new release into a scenario
-of their own: an older release ends it at the first operation that it lacks.
+call before one of the same operation, record the last release again. Put new operations into a scenario
+of their own: the release ends it at the first operation that it lacks.
 """
 
 from collections.abc import Callable
@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from api_client import Client
 from organisation import Organisation
 
-from . import accounts, box_office, buying, catalogue, door, finance, messages, operators, rooms, sales, team
+from . import accounts, box_office, buying, catalogue, door, finance, messages, operators, rooms, sales, team, tours
 
 
 @dataclass(frozen=True)
@@ -46,6 +46,9 @@ SCENARIOS = [
     Scenario(sales.phases, SALES),
     Scenario(sales.invitation_codes, SALES),
     Scenario(sales.rescheduling, SALES),
+    Scenario(tours.tours, SALES),
+    Scenario(tours.pass_terms, SALES),
+    Scenario(tours.presale_codes, SALES),
     Scenario(rooms.rooms, SALES),
     Scenario(rooms.room_pause, SALES),
     Scenario(rooms.room_sessions),

@@ -63,7 +63,6 @@ def bank_transfers(organisation: Organisation, caller: Client) -> None:
 def write_off(organisation: Organisation, caller: Client) -> None:
     order, payment = _pay_by_transfer(organisation, organisation.setup)
     _pay_back(organisation, organisation.setup, order)
-    # Version 0.4.0 does not know `recalled`.
     caller.attempt("POST /orders/{order}/reversals", order, body={"paymentId": payment, "recalled": True})
     caller.call("POST /orders/{order}/write-offs", order, body={"amount": euros(500), "reason": "Goodwill"})
 
@@ -76,5 +75,5 @@ def tax(organisation: Organisation, caller: Client) -> None:
 
 def settings(_: Organisation, caller: Client) -> None:
     caller.attempt("PATCH /seller", body={"accountHolder": "Theatre Ltd", "iban": "DE02120300000000202051"})
-    caller.call("PATCH /refund-settings", body={"requireIdempotencyKey": True})
+    caller.attempt("PATCH /refund-settings", body={"requireIdempotencyKey": True})
     caller.call("PATCH /counter-settings", body={"limit": 500})

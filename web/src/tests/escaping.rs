@@ -239,8 +239,6 @@ fn with_texts(mut view: Page, text: &str) -> Page {
             });
             page.codes.iter_mut().flat_map(|row| &mut row.unlocks).for_each(|name| *name = other());
         }
-        #[allow(deprecated, reason = "no sample uses it")]
-        Page::Run(..) => unreachable!(),
         // The gateway's tests render these with their real view models.
         Page::View(_) => {}
         Page::Phases(view, page) | Page::EntryDays(view, page) | Page::OtherDates(view, page) => {

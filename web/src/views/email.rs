@@ -10,7 +10,6 @@ pub struct EmailView {
     #[serde(skip)]
     pub language: Language,
     /// The name of the sending organisation.
-    #[doc(alias = "organisation")]
     pub house: String,
     /// The organisation's brand colour, as `#rrggbb`.
     pub colour: String,

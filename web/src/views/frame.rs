@@ -13,7 +13,6 @@ pub struct Frame {
     /// page that contains the form.
     pub path: String,
     /// The name of the organisation or site operator, for the header. Defaults to Vestibule.
-    #[doc(alias = "organisation")]
     pub house: Option<String>,
     /// The idempotency key in all forms of the page.
     pub key: String,

@@ -66,7 +66,6 @@ pub enum Topic {
     /// The organisation picker, for a user who belongs to several organisations.
     Work {
         /// The organisations, with the user's role in each.
-        #[doc(alias = "organisations")]
         houses: Vec<Listed>,
     },
     /// An organisation's team.
@@ -90,7 +89,6 @@ pub enum Topic {
     /// An organisation's audit log.
     Log {
         /// The entries, newest first.
-        #[doc(alias = "audit_entries")]
         deeds: Vec<AuditEntryRow>,
         /// The URL of the next page.
         older: Option<String>,
@@ -128,7 +126,6 @@ pub enum Topic {
     /// The list of all organisations, for operators.
     Organisations {
         /// The organisations, sorted by name.
-        #[doc(alias = "organisations")]
         houses: Vec<OrganisationRow>,
     },
 }
@@ -149,7 +146,6 @@ pub struct AccountView {
     /// How many recovery codes are left.
     pub recovery: u64,
     /// The user's organisations, with the role in each.
-    #[doc(alias = "organisations")]
     pub houses: Vec<Listed>,
     /// The passkeys with their creation times.
     pub passkeys: Vec<Listed>,

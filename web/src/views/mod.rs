@@ -74,6 +74,3 @@ pub use sales_chart::{AdmissionChart, SalesChart};
 pub use seats::{Area, BestForm, Code, Hold, HoldItem, OpenSection, Row, Seat, SeatState, Seats, SectionLink};
 pub use terms::{Fixed, SaleTerms};
 pub use values::{Moment, Money, SeatName, Show};
-
-#[doc(hidden)]
-pub use crate::compat::views::*;

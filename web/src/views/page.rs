@@ -112,9 +112,6 @@ pub enum Page {
     Notifications(NotificationsPage),
     /// A page about accounts, teams or sale entry rules.
     Identity(IdentityPage),
-    /// A performance's phases, entry days or other dates.
-    #[deprecated(note = "use `Phases`, `EntryDays` or `OtherDates`")]
-    Run(ShowtimeForm, RunPage),
     /// The phases of a sale (`/organiser/showtimes/{showtime}/phases`).
     Phases(ShowtimeForm, RunPage),
     /// The entry days of a performance (`/organiser/showtimes/{showtime}/days`).
@@ -125,7 +122,7 @@ pub enum Page {
     View(SerialisedView),
 }
 
-/// A view model that its caller keeps private, so that no release freezes it. Its template reads it as `view`.
+/// A view model that its caller keeps private. Its template reads it as `view`.
 ///
 /// ```
 /// use vestibule_web::{Frame, Language, Page, PageView};

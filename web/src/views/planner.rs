@@ -88,7 +88,6 @@ pub enum PlanStep {
     /// The event and its dates.
     Show(ShowStep),
     /// The venue.
-    #[doc(alias = "Venue")]
     House(Box<VenueStep>),
     /// The prices.
     Prices(PricesStep),
@@ -160,7 +159,6 @@ pub struct ChosenVenue {
     /// The number of seats with a restricted view.
     pub restricted: u64,
     /// The number of seats that are not for sale.
-    #[doc(alias = "blocked")]
     pub kept_back: u64,
 }
 
@@ -293,7 +291,6 @@ pub struct ReviewStep {
     /// When the shows begin.
     pub dates: Vec<Moment>,
     /// The venue.
-    #[doc(alias = "venue")]
     pub house: Option<ChosenVenue>,
     /// All price categories.
     pub groups: Vec<PricedGroup>,

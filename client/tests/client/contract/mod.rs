@@ -125,7 +125,7 @@ fn allowed_differences() -> BTreeSet<String> {
 
 /// Collects the names of all API methods from the client's source, to check that `every_call` omits none.
 fn public_calls(path: &Path) -> Vec<String> {
-    if path.ends_with("rush") || path.ends_with("compat.rs") {
+    if path.ends_with("rush") {
         return Vec::new();
     }
     if path.is_dir() {

@@ -10,9 +10,6 @@ mod shard;
 pub use directory::*;
 pub use shard::*;
 
-#[doc(hidden)]
-pub use crate::compat::command::*;
-
 /// Which clients of a node may send a command.
 #[derive(PartialEq, Eq)]
 enum Sender {

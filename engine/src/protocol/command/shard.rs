@@ -127,7 +127,6 @@ pub enum ShardCommand {
     /// See [`NoteWithdrawal`].
     NoteWithdrawal(NoteWithdrawal),
     /// See [`AcquirePollLease`].
-    #[doc(alias = "acquire_poll_lease")]
     TakeLook(AcquirePollLease),
     /// See [`OfferTransfer`].
     OfferTransfer(OfferTransfer),
@@ -144,7 +143,6 @@ pub enum ShardCommand {
     /// See [`ParkDeliveries`].
     ParkDeliveries(ParkDeliveries),
     /// See [`MendLanes`].
-    #[doc(alias = "retry_or_drop_dead_letters")]
     MendLanes(MendLanes),
     /// See [`Redeliver`].
     Redeliver(Redeliver),
@@ -161,12 +159,10 @@ pub enum ShardCommand {
     /// See [`NoteMailBounce`].
     NoteMailBounce(NoteMailBounce),
     /// See [`AskErrand`].
-    #[doc(alias = "request_job")]
     AskErrand(AskErrand),
     /// See [`CloseUnused`].
     CloseUnused(CloseUnused),
     /// See [`IdentityCommand`](crate::IdentityCommand).
-    #[doc(alias = "identity")]
     People(Box<crate::IdentityCommand>),
     /// See [`AwaitTransferUntil`].
     AwaitTransferUntil(AwaitTransferUntil),

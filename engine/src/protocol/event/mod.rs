@@ -11,9 +11,6 @@ use crate::{
 };
 use serde::{Deserialize, Serialize};
 
-#[doc(hidden)]
-pub use crate::compat::event::*;
-
 /// A domain event. New variants go at the end.
 ///
 /// This list grows with each rules level, so a `match` on it needs a wildcard arm.
@@ -492,16 +489,13 @@ pub enum Event {
         order: OrderId,
     },
     /// `errands.asked`: a relay job was enqueued for an organisation.
-    #[doc(alias = "job_requested")]
     ErrandAsked {
         /// The organisation.
         organisation: OrganisationId,
         /// The job.
-        #[doc(alias = "job")]
         errand: Box<crate::RelayJob>,
     },
     /// `sinks.mended`: a sink's dead-letter queue was changed manually, so its relay must reload it.
-    #[doc(alias = "dead_letters_resolved")]
     LanesMended {
         /// The sink.
         sink: String,

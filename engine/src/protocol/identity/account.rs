@@ -66,7 +66,6 @@ pub struct Account {
     /// A requested new address that awaits confirmation.
     pub new_email: Option<String>,
     /// Name, language and email preferences.
-    #[doc(alias = "preferences")]
     pub wishes: AccountPreferences,
     /// The creation time.
     pub created_at: Timestamp,
@@ -214,7 +213,6 @@ pub struct Session {
     /// The fingerprint of the only valid refresh token.
     pub secret: Fingerprint,
     /// The authentication level.
-    #[doc(alias = "auth_level")]
     pub strength: AuthLevel,
     /// The browser and operating system.
     pub device: String,
@@ -321,7 +319,6 @@ pub struct Registration {
     /// The account id, which must have the same home group as the address or login.
     pub user: UserId,
     /// Name, language and email preferences.
-    #[doc(alias = "preferences")]
     pub wishes: AccountPreferences,
     /// The initial credentials.
     pub origin: Origin,
@@ -409,7 +406,6 @@ pub enum AccountChange {
     /// Ends all sessions but this one.
     SignOutOthers(Option<u64>),
     /// Sets the name, language and email preferences.
-    #[doc(alias = "set_preferences")]
     Wish(AccountPreferences),
     /// Stores the fingerprint of a link that is about to be emailed to this address.
     PutLink(Purpose, Fingerprint, AddressKey),

@@ -33,7 +33,6 @@ pub enum SaleAudience {
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Gate {
     /// The eligible buyers.
-    #[doc(alias = "audience")]
     pub admits: SaleAudience,
     /// Whether a proof of work is required.
     pub needs_work: bool,

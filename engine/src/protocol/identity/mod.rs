@@ -21,6 +21,3 @@ pub use keys::*;
 pub use notice::*;
 pub use restore::{PausedActivity, RestoreStatus, UnmatchedPayment};
 pub use team::*;
-
-#[doc(hidden)]
-pub use crate::compat::identity::*;

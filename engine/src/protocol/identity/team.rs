@@ -66,7 +66,6 @@ pub struct Member {
     /// The address that was invited.
     pub email: String,
     /// Their role.
-    #[doc(alias = "role")]
     pub rank: MemberRole,
     /// When they joined.
     pub since: Timestamp,
@@ -81,7 +80,6 @@ pub struct Invitation {
     /// The invited address.
     pub email: String,
     /// The role.
-    #[doc(alias = "role")]
     pub rank: MemberRole,
     /// The language of the invitation email.
     pub language: LanguageCode,
@@ -172,7 +170,6 @@ pub enum TeamChange {
     /// Makes the actor a member, given an invitation id, its secret and the account's confirmed address.
     Accept(u64, Fingerprint, String),
     /// Gives a member another role.
-    #[doc(alias = "set_role")]
     SetRank(UserId, MemberRole),
     /// Removes a member.
     Remove(UserId),
@@ -270,10 +267,8 @@ pub enum StaffQuery {
     /// The organisations that a user is a member of.
     Memberships(UserId),
     /// A page of an organisation's audit log, newest first.
-    #[doc(alias = "audit_log")]
     Deeds {
         /// The organisation.
-        #[doc(alias = "organisation")]
         house: OrganisationId,
         /// Only entries with a lower number.
         before: u64,
@@ -283,7 +278,6 @@ pub enum StaffQuery {
         limit: u32,
     },
     /// All organisations that have a team.
-    #[doc(alias = "organisations")]
     Houses,
     /// Up to 1,000 erasures after the cursor. The flag selects only unfinished ones.
     Erasures(Option<(Timestamp, Erasure)>, bool),
@@ -327,10 +321,8 @@ pub enum StaffAnswer {
     /// Each organisation with its name and the user's role.
     Memberships(Vec<(OrganisationId, String, MemberRole)>),
     /// Audit entries with their numbers.
-    #[doc(alias = "audit_log")]
     Deeds(Vec<(u64, AuditEntry)>),
     /// Team summaries by organisation.
-    #[doc(alias = "organisations")]
     Houses(BTreeMap<OrganisationId, TeamSummary>),
     /// Erasures, oldest first.
     Erasures(Vec<(Timestamp, Erasure)>),

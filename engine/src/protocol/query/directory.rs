@@ -88,7 +88,6 @@ pub enum DirectoryQuery {
         sequence: Sequence,
     },
     /// When and where a showtime takes place: [`DirectoryAnswer::Billing`].
-    #[doc(alias = "schedule")]
     Billing(ShowtimeId),
     /// The profiles of the first 200 entities listed: [`DirectoryAnswer::Profiles`].
     Profiles(Vec<ProfileOf>),
@@ -106,7 +105,6 @@ pub enum DirectoryQuery {
     /// The planned group count and the reserved groups: [`DirectoryAnswer::GroupPlan`].
     GroupPlan,
     /// The occupancy of a showtime's group: [`DirectoryAnswer::Company`].
-    #[doc(alias = "group_occupancy")]
     Company(ShowtimeId),
     /// A query for teams, signing keys or erasures: [`DirectoryAnswer::Staff`].
     Staff(crate::StaffQuery),
@@ -205,7 +203,6 @@ pub enum DirectoryAnswer {
     /// longer available, so the cache must be rebuilt.
     Catalogue(Option<Box<CataloguePart>>),
     /// The answer to [`DirectoryQuery::Billing`].
-    #[doc(alias = "schedule")]
     Billing(Option<Box<ShowtimeSchedule>>),
     /// The answer to [`DirectoryQuery::Profiles`], without those that are empty.
     Profiles(BTreeMap<ProfileOf, Profile>),
@@ -218,7 +215,6 @@ pub enum DirectoryAnswer {
     /// The answer to [`DirectoryQuery::GroupPlan`].
     GroupPlan(GroupPlan),
     /// The answer to [`DirectoryQuery::Company`].
-    #[doc(alias = "group_occupancy")]
     Company(Option<GroupOccupancy>),
     /// The answer to [`DirectoryQuery::Staff`].
     Staff(crate::StaffAnswer),

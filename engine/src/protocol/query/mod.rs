@@ -5,6 +5,3 @@ mod shard;
 
 pub use directory::*;
 pub use shard::*;
-
-#[doc(hidden)]
-pub use crate::compat::query::*;

@@ -74,12 +74,10 @@ pub enum ShardQuery {
     /// The id of the group's event history, and its last event: [`ShardAnswer::History`].
     History,
     /// The orders and tickets of a buyer in all showtimes of the group: [`ShardAnswer::Belongings`].
-    #[doc(alias = "holdings")]
     Belongings(UserId),
     /// An order with its refunded places: [`ShardAnswer::Bought`].
     Bought(OrderId),
     /// Free seats that are blocked for everybody but one channel: [`ShardAnswer::KeptSeats`].
-    #[doc(alias = "blocked_seats")]
     KeptSeats {
         /// The showtime.
         showtime: ShowtimeId,
@@ -145,10 +143,8 @@ pub enum ShardQuery {
     /// Whether a request is in the idempotency cache: [`ShardAnswer::Remembers`].
     Remembers(RequestId),
     /// A showtime's price history and cancellation status: [`ShardAnswer::Particulars`].
-    #[doc(alias = "terms")]
     Particulars(ShowtimeId),
     /// The refund progress of a showtime: [`ShardAnswer::Repayment`].
-    #[doc(alias = "refund_progress")]
     Repayment(ShowtimeId),
     /// Like [`Sales`](Self::Sales), with revenue: [`ShardAnswer::Takings`].
     Takings {
@@ -188,7 +184,6 @@ pub enum ShardQuery {
         limit: u32,
     },
     /// A receiver's delivery log: [`ShardAnswer::Tries`].
-    #[doc(alias = "delivery_attempts")]
     Tries {
         /// The sink.
         sink: String,
@@ -216,7 +211,6 @@ pub enum ShardQuery {
     /// The messages to the ticket holders of a showtime: [`ShardAnswer::Messages`].
     Messages(ShowtimeId),
     /// An identity query: [`ShardAnswer::People`].
-    #[doc(alias = "identity")]
     People(crate::IdentityQuery),
     /// The queues in which a poll is due at this time: [`ShardAnswer::PollQueues`].
     PollQueues(Timestamp),
@@ -385,12 +379,10 @@ pub enum ShardAnswer {
         sequence: Sequence,
     },
     /// The answer to [`ShardQuery::Belongings`].
-    #[doc(alias = "holdings")]
     Belongings(Box<BuyerHoldings>),
     /// The answer to [`ShardQuery::Bought`].
     Bought(Option<Box<BoughtView>>),
     /// The answer to [`ShardQuery::KeptSeats`], in order.
-    #[doc(alias = "blocked_seats")]
     KeptSeats(Vec<SeatId>),
     /// The answer to [`ShardQuery::AccessibleHours`]: how many hours before the showtime the reservation ends. `None`
     /// if the seats are not reserved.
@@ -435,10 +427,8 @@ pub enum ShardAnswer {
     /// The answer to [`ShardQuery::Remembers`].
     Remembers(bool),
     /// The answer to [`ShardQuery::Particulars`].
-    #[doc(alias = "terms")]
     Particulars(Option<Box<ShowtimeTerms>>),
     /// The answer to [`ShardQuery::Repayment`].
-    #[doc(alias = "refund_progress")]
     Repayment(Option<Box<RefundProgress>>),
     /// The answer to [`ShardQuery::Takings`]: the sales, and the revenue of each entry in `sold`.
     Takings(Option<(SalesView, Vec<Money>)>),
@@ -471,7 +461,6 @@ pub enum ShardAnswer {
     /// The answer to [`ShardQuery::Parked`].
     Parked(ParkedView),
     /// The answer to [`ShardQuery::Tries`], the oldest first.
-    #[doc(alias = "delivery_attempts")]
     Tries(Vec<DeliveryAttempt>),
     /// The answer to [`ShardQuery::Reachable`].
     Reachable(Reachable),
@@ -482,7 +471,6 @@ pub enum ShardAnswer {
     /// The answer to [`ShardQuery::Messages`], the oldest first.
     Messages(Vec<HolderMessage>),
     /// The answer to [`ShardQuery::People`].
-    #[doc(alias = "identity")]
     People(crate::IdentityAnswer),
     /// The answer to [`ShardQuery::PollQueues`].
     PollQueues(PollQueues),

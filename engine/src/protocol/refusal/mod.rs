@@ -98,7 +98,6 @@ pub enum Refusal {
     SaleRejects,
     /// The sale has no queue: holding needs no ticket.
     #[error("the sale has no queue")]
-    #[doc(alias = "no_queue")]
     NoLine,
     /// The sale has no waitlist.
     #[error("the sale has no waitlist")]

@@ -1,6 +1,9 @@
 //! The gRPC API: messages, statuses, streams, health, and the limits of the outer request.
 
 use crate::support::browser::ORIGIN;
+use crate::support::protocols::v1::hold_seats_request::Selection;
+use crate::support::protocols::v1::pay_order_request::Method;
+use crate::support::protocols::v1::{self, OrderState, PaymentStatus, QueueState, ScanAction, ScanVerdict};
 use crate::support::shop::text;
 use crate::support::{World, config, eur, venue};
 use axum::body::Body;
@@ -12,9 +15,6 @@ use tonic_health::pb::health_check_response::ServingStatus;
 use tonic_health::pb::{HealthCheckRequest, HealthCheckResponse};
 use tonic_types::StatusExt;
 use vestibule_gateway::{GatewayConfig, serve};
-use vestibule_grpc::v1::hold_seats_request::Selection;
-use vestibule_grpc::v1::pay_order_request::Method;
-use vestibule_grpc::v1::{self, OrderState, PaymentStatus, QueueState, ScanAction, ScanVerdict};
 
 fn seat_request(showtime: &str, label: &str) -> v1::HoldSeatsRequest {
     let selection = Some(Selection::Seats(v1::SeatSelection { labels: vec![label.to_owned()], accessible: false }));

@@ -1,22 +1,15 @@
-//! The gRPC API has the fields and enum values of the JSON API, including those that 0.5.0's Rust types lack.
+//! The gRPC API has the fields and enum values of the JSON API.
 
 use crate::support::World;
-use crate::support::protocols::{assert_has_api_fields, presale};
+use crate::support::protocols::{assert_has_api_fields, presale, v1};
 use crate::support::shop::text;
 use crate::support::tour::Tour;
 use prost::Message;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
-use vestibule_grpc::v1;
 
-/// The messages of a current client.
-#[allow(dead_code, unreachable_pub, clippy::all, reason = "generated")]
-mod current {
-    include!(concat!(env!("CARGO_MANIFEST_DIR"), "/grpc/src/generated/vestibule.api.v1.rs"));
-}
-
-fn eur(amount: i64) -> current::Money {
-    current::Money { amount, currency: "EUR".into() }
+fn eur(amount: i64) -> v1::Money {
+    v1::Money { amount, currency: "EUR".into() }
 }
 
 /// The JSON names of the fields of these messages.
@@ -84,27 +77,27 @@ fn enums_have_every_value_of_the_json_api() {
 async fn concession_is_quoted_ordered_and_named_at_the_door() {
     let (it, token, hold) = presale(World::new().with_grpc()).await;
     let as_buyer = |method: &str| it.world.rpc(method).token(&token).key(method);
-    let showtime = current::ShowtimeRequest { showtime_id: it.sales[0].clone() };
+    let showtime = v1::ShowtimeRequest { showtime_id: it.sales[0].clone() };
 
-    let phases: current::GetPhasesResponse = it.world.rpc("GetPhases").grpc(&showtime).await.message().await;
+    let phases: v1::GetPhasesResponse = it.world.rpc("GetPhases").grpc(&showtime).await.message().await;
     assert_eq!(phases.current_name, "Presale");
     assert_eq!(phases.upcoming[0].prices["Stalls"], eur(6_000));
-    assert_eq!(phases.upcoming[0].entry.as_ref().unwrap().admits(), current::Admits::Confirmed);
-    let types: current::ListTicketTypesResponse = as_buyer("ListTicketTypes").grpc(&showtime).await.message().await;
+    assert_eq!(phases.upcoming[0].entry.as_ref().unwrap().admits(), v1::Admits::Confirmed);
+    let types: v1::ListTicketTypesResponse = as_buyer("ListTicketTypes").grpc(&showtime).await.message().await;
     let student = &types.items[0];
     assert_eq!((student.name.as_str(), student.remaining), ("Student", Some(3)));
 
     let seat = Some("Stalls-A-1".to_owned());
-    let request = current::QuoteHoldRequest {
+    let request = v1::QuoteHoldRequest {
         hold_id: text(&hold["holdId"]),
-        tickets: vec![current::TicketChoice { seat, ticket_type: student.ticket_type, ..Default::default() }],
+        tickets: vec![v1::TicketChoice { seat, ticket_type: student.ticket_type, ..Default::default() }],
         promo_code: Some("HALF".into()),
         apply_tiers: true,
     };
-    let quote: current::QuoteHoldResponse = as_buyer("QuoteHold").grpc(&request).await.message().await;
+    let quote: v1::QuoteHoldResponse = as_buyer("QuoteHold").grpc(&request).await.message().await;
     assert_eq!(quote.total, Some(eur(1_000)));
     assert_eq!(quote.tickets[0].discount, Some(eur(1_000)));
-    let request = current::PlaceOrderRequest {
+    let request = v1::PlaceOrderRequest {
         hold_id: request.hold_id,
         email: "ann@example.org".into(),
         tickets: request.tickets,
@@ -113,14 +106,14 @@ async fn concession_is_quoted_ordered_and_named_at_the_door() {
         marketing_consent: Some("Send me news".into()),
         ..Default::default()
     };
-    let order: current::Order = as_buyer("PlaceOrder").grpc(&request).await.message().await;
+    let order: v1::Order = as_buyer("PlaceOrder").grpc(&request).await.message().await;
     let export = it.ok("POST /address-records/export", json!({"email": "ann@example.org"})).await;
     assert_eq!(export["marketingConsents"][0]["text"], "Send me news");
 
     let card = json!({"method": {"type": "card", "token": "tok_ok"}});
     it.world.ok(&token, &format!("POST /orders/{}/payments", order.order_id), card).await;
     let passes = it.get(&format!("/orders/{}/passes", order.order_id)).await;
-    let scan = current::CheckInRequest {
+    let scan = v1::CheckInRequest {
         showtime_id: showtime.showtime_id,
         door: "North".into(),
         code: Some(text(&passes["items"][0]["code"])),
@@ -129,18 +122,18 @@ async fn concession_is_quoted_ordered_and_named_at_the_door() {
     };
     let staff = it.world.organizer().await;
     let reply = it.world.rpc("CheckIn").token(&staff).grpc(&scan).await.next().await.unwrap();
-    let pass = current::CheckInResult::decode(&reply[..]).unwrap().pass.unwrap();
+    let scanned = v1::CheckInResult::decode(&reply[..]).unwrap();
+    assert_eq!(scanned.result(), v1::ScanVerdict::Valid);
+    let pass = scanned.pass.unwrap();
     assert_eq!((pass.ticket_type_name(), pass.condition()), ("Student", "Student ID"));
-    let released = v1::CheckInResult::decode(&reply[..]).unwrap();
-    assert_eq!(released.result(), v1::ScanVerdict::Valid);
 }
 
 #[tokio::test(start_paused = true)]
 async fn tour_is_found_through_any_of_its_dates() {
     let world = World::new().with_grpc();
     let tour = Tour::with_presale(&world).await;
-    let request = current::GetTourRequest { showtime_id: tour.dates[1].clone() };
-    let found: current::GetTourResponse = world.rpc("GetTour").grpc(&request).await.message().await;
+    let request = v1::GetTourRequest { showtime_id: tour.dates[1].clone() };
+    let found: v1::GetTourResponse = world.rpc("GetTour").grpc(&request).await.message().await;
     let found = found.tour.unwrap();
     assert_eq!(found.max_seats_per_buyer, Some(4));
     assert_eq!(Vec::from_iter(found.rounds.iter().map(|it| it.round_id.clone())), tour.rounds);

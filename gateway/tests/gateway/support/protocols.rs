@@ -16,6 +16,12 @@ use tonic_types::StatusExt;
 use tower::ServiceExt;
 use vestibule_dispatch::Dispatcher;
 
+/// The messages of a partner's gRPC client.
+#[allow(dead_code, unreachable_pub, clippy::all, reason = "generated")]
+pub mod v1 {
+    include!(concat!(env!("CARGO_MANIFEST_DIR"), "/grpc/src/generated/vestibule.api.v1.rs"));
+}
+
 impl World {
     /// Mounts a protocol as the binary does.
     pub fn with_protocol(self, routes: fn(&Dispatcher) -> Router, render: fn(&str, Option<u32>) -> Response) -> Self {

@@ -3,18 +3,6 @@
 use crate::views::{Forms, Moment, Show};
 use serde::Serialize;
 
-/// Selects a check-in page instead of the showtime list.
-#[derive(Debug, Clone, Default, PartialEq, Eq)]
-#[non_exhaustive]
-pub struct CheckInDetails {
-    /// The organiser's check-in page (`/organiser/showtimes/{showtime}/door`).
-    #[deprecated(note = "use `Page::CheckIn`")]
-    pub arrivals: Option<ArrivalsPage>,
-    /// The ticket scanner for this showtime (`/door/{showtime}`).
-    #[deprecated(note = "use `Page::Scanner`")]
-    pub scanner: Option<Show>,
-}
-
 /// A showtime's arrivals and scanners.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct ArrivalsPage {

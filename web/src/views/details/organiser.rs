@@ -1,8 +1,8 @@
 //! Optional data for the organiser pages, with one struct per page.
 
 use super::{
-    CheckInDetails, Comparison, DedicatedGroupView, GuestMarks, HeldSeats, OrderNoteView, OrderSelection, Outstanding,
-    RevenueTables, SeatQuestion, SeatsUndo, ShowtimeStatsView, StatementDetails,
+    DedicatedGroupView, GuestMarks, HeldSeats, OrderNoteView, OrderSelection, Outstanding, RevenueTables, SeatQuestion,
+    SeatsUndo, StatementDetails,
 };
 use crate::views::{AuditEntryRow, Forms, Moment, Money, OrderFinances, ShowtimeListRow};
 use serde::Serialize;
@@ -34,27 +34,16 @@ pub struct OrganiserDetails {
     pub message_recipients: Vec<Option<u64>>,
     /// For the guest list.
     pub guest_list: GuestListDetails,
-    /// For the check-in page and the scanner.
-    pub check_in: CheckInDetails,
-    /// A page of the box office.
-    #[deprecated(note = "use `Page::Counter`")]
-    pub counter: Option<super::CounterPage>,
     /// For the sales report.
     pub report: ReportDetails,
     /// For the finance page.
     pub finance: FinanceDetails,
-    /// The cash-up, which replaces the list of showtimes.
-    #[deprecated(note = "use `Page::CashUp`")]
-    pub cash_up: Option<super::CashUpPage>,
     /// For the statistics pages.
     pub statistics: StatisticsDetails,
     /// For the new sale wizard.
     pub planner: PlannerDetails,
     /// For the page that reschedules or reprices a showtime.
     pub change: ChangeDetails,
-    /// A settings page, which replaces the list of showtimes.
-    #[deprecated(note = "use `Page::Settings`")]
-    pub settings: Option<super::SettingsPage>,
     /// For the scanner.
     pub scanner: super::ScannerDetails,
     /// For the page that confirms an erasure.
@@ -63,13 +52,10 @@ pub struct OrganiserDetails {
     pub plan_correction: super::PlanCorrectionDetails,
 }
 
-/// A change of a showtime that awaits confirmation, or its ticket types and promo codes.
+/// A change of a showtime that awaits confirmation.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct ChangeDetails {
-    /// The ticket types and promo codes, which replace the page with the event's details.
-    #[deprecated(note = "use `Page::Pricing`")]
-    pub pricing: Option<super::PricingPage>,
     /// The new start.
     pub new_start: Option<Moment>,
     /// Whether admitting everybody again is preselected. `None` if the form does not offer it.
@@ -315,14 +301,8 @@ pub struct UnmatchedPaymentRow {
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct StatisticsDetails {
-    /// The statistics of one showtime, shown instead of the showtime list.
-    #[deprecated(note = "use `Page::Statistics`")]
-    pub showtime: Option<ShowtimeStatsView>,
     /// The ids of the event's showtimes, for comparison.
     pub dates: Vec<String>,
-    /// The statistics of several showtimes, shown instead of the showtime list.
-    #[deprecated(note = "use `Page::Comparison`")]
-    pub comparison: Option<Comparison>,
     /// The outstanding amounts of the compared showtimes, by id.
     pub outstanding: BTreeMap<String, Outstanding>,
     /// Whether the visitor is paging through the performances that can be compared.

@@ -177,7 +177,6 @@ pub struct AreaPlaces {
     /// The total number of places.
     pub capacity: u32,
     /// Blocked places.
-    #[doc(alias = "blocked")]
     pub kept_back: u32,
     /// Held or sold places.
     pub taken: u32,

@@ -8,10 +8,6 @@ use crate::views::{CurrentMember, EnabledChannels, EntryRequirements, SavedField
 use serde::Serialize;
 
 /// Optional page data, which templates read as `details`.
-///
-/// Callers build views with struct literals, so views cannot gain fields. Add a new field to the non-exhaustive struct
-/// of its page, or here if several pages use it. [`Page::render`](crate::Page::render) ignores the deprecated fields,
-/// which select a page only for the released `render_page`.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct PageDetails {
@@ -19,10 +15,6 @@ pub struct PageDetails {
     pub about: About,
     /// The seller's name, logo and colour.
     pub brand: Brand,
-    /// Whether the branding settings replace the list of email templates.
-    #[serde(skip)]
-    #[deprecated(note = "use `Page::Branding`")]
-    pub is_branding_page: bool,
     /// For the ticket pages.
     pub ticket: TicketDetails,
     /// For the queue page and the queue banner.
@@ -31,9 +23,6 @@ pub struct PageDetails {
     pub waitlist: WaitlistDetails,
     /// For the API key page: the ids of the keys that a restore has suspended.
     pub suspended_keys: Vec<String>,
-    /// The page that leads to a room's site. If set, it is rendered whatever the view is.
-    #[deprecated(note = "use `Page::RoomExit`")]
-    pub room_exit: Option<super::RoomExit>,
     /// For the draw page.
     pub draw: DrawDetails,
     /// For the seat selection page.
@@ -42,9 +31,6 @@ pub struct PageDetails {
     pub pay: PayDetails,
     /// The room's id, if the page's showtime is a room's run. The page then prefers the `in-room-` variants of messages.
     pub room: Option<String>,
-    /// The organiser's page about rooms, which replaces the list of showtimes.
-    #[deprecated(note = "use `Page::RoomList` or `Page::Room`")]
-    pub rooms: Option<crate::views::RoomsPage>,
     /// For the cluster status page.
     pub cluster: ClusterDetails,
     /// For the organiser pages. A template gets only the struct of its own page, as `page`.
@@ -105,7 +91,6 @@ pub struct PageDetails {
 impl PageDetails {
     /// Whether a buyer's page is the same with both. This leaves out `organiser`, which only staff pages read: comparing
     /// its many empty strings would take a tenth of the time of a cached page.
-    #[expect(deprecated, reason = "the deprecated fields still count")]
     pub fn is_same_for_buyers(&self, other: &Self) -> bool {
         // The pattern has no `..`, so that a new field cannot be forgotten.
         macro_rules! are_equal {
@@ -115,8 +100,8 @@ impl PageDetails {
             }};
         }
         are_equal! {
-            about, brand, is_branding_page, ticket, queue, waitlist, suspended_keys, room_exit, draw, seats, pay, room,
-            rooms, cluster, jobs, is_sandbox_exposed, channels, member, performance, entry_requirements,
+            about, brand, ticket, queue, waitlist, suspended_keys, draw, seats, pay, room,
+            cluster, jobs, is_sandbox_exposed, channels, member, performance, entry_requirements,
             only_accessible, areas, site_url, session, form, member_keys, refund_warnings, pager, tour, remaining_turn,
             readiness, pass_terms, tour_nav, run
         }

@@ -37,9 +37,6 @@ pub struct PassDetails {
     pub done: Option<&'static str>,
     /// Why a form was refused.
     pub refusal: Option<&'static str>,
-    /// The page to show for [`View::Place`](crate::View::Place).
-    #[deprecated(note = "use `Page::Pass`")]
-    pub page: Option<PassPage>,
     /// For the list of all tickets: those that others have sent to the visitor.
     pub received: Vec<ReceivedCard>,
     /// The name of the person who sent a received ticket.

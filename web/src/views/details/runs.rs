@@ -8,9 +8,6 @@ use std::collections::BTreeMap;
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct RunPage {
-    /// `phases`, `days` or `dates`. Only the deprecated `Page::Run` reads it.
-    #[deprecated(note = "use `Page::Phases`, `Page::EntryDays` or `Page::OtherDates`")]
-    pub kind: &'static str,
     /// The price bands with their current prices.
     pub bands: Vec<(String, Money)>,
     /// How many phases or days are saved.
@@ -116,27 +113,12 @@ pub struct RunDetails {
     pub dearer_types: Vec<String>,
     /// For each ticket type: the tickets that use its quota, the quota, and its end.
     pub type_limits: Vec<(u32, Option<u32>, Option<Moment>)>,
-    /// When an order's buyer gave marketing consent, and its text.
-    #[deprecated(note = "use `OrderDetails::consent`")]
-    pub consent: Option<(Moment, String)>,
-    /// The dates on which seats of a plan correction are taken, each with its title and those seats.
-    #[deprecated(note = "use `PlanCorrectionDetails::conflicts`")]
-    pub conflicts: Vec<(String, Moment, String)>,
     /// The end of each date of a draft, if it has a running time.
     pub planned_ends: Vec<Moment>,
     /// The times that a change would move, or that do not fit.
     pub timetable: Option<crate::views::SerialisedView>,
     /// For each of `PageDetails::jobs`, how many of its dates are finished.
     pub job_progress: Option<crate::views::SerialisedView>,
-    /// The titles of the events that a plan correction changes.
-    #[deprecated(note = "use `PlanCorrectionDetails::events`")]
-    pub corrected_events: std::collections::BTreeSet<String>,
-    /// The price bands of a venue.
-    #[deprecated(note = "use `PlanCorrectionDetails::bands`")]
-    pub bands: Vec<String>,
-    /// The values of fields that a page's released view model lacks.
-    #[deprecated(note = "use the fields of each page's own details")]
-    pub fields: BTreeMap<String, String>,
     /// The ends of the showtimes that last several days, whose start may not be a ticket's day.
     pub last_days: BTreeMap<String, Moment>,
 }

@@ -7,10 +7,6 @@ use serde::Serialize;
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct WaitlistDetails {
-    /// The waitlist page to render. [`View`](crate::View) cannot gain variants, so the view supplies only `show` and
-    /// `forms`.
-    #[deprecated(note = "use `Page::Waitlist`")]
-    pub page: Option<WaitlistPage>,
     /// The ids of the page's showtimes whose waitlists the visitor is invited to join.
     pub invitations: Vec<String>,
     /// The visitor's position on the waitlist of the page's showtime.

@@ -1,12 +1,12 @@
 //! Tenant isolation for every operation of GraphQL and gRPC, compared with the same call of the JSON API.
 
+use crate::support::protocols::v1;
 use crate::support::shop::text;
 use crate::support::{Call, World};
 use prost::Message;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use vestibule_api::Code;
-use vestibule_grpc::v1;
 
 const EMAIL: &str = "ann@example.org";
 

@@ -1,0 +1,37 @@
+"""Tours with their rounds and ballots, and the terms that limit resale."""
+
+from api_client import Client
+from organisation import Organisation
+from values import in_days, prices
+
+
+def tours(organisation: Organisation, caller: Client) -> None:
+    event = organisation.new_event()
+    presale = {"name": "Presale", "sale": {"method": "fifo", "opensAt": in_days(1)}, "entry": {"admits": "invited"}}
+    tour = caller.call("POST /tours", body={"eventId": event, "maxSeatsPerBuyer": 4, "rounds": [presale]})["tourId"]
+    date = {"eventId": event, "venueId": organisation.venue_id, "startsAt": in_days(30), "prices": prices()}
+    caller.call("POST /tours/{tour}/showtimes", tour, body=date)
+    caller.call("PATCH /tours/{tour}", tour, body={"maxSeatsPerBuyer": 6, "limitByAddress": True})
+
+    ballot = {"name": "Ballot", "ballot": {}, "sale": {"opensAt": in_days(5), "beacon": None}}
+    round_id = caller.call("POST /tours/{tour}/rounds", tour, body=ballot)["roundId"]
+    caller.call("PATCH /tours/{tour}/rounds/{showtime}", tour, round_id, body={"name": "Fan ballot"})
+    caller.call("PATCH /tours/{tour}/rounds/{showtime}/ballot", tour, round_id, body={"turnSeconds": 3600})
+    caller.call("POST /tours/{tour}/rounds/{showtime}/ballot/stop-waiting", tour, round_id)
+
+
+def pass_terms(organisation: Organisation, caller: Client) -> None:
+    terms = {"transfers": "never", "codeHours": 48, "checkNames": True}
+    caller.call("PATCH /showtimes/{showtime}/pass-terms", organisation.new_showtime(), body=terms)
+
+
+def presale_codes(organisation: Organisation, caller: Client) -> None:
+    setup = organisation.setup
+    showtime = organisation.new_showtime(method="fifo")
+    setup.call("PATCH /showtimes/{showtime}/entry", showtime, body={"admits": "invited"})
+    caller.call("PATCH /showtimes/{showtime}/shared-code", showtime, body={"code": "FANCLUB2027", "maxOrders": 100})
+    released, revoked = setup.call("POST /showtimes/{showtime}/invitation-codes", showtime, body={"count": 2})["codes"]
+    for code in (released, revoked):
+        organisation.new_guest().unrecorded().call("POST /showtimes/{showtime}/entry", showtime, body={"code": code})
+    caller.call("POST /showtimes/{showtime}/invitation-codes/release", showtime, body={"code": released})
+    caller.call("POST /showtimes/{showtime}/invitation-codes/revoke", showtime, body={"code": revoked})
