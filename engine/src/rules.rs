@@ -197,6 +197,18 @@ pub struct Rules {
     pub carries_waivers: bool,
     /// Entries about reading entry codes can push out at most half of an audit log.
     pub limits_logged_reads: bool,
+    /// A new email address replaces an order's link and entry codes, and new codes are emailed to the buyer.
+    pub reissues_tickets: bool,
+    /// A buyer can correct the email address only of an unpaid order, and only a few times.
+    pub limits_buyers_corrections: bool,
+    /// The spellings of one Gmail address are one person in every sale, however old.
+    pub folds_gmail_dots_everywhere: bool,
+    /// A payment for a place whose last entry day has ended buys nothing, and is due for a refund.
+    pub refunds_ended_days: bool,
+    /// The orders of a released access code count towards the limit of its next holder.
+    pub counts_released_orders: bool,
+    /// An API key stops working when its creator loses the right to create it.
+    pub ties_keys_to_members: bool,
 }
 
 impl Rules {
@@ -207,6 +219,7 @@ impl Rules {
         let is_fourth = level >= 4;
         let is_fifth = level >= 5;
         let is_sixth = level >= 6;
+        let is_seventh = level >= 7;
         Self {
             may_rejoin: is_second,
             keeps_refunded: is_second,
@@ -282,6 +295,12 @@ impl Rules {
             voids_counter_payments: is_sixth,
             carries_waivers: is_sixth,
             limits_logged_reads: is_sixth,
+            reissues_tickets: is_seventh,
+            limits_buyers_corrections: is_seventh,
+            folds_gmail_dots_everywhere: is_seventh,
+            refunds_ended_days: is_seventh,
+            counts_released_orders: is_seventh,
+            ties_keys_to_members: is_seventh,
         }
     }
 

@@ -94,13 +94,16 @@ pub struct OrderList {
 
 /// The body of `PATCH /orders/{id}`.
 #[derive(Debug, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct OrderChange {
-    /// The new address to send the tickets to.
+    /// The new address. It gets the tickets, with a new link and new entry codes.
     #[schema(min_length = 3, max_length = 254)]
     pub email: Option<String>,
     #[schema(min_length = 1, max_length = 200)]
     pub name: Option<String>,
+    /// Keeps the entry codes valid although the address changes. Default `false`.
+    #[serde(default)]
+    pub keep_codes: bool,
 }
 
 /// The payment method.

@@ -164,6 +164,7 @@ pub struct AdmissionGrant {
 #[serde(rename_all = "camelCase")]
 pub struct LinkBody {
     pub url: String,
+    /// The link works at least until then. An order's link also ends when it is replaced.
     pub expires_at: Time,
 }
 

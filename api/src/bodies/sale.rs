@@ -25,10 +25,10 @@ pub struct SaleBody {
     pub waitlist: bool,
     pub beacon: Option<BeaconBody>,
     pub accessible_opens_hours: Option<u32>,
-    /// Whether `maxSeatsPerBuyer` also applies per email address. Omitted when `false`.
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
-    #[schema(required = false)]
-    pub limit_by_address: bool,
+    /// Whether `maxSeatsPerBuyer` also applies per email address. A tour's round has no limit of its own.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub limit_by_address: Option<bool>,
 }
 
 /// The admission rate and limits of a queue.
@@ -77,13 +77,13 @@ impl SaleBody {
             waitlist: sale.waitlist,
             beacon: sale.beacon.as_ref().map(|b| BeaconBody { source: b.source.clone(), round: b.round }),
             accessible_opens_hours,
-            limit_by_address: false,
+            limit_by_address: None,
         }
     }
 
     /// Sets the per-email limit flag, which is not stored in `Sale`.
     pub fn limited_by_address(self, limit_by_address: bool) -> Self {
-        Self { limit_by_address, ..self }
+        Self { limit_by_address: Some(limit_by_address), ..self }
     }
 }
 
@@ -147,8 +147,8 @@ pub struct SaleInput {
     #[serde(default, deserialize_with = "clearable")]
     #[schema(value_type = Option<u32>, maximum = 8760)]
     pub accessible_opens_hours: Option<Option<u32>>,
-    /// Whether `maxSeatsPerBuyer` also applies across all orders with the same email address. Not available for drafts:
-    /// enable it after publishing. Default `false`.
+    /// Whether `maxSeatsPerBuyer` also applies across all orders with the same email address. Default `true`.
+    /// A shop that orders for all its customers under one address must turn it off.
     #[serde(default, deserialize_with = "some")]
     #[schema(nullable = false)]
     pub limit_by_address: Option<bool>,

@@ -20,9 +20,10 @@ pub struct TourInput {
     /// The most seats that one person can hold and buy on all dates together. Each date's own limit applies as well.
     #[schema(minimum = 1, maximum = 10000)]
     pub max_seats_per_buyer: Option<u32>,
-    /// Whether that limit also applies to each email address. Default `false`.
-    #[serde(default)]
-    pub limit_by_address: bool,
+    /// Whether that limit also applies to each email address. Default `true`.
+    #[serde(default, deserialize_with = "crate::serde_helpers::some")]
+    #[schema(nullable = false)]
+    pub limit_by_address: Option<bool>,
     #[schema(min_items = 1, max_items = 20)]
     pub rounds: Vec<TourRoundInput>,
     /// At 10,000 or more, the tour gets a dedicated Raft group if one is available.

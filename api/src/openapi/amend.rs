@@ -98,12 +98,12 @@ fn links() -> Vec<Call> {
         call("getShortLink", "GET /orders/{order}/short-link", "Returns the short link to an order's tickets.")
             .returns::<ShortLinkBody>(200, "The link"),
         call("reissuePasses", "POST /orders/{order}/reissue", "Replaces an order's short link and its entry codes.")
-            .about("Passes that were used or sent to somebody keep their codes.")
+            .about("The buyer is emailed the new tickets. Passes that were used or sent to somebody keep their codes.")
             .takes_idempotency_key()
             .returns::<ShortLinkBody>(200, "The new link")
             .errors(&[Code::AtCapacity]),
         call("renewShortLink", "POST /orders/{order}/short-link", "Replaces an order's short link, up to 31 times.")
-            .about("The old link stops working. Pass codes are unchanged.")
+            .about("The old link stops working, but the entry codes that it showed stay valid. `reissuePasses` replaces both.")
             .takes_idempotency_key()
             .returns::<ShortLinkBody>(200, "The new link")
             .errors(&[Code::AtCapacity]),

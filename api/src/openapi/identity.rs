@@ -213,11 +213,12 @@ fn teams() -> Vec<Call> {
         call("withdrawInvitation", "DELETE /invitations/{invitation}", "Withdraws an invitation.")
             .returns_empty(204, "The invitation link is revoked"),
         call("changeMember", "PATCH /members/{member}", "Changes a member's role.")
+            .about("The member's API keys and scanners that the new role cannot create are suspended.")
             .takes::<MemberPatch>(json!({"role": "finance"}))
             .returns_empty(204, "Updated")
             .errors(&[Code::LastAdmin]),
         call("removeMember", "DELETE /members/{member}", "Removes a member.")
-            .query("revokeKeys", flag(), "Also revokes the API keys and scanners that the member created.")
+            .query("revokeKeys", flag(), "`false` keeps the member's API keys and scanners, which become yours. Default `true`.")
             .returns_empty(204, "Access is revoked on all gateways within five seconds")
             .errors(&[Code::LastAdmin]),
         call(
@@ -238,11 +239,12 @@ fn teams() -> Vec<Call> {
             .returns::<ApiKeyBody>(201, "The API key, whose secret is returned only once")
             .errors(&[Code::OutOfBounds, Code::SignInAgain]),
         call("listApiKeys", "GET /api-keys", "Lists API keys.")
-            .query("createdBy", super::call::text(), "Only the keys and scanners that this member created.")
-            .query("suspended", flag(), "Only the keys that a restore has suspended, or only the others.")
+            .query("createdBy", super::call::text(), "Only the keys and scanners that this member created or confirmed.")
+            .query("ownerless", flag(), "Only the keys whose creator has left or lost the role for them, or only the others.")
+            .query("suspended", flag(), "Only the suspended keys, or only the others.")
             .returns::<ApiKeyList>(200, "The keys that have not expired"),
-        call("confirmApiKey", "POST /api-keys/{key}/confirm", "Confirms an API key that a restore has suspended.")
-            .about("A backup also has the keys that were revoked after it was taken. Revoke those again instead.")
+        call("confirmApiKey", "POST /api-keys/{key}/confirm", "Confirms an API key that is suspended or has lost its owner.")
+            .about("You become the owner of a key that has none. A backup also has the keys that were revoked after it was taken. Revoke those again instead.")
             .returns_empty(204, "The key works"),
         call("getApiKey", "GET /api-keys/{key}", "Returns an API key.")
             .returns::<ApiKeyBody>(200, "The key without its secret"),
@@ -391,7 +393,7 @@ fn entry_rules() -> Vec<Call> {
         )
         .about(
             "Its holder loses their place, their waitlist entry and their holds without an order, unless the sale is \
-             open to them anyway. Orders stay.",
+             open to them anyway. Orders stay, and count towards the limit of the code's next holder.",
         )
         .takes::<InvitationCodeInput>(json!({"code": "7Q2M-X9AB-CDEF"}))
         .returns_empty(204, "The code is unused")

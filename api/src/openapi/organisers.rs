@@ -303,6 +303,7 @@ fn box_office() -> Vec<Call> {
             .query("userId", text(), "Only orders of this buyer.")
             .query("externalReference", text(), "Only orders with exactly this reference.")
             .query("state", OrderStates::schema(), "Only orders in this state.")
+            .query("oldCodes", super::call::flag(), "Only paid orders for coming showtimes whose valid entry codes were emailed to a former address.")
             .query("limit", number(1, 1_000), "The page size. Default 100.")
             .query("cursor", text(), "The `nextCursor` of the previous page.")
             .returns::<OrderList>(200, "A page of orders")
@@ -320,9 +321,13 @@ fn box_office() -> Vec<Call> {
             .takes_idempotency_key()
             .takes::<OrderChange>(json!({"email": "ann@example.org"}))
             .returns::<OrderBody>(200, "The updated order")
-            .about("If the order awaits a bank transfer, the bank details are sent to the new address.")
-            .errors(&[Code::OutOfBounds, Code::WrongOrderState, Code::AddressLimit]),
-        call("linkOrder", "POST /orders/{order}/link", "Creates a link that opens an order's tickets on any device.")
+            .about(
+                "A new address replaces the order's link and the codes of its unused passes, so read the passes again. \
+                 The new address gets the tickets, or the bank details if the order awaits a transfer.",
+            )
+            .errors(&[Code::OutOfBounds, Code::WrongOrderState, Code::AddressLimit, Code::AtCapacity]),
+        call("linkOrder", "POST /orders/{order}/link", "Returns the link that opens an order's tickets on any device.")
+            .about("This is the order's short link, so a new address or a reissue ends it.")
             .returns::<LinkBody>(200, "The link")
             .errors(&[Code::WrongOrderState]),
         call("refundOrders", "POST /refunds", "Refunds up to 100 orders in full.")

@@ -22,6 +22,7 @@ impl<C: Connector> Client<C> {
             .query("q", filter.q.as_deref())
             .query("userId", filter.user_id.as_deref())
             .query("externalReference", filter.external_reference.as_deref())
+            .query("oldCodes", filter.old_codes.then_some("true"))
             .query("state", state.as_str());
         self.fetch_json(call.page(filter.limit, filter.cursor.as_deref())).await
     }

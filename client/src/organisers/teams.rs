@@ -29,14 +29,14 @@ impl<C: Connector> Client<C> {
         .await
     }
 
-    /// Removes a member.
+    /// Removes a member, and revokes their API keys and scanners.
     pub async fn remove_member(&self, token: &Token, member: &UserId) -> Result<(), Error> {
         self.send_no_content(Call::new(Method::DELETE, segments!["members", member]).token(token)).await
     }
 
-    /// Removes a member, and revokes the API keys and scanners that they created.
-    pub async fn remove_member_and_keys(&self, token: &Token, member: &UserId) -> Result<(), Error> {
-        let call = Call::new(Method::DELETE, segments!["members", member]).query("revokeKeys", Some("true"));
+    /// Removes a member, and takes over their API keys and scanners.
+    pub async fn remove_member_keeping_keys(&self, token: &Token, member: &UserId) -> Result<(), Error> {
+        let call = Call::new(Method::DELETE, segments!["members", member]).query("revokeKeys", Some("false"));
         self.send_no_content(call.token(token)).await
     }
 

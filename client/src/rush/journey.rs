@@ -348,7 +348,8 @@ impl<C: Connector> Buyer<'_, C> {
             Ending::Pay | Ending::DeclinedThenPay | Ending::DeclinedThenCancel => {}
         }
 
-        let email = format!("buyer-{}@example.org", self.number);
+        // The limit per address must not count an earlier run's orders.
+        let email = format!("buyer-{}-{}@example.org", self.number, hold.hold_id.0);
         let key = self.client.new_key();
         let (order, ..) = self
             .rush

@@ -190,6 +190,9 @@ pub struct OrderChange {
     /// The buyer's name.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
+    /// Keeps the entry codes valid although the address changes.
+    #[serde(rename = "keepCodes", skip_serializing_if = "std::ops::Not::not")]
+    pub keep_codes: bool,
 }
 
 /// Filters for listing orders. Fields that are `None` are ignored.
@@ -206,6 +209,8 @@ pub struct OrderFilter {
     pub external_reference: Option<String>,
     /// Only orders in this state.
     pub state: Option<OrderState>,
+    /// Only paid orders for coming showtimes whose valid entry codes were emailed to a former address.
+    pub old_codes: bool,
     /// The number of orders on a page.
     pub limit: Option<u32>,
     /// The cursor of the page.

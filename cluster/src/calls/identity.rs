@@ -5,7 +5,8 @@ use super::error::CallError;
 use super::sender::ClusterCalls;
 use crate::Consistency;
 use std::sync::atomic::Ordering;
-use vestibule_engine::{
+use std::collections::BTreeMap;
+use vestibule_engine::{KeyOwner, Timestamp, 
     Account, AddressKey, AddressRecord, Directory, DirectoryAnswer, DirectoryCommand, DirectoryQuery, GroupId,
     IdentityAnswer, IdentityCommand, IdentityQuery, OrganisationId, Outcome, RequestId, Shard, ShardAnswer,
     ShardCommand, ShardQuery, StaffAnswer, StaffCommand, StaffQuery, Team, UserId, canonical_email, email_spellings,
@@ -117,6 +118,22 @@ impl ClusterCalls {
         match self.ask_staff(StaffQuery::Team(organisation), Consistency::Linearizable).await? {
             StaffAnswer::Team(team) => Ok(team),
             _ => Ok(Box::default()),
+        }
+    }
+
+    /// The owners of an organisation's API keys, by key id (linearizable read).
+    pub async fn key_owners(&self, organisation: OrganisationId) -> Result<BTreeMap<u64, KeyOwner>, CallError> {
+        match self.ask_staff(StaffQuery::KeyOwners(organisation), Consistency::Linearizable).await? {
+            StaffAnswer::KeyOwners(owners) => Ok(owners),
+            _ => Err(CallError::Bug("unexpected response to the query for the owners of keys".to_owned())),
+        }
+    }
+
+    /// The organisations whose admins must be asked to review their keys. Any replica may answer.
+    pub async fn key_reviews(&self) -> Result<Vec<(OrganisationId, Timestamp)>, CallError> {
+        match self.ask_staff(StaffQuery::KeyReviews, Consistency::AppliedMin(0)).await? {
+            StaffAnswer::KeyReviews(reviews) => Ok(reviews),
+            _ => Err(CallError::Bug("unexpected response to the query for reviews of keys".to_owned())),
         }
     }
 }

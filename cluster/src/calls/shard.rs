@@ -94,6 +94,22 @@ impl ClusterCalls {
         Ok(if let Some(ShardAnswer::Entrants(entrants)) = answer { entrants } else { None })
     }
 
+    /// The level at which a showtime was created (linearizable read).
+    pub async fn created_at_level(&self, showtime: ShowtimeId) -> Result<Option<vestibule_engine::Level>, CallError> {
+        match self.query_without_fallback(showtime.group(), ShardQuery::CreatedAtLevel(showtime)).await? {
+            ShardAnswer::CreatedAtLevel(level) => Ok(level),
+            other => Err(CallError::Bug(format!("unexpected response to the query for a showtime's level: {other:?}"))),
+        }
+    }
+
+    /// The names of a showtime's sales channels (linearizable read).
+    pub async fn channels(&self, showtime: ShowtimeId) -> Result<Vec<String>, CallError> {
+        match self.query_without_fallback(showtime.group(), ShardQuery::Channels(showtime)).await? {
+            ShardAnswer::Channels(names) => Ok(names),
+            other => Err(CallError::Bug(format!("unexpected response to the channels query: {other:?}"))),
+        }
+    }
+
     /// Whether the per-buyer limit also applies per email address. `false` if the node is too old for the query.
     pub async fn counts_addresses(&self, showtime: ShowtimeId) -> Result<bool, CallError> {
         let query = ShardQuery::CountsAddresses(showtime);

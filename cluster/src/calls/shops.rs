@@ -35,6 +35,19 @@ impl ClusterCalls {
         }
     }
 
+    /// Like [`Self::orders_by_key`], but only the orders whose valid entry codes were emailed to a former address.
+    pub async fn orders_with_old_codes(
+        &self,
+        group: GroupId,
+        filter: OrderFilter,
+        key: &OrderKey,
+    ) -> Result<(Vec<BoughtView>, Option<OrderId>), CallError> {
+        match self.query_without_fallback(group, ShardQuery::OrdersWithOldCodes(Box::new(filter), key.clone())).await? {
+            ShardAnswer::Orders { orders, next } => Ok((orders, next)),
+            _ => Err(CallError::Bug("unexpected response to the query for orders with old codes".to_owned())),
+        }
+    }
+
     /// An organisation's orders that changed after a position (linearizable read). Fails with
     /// [`CallError::Upgrading`] below level 4.
     pub async fn order_changes(

@@ -291,7 +291,7 @@ impl Directory {
             DirectoryCommand::RegisterSink(args) => self.state.register_sink(args),
             DirectoryCommand::AcknowledgeEvents(args) => self.state.acknowledge_events(args),
             DirectoryCommand::RemoveSink(args) => self.state.remove_sink(args),
-            DirectoryCommand::RaiseLevel(args) => self.state.raise_level(args),
+            DirectoryCommand::RaiseLevel(args) => self.raise_level(args),
             DirectoryCommand::RetireNode(args) => self.retire_node(args, events),
             DirectoryCommand::DescribeVenue(args) => self.describe_venue(args, events),
             DirectoryCommand::PutPassKeys(args) => self.put_pass_keys(args),

@@ -3,7 +3,7 @@
 use super::Directory;
 use crate::group_state::Events;
 use crate::identity_store::roster::DirectoryContext;
-use crate::{Outcome, Refusal, StaffAnswer, StaffCommand, StaffQuery};
+use crate::{Outcome, RaiseLevel, Refusal, StaffAnswer, StaffCommand, StaffQuery};
 
 impl Directory {
     pub(super) fn change_staff(&mut self, command: &StaffCommand, events: &mut Events) -> Result<Outcome, Refusal> {
@@ -24,6 +24,16 @@ impl Directory {
         )?;
         if let StaffCommand::TurnKeys(args) = command {
             self.store_keys(args.keys.clone(), events);
+        }
+        Ok(outcome)
+    }
+
+    /// The roster is the only part of the directory that a new level migrates.
+    pub(super) fn raise_level(&mut self, args: &RaiseLevel) -> Result<Outcome, Refusal> {
+        let before = self.state.rules();
+        let outcome = self.state.raise_level(args)?;
+        if self.state.rules().ties_keys_to_members && !before.ties_keys_to_members {
+            self.roster.start_tying_keys(self.state.now);
         }
         Ok(outcome)
     }

@@ -1,6 +1,7 @@
 //! The directory's identity state: teams, audit logs, signing keys and erasure tombstones.
 
 use super::audit_log::AuditLog;
+use super::key_owners::{KeyOwners, infer_owners};
 use super::restore::RestoreRecords;
 use super::suppression::SuppressionList;
 use crate::identity::*;
@@ -21,8 +22,6 @@ pub(crate) const INVITATIONS_MAX: usize = 100;
 pub(crate) const MEMBERS_MAX: usize = 500;
 pub(crate) const API_KEYS_MAX: usize = 50;
 pub(crate) const SCANNERS_MAX: usize = 500;
-/// The scopes of a key that can only scan.
-const SCANNER_SCOPES: u16 = 1 << 12;
 /// The maximum size of a public key, in bytes.
 pub(crate) const PUBLIC_KEY_LEN_MAX: usize = 2_048;
 
@@ -56,6 +55,7 @@ pub(crate) struct Roster {
     pub(crate) common: StoredMap<[u64; 0], Common>,
     pub(crate) teams: StoredMap<[u64; 1], Team>,
     pub(crate) audit_log: AuditLog,
+    pub(crate) key_owners: KeyOwners,
     /// Erasure tombstones, keyed by [`erasure_key`].
     pub(crate) erasures: StoredMap<[u64; 3], StoredErasure>,
     /// The keys of unfinished erasures. Derived.
@@ -100,6 +100,14 @@ impl Roster {
         let key = self.teams.get_mut([organisation.0]).and_then(|team| team.keys.get_mut(&key));
         if let Some(key) = key.filter(|key| now < key.ends_at) {
             key.ends_at = ends_at;
+        }
+    }
+
+    /// Stores the owners of all keys when the directory reaches the level that ties keys to members.
+    pub(crate) fn start_tying_keys(&mut self, now: Timestamp) {
+        for (&[organisation], team) in self.teams.iter() {
+            let organisation = OrganisationId(organisation);
+            self.key_owners.adopt(organisation, infer_owners(organisation, team, &self.audit_log, now), now);
         }
     }
 
@@ -156,6 +164,10 @@ impl Roster {
                 return self.restore.resolve_payment(organisation, id);
             }
             &StaffCommand::SetSuppressed(entry, is_listed) => return self.suppressions.set(entry, is_listed, now),
+            &StaffCommand::AnnounceKeyReview(organisation, requested_at) => {
+                self.key_owners.announce_review(organisation, requested_at);
+                return Ok(Outcome::Done);
+            }
             StaffCommand::FixAccountGroups => {
                 let common = self.common();
                 let groups = [common.account_groups, context.groups].into_iter().find(|groups| *groups > 0);
@@ -277,12 +289,25 @@ impl Roster {
         let mut team = before.cloned().unwrap_or_default();
         team.invitations.retain(|_, invitation| now < invitation.ends_at);
         let has_admin = |team: &Team| team.members.values().any(|member| member.rank == MemberRole::Admin);
-        team.check_actor(by, change)?;
+        team.check_actor(by, change, rules)?;
         let mut logged = team.change(by, change, now, rules)?;
         if before.is_some_and(has_admin) && !has_admin(&team) && !team.is_closed {
             return Err(Denial::LastAdmin.into());
         }
 
+        let mut removed_keys = Vec::new();
+        if rules.ties_keys_to_members {
+            match *change {
+                TeamChange::AddKey(id, _) if logged.is_some() => self.key_owners.add(organisation, id, by),
+                // An operator who resumes all keys after a restore has not reviewed their owners.
+                TeamChange::ConfirmKey(id) if *by == Actor::Operator && self.restore.is_suspended(organisation, id) => {}
+                TeamChange::ConfirmKey(id) if self.key_owners.confirm(organisation, id, by) => {
+                    logged = Some(("confirm-key", vec![team.keys[&id].name.clone()]));
+                }
+                _ => {}
+            }
+            removed_keys = self.key_owners.settle(organisation, &mut team, by, change, now);
+        }
         for key in self.restore.suspended_keys(organisation) {
             match team.keys.get(&key) {
                 Some(_) if *change != TeamChange::ConfirmKey(key) => continue,
@@ -297,11 +322,9 @@ impl Roster {
             .for_each(|user| _ = self.memberships.remove(&(*user, organisation)));
         self.memberships.extend(team.members.keys().map(|user| (*user, organisation)));
         self.teams.insert([organisation.0], team);
-        logged
-            .map(|(action, detail)| {
-                self.audit_log.add(organisation, audit_entry(action, Vec::new(), detail, true), rules)
-            })
-            .transpose()?;
+        for (action, detail) in removed_keys.into_iter().map(|name| ("remove-key", vec![name])).chain(logged) {
+            self.audit_log.add(organisation, audit_entry(action, Vec::new(), detail, true), rules)?;
+        }
         Ok(Outcome::Done)
     }
 
@@ -329,7 +352,9 @@ impl Roster {
             StaffQuery::Team(organisation) => StaffAnswer::Team(Box::new(team(*organisation).clone())),
             &StaffQuery::Excerpt(organisation, user, key) => {
                 let Team { members, keys, retention_months, is_closed, .. } = team(organisation);
-                let key = key.filter(|&key| !self.restore.is_suspended(organisation, key));
+                let key = key.filter(|&key| {
+                    !self.restore.is_suspended(organisation, key) && !self.key_owners.is_suspended(organisation, key)
+                });
                 StaffAnswer::Team(Box::new(Team {
                     members: user.and_then(|user| Some((user, members.get(&user)?.clone()))).into_iter().collect(),
                     invitations: BTreeMap::new(),
@@ -369,6 +394,11 @@ impl Roster {
             &StaffQuery::IsSuppressed(entry) => {
                 StaffAnswer::IsSuppressed(self.suppressions.contains(entry, context.now))
             }
+            &StaffQuery::KeyOwners(organisation) => StaffAnswer::KeyOwners(match context.rules.ties_keys_to_members {
+                true => self.key_owners.of(organisation),
+                false => infer_owners(organisation, team(organisation), &self.audit_log, context.now),
+            }),
+            StaffQuery::KeyReviews => StaffAnswer::KeyReviews(self.key_owners.due_reviews()),
             StaffQuery::Restore => StaffAnswer::Restore(self.restore.status()),
             &StaffQuery::SuspendedKeys(organisation) => {
                 StaffAnswer::SuspendedKeys(self.restore.suspended_keys(organisation))
@@ -406,12 +436,15 @@ impl Roster {
 impl Team {
     /// Rechecks the actor's role. Gateways see a removal a few seconds late, and a removed member must not use that
     /// window to regain access.
-    fn check_actor(&self, by: &Actor, change: &TeamChange) -> Result<(), Refusal> {
+    fn check_actor(&self, by: &Actor, change: &TeamChange, rules: crate::Rules) -> Result<(), Refusal> {
         let Actor::Person(user, _) = by else { return Ok(()) };
         let rank = self.members.get(user).map(|member| member.rank);
         let may = match change {
             TeamChange::Invite(..) | TeamChange::SetRank(..) => rank == Some(MemberRole::Admin),
             TeamChange::Remove(other) if other != user => rank == Some(MemberRole::Admin),
+            TeamChange::RemoveKeepingKeys(_) => rank == Some(MemberRole::Admin),
+            TeamChange::AddKey(_, key) if rules.ties_keys_to_members => self.may_own(*user, key),
+            TeamChange::ConfirmKey(_) if rules.ties_keys_to_members => rank == Some(MemberRole::Admin),
             TeamChange::AddKey(..) | TeamChange::ConfirmKey(_) => rank.is_some(),
             _ => true,
         };
@@ -471,7 +504,7 @@ impl Team {
                 self.revoke_invitations_by(user, rank != MemberRole::Admin);
                 if before != rank { logged("role", &[&self.members[&user].name, rank.as_str()]) } else { None }
             }
-            TeamChange::Remove(user) => {
+            TeamChange::Remove(user) | TeamChange::RemoveKeepingKeys(user) => {
                 let member = self.members.remove(user).ok_or(Refusal::NoSuchUser)?;
                 self.revoke_invitations_by(*user, true);
                 logged(
@@ -498,7 +531,7 @@ impl Team {
                     return Err(Refusal::out_of_bounds("expiresAt", "a key has to end within a year"));
                 }
                 self.keys.retain(|_, key| now < key.ends_at);
-                let is_scanner = |it: &crate::ApiKey| rules.counts_scanners_apart && it.scopes == SCANNER_SCOPES;
+                let is_scanner = |it: &crate::ApiKey| rules.counts_scanners_apart && it.is_scanner();
                 let (what, max) = if is_scanner(key) { ("scanners", SCANNERS_MAX) } else { ("API keys", API_KEYS_MAX) };
                 check_capacity(what, self.keys.values().filter(|it| is_scanner(it) == is_scanner(key)).count(), max)?;
                 self.keys.insert(*id, key.clone());

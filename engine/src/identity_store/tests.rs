@@ -3,6 +3,7 @@
 
 mod accounts;
 mod golden;
+mod key_owners;
 mod restore;
 mod suppression;
 mod teams;

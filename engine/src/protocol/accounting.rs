@@ -45,7 +45,7 @@ pub enum OrderAmendment {
     BillingAddress(BillingAddress, PostalAddress),
     /// This exchange of the same order, unless it raises the [counter outflow](OrderAccount::counter_outflow) above the limit.
     Exchange(Box<crate::ExchangeSeats>, i64),
-    /// Like [`RenewLink`](crate::RenewLink), and gives the unused passes that the buyer holds new entry codes.
+    /// Like [`RenewLink`](crate::RenewLink), gives the unused passes that the buyer holds new entry codes, and emails them.
     RenewLinkAndCodes,
     /// Like `Exchange`, and also unless it raises the order's [reductions](CounterAccount::reduced) above the second
     /// limit. Needs level 6.

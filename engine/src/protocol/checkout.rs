@@ -38,8 +38,14 @@ impl CreateOrder {
     }
 }
 
-/// Changes an order's email address. If the address is new and a bank transfer is awaited, the bank details are sent
-/// again. Returns [`Outcome::Ordered`](crate::Outcome::Ordered).
+/// How often an order's address may change before only staff can change it. This keeps a buyer from pushing older
+/// entries out of the order's history.
+pub const BUYER_CORRECTIONS_MAX: usize = 3;
+
+/// Changes an order's email address. The new address gets the tickets, or the bank details of an awaited transfer.
+///
+/// Emails to the old address become worthless: the ticket link is replaced, and so are the codes of the unused passes
+/// that the buyer holds. Returns [`Outcome::Ordered`](crate::Outcome::Ordered).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct CorrectEmail {
@@ -57,8 +63,10 @@ pub struct CorrectEmail {
 pub enum CorrectionOption {
     /// Also changes the buyer's name.
     Name(String),
-    /// Replaces the ticket link if the address is new.
-    RenewLink,
+    /// The buyer makes the change. The order must be unpaid, with fewer than [`BUYER_CORRECTIONS_MAX`] earlier changes.
+    ByBuyer,
+    /// The entry codes stay valid. Needs level 7.
+    KeepCodes,
 }
 
 impl CorrectEmail {

@@ -34,8 +34,11 @@ impl Shard {
             ShardQuery::People(query) => return self.query_identity(query),
             &ShardQuery::Openings(until) => return self.openings(until, None, Vec::new()),
             ShardQuery::Beacons => return self.planned_beacons(None, Vec::new()),
-            ShardQuery::Orders(filter) => return self.find_orders(filter, OrderKey::default()),
-            ShardQuery::OrdersByKey(filter, key) => return self.find_orders(filter, key.clone()),
+            ShardQuery::Orders(filter) => return self.find_orders(filter, OrderKey::default(), |_, _| true),
+            ShardQuery::OrdersByKey(filter, key) => return self.find_orders(filter, key.clone(), |_, _| true),
+            ShardQuery::OrdersWithOldCodes(filter, key) => {
+                return self.find_orders(filter, key.clone(), Self::has_codes_at_former_address);
+            }
             ShardQuery::ShopData(orders) => ShardAnswer::ShopData(self.shop_data(orders)),
             &ShardQuery::OrderChanges { organisation, after, limit } => {
                 ShardAnswer::OrderChanges(self.order_changes(organisation, after, limit))
@@ -202,6 +205,8 @@ impl Shard {
             &ShardQuery::PaymentsUnderWay { after, limit } => {
                 ShardAnswer::PaymentsUnderWay(self.payments_under_way(after, limit))
             }
+            ShardQuery::Channels(id) => ShardAnswer::Channels(of(id).map(Showtime::channels).unwrap_or_default()),
+            ShardQuery::CreatedAtLevel(id) => ShardAnswer::CreatedAtLevel(of(id).map(Showtime::created_at_level)),
             ShardQuery::Blocks(id) => ShardAnswer::Blocks(of(id).map(Showtime::block_views)),
             ShardQuery::RefundOf(args) => ShardAnswer::RefundOf(self.refund_of(args).map(|refund| refund.amount)),
             ShardQuery::DrawTimes(id) => {
@@ -351,7 +356,7 @@ impl Shard {
         status.sale.code_owner = self.attributes.get(&showtime.id).and_then(|it| it.code_owner);
         status.sale.queue = queue.queue.profile();
         status.sale.pass_rules = self.pass_rules(priced);
-        status.sale.folds_gmail_dots = showtime.rules_at_creation().folds_gmail_dots;
+        status.sale.folds_gmail_dots = showtime.folds_gmail_dots(self.state.rules());
         status.sale.tour = self.tour_of(showtime.id).map(|tour| Box::new(self.tour_status(tour, now)));
         status
     }

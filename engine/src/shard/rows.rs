@@ -77,6 +77,7 @@ const TABLES: Schema<Shard> = Schema(&[
     table!(0xc1, tours.all),
     table!(0xc2, tours.hold_rounds),
     table!(0xc3, tours.ballots),
+    table!(0xd0, identity.released_orders),
 ]);
 
 const _: UniqueIds = UniqueIds::NONE

@@ -53,6 +53,12 @@ pub(crate) enum Feature {
     AuditedReads,
     Tours,
     PassTerms,
+    /// A new address or a reset replaces an order's entry codes, and emails the new ones.
+    Reissue,
+    /// The directory deals with a member's API keys when it removes the member.
+    KeyOwners,
+    /// All gateways accept channel codes that do not contain the channel's name.
+    UnnamedChannelCodes,
 }
 
 impl Feature {
@@ -76,6 +82,7 @@ impl Feature {
             | Self::AuditedReads
             | Self::Tours
             | Self::PassTerms => 6,
+            Self::Reissue | Self::KeyOwners | Self::UnnamedChannelCodes => 7,
         }
     }
 }
@@ -133,6 +140,8 @@ mod tests {
                 (Feature::ErasureOfMentions, rules.erases_mentions),
                 (Feature::LimitOnChangedAddress, rules.limits_changed_addresses),
                 (Feature::Jobs, rules.stores_jobs),
+                (Feature::Reissue, rules.reissues_tickets),
+                (Feature::KeyOwners, rules.ties_keys_to_members),
                 (Feature::RefundOnce, rules.refuses_duplicate_refunds),
             ];
             for (feature, has_rule) in features {

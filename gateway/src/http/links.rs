@@ -3,20 +3,15 @@
 use crate::common::error::ServiceError;
 use crate::services::AppState;
 use crate::tokens::PlaceGrant;
-use vestibule_engine::{OrderId, Timestamp};
+use vestibule_engine::Timestamp;
 
 /// The path prefix of short links to tickets.
 pub(crate) const SHORT_LINKS: &str = "/t/";
 
-/// Returns a link's URL and expiry. With `order`, the link leads to that order's tickets.
-pub(crate) async fn place_link(
-    app: &AppState,
-    grant: PlaceGrant,
-    order: Option<OrderId>,
-) -> Result<(String, Timestamp), ServiceError> {
+/// Returns the URL and expiry of a link to a queue position.
+pub(crate) async fn place_link(app: &AppState, grant: PlaceGrant) -> Result<(String, Timestamp), ServiceError> {
     let (token, ends_at) = app.ctx.tokens.issue_place(grant).await?;
-    let query = order.map(|order| format!("?order={order}")).unwrap_or_default();
-    Ok((app.ctx.site().url(&format!("/place/{token}{query}")), ends_at))
+    Ok((app.ctx.site().url(&format!("/place/{token}")), ends_at))
 }
 
 /// The path of the short link with this code.

@@ -3,10 +3,10 @@
 use super::orders::{order_body, shop_order_bodies};
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::{Body, Id, NoBody, Query};
-use crate::http::links::place_link;
+use crate::http::links::short_link;
 use crate::http::problem::Problem;
 use crate::http::responses::{json, replayed};
-use crate::services::{AppState, OrderSearch};
+use crate::services::{AppState, BuyerChange, OrderSearch};
 use crate::tokens::Caller;
 use axum::extract::State;
 use axum::response::Response;
@@ -17,10 +17,12 @@ use vestibule_api::bodies::queue::LinkBody;
 use vestibule_api::bodies::shop_orders::{OrderChangeList, ShopOrderList};
 use vestibule_api::time::{Time, parse_time};
 use vestibule_api::words::order_state;
-use vestibule_engine::{OrderId, OrderKey};
+use vestibule_engine::{Millis, OrderId, OrderKey};
 
 /// The default page size.
 const DEFAULT_PAGE_SIZE: u32 = 100;
+/// A ticket link does not expire, so its `expiresAt` promises only this time after the start.
+const LINK_PROMISED_FOR: Millis = Millis::from_secs(24 * 60 * 60);
 
 /// `GET /orders`: the orders of the caller's organisation, newest first.
 pub(super) async fn list(State(app): State<Arc<AppState>>, caller: Caller, query: Query) -> Result<Response, Problem> {
@@ -37,6 +39,7 @@ pub(super) async fn list(State(app): State<Arc<AppState>>, caller: Caller, query
         text: query.text("q").unwrap_or_default().to_owned(),
         key: OrderKey { user: query.parsed("userId")?, reference: query.text("externalReference").map(str::to_owned) },
         state: state.transpose()?,
+        has_old_codes: query.parsed("oldCodes")?.unwrap_or(false),
         limit: query.parsed("limit")?.unwrap_or(DEFAULT_PAGE_SIZE),
         cursor: query.text("cursor").map(str::to_owned),
     };
@@ -67,18 +70,20 @@ pub(super) async fn update_buyer(
     key: IdempotencyKey,
     Body(input): Body<OrderChange>,
 ) -> Result<Response, Problem> {
-    let written =
-        app.back_office.update_order_buyer(caller, id, (input.email.as_deref(), input.name.as_deref()), &key).await?;
+    let change = BuyerChange { email: input.email.as_deref(), name: input.name.as_deref(), keeps_codes: input.keep_codes };
+    let written = app.back_office.update_order_buyer(caller, id, change, &key).await?;
     Ok(replayed(json(StatusCode::OK, &order_body(&app, &written.value).await?)?, written.replayed))
 }
 
-/// `POST /orders/{id}/link`: creates a link that opens the order's tickets on any device.
+/// `POST /orders/{id}/link`: returns the link that opens the order's tickets on any device.
 pub(super) async fn link(
     State(app): State<Arc<AppState>>,
     Id(id): Id<OrderId>,
     caller: Caller,
     _: NoBody,
 ) -> Result<Response, Problem> {
-    let (url, expires_at) = place_link(&app, app.back_office.share_order(caller, id).await?, Some(id)).await?;
+    let (order, _) = app.ctx.get_organisation_order(caller, id).await?;
+    let url = app.ctx.site().url(&short_link(&app.checkout.ticket_link_code_for_order(&order).await?));
+    let expires_at = order.showtime.starts_at().max(app.ctx.clock.now()) + LINK_PROMISED_FOR;
     json(StatusCode::OK, &LinkBody { url, expires_at: Time(expires_at) })
 }

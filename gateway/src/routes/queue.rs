@@ -130,7 +130,7 @@ pub(super) async fn link(
     _: NoBody,
 ) -> Result<Response, Problem> {
     let grant = app.queue.share_queue_ticket(caller, require_ticket_in(showtime, ticket)?).await?;
-    let (url, expires_at) = place_link(&app, grant, None).await?;
+    let (url, expires_at) = place_link(&app, grant).await?;
     json(StatusCode::OK, &LinkBody { url, expires_at: Time(expires_at) })
 }
 

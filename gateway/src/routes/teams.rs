@@ -22,7 +22,7 @@ use vestibule_api::bodies::settings::RetentionPatch;
 use vestibule_api::bodies::teams::*;
 use vestibule_api::rights::Scopes;
 use vestibule_api::time::Time;
-use vestibule_engine::{
+use vestibule_engine::{KeyOwner, 
     Actor, ApiKey, AuditEntry, INVITATION_TTL, Invitation, Member, MemberRole, OrganisationId, Refusal, TeamChange,
     UserId,
 };
@@ -136,7 +136,7 @@ pub(super) async fn remove(
     query: Query,
     _: NoBody,
 ) -> HandlerResult {
-    app.organisations.remove_member(caller, user, query.parsed("revokeKeys")?.unwrap_or(false)).await?;
+    app.organisations.remove_member(caller, user, query.parsed("revokeKeys")? == Some(false)).await?;
     Ok(StatusCode::NO_CONTENT.into_response())
 }
 
@@ -200,13 +200,17 @@ pub(super) async fn add_key(
 pub(super) async fn keys(State(app): State<Arc<AppState>>, caller: Caller, query: Query) -> HandlerResult {
     let organisation = caller.organiser()?.organisation()?;
     let mut keys = app.organisations.get_team(caller).await?.keys;
+    let owners = app.organisations.key_owners(caller).await?;
     if let Some(user) = query.parsed::<UserId>("createdBy")? {
-        let own = app.organisations.keys_by_creator(caller).await?.remove(&user).unwrap_or_default();
-        keys.retain(|id, _| own.iter().any(|it| it.0 == *id));
+        keys.retain(|id, _| owners.get(id) == Some(&KeyOwner::Member(user)));
+    }
+    if let Some(wanted) = query.parsed::<bool>("ownerless")? {
+        keys.retain(|id, _| matches!(owners.get(id), Some(KeyOwner::Unknown | KeyOwner::Former)) == wanted);
     }
     if let Some(wanted) = query.parsed::<bool>("suspended")? {
-        let suspended = app.organisations.list_suspended_keys(caller).await?;
-        keys.retain(|&id, _| suspended.contains(&KeyId(organisation, id)) == wanted);
+        let restored = app.organisations.list_restored_keys(caller).await?;
+        let is_suspended = |id: u64| restored.contains(&KeyId(organisation, id)) || owners.get(&id) == Some(&KeyOwner::Former);
+        keys.retain(|&id, _| is_suspended(id) == wanted);
     }
     json(
         StatusCode::OK,

@@ -100,6 +100,11 @@ impl Gateway {
         Ok(self.app.accounts.erase_expired_data().await?)
     }
 
+    /// Emails the admins whose API keys have lost their owner. [`serve`](crate::serve) does this twice a minute.
+    pub async fn announce_key_reviews(&self) -> Result<(), GatewayError> {
+        Ok(self.app.organisations.announce_key_reviews().await?)
+    }
+
     pub(super) fn require_operator(&self) -> Result<(), ServiceError> {
         match self.app.operations.is_restricted_to_gateway_role() {
             true => Err(ServiceError::OnlyOperators("this needs the certificate of an operator".to_owned())),

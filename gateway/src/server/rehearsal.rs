@@ -20,7 +20,7 @@ const BUYER_PAGES: [&str; 2] = ["/showtimes/{showtime}", "/showtimes/{showtime}/
 
 pub(super) async fn issue_token(app: &AppState, id: ShowtimeId, lives: Duration) -> Result<String, ServiceError> {
     let until = app.ctx.clock.now() + Millis::from_secs(lives.as_secs());
-    let code = app.ctx.tokens.issue_channel_code((id, &BTreeMap::new()), CHANNEL, until).await?;
+    let code = app.ctx.tokens.ring().await?.named_code((id, &BTreeMap::new()), CHANNEL, until);
     Ok(format!("{id}.{}", code.filter(|_| id.is_rehearsal()).ok_or_else(no_such_showtime)?))
 }
 
@@ -29,7 +29,7 @@ pub(super) fn of_request(app: &AppState, route: &str, headers: &HeaderMap) -> Op
     let (id, code) = headers.get(HEADER)?.to_str().ok()?.split_once('.')?;
     let id = id.parse::<ShowtimeId>().ok().filter(|id| id.is_rehearsal())?;
     let is_buyer_route = BUYER_PAGES.contains(&route) || BUYER_ROUTES.iter().any(|start| route.starts_with(start));
-    (is_buyer_route && app.ctx.tokens.verify_channel_code_locally(id, code)? == CHANNEL).then_some(id)
+    (is_buyer_route && app.ctx.tokens.verify_named_code_locally(id, code)? == CHANNEL).then_some(id)
 }
 
 /// Whether a request with the token of `rehearsal`, or with none, may name this showtime.

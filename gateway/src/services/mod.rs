@@ -37,7 +37,7 @@ mod state;
 pub(crate) use accounts::address_records::PersonalRecords;
 pub(crate) use accounts::privacy::{format_tombstone, parse_tombstones};
 pub(crate) use accounts::second_factors::{Assertion, Attestation, SecondFactorId};
-pub(crate) use back_office::box_office::{OrderSearch, parse_order_id};
+pub(crate) use back_office::box_office::{BuyerChange, OrderSearch, parse_order_id};
 pub(crate) use back_office::cash_up::{Adjustments, CashUp, ClerkNames};
 pub(crate) use back_office::debts::debt_totals;
 pub(crate) use back_office::demand_report::{COMPARED_MAX, DemandReport};

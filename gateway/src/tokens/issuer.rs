@@ -389,7 +389,11 @@ impl Tokens {
         channel: &str,
         until: Timestamp,
     ) -> Result<Option<String>, ServiceError> {
-        Ok(self.ring().await?.channel_code(showtime, channel, until))
+        let ring = self.ring().await?;
+        Ok(match self.level.supports(Feature::UnnamedChannelCodes).await? {
+            true => ring.channel_code(showtime, channel, until),
+            false => ring.named_code(showtime, channel, until),
+        })
     }
 
     /// Returns the channel and expiry of a code that is currently valid.
@@ -398,9 +402,12 @@ impl Tokens {
         showtime: CodeScope<'_>,
         code: &str,
     ) -> Result<Option<(String, Timestamp)>, ServiceError> {
-        let Some((channel, mut until)) = self.ring().await?.verify_channel_code(showtime, code) else {
-            return Ok(None);
+        let ring = self.ring().await?;
+        let verified = match ring.verify_channel_code(showtime.0, code) {
+            Some(signed) => signed.resolve(showtime, self.cluster.channels(showtime.0).await?),
+            None => ring.verify_named_code(showtime, code),
         };
+        let Some((channel, mut until)) = verified else { return Ok(None) };
         if until <= self.clock.now()
             && let Some(schedule) = self.cluster.showtime_schedule(showtime.0, Consistency::AppliedMin(0)).await?
             && let Some(moved) = &schedule.moved
@@ -412,10 +419,10 @@ impl Tokens {
         Ok((self.clock.now() < until).then_some((channel, until)))
     }
 
-    /// Returns the channel of an unexpired code, using the keys that are already loaded.
-    pub(crate) fn verify_channel_code_locally(&self, showtime: ShowtimeId, code: &str) -> Option<String> {
+    /// Returns the channel of an unexpired named code, using the keys that are already loaded.
+    pub(crate) fn verify_named_code_locally(&self, showtime: ShowtimeId, code: &str) -> Option<String> {
         let (channel, until) =
-            self.loaded.read().as_ref()?.ring.verify_channel_code((showtime, &BTreeMap::new()), code)?;
+            self.loaded.read().as_ref()?.ring.verify_named_code((showtime, &BTreeMap::new()), code)?;
         (self.clock.now() < until).then_some(channel)
     }
 

@@ -6,7 +6,7 @@ use crate::email::Email;
 use crate::error::ComposeError;
 use crate::links::order_number;
 use crate::organisation::OrganisationSettings;
-use vestibule_engine::{Event, MemberRole, OrderId, OrganisationId, TransactionKind, TransactionState};
+use vestibule_engine::{KeyOwner, Event, MemberRole, OrderId, OrganisationId, TransactionKind, TransactionState};
 use vestibule_web::Language;
 
 impl Composer {
@@ -63,6 +63,24 @@ impl Composer {
     ) -> Result<Vec<(u64, String)>, vestibule_cluster::CallError> {
         let members = self.cluster().team(organisation).await?.members.into_iter();
         Ok(members.filter(|(_, it)| it.rank == MemberRole::Admin).map(|(user, it)| (user.0 as u64, it.email)).collect())
+    }
+
+    /// Asks one of the [admins](Self::admins) to review the API keys that have lost their owner, if any are left.
+    pub async fn about_key_review(&self, id: OrganisationId, admin: u64) -> Result<Option<Email>, ComposeError> {
+        let Some((_, to)) = self.admins(id).await?.into_iter().find(|it| it.0 == admin) else { return Ok(None) };
+        let owners = self.cluster().key_owners(id).await?;
+        let mut keys = self.cluster().team(id).await?.keys;
+        keys.retain(|id, key| {
+            self.now() < key.ends_at && matches!(owners.get(id), Some(KeyOwner::Unknown | KeyOwner::Former))
+        });
+        if keys.is_empty() {
+            return Ok(None);
+        }
+        let names = Vec::from_iter(keys.into_values().map(|key| key.name)).join(", ");
+        let organisation = self.reader().organisation(id).await?;
+        let values = [("house", &*organisation.name), ("keys", &*names)];
+        Email::organiser_alert(&organisation, to, "email-keys", &values, self.url("/organiser/keys"), self.now())
+            .map(Some)
     }
 
     /// Tells one of the [admins](Self::admins) that the bank account has changed.

@@ -156,6 +156,7 @@ impl MailDeliverer {
                 AccountNotice::BankAccountChanged(organisation, digits) => {
                     self.composer.about_bank_account(*organisation, lane.key, &String::from_utf8_lossy(digits)).await?
                 }
+                AccountNotice::KeysNeedReview(organisation) => self.composer.about_key_review(*organisation, lane.key).await?,
                 notice => self.composer.about_notice(notice).await?,
             },
             (Event::ErrandAsked { organisation, errand: job }, _) => {
@@ -366,7 +367,7 @@ impl Deliverer for MailDeliverer {
                 return Ok(if self.stream == stream { pass_transfers::route(record, transfer) } else { Vec::new() });
             }
             if let (Stream::Accounts, Event::AccountNotified { notice }) = (self.stream, &record.event)
-                && let AccountNotice::BankAccountChanged(organisation, _) = &**notice
+                && let AccountNotice::BankAccountChanged(organisation, _) | AccountNotice::KeysNeedReview(organisation) = &**notice
             {
                 let admins = self.composer.admins(*organisation).await?.into_iter();
                 return Ok(admins.map(|(key, _)| (Lane { receiver: 0, showtime: None, key }, key)).collect());

@@ -96,7 +96,6 @@ fn add_ticket_link_and_payout(samples: &mut Vec<Sample>) {
     };
     let details = &mut variant(samples, "hidden-link", has_link).details;
     details.ticket.link = None;
-    details.organiser.order.has_ticket_link = true;
     let is_owed = |it: &Sample| {
         it.details.organiser.order.finances.as_ref().and_then(|it| it.owes.as_ref()).is_some_and(|it| it.1 == "by_hand")
     };

@@ -5,7 +5,7 @@ use vestibule_web::{
     Frame, Page,
     views::{
         FieldProblem, FormField, FoundOrder, FoundOrders, HoldItem, OrderDone, OrderHistoryEntry, OrderHistoryEvent,
-        OrderStatusView, OrganiserOrder, Outcome, RefundQuestion, RefundRow, Search, TicketLink,
+        OrderStatusView, OrganiserOrder, Outcome, RefundQuestion, RefundRow, Search,
     },
 };
 
@@ -44,13 +44,11 @@ pub(super) fn add_all(add: &mut dyn FnMut(&str, Page, Change<'_>)) {
     add("office-refund-nothing", Page::RefundConfirmation(refund_confirmation(&[None], false)), &of_organisation);
 
     add("office-order", Page::OrganiserOrder(order()), &of_organisation);
-    let link =
-        Some(TicketLink { url: "https://tickets.example/place/abc.def".to_owned(), ends_at: moment(SATURDAY + DAY) });
     let done = Some(OrderDone::Refund);
     let left = Some(euros(95));
     add(
-        "office-order-link",
-        Page::OrganiserOrder(OrganiserOrder { link, done, standing: OrderStatusView::PartBack, left, ..order() }),
+        "office-order-refunded",
+        Page::OrganiserOrder(OrganiserOrder { done, standing: OrderStatusView::PartBack, left, ..order() }),
         &of_organisation,
     );
     let email = FormField { value: "ann.example.org".to_owned(), problem: Some(FieldProblem::NoAt) };
@@ -144,7 +142,6 @@ fn order() -> OrganiserOrder {
         items,
         left: Some(euros(190)),
         history: history.collect(),
-        link: None,
         done: None,
     }
 }

@@ -206,6 +206,7 @@ fn add_team_pages(samples: &mut Vec<Sample>) {
     add(samples, "team", Topic::Team { members, invitations, roles: roles.clone() }, &[]);
     add(samples, "team-none", Topic::Team { members: Vec::new(), invitations: Vec::new(), roles }, &[]);
     let key = |used_at| KeyRow {
+        review: None,
         id: "key_13".to_owned(),
         name: "Shop".to_owned(),
         scopes: vec!["shows", "buyers"],
@@ -217,7 +218,8 @@ fn add_team_pages(samples: &mut Vec<Sample>) {
     let scopes = SCOPES.map(|scope| (scope, false)).to_vec();
     let made = Some(("key_13".to_owned(), format!("vst_{}", "k7Qm2".repeat(14))));
     add(samples, "keys", Topic::Keys { keys, scopes: scopes.clone(), made }, &[]);
-    let keys = vec![key(None), KeyRow { id: "key_14".to_owned(), ..key(None) }];
+    let unknown = KeyRow { id: "key_14".to_owned(), review: Some("unknown"), ..key(None) };
+    let keys = vec![key(None), unknown, KeyRow { id: "key_15".to_owned(), review: Some("former"), ..key(None) }];
     add(samples, "keys-suspended", Topic::Keys { keys, scopes: scopes.clone(), made: None }, &[]);
     samples.last_mut().expect("a sample was just added").details.suspended_keys = vec!["key_13".to_owned()];
     add(samples, "keys-none", Topic::Keys { keys: Vec::new(), scopes, made: None }, &[]);

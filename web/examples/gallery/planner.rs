@@ -116,6 +116,7 @@ pub(super) fn add_all(add: &mut dyn FnMut(&str, Page)) {
     step("schedule", PlanStep::Schedule(schedule), none());
     let limits = LimitsStep {
         seats: "6".to_owned(),
+        ignores_addresses: false,
         minutes: "5".to_owned(),
         no_single: true,
         has_line: true,

@@ -26,8 +26,8 @@ pub(super) fn add_all(add: &mut dyn FnMut(&str, Page, Change<'_>)) {
         wrong: Some("Stalls Z 7".to_owned()),
     };
     let code = ChannelCode {
-        code: "press-7f3a".to_owned(),
-        url: "https://tickets.example/showtimes/showtime_13?code=press-7f3a".to_owned(),
+        code: "0S3K-N7QX-4M2B-9TDE-7F3A-HC5W".to_owned(),
+        url: "https://tickets.example/showtimes/showtime_13?code=0S3K-N7QX-4M2B-9TDE-7F3A-HC5W".to_owned(),
         ends_at: moment(SATURDAY),
     };
     let done = Some(SeatsDone::Kept);

@@ -457,7 +457,7 @@ pub(crate) fn seats(hold: Option<Hold>) -> Seats {
         sections: vec![section("Stalls", 225), section("Circle", 172), section("Balcony", 0)],
         open: Some(OpenSection::new("Stalls", 0, (0..14).map(row))),
         areas: Vec::new(),
-        code: if has_hold { Code::Opened { channel: "Friends of the opera".to_owned() } } else { Code::Wanted },
+        code: if has_hold { Code::Opened } else { Code::Wanted },
         opened: Vec::new(),
         asks_need: true,
         best: BestForm { quantity: 2, section: String::new(), category: String::new(), accessible: false },

@@ -49,7 +49,7 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         details.offer = Some(SeatOffer::new(OfferReason::Limit, 5));
     });
     add("bought", Seats { max_seats: 0, ..seats(None) }, &|details| details.bought = 6);
-    let code = Code::Opened { channel: "Press".to_owned() };
+    let code = Code::Opened;
     add("code", Seats { code, opened: vec![30, 31], ..seats(None) }, &|details| {
         details.by_code = ["Stalls-B-3", "Stalls-B-4"].map(|seat| (seat.to_owned(), true)).into();
     });

@@ -136,8 +136,6 @@ pub struct OrganiserOrder {
     pub left: Option<Money>,
     /// The order's history, oldest first.
     pub history: Vec<OrderHistoryEntry>,
-    /// A newly created link to the order's tickets.
-    pub link: Option<TicketLink>,
     /// The action that just succeeded.
     pub done: Option<OrderDone>,
 }
@@ -201,15 +199,6 @@ pub enum OrderHistoryEvent {
     Expired,
 }
 
-/// A link that opens the tickets of an order.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct TicketLink {
-    /// The absolute URL.
-    pub url: String,
-    /// When it expires.
-    pub ends_at: Moment,
-}
-
 /// An action on an order, for the success message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
@@ -218,17 +207,20 @@ pub enum OrderDone {
     Refund,
     /// The email address was changed.
     Address,
+    /// The link and the entry codes were replaced.
+    Reissue,
 }
 
 impl OrderDone {
     /// All variants.
-    pub const ALL: [Self; 2] = [Self::Refund, Self::Address];
+    pub const ALL: [Self; 3] = [Self::Refund, Self::Address, Self::Reissue];
 
     /// The name used in URLs.
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::Refund => "refund",
             Self::Address => "address",
+            Self::Reissue => "reissue",
         }
     }
 }

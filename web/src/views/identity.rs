@@ -189,6 +189,8 @@ pub struct Listed {
 /// An API key.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct KeyRow {
+    /// Why an admin must confirm or remove the key, as the suffix of a `keys-owner-` Fluent key.
+    pub review: Option<&'static str>,
     /// Its id.
     pub id: String,
     /// Its name.

@@ -29,7 +29,7 @@ pub use amend::{ChangeShow, DescribeShow, Forms, Repayment, ShowtimeForm};
 pub use api::{ApiAnswer, ApiCall, ApiGroup, ApiMember, ApiPage, ApiProblem, ApiRule};
 pub use box_office::{
     FoundOrder, FoundOrders, OrderDone, OrderHistoryEntry, OrderHistoryEvent, OrderStatusView, OrganiserOrder, Outcome,
-    RefundQuestion, RefundRow, Search, TicketLink,
+    RefundQuestion, RefundRow, Search,
 };
 pub use catalogue::{Card, EventPage, Filters, Home, ShowtimeRow, ShowtimeState};
 pub use cluster::{

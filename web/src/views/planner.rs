@@ -269,6 +269,8 @@ pub struct ScheduleStep {
 pub struct LimitsStep {
     /// The maximum number of seats per buyer.
     pub seats: String,
+    /// Whether one email address may get more than that.
+    pub ignores_addresses: bool,
     /// The time allowed for payment, in minutes.
     pub minutes: String,
     /// Whether to reject selections that leave a single isolated seat.

@@ -45,10 +45,7 @@ pub enum Code {
     /// Some seats require an access code.
     Wanted,
     /// The visitor has entered a valid code.
-    Opened {
-        /// The unlocked channel.
-        channel: String,
-    },
+    Opened,
 }
 
 /// A link to a section.

@@ -92,7 +92,7 @@ offer-kept = Ihre Plätze bleiben für Sie reserviert.
 code-head = Haben Sie einen Zugangscode?
 code = Zugangscode
 code-open = Code einlösen
-code-opened = Ihr Code hat das Kontingent „{ $channel }“ freigeschaltet.
+code-opened = Ihr Code hat reservierte Plätze freigeschaltet.
 code-opened-next = { $count ->
     [0] Davon ist nichts mehr frei. Alle anderen Plätze können Sie wählen.
     [one] Ein Platz ist noch frei. Er ist mit ◆ markiert, und die Suche schlägt ihn zuerst vor.

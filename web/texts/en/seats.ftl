@@ -92,7 +92,7 @@ offer-kept = We’re still holding your seats.
 code-head = Have an access code?
 code = Access code
 code-open = Unlock seats
-code-opened = Your code has unlocked the “{ $channel }” seats.
+code-opened = Your code has unlocked reserved seats.
 code-opened-next = { $count ->
     [0] They’ve all gone, but you can choose any other seat.
     [one] One is left, marked ◆. “Find seats” will offer it first.

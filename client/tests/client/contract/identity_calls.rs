@@ -64,7 +64,7 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
         member(token, member);
         change_member(token, member, MemberRole::Finance);
         remove_member(token, member);
-        remove_member_and_keys(token, member);
+        remove_member_keeping_keys(token, member);
         api_keys_created_by(token, member);
         sign_member_out(token, member);
         reset_member_second_factors(token, member);

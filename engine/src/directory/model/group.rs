@@ -193,11 +193,14 @@ impl Model {
     }
 
     pub(super) fn raise_level(&mut self, args: &RaiseLevel) -> Result<Outcome, Refusal> {
-        if args.to == 0 || args.to > 6 {
-            return Err(bounds("level", format!("{} is not between 1 and 6", args.to)));
+        if args.to == 0 || args.to > 7 {
+            return Err(bounds("level", format!("{} is not between 1 and 7", args.to)));
         }
         if args.history == 0 {
             return Err(bounds("history", "0 is no name"));
+        }
+        if self.level < 7 && args.to >= 7 {
+            self.roster.start_tying_keys(self.now);
         }
         self.level = self.level.max(args.to);
         if self.history == 0 {

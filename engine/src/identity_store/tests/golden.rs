@@ -69,7 +69,7 @@ let erasure = Erasure::Account(user);
         ]) },
         format_all_variants([AccountMail::Link(why), AccountMail::Known, AccountMail::Moved(text()), AccountMail::Changed]),
         { use RelayJob::*; [Invitation(7), AccountMail(user, crate::AccountMail::Known)].map(|it| format!("Errand {}", value_line(it))).into() },
-        { use AccountNotice::*; format_all_variants([Changed(user, SecurityChange::Password), TicketLinks(LanguageCode::USUAL, vec![]), Closed(text(), LanguageCode::USUAL, vec![]), BankAccountChanged(crate::OrganisationId(1), *b"3000")]) },
+        { use AccountNotice::*; format_all_variants([Changed(user, SecurityChange::Password), TicketLinks(LanguageCode::USUAL, vec![]), Closed(text(), LanguageCode::USUAL, vec![]), BankAccountChanged(crate::OrganisationId(1), *b"3000"), KeysNeedReview(organisation)]) },
         format_all_variants([TicketRef::Order(OrderId(7)), TicketRef::Transfer(OrderId(7), 8)]),
         { use SecurityChange::*; format_all_variants([Password, LoginAdded, AuthenticatorAdded, AuthenticatorRemoved, PasskeyAdded, PasskeyRemoved, FactorsReset]) },
         { use SaleAudience::*; format_all_variants([Anybody, Confirmed, Invited, Provider(text()), Shop]) },
@@ -94,23 +94,26 @@ let erasure = Erasure::Account(user);
         { use TeamChange::*; format_all_variants([
             Invite(7, text(), rank, LanguageCode::USUAL), Seal(7, 8), Withdraw(7), Accept(7, 8, text()), SetRank(user, rank), Remove(user), SignOut(user),
             AddKey(7, api_key(at)), RemoveKey(7), UseKey(7), SetRetention(Some(7)), SetClosed(true), Begin(text(), vec![text()]), Conclude(7, Some(vec![text()])),
-            ConfirmKey(7),
+            ConfirmKey(7), RemoveKeepingKeys(user),
         ]) },
+        format_all_variants([KeyOwner::Member(user), KeyOwner::Unknown, KeyOwner::Former]),
         { use StaffCommand::*; format_all_variants([
             FixAccountGroups, NoteIssuer(text()), NoteErasure(erasure, at, true), Team(organisation, Actor::Operator, TeamChange::UseKey(7)),
             PutOperatorKey(private.clone(), public), TurnKeys(key_rotation(7, Some(Millis(8)))),
             Resume(PausedActivity::Email), RecordUnmatchedPayment(organisation, unmatched_payment()), ResolveUnmatchedPayment(organisation, 7),
-            SetSuppressed(Suppression::Bounced(exact), true),
+            SetSuppressed(Suppression::Bounced(exact), true), AnnounceKeyReview(organisation, at),
         ]) },
         { use StaffQuery::*; format_all_variants([
             AccountGroups, Keys, OperatorKey, OperatorSession(7), Team(organisation), Excerpt(organisation, Some(user), Some(7)), Memberships(user),
             Deeds { house: organisation, before: 7, subject: Some(text()), limit: 8 }, Houses, Erasures(Some((at, erasure)), true),
             Restore, SuspendedKeys(organisation), UnmatchedPayments(organisation), IsSuppressed(Suppression::Unsubscribed(organisation, exact)),
+            KeyOwners(organisation), KeyReviews,
         ]) },
         { use StaffAnswer::*; format_all_variants([
             AccountGroups(7), Keys(Box::new(keys)), OperatorKey(Some(private)), OperatorSession(Some(at)), Team(Box::default()),
             Memberships(vec![(organisation, text(), rank)]), Deeds(vec![]), Houses([(organisation, summary)].into()), Erasures(vec![(at, erasure)]),
             Restore(Some(RestoreStatus::new(at, Timestamp(4)))), SuspendedKeys(vec![7]), UnmatchedPayments(vec![]), IsSuppressed(true),
+            KeyOwners([(7, KeyOwner::Former)].into()), KeyReviews(vec![(organisation, at)]),
         ]) },
         // These values are the lookup keys of stored data.
         vec![format!("{:x} {:x} {:x} {:x}", AddressKey::of_mail("A+x@b").0, AddressKey::of_login("i", "s").0, ExactAddress::of("A+x@b").0, account_id(1).0)],

@@ -43,12 +43,12 @@ impl Harness<Directory> {
         self.team(number, Accept(number as u64, 7, email_of(number)))
     }
 
-    fn add_member(&mut self, number: u128, rank: MemberRole) {
+    pub(super) fn add_member(&mut self, number: u128, rank: MemberRole) {
         self.send_invitation(OPERATOR, number, rank);
         self.accept(number).unwrap();
     }
 
-    fn query_staff(&self, query: StaffQuery) -> StaffAnswer {
+    pub(super) fn query_staff(&self, query: StaffQuery) -> StaffAnswer {
         let DirectoryAnswer::Staff(answer) = self.machine.query(&DirectoryQuery::Staff(query)) else { panic!() };
         answer
     }

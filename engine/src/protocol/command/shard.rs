@@ -301,6 +301,10 @@ impl ShardCommand {
             Self::SetLimits(_) => (Sender::Operator, Needs::level(1)),
             Self::PutRehearsal(_) => (Sender::Operator, Needs::level(4)),
             Self::CreateShowtime(args) => (Sender::Any, args.seat_map.needs()),
+            Self::CorrectEmail(args) if args.options.contains(&crate::CorrectionOption::KeepCodes) => {
+                (Sender::Any, Needs::level(7))
+            }
+            Self::People(args) if args.is_level_7() => (Sender::Any, Needs::level(7)),
             Self::People(args) if args.is_level_6() => (Sender::Any, Needs::level(6)),
             Self::AmendOrder(args) if args.amendment.is_level_6() => (Sender::Any, Needs::level(6)),
             Self::People(args) if args.is_level_5() => (Sender::Any, Needs::level(5)),

@@ -190,6 +190,10 @@ pub enum IdentityCommand {
 }
 
 impl IdentityCommand {
+    pub(crate) fn is_level_7(&self) -> bool {
+        matches!(self, Self::Notify(_, crate::AccountNotice::KeysNeedReview(_)))
+    }
+
     pub(crate) fn is_level_6(&self) -> bool {
         matches!(self, Self::ReleaseCode(..) | Self::RevokeCode(..) | Self::SetSharedCode(..))
     }

@@ -21,12 +21,14 @@ pub enum AccountNotice {
     Closed(String, LanguageCode, Vec<TicketRef>),
     /// Tells an organisation's admins that its bank account changes to an IBAN with these last characters. Requires level 5.
     BankAccountChanged(crate::OrganisationId, [u8; 4]),
+    /// Asks an organisation's admins to confirm or remove the API keys that have lost their owner. Requires level 7.
+    KeysNeedReview(crate::OrganisationId),
 }
 
 impl AccountNotice {
     pub(crate) fn check(&self) -> Result<(), Refusal> {
         let (language, tickets) = match self {
-            Self::Changed(..) | Self::BankAccountChanged(..) => return Ok(()),
+            Self::Changed(..) | Self::BankAccountChanged(..) | Self::KeysNeedReview(_) => return Ok(()),
             Self::TicketLinks(language, tickets) => (language, tickets),
             Self::Closed(email, language, tickets) => check_email(email).map(|()| (language, tickets))?,
         };

@@ -110,6 +110,26 @@ pub struct ApiKey {
     pub used_at: Option<Timestamp>,
 }
 
+impl ApiKey {
+    /// Whether the key can only scan, like that of a paired device.
+    pub const fn is_scanner(&self) -> bool {
+        const SCAN: u16 = 1 << 12;
+        self.scopes == SCAN
+    }
+}
+
+/// The member who answers for an API key. A key that an operator created or kept has no owner.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum KeyOwner {
+    /// This member created the key, or chose to keep it.
+    Member(UserId),
+    /// Its creator had lost the right to it before level 7, or cannot be found. The key works, because a shop may depend
+    /// on it, and admins are asked to confirm or remove it.
+    Unknown,
+    /// Its owner has left or lost the role that it needs. The key is suspended until an admin confirms it.
+    Former,
+}
+
 /// An organisation's members, invitations and API keys.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
@@ -169,9 +189,10 @@ pub enum TeamChange {
     Withdraw(u64),
     /// Makes the actor a member, given an invitation id, its secret and the account's confirmed address.
     Accept(u64, Fingerprint, String),
-    /// Gives a member another role.
+    /// Gives a member another role, and suspends their keys that the role cannot create.
     SetRank(UserId, MemberRole),
-    /// Removes a member.
+    /// Removes a member and their keys. The keys of a member who leaves by themselves are suspended instead, so that an
+    /// admin can keep them.
     Remove(UserId),
     /// Forces a member to sign in again.
     SignOut(UserId),
@@ -191,8 +212,10 @@ pub enum TeamChange {
     /// Completes the audit entry with this number. `Some` marks it as done and adds subjects; `None` removes it because
     /// the action did not happen. A completed entry never changes.
     Conclude(u64, Option<Vec<String>>),
-    /// Confirms an API key that a restore has suspended. Confirming an active key changes nothing.
+    /// Confirms an API key that is suspended or has no known owner. Confirming any other key changes nothing.
     ConfirmKey(u64),
+    /// Removes a member, and makes the actor the owner of their keys. Needs level 7.
+    RemoveKeepingKeys(UserId),
 }
 
 /// A tombstone for erased personal data. It contains no plain address, and lets a restored cluster repeat the erasure.
@@ -231,12 +254,15 @@ pub enum StaffCommand {
     ResolveUnmatchedPayment(OrganisationId, u64),
     /// Adds an entry to the suppression list, or removes it if the flag is `false`.
     SetSuppressed(crate::Suppression, bool),
+    /// Records that an organisation's admins were asked to review their keys, for the request made at this time.
+    AnnounceKeyReview(OrganisationId, Timestamp),
 }
 
 impl StaffCommand {
     /// The level that introduced the command.
     pub(crate) fn level(&self) -> crate::Level {
         match self {
+            Self::AnnounceKeyReview(..) | Self::Team(_, _, TeamChange::RemoveKeepingKeys(_)) => 7,
             Self::Resume(_)
             | Self::SetSuppressed(..)
             | Self::RecordUnmatchedPayment(..)
@@ -283,12 +309,16 @@ pub enum StaffQuery {
     Erasures(Option<(Timestamp, Erasure)>, bool),
     /// The latest restore.
     Restore,
-    /// An organisation's suspended API keys.
+    /// An organisation's API keys that a restore has suspended.
     SuspendedKeys(OrganisationId),
     /// Up to 200 of an organisation's unresolved unmatched payments.
     UnmatchedPayments(OrganisationId),
     /// Whether the suppression list has this entry.
     IsSuppressed(crate::Suppression),
+    /// The owners of an organisation's API keys.
+    KeyOwners(OrganisationId),
+    /// Up to 100 organisations whose admins must still be asked to review their keys.
+    KeyReviews,
 }
 
 /// A summary of a team.
@@ -334,6 +364,10 @@ pub enum StaffAnswer {
     UnmatchedPayments(Vec<UnmatchedPayment>),
     /// Whether the entry is listed.
     IsSuppressed(bool),
+    /// The owners by key id.
+    KeyOwners(BTreeMap<u64, KeyOwner>),
+    /// Each organisation, with the time at which a key last lost its owner.
+    KeyReviews(Vec<(OrganisationId, Timestamp)>),
 }
 
 /// An entry of the suppression list.

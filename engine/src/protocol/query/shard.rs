@@ -340,6 +340,13 @@ pub enum ShardQuery {
     BallotEntry(crate::TicketId),
     /// The sales and rounds that are scheduled to open by this time, and have not: [`ShardAnswer::Openings`].
     Openings(Timestamp),
+    /// Like `OrdersByKey`, but only the paid orders of coming performances whose entry codes are still those that
+    /// were emailed to a former address: [`ShardAnswer::Orders`].
+    OrdersWithOldCodes(Box<OrderFilter>, OrderKey),
+    /// The names of a showtime's sales channels: [`ShardAnswer::Channels`].
+    Channels(ShowtimeId),
+    /// The level of the group when it created a showtime, or 1 if that was below 6: [`ShardAnswer::CreatedAtLevel`].
+    CreatedAtLevel(ShowtimeId),
 }
 
 /// The answer of a shard. Missing entities are `None`.
@@ -548,4 +555,8 @@ pub enum ShardAnswer {
     BallotEntry(Option<Box<crate::BallotEntry>>),
     /// The answer to [`ShardQuery::Openings`], earliest first, 1,000 at most.
     Openings(Vec<crate::Opening>),
+    /// The answer to [`ShardQuery::Channels`], sorted.
+    Channels(Vec<String>),
+    /// The answer to [`ShardQuery::CreatedAtLevel`].
+    CreatedAtLevel(Option<crate::Level>),
 }

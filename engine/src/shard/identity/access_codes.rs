@@ -103,6 +103,7 @@ impl Shard {
         let holder = *self.identity.claims.get(&key(owner, code)).ok_or(Denial::NoSuchCode)?;
         let Some(holder) = holder else { return Ok(Outcome::Done) };
 
+        self.keep_orders_of_code(id, code, holder);
         self.identity.claims.insert(key(owner, code), None);
         let counts = self.identity.gates.get_or_default([owner.0]);
         counts.codes_used = counts.codes_used.saturating_sub(1);

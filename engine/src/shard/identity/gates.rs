@@ -87,6 +87,8 @@ impl Shard {
         let is_invited = view.gate.admits == SaleAudience::Invited;
         let is_shared = is_invited && self.is_shared_code(showtime, claim);
         let owner = if is_invited { self.code_owner(showtime) } else { showtime };
+        let released = claim.filter(|&code| self.identity.released_orders.contains_key(&key(owner, code)));
+        let mark = if is_shared { Some(CodeMark::Shared) } else { released.map(CodeMark::Released) };
         let claim = if is_shared { None } else { claim.map(|claim| key(owner, claim)) };
         let before = claim.and_then(|claim| self.identity.claims.get(&claim).copied());
         let holder = before.flatten();
@@ -111,7 +113,7 @@ impl Shard {
         }
         claim.into_iter().for_each(|claim| self.identity.claims.insert(claim, Some(user)));
         self.identity.passed.insert(key(showtime, user.0), view.version);
-        self.identity.code_marks.set(key(showtime, user.0), is_shared.then_some(CodeMark::Shared));
+        self.identity.code_marks.set(key(showtime, user.0), mark);
         if before == Some(None) {
             let counts = self.identity.gates.get_or_default([owner.0]);
             counts.codes_used = counts.codes_used.saturating_add(1);

@@ -105,12 +105,14 @@ impl Shard {
         Ok(Outcome::Done)
     }
 
-    /// The number of places that a buyer holds or has bought in a showtime, across all of their ids.
-    pub(crate) fn taken_by_linked_ids(&self, showtime: &Showtime, user: UserId) -> u32 {
+    /// The number of places in a showtime that count towards a buyer's limit: those of all of their ids, and those that
+    /// were ordered with their access code before it was released.
+    pub(crate) fn taken_towards_limit(&self, showtime: &Showtime, user: UserId) -> u32 {
+        let inherited = self.taken_by_former_holders(showtime.id, user);
         if self.identity.merged_into.is_empty() {
-            return showtime.taken_by(user);
+            return inherited.saturating_add(showtime.taken_by(user));
         }
-        self.identity.linked_ids(user).map(|user| showtime.taken_by(user)).fold(0, u32::saturating_add)
+        self.identity.linked_ids(user).map(|user| showtime.taken_by(user)).fold(inherited, u32::saturating_add)
     }
 
     /// Refuses if `has_one` is true for another of the buyer's ids, so that one person cannot get two positions.

@@ -1,4 +1,4 @@
-//! Identity data in a shard: accounts, sale eligibility (`gates`, `access_codes`, `shared_code`), merged guests
+//! Identity data in a shard: accounts, sale eligibility (`gates`, `access_codes`, `released_codes`, `shared_code`), merged guests
 //! (`guest_merge`) and data erasure (`privacy`).
 
 mod access_codes;
@@ -6,6 +6,7 @@ mod address_index;
 pub(crate) mod gates;
 pub(crate) mod guest_merge;
 mod privacy;
+mod released_codes;
 mod shared_code;
 
 use super::Shard;
@@ -30,6 +31,8 @@ pub(super) struct IdentityState {
     pub(super) passed: StoredMap<[u64; 3], u64>,
     /// What an access code still says about a user, keyed like `passed`.
     pub(super) code_marks: StoredMap<[u64; 3], CodeMark>,
+    /// The orders of the former holders of each released access code, keyed like `claims`.
+    pub(super) released_orders: StoredMap<[u64; 3], Vec<crate::OrderId>>,
     /// The guests merged into each account.
     pub(super) merged_guests: StoredMap<[u64; 2], Vec<UserId>>,
     /// The account into which each guest was merged. Derived.
@@ -47,6 +50,8 @@ pub(super) enum CodeMark {
     Shared,
     /// Staff took the user's code away after a missed call, so that the kept position needs a new qualification.
     Revoked,
+    /// The user passed the gate with this code, which was released after it had been used for orders.
+    Released(crate::Fingerprint),
 }
 
 impl IdentityState {

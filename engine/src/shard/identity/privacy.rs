@@ -160,15 +160,17 @@ impl Shard {
     pub(super) fn forget(&mut self, id: ShowtimeId, what: ErasureLevel, from: u64) -> Result<Outcome, Refusal> {
         self.showtime(id)?;
 
-        let IdentityState { claims, passed, code_marks, .. } = &mut self.identity;
+        let IdentityState { claims, passed, code_marks, released_orders, .. } = &mut self.identity;
         let keys: Vec<_> = claims
             .with_prefix(&[id.0])
             .map(|it| *it.0)
             .chain(passed.with_prefix(&[id.0]).map(|it| *it.0))
             .chain(code_marks.with_prefix(&[id.0]).map(|it| *it.0))
+            .chain(released_orders.with_prefix(&[id.0]).map(|it| *it.0))
             .take(BATCH_LEN)
             .collect();
         for &key in &keys {
+            released_orders.remove(key);
             claims.remove(key);
             passed.remove(key);
             code_marks.remove(key);

@@ -18,12 +18,17 @@ pub(super) struct ModelAccessCodes {
     pub(super) with_shared: BTreeSet<(ShowtimeId, u128)>,
     /// The users who lost their code after a missed call.
     pub(super) revoked: BTreeSet<(ShowtimeId, u128)>,
+    /// The orders of each code's former holders, by the sale that owns the code.
+    pub(super) released_orders: BTreeMap<(ShowtimeId, u128), BTreeSet<OrderId>>,
+    /// The code with which a user last qualified, if it had such orders.
+    pub(super) with_released: BTreeMap<(ShowtimeId, u128), u128>,
 }
 
 impl ModelAccessCodes {
     /// Records how a user has qualified.
     pub(super) fn mark(&mut self, id: ShowtimeId, user: UserId, is_shared: bool) {
         self.revoked.remove(&(id, user.0));
+        self.with_released.remove(&(id, user.0));
         self.with_shared.remove(&(id, user.0));
         self.with_shared.extend(is_shared.then_some((id, user.0)));
     }
@@ -72,6 +77,10 @@ impl Model {
         let owner = self.code_owner(id);
         let claim = self.people.claims.get_mut(&(owner, code)).ok_or(Denial::NoSuchCode)?;
         let Some(holder) = claim.take() else { return Ok(Outcome::Done) };
+        let orders = self.code_use(id, holder).orders;
+        if self.level >= 7 && !orders.is_empty() {
+            self.people.codes.released_orders.entry((owner, code)).or_default().extend(orders);
+        }
         let gate = self.people.gates.entry(owner).or_default();
         gate.codes_used = gate.codes_used.saturating_sub(1);
         self.disqualify(id, holder);
@@ -91,7 +100,7 @@ impl Model {
                     self.leave(&LeaveQueue { showtime: sale, user, ticket: TicketNumber(number) })?;
                 }
                 Some((_, ModelTicketState::Missed)) => {
-                    self.people.codes.with_shared.remove(&(sale, user.0));
+                    self.people.codes.mark(sale, user, false);
                     self.people.codes.revoked.insert((sale, user.0));
                 }
                 _ => {}
@@ -99,6 +108,30 @@ impl Model {
             self.holds_without_order(sale, user).into_iter().for_each(|hold| self.release_hold(hold));
         }
         Ok(Outcome::Done)
+    }
+
+    pub(super) fn taken_by_former_holders(&self, id: ShowtimeId, user: UserId) -> u32 {
+        let ids = self.linked_users(user);
+        let codes = &self.people.codes;
+        let mut inherited = BTreeSet::<OrderId>::new();
+        for (&(gate, marked), &code) in &codes.with_released {
+            let key = (self.code_owner(gate), code);
+            let holds_it = self.people.claims.get(&key).copied().flatten().is_some_and(|it| ids.contains(&it));
+            let is_here = gate == id || self.tour_of(id).is_some() && self.tour_of(id) == self.tour_of(gate);
+            if is_here && holds_it && ids.contains(&UserId(marked)) {
+                inherited.extend(codes.released_orders.get(&key).into_iter().flatten());
+            }
+        }
+        let counts = |order: &&OrderView| {
+            let is_live = matches!(order.state, OrderState::PendingPayment | OrderState::Completed);
+            is_live && order.showtime == id && inherited.contains(&order.order) && !ids.contains(&order.user)
+        };
+        self.orders.iter().filter(counts).map(|order| super::count_places(&order.places)).sum()
+    }
+
+    pub(super) fn next_holder_of_code(&self, order: &OrderView) -> Option<UserId> {
+        let (key, _) = self.people.codes.released_orders.iter().find(|it| it.1.contains(&order.order))?;
+        self.people.claims.get(key).copied().flatten()
     }
 
     pub(super) fn set_shared_code(&mut self, id: ShowtimeId, code: &Option<SharedCode>) -> Result<Outcome, Refusal> {

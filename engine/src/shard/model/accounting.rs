@@ -38,9 +38,16 @@ impl Model {
             OrderAmendment::BillingAddress(billing, _) => {
                 self.execute(&ShardCommand::SetBillingAddress(SetBillingAddress { order, billing }))
             }
-            OrderAmendment::Exchange(..)
-            | OrderAmendment::ExchangeWithReductionLimit(..)
-            | OrderAmendment::RenewLinkAndCodes => {
+            OrderAmendment::RenewLinkAndCodes => {
+                let outcome = self.execute(&ShardCommand::RenewLink(RenewLink { order }))?;
+                let view = self.orders[self.order_index(order)?].clone();
+                self.reissue_codes(&view);
+                if self.level >= 7 && view.email != ERASED_ADDRESS {
+                    let _ = self.execute(&ShardCommand::ResendTickets(ResendTickets { order }));
+                }
+                Ok(outcome)
+            }
+            OrderAmendment::Exchange(..) | OrderAmendment::ExchangeWithReductionLimit(..) => {
                 unreachable!("random runs send none of these")
             }
             OrderAmendment::WriteOff(expected) => {

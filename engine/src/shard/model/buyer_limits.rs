@@ -5,11 +5,11 @@ use super::{Model, count_places};
 use crate::*;
 
 impl ModelShowtime {
-    /// An email address in lower case, without its `+tag`, and in new sales without Gmail's dots.
-    fn normalise_email(&self, email: &str) -> String {
+    /// An email address in lower case, without its `+tag`, and in new sales or from level 7 without Gmail's dots.
+    fn normalise_email(&self, email: &str, level: Level) -> String {
         let email = email.to_ascii_lowercase();
         let (name, domain) = email.split_at(email.rfind('@').expect("an address has an at sign"));
-        let is_gmail = self.created_at_level >= 6 && matches!(domain, "@gmail.com" | "@googlemail.com");
+        let is_gmail = (self.created_at_level >= 6 || level >= 7) && matches!(domain, "@gmail.com" | "@googlemail.com");
         let name: String = name.chars().filter(|&it| !is_gmail || it != '.').collect();
         let end = name.find('+').filter(|end| *end > 0).unwrap_or(name.len());
         format!("{}{}", &name[..end], if is_gmail { "@gmail.com" } else { domain })
@@ -94,7 +94,7 @@ impl Model {
     ) -> Result<(), Refusal> {
         self.check_tour_limit(id, user, more, returned)?;
         let max = self.shows[&id].sale.seats_per_buyer_max;
-        let taken = self.taken_by_linked_users(id, user);
+        let taken = self.taken_towards_limit(id, user);
         if taken + more > max + returned { Err(Refusal::BuyerLimit { max, taken }) } else { Ok(()) }
     }
 
@@ -103,7 +103,7 @@ impl Model {
         let show = &self.shows[&id];
         let orders = self.orders.iter().filter(|order| {
             let counts = matches!(order.state, OrderState::PendingPayment | OrderState::Completed);
-            order.showtime == id && counts && show.normalise_email(&order.email) == show.normalise_email(email)
+            order.showtime == id && counts && show.normalise_email(&order.email, self.level) == show.normalise_email(email, self.level)
         });
         orders.map(|order| count_places(&order.places)).sum()
     }
@@ -117,7 +117,7 @@ impl Model {
         places: &Places,
     ) -> Result<(), Refusal> {
         let show = &self.shows[&id];
-        if show.normalise_email(from) == show.normalise_email(to) {
+        if show.normalise_email(from, self.level) == show.normalise_email(to, self.level) {
             Ok(())
         } else {
             self.check_email_limit(id, to, places)

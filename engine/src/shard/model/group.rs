@@ -159,8 +159,8 @@ impl Model {
     }
 
     pub(super) fn raise_level(&mut self, args: &RaiseLevel) -> Result<Outcome, Refusal> {
-        if args.to == 0 || args.to > 6 {
-            return Err(bounds("level", format!("{} is not between 1 and 6", args.to)));
+        if args.to == 0 || args.to > 7 {
+            return Err(bounds("level", format!("{} is not between 1 and 7", args.to)));
         }
         if args.history == 0 {
             return Err(bounds("history", "0 is no name"));

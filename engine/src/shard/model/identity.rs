@@ -213,6 +213,9 @@ impl Model {
         if is_asked {
             other.into_iter().for_each(|other| self.disqualify(id, other));
             self.people.codes.mark(id, user, is_shared);
+            if let Some(code) = claim.filter(|&code| self.people.codes.released_orders.contains_key(&(owner, code))) {
+                self.people.codes.with_released.insert((id, user.0), code);
+            }
             self.people.claims.extend(claim.map(|claim| ((owner, claim), Some(user))));
             self.people.passed.insert((id, user.0), version);
             if before == Some(None) {
@@ -236,8 +239,9 @@ impl Model {
         self.with_merged_guests(self.owning_account(user))
     }
 
-    pub(super) fn taken_by_linked_users(&self, id: ShowtimeId, user: UserId) -> u32 {
-        self.linked_users(user).into_iter().map(|user| self.taken(id, user)).sum()
+    pub(super) fn taken_towards_limit(&self, id: ShowtimeId, user: UserId) -> u32 {
+        let own: u32 = self.linked_users(user).into_iter().map(|user| self.taken(id, user)).sum();
+        own + self.taken_by_former_holders(id, user)
     }
 
     /// An account's user ids, with the most relevant one for this showtime first.
@@ -309,7 +313,7 @@ impl Model {
         if is_erased && self.level >= 4 { String::new() } else { text.to_owned() }
     }
 
-    fn notes_of(&self, order: OrderId) -> &[OrderNote] {
+    pub(super) fn notes_of(&self, order: OrderId) -> &[OrderNote] {
         self.people.notes.get(&order).map_or(&[], Vec::as_slice)
     }
 
@@ -418,10 +422,14 @@ impl Model {
     fn purge_showtime(&mut self, id: ShowtimeId, what: ErasureLevel, from: u64) -> Result<Outcome, Refusal> {
         self.show(id)?;
         let ModelIdentity { claims, passed, codes, .. } = &mut self.people;
-        let all = claims.keys().chain(passed.keys()).chain(codes.with_shared.union(&codes.revoked));
+        let marked: std::collections::BTreeSet<_> =
+            codes.with_shared.union(&codes.revoked).chain(codes.with_released.keys()).collect();
+        let all = claims.keys().chain(passed.keys()).chain(marked).chain(codes.released_orders.keys());
         let keys = Vec::from_iter(all.copied().filter(|key| key.0 == id).take(BATCH_LEN_MAX));
         codes.with_shared.retain(|key| !keys.contains(key));
         codes.revoked.retain(|key| !keys.contains(key));
+        codes.with_released.retain(|key, _| !keys.contains(key));
+        codes.released_orders.retain(|key, _| !keys.contains(key));
         claims.retain(|key, _| !keys.contains(key));
         passed.retain(|key, _| !keys.contains(key));
         let erased = if id.is_round() { self.bounds.ended_per_step } else { 0 };

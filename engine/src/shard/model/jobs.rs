@@ -150,23 +150,34 @@ impl Model {
         let order = args.order;
         let mut copy = self.clone();
         let mut rename = None;
-        let mut renews_link = false;
+        let mut is_by_buyer = false;
+        let mut keeps_codes = false;
         for option in args.options.clone() {
             match option {
                 CorrectionOption::Name(name) => rename = Some(ShardCommand::RenameOrder(RenameOrder { order, name })),
-                CorrectionOption::RenewLink => renews_link = true,
+                CorrectionOption::ByBuyer => is_by_buyer = true,
+                CorrectionOption::KeepCodes => keeps_codes = true,
             }
         }
         rename.as_ref().map(|rename| self.clone().execute(rename)).transpose()?;
         let before = self.orders[self.order_index(order)?].clone();
+        let is_new = before.email != args.email;
+        let changes = self.notes_of(order).iter().filter(|it| matches!(it.change, OrderChanged::Readdressed { .. }));
+        let is_final = before.state != OrderState::PendingPayment || changes.count() >= 3;
+        if self.level >= 7 && is_new && is_by_buyer && is_final {
+            return Err(bounds("order", "only the box office can change this order's email address"));
+        }
         copy.execute(&ShardCommand::ReaddressOrder(ReaddressOrder { order, email: args.email.clone() }))?;
-        if before.email != args.email {
-            if renews_link {
-                copy.execute(&ShardCommand::RenewLink(RenewLink { order }))?;
-            }
-            if before.state == OrderState::PendingPayment {
-                let _ = copy.execute(&ShardCommand::ResendTickets(ResendTickets { order }));
-            }
+        let is_other_mailbox = before.email.to_ascii_lowercase() != args.email.to_ascii_lowercase();
+        let ends_links = self.level >= 7 && is_other_mailbox && before.email != ERASED_ADDRESS;
+        if ends_links || is_new && is_by_buyer {
+            copy.execute(&ShardCommand::RenewLink(RenewLink { order }))?;
+        }
+        if ends_links && !keeps_codes {
+            copy.reissue_codes(&before);
+        }
+        if is_new && (before.state == OrderState::PendingPayment || self.level >= 7) {
+            let _ = copy.execute(&ShardCommand::ResendTickets(ResendTickets { order }));
         }
         rename.map(|rename| copy.execute(&rename)).transpose()?;
         *self = copy;

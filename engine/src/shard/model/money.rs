@@ -429,8 +429,11 @@ impl Model {
         let has_code = !self.has_used_up_code(&order);
         let fits_quotas = self.fits_quotas(&order);
         let is_allowed = is_allowed && has_access_code;
+        let has_ended = self.require_not_withheld(showtime, &order.places).is_err();
+        let is_too_late = self.level >= 7 && has_ended && !self.has_used_pass(&order);
+        let expires = is_too_late && is_right && order.state == OrderState::PendingPayment;
         let rebooks = is_lost && is_free && fits_quotas && has_code && is_allowed && !is_canceled && !is_closed;
-        let completes = is_right && (order.state == OrderState::PendingPayment || rebooks);
+        let completes = is_right && !is_too_late && (order.state == OrderState::PendingPayment || rebooks);
         if is_nothing && !completes {
             return Ok(Outcome::Ordered { order: Box::new(order) });
         }
@@ -438,6 +441,9 @@ impl Model {
         let payment = args.payment;
         let outcome = args.outcome;
         let amount = args.amount;
+        if expires && outcome == PaymentOutcome::Succeeded {
+            self.expire_order(args.order);
+        }
         self.end_payment(args.order, payment);
         self.apply_outcome(args.order, (payment, false), outcome, amount);
         self.unpark_refund(args.order);
@@ -474,11 +480,13 @@ impl Model {
             }
             let reason = match () {
                 _ if !is_right => "the amount is not that of the order",
+                _ if expires => "the entry day has ended",
                 _ if !is_lost => "the order was paid already",
                 _ if is_refunded => "the order was refunded",
                 _ if is_off => "the show is cancelled",
                 _ if is_canceled => "the order was cancelled",
                 _ if is_closed => "the sale has closed",
+                _ if is_too_late => "the entry day has ended",
                 _ if !is_free => "the seats were gone",
                 _ if !fits_quotas => "the ticket type has sold out",
                 _ if !has_code => "the promo code has been used up",
@@ -486,7 +494,7 @@ impl Model {
                 _ if !has_room => "the buyer has as many seats as the sale allows",
                 _ => "the address has as many seats as the sale allows",
             };
-            let amount = if adds_up && order.state != OrderState::PendingPayment {
+            let amount = if adds_up && (expires || order.state != OrderState::PendingPayment) {
                 self.offset_shortfall(index, amount)
             } else {
                 amount
@@ -515,7 +523,8 @@ impl Model {
 
     /// Whether the order's seats fit within the buyer's limit.
     fn is_within_buyer_limit(&self, order: &OrderView) -> bool {
-        self.check_buyer_limit(order.showtime, order.user, count_places(&order.places), 0).is_ok()
+        let mut buyers = [order.user].into_iter().chain(self.next_holder_of_code(order));
+        buyers.all(|user| self.check_buyer_limit(order.showtime, user, count_places(&order.places), 0).is_ok())
     }
 
     /// Sells the seats of an order.

@@ -20,6 +20,8 @@ pub(crate) struct ModelPasses {
     pub(crate) return_terms: BTreeMap<ShowtimeId, ReturnTerms>,
     /// The lines that the current command has named for a refund.
     pub(super) named: Option<BTreeSet<LineId>>,
+    /// One entry for each time that a line got a new code on request.
+    reissued: Vec<(OrderId, LineId)>,
 }
 
 fn count_in(places: &Places, area: AreaId) -> u32 {
@@ -106,7 +108,27 @@ impl Model {
     }
 
     pub(super) fn generation(&self, order: OrderId, line_id: LineId) -> u16 {
-        1 + self.own_price(order, line_id).map_or(0, |it| it.returns) + self.transfers_of(order, line_id).len() as u16
+        let reissues = self.passes.reissued.iter().filter(|it| **it == (order, line_id)).count();
+        let changes = reissues + self.transfers_of(order, line_id).len();
+        1 + self.own_price(order, line_id).map_or(0, |it| it.returns) + changes as u16
+    }
+
+    /// Gives the unused passes that the buyer holds new codes. An unpaid order has had codes only if a transfer was reversed.
+    pub(super) fn reissue_codes(&mut self, order: &OrderView) {
+        let id = order.order;
+        let had_codes = self.level >= 7 && self.transactions(id).iter().any(Transaction::is_reversed);
+        for line_id in self.live_line_ids(order) {
+            let is_reissued = match order.state {
+                OrderState::Completed => self.check_unused(order, line_id).is_ok(),
+                _ => had_codes && self.recipients(id, line_id).is_empty() && !self.is_used(id, line_id),
+            };
+            self.passes.reissued.extend(is_reissued.then_some((id, line_id)));
+        }
+    }
+
+    /// Whether a guest has come in with one of an order's passes.
+    pub(super) fn has_used_pass(&self, order: &OrderView) -> bool {
+        self.live_line_ids(order).into_iter().any(|line_id| self.is_used(order.order, line_id))
     }
 
     fn is_used(&self, order: OrderId, line_id: LineId) -> bool {

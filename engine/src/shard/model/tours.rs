@@ -249,7 +249,7 @@ impl Model {
     }
 
     pub(crate) fn taken_in_tour(&self, tour: TourId, user: UserId) -> u32 {
-        self.dates(tour).into_iter().map(|date| self.taken_by_linked_users(date, user)).sum()
+        self.dates(tour).into_iter().map(|date| self.taken_towards_limit(date, user)).sum()
     }
 
     pub(super) fn check_tour_limit(

@@ -37,7 +37,7 @@ impl Shard {
                 self.check_reduction_limit(exchange, reduced_max)?;
                 self.exchange_within_limit(exchange, limit, events)
             }
-            OrderAmendment::RenewLinkAndCodes => self.renew_link_and_codes(order),
+            OrderAmendment::RenewLinkAndCodes => self.reissue_tickets(order, events),
             OrderAmendment::WriteOff(expected) => self.write_off(order, expected),
             OrderAmendment::BillingAddress(ref billing, ref fields) => {
                 self.set_invoice_address(order, billing, Some(fields))

@@ -7,7 +7,7 @@ use crate::{OrderId, OrderState, OrderView, Refusal, ShowtimeId};
 use std::collections::BTreeMap;
 
 /// The number of an order's places that are sold or awaiting payment.
-fn places_of(order: &OrderView) -> u32 {
+pub(in crate::shard) fn places_of(order: &OrderView) -> u32 {
     match order.state {
         OrderState::PendingPayment | OrderState::Completed => count(&order.places),
         OrderState::Canceled | OrderState::Expired | OrderState::RefundDue | OrderState::Refunded => 0,
@@ -22,8 +22,10 @@ impl Shard {
             // The orders are only summed, so iteration order does not matter.
             let orders = showtime.buyers.values().flat_map(|buyer| &buyer.orders);
             for order in orders.filter_map(|order| self.orders.get(order.counter())) {
-                let taken = addresses.entry(showtime.address_key(&order.email)).or_default();
-                *taken = taken.saturating_add(places_of(order));
+                for key in showtime.counted_keys(&order.email) {
+                    let taken = addresses.entry(key).or_default();
+                    *taken = taken.saturating_add(places_of(order));
+                }
             }
             addresses.retain(|_, taken| *taken > 0);
         }
@@ -37,16 +39,17 @@ impl Shard {
         if !showtime.counts_addresses() {
             return Ok(());
         }
-        let taken = showtime.addresses.get(&showtime.address_key(email)).copied().unwrap_or(0);
+        let taken = showtime.addresses.get(&showtime.address_key(email, self.state.rules())).copied().unwrap_or(0);
         let max = showtime.sale().seats_per_buyer_max;
         if taken.saturating_add(more) > max { Err(Refusal::AddressLimit { max, taken }) } else { Ok(()) }
     }
 
     /// Refuses to move an unpaid order to an address that has no room for its places.
     pub(in crate::shard) fn check_address_change(&self, order: &OrderView, email: &str) -> Result<(), Refusal> {
-        let is_limited = self.state.rules().limits_changed_addresses && order.state == OrderState::PendingPayment;
+        let rules = self.state.rules();
+        let is_limited = rules.limits_changed_addresses && order.state == OrderState::PendingPayment;
         let showtime = &self.showtimes[&order.showtime];
-        let is_same = showtime.address_key(&order.email) == showtime.address_key(email);
+        let is_same = showtime.address_key(&order.email, rules) == showtime.address_key(email, rules);
         if !is_limited || order.user.is_counter_customer() || is_same {
             return Ok(());
         }
@@ -54,12 +57,14 @@ impl Shard {
     }
 
     /// Updates the place count for an order's email address. The order must exist.
-    pub(in crate::shard) fn update_address_count(&mut self, order: OrderId, change: impl FnOnce(u32) -> u32) {
+    pub(in crate::shard) fn update_address_count(&mut self, order: OrderId, change: impl Fn(u32) -> u32) {
         let order = self.orders.get(order.counter()).expect("the caller found the order");
         let id = order.showtime;
         let email = &order.email;
-        if self.showtimes[&id].tracks_addresses() {
-            let mailbox = self.showtimes[&id].address_key(email);
+        if !self.showtimes[&id].tracks_addresses() {
+            return;
+        }
+        for mailbox in self.showtimes[&id].counted_keys(email) {
             let addresses = &mut self.showtime_mut(id).addresses;
             match change(addresses.get(&mailbox).copied().unwrap_or(0)) {
                 0 => addresses.remove(&mailbox),

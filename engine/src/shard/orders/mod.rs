@@ -15,7 +15,7 @@
 //! the price that it had in its order.
 
 pub(super) mod account;
-mod address_limit;
+pub(super) mod address_limit;
 mod cancel_order;
 mod correct_email;
 mod count_addresses;
@@ -199,6 +199,9 @@ impl Shard {
                 return Err("the sale has closed");
             }
         }
+        if self.is_too_late_to_pay(order) {
+            return Err(super::payments::record_payment::ENTRY_ENDED);
+        }
         let fits = |&(area, count): &(crate::AreaId, u32)| {
             usize::from(area.0) < showtime.areas.len() && showtime.free_places(area) >= count
         };
@@ -220,6 +223,10 @@ impl Shard {
         }
         self.check_buyer_limit(showtime, order.user, count(&order.places), 0)
             .map_err(|_| "the buyer has as many seats as the sale allows")?;
+        if let Some(holder) = self.next_holder_of_code(order) {
+            self.check_buyer_limit(showtime, holder, count(&order.places), 0)
+                .map_err(|_| "the buyer has as many seats as the sale allows")?;
+        }
         self.check_address_limit(order.showtime, &order.email, count(&order.places))
             .map_err(|_| "the address has as many seats as the sale allows")
     }

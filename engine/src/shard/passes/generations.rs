@@ -1,8 +1,11 @@
 //! The generation of a pass, which is signed into its entry code.
 
-use super::{StoredLines, line_key};
+use super::{StoredLine, StoredLines, line_key};
+use crate::group_state::Events;
 use crate::shard::Shard;
-use crate::{LineId, OrderId, Refusal};
+use crate::{
+    ERASED_ADDRESS, LineId, OrderId, OrderState, OrderView, Outcome, Refusal, RenewLink, ResendTickets, Transaction,
+};
 
 /// The rest of the 16 bits is left for transfers and exchanges.
 const SKIPPED_MAX: u16 = 65_000;
@@ -14,13 +17,49 @@ impl Shard {
         skipped.saturating_add(1 + u16::from(returns) + all.transfers_of(line_id).count() as u16)
     }
 
-    /// A used pass keeps its code, because a new one would admit a second person.
-    pub(in crate::shard) fn renew_link_and_codes(&mut self, id: OrderId) -> Result<crate::Outcome, Refusal> {
+    /// Replaces an order's link and entry codes, and emails the new tickets.
+    pub(in crate::shard) fn reissue_tickets(&mut self, id: OrderId, events: &mut Events) -> Result<Outcome, Refusal> {
+        let outcome = self.renew_link_and_codes(id)?;
         let order = self.order(id)?;
-        let mut line_ids: Vec<LineId> = self.lines_of(order).lines.iter().map(|it| it.id).collect();
-        line_ids.retain(|&line_id| self.check_unused(order, &[line_id]).is_ok());
+        let has_email = order.state == OrderState::Completed || self.is_emailed_while_unpaid(order);
+        if self.state.rules().reissues_tickets && has_email && order.email != ERASED_ADDRESS {
+            self.resend_tickets(&ResendTickets { order: id }, events)?;
+        }
+        Ok(outcome)
+    }
+
+    /// The lines whose codes only the buyer has. A used pass keeps its code, because a new one would admit a second person.
+    fn reissuable_lines(&self, order: &OrderView) -> Vec<LineId> {
+        let all = self.lines_of(order);
+        // An order whose transfer was reversed has had codes, which work again once it is paid.
+        let had_codes = self.state.rules().reissues_tickets
+            && self.transactions.of(order.order).is_some_and(|it| it.transactions.iter().any(Transaction::is_reversed));
+        let is_reissuable = |line: &&StoredLine| match order.state {
+            OrderState::Completed => self.check_unused(order, &[line.id]).is_ok(),
+            _ => {
+                had_codes
+                    && !line.is_void
+                    && all.live_transfers(line.id).next().is_none()
+                    && !self.presence(order, line.id).is_used
+            }
+        };
+        all.lines.iter().filter(is_reissuable).map(|line| line.id).collect()
+    }
+
+    /// Whether a guest has come in with one of an order's passes.
+    pub(in crate::shard) fn has_used_pass(&self, order: &OrderView) -> bool {
+        self.lines_of(order).lines.iter().any(|line| !line.is_void && self.presence(order, line.id).is_used)
+    }
+
+    /// Whether any of an order's codes was replaced without a transfer or an exchange.
+    pub(in crate::shard) fn has_reissued_codes(&self, id: OrderId) -> bool {
+        self.passes.attributes.with_prefix(&[id.counter()]).any(|(_, it)| it.skipped_generations.count > 0)
+    }
+
+    pub(in crate::shard) fn renew_link_and_codes(&mut self, id: OrderId) -> Result<Outcome, Refusal> {
+        let line_ids = self.reissuable_lines(self.order(id)?);
         self.check_generations_left(id)?;
-        let outcome = self.renew_link(&crate::RenewLink { order: id })?;
+        let outcome = self.renew_link(&RenewLink { order: id })?;
         for line_id in line_ids {
             self.lines_mut(id);
             self.skip_lost_generations(id, line_id);

@@ -2,7 +2,7 @@
 
 use super::scan_log::{LoggedScan, replay};
 use crate::shard::{Events, Shard};
-use crate::{ENTRY_WINDOWS_MAX, EntryWindow, Event, LineId, Refusal, ShowtimeId, Timestamp};
+use crate::{ENTRY_WINDOWS_MAX, EntryWindow, Event, LineId, Millis, Refusal, ShowtimeId, Timestamp};
 
 impl Shard {
     pub(in crate::shard) fn set_entry_windows(
@@ -53,6 +53,14 @@ impl Shard {
     /// Like [`Self::require_entry_ahead`], for the steps before and after an order that older levels do not check.
     pub(in crate::shard) fn require_not_withheld(&self, id: ShowtimeId, places: &crate::Places) -> Result<(), Refusal> {
         if self.state.rules().withholds_ended_days { self.require_entry_ahead(id, places) } else { Ok(()) }
+    }
+
+    /// Whether guests may still come: until a day after the start, or until the last entry day has ended.
+    pub(in crate::shard) fn may_still_admit(&self, id: ShowtimeId) -> bool {
+        const DAY: Millis = Millis::from_secs(24 * 60 * 60);
+        let now = self.state.now;
+        let has_day_ahead = self.options_of(id).is_some_and(|it| it.windows.iter().any(|day| now < day.until));
+        has_day_ahead || self.notifications.schedules.get(&[id.0]).is_none_or(|it| now < it.starts_at + DAY)
     }
 
     /// When a visit that begins at this time ends by itself.

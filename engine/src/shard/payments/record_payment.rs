@@ -31,6 +31,9 @@ enum PaymentEffect {
     Refund(&'static str),
 }
 
+/// The reason for refunding a payment that came after the last entry day of one of its places.
+pub(in crate::shard) const ENTRY_ENDED: &str = "the entry day has ended";
+
 impl Shard {
     pub(crate) fn record_payment(&mut self, args: &RecordPayment, events: &mut Events) -> Result<Outcome, Refusal> {
         self.book_payment(args, false, events)
@@ -78,6 +81,10 @@ impl Shard {
         // Mutate and emit events.
         let &RecordPayment { order: id, payment, outcome, amount } = args;
         let showtime = order.showtime;
+        if matches!(effect, PaymentEffect::Refund(ENTRY_ENDED)) && has_succeeded && order.state == OrderState::PendingPayment {
+            // While an order is pending, its money waits for the rest of a transfer and is not refunded.
+            self.expire_order(id, events);
+        }
         self.end_payment(id, payment);
         self.close_transaction(id, (payment, TransactionKind::Payment), outcome, amount);
         if let Some(order) = unstored_reply {
@@ -132,6 +139,9 @@ impl Shard {
             amount.currency == order.total.currency && amount.amount + order.refund_due.amount >= order.total.amount;
         let is_right = amount == order.total || accumulates && is_enough && order.total.amount > 0;
         match order.state {
+            OrderState::PendingPayment if is_right && self.is_too_late_to_pay(order) => {
+                PaymentEffect::Refund(ENTRY_ENDED)
+            }
             OrderState::PendingPayment if is_right => PaymentEffect::Complete,
             _ if !is_right => PaymentEffect::Refund("the amount is not that of the order"),
             OrderState::PendingPayment | OrderState::Completed => PaymentEffect::Refund("the order was paid already"),
@@ -143,6 +153,14 @@ impl Shard {
                 self.check_rebook(order).map_or_else(PaymentEffect::Refund, |()| PaymentEffect::Rebook)
             }
         }
+    }
+
+    /// Whether a place of an unpaid order can no longer admit. A guest who came in before their transfer was reversed
+    /// still owes the money.
+    pub(in crate::shard) fn is_too_late_to_pay(&self, order: &OrderView) -> bool {
+        self.state.rules().refunds_ended_days
+            && self.require_entry_ahead(order.showtime, &order.places).is_err()
+            && !self.has_used_pass(order)
     }
 
     /// Adds the money to the order, and carries out the payment's effect.

@@ -23,10 +23,14 @@ const ORDERS_MAX: usize = 1_000;
 /// The maximum number of orders listed with a failed refund.
 const FAILURES_MAX: usize = 100;
 
+/// A further condition that the orders of a search must meet.
+type OrderCondition = fn(&Shard, &OrderView) -> bool;
+
 /// The state of an incremental order search.
 struct OrderSearch {
     filter: OrderFilter,
     key: OrderKey,
+    condition: OrderCondition,
     limit: usize,
     text: Option<Words>,
     seats: BTreeMap<ShowtimeId, BTreeSet<SeatId>>,
@@ -86,7 +90,7 @@ struct Sold {
 }
 
 impl Shard {
-    pub(super) fn find_orders(&self, filter: &OrderFilter, key: OrderKey) -> QueryStep<Self> {
+    pub(super) fn find_orders(&self, filter: &OrderFilter, key: OrderKey, condition: OrderCondition) -> QueryStep<Self> {
         let mut seats: BTreeMap<ShowtimeId, BTreeSet<SeatId>> = BTreeMap::new();
         for &(showtime, seat) in &filter.seats {
             seats.entry(showtime).or_default().insert(seat);
@@ -102,6 +106,7 @@ impl Shard {
             found: Vec::new(),
             filter: filter.clone(),
             key,
+            condition,
         };
         if search.showtimes.is_empty() {
             return QueryStep::Answer(ShardAnswer::Orders { orders: Vec::new(), next: None });
@@ -143,6 +148,7 @@ impl Shard {
             let is_found = search.showtimes.contains(&order.showtime)
                 && search.filter.state.is_none_or(|state| state == order.state)
                 && self.shops.has_key(order, &search.key)
+                && (search.condition)(self, order)
                 && (search.matches(order, self.names.get(order.order.counter()), transfers)
                     || search.filter.text.as_deref().is_some_and(is_reference));
             if is_found {

@@ -1,7 +1,7 @@
 //! Blocked seats, which are withheld from sale or reserved for a sales channel.
 //!
 //! Staff name the channel in their hold. Buyers need a code, in which the gateway ignores dashes, spaces, case and O
-//! for 0 after the name. A hold keeps the channel through which it was made, so the gateway's pages replace an older
+//! for 0. A hold keeps the channel through which it was made, so the gateway's pages replace an older
 //! hold to add a code's seats.
 //!
 //! A buyer with a code needs admission from the queue, unless the open queue has no free public seat and would
@@ -30,6 +30,11 @@ impl Showtime {
     pub(crate) fn unblock(&mut self, seat: SeatId) {
         self.lift_block(seat);
         self.seats.lift_block(seat);
+    }
+
+    pub(crate) fn channels(&self) -> Vec<String> {
+        let names: BTreeSet<&String> = self.blocks.values().filter_map(|block| block.channel.as_ref()).collect();
+        names.into_iter().cloned().collect()
     }
 
     /// The free seats that are reserved for `channel`, sorted.

@@ -4,6 +4,11 @@ use super::Showtime;
 use crate::mailbox::{Mailbox, inbox, mailbox};
 use crate::{EarlierPrices, LEVEL_MIN, Level, Money, OrganisationId, Rules, Sale, Timestamp};
 
+/// The bits are inverted, because most addresses have the same mailbox and inbox.
+fn unfolded_key(email: &str) -> Mailbox {
+    mailbox(email).map(|byte| !byte)
+}
+
 impl Showtime {
     pub(crate) fn organisation(&self) -> OrganisationId {
         self.settings.organisation
@@ -72,16 +77,31 @@ impl Showtime {
     /// The rules from level 6 on that apply only to sales created under them, because a change during a sale would be
     /// unfair. Older rules must be read from the group's state.
     pub(crate) fn rules_at_creation(&self) -> Rules {
-        Rules::at(self.created_at_level.get().unwrap_or(LEVEL_MIN))
+        Rules::at(self.created_at_level())
+    }
+
+    pub(crate) fn created_at_level(&self) -> Level {
+        self.created_at_level.get().unwrap_or(LEVEL_MIN)
     }
 
     pub(crate) fn set_created_at_level(&mut self, level: Level) {
         self.created_at_level.set(Some(level));
     }
 
-    /// The key by which the limit per address counts an email address.
-    pub(crate) fn address_key(&self, email: &str) -> Mailbox {
-        if self.rules_at_creation().folds_gmail_dots { inbox(email) } else { mailbox(email) }
+    pub(crate) fn folds_gmail_dots(&self, rules: Rules) -> bool {
+        rules.folds_gmail_dots_everywhere || self.rules_at_creation().folds_gmail_dots
+    }
+
+    /// The key by which the limit per address looks an email address up under these rules.
+    pub(crate) fn address_key(&self, email: &str, rules: Rules) -> Mailbox {
+        if self.folds_gmail_dots(rules) { inbox(email) } else { unfolded_key(email) }
+    }
+
+    /// The keys under which an address's places are counted. An old sale counts both with and without Gmail's dots, so
+    /// that raising the level need not touch it.
+    pub(crate) fn counted_keys(&self, email: &str) -> impl Iterator<Item = Mailbox> + use<> {
+        let is_old = !self.rules_at_creation().folds_gmail_dots;
+        [inbox(email)].into_iter().chain(is_old.then(|| unfolded_key(email)))
     }
 
     pub(crate) fn next_placing_step(&self) -> Option<Timestamp> {

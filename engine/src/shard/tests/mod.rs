@@ -41,6 +41,7 @@ mod pricing;
 mod random;
 mod receipts;
 mod refusals;
+mod reissue;
 mod relays;
 mod restore;
 mod restore_pause;

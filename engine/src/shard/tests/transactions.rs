@@ -237,3 +237,43 @@ fn refund_stays_in_the_ledger_when_its_id_is_reused_in_another_currency() {
     assert!(world.apply(6_000, None, ShardCommand::OpenRefund(opened)).ends_with("is Open"));
     assert_eq!(world.show_money("ledger"), before);
 }
+
+#[test]
+fn transfer_after_the_entry_day_is_due_for_a_refund() {
+    check(expect![[r#"
+        0s org raise 7 => done
+        0s org sale passthrough => created 1
+        0s org apply 1 day=100 => x
+        1s ann hold A1 => x
+        1s ann order h1 => x
+        101s org transfer o1 p1 5000 => x
+        101s org show counts => x
+    "#]]);
+}
+
+#[test]
+fn late_payment_does_not_rebook_a_day_that_is_over() {
+    check(expect![[r#"
+        0s org raise 7 => done
+        0s org sale passthrough => created 1
+        0s org apply 1 day=100 => x
+        1s ann hold A1 => x
+        1s ann order h1 => x
+        700s ann pay o1 p1 ok 5000 => x
+    "#]]);
+}
+
+#[test]
+fn guest_who_came_in_still_owes_a_recalled_transfer() {
+    check(expect![[r#"
+        0s org raise 7 => done
+        0s org sale passthrough => created 1
+        0s org apply 1 day=100 => x
+        1s ann hold A1 => x
+        1s ann order h1 => x
+        1s org transfer o1 p1 5000 => x
+        99s north scan o1 A1 n1 => x
+        101s org settle o1 recall p1 => x
+        102s org transfer o1 p2 5000 => x
+    "#]]);
+}

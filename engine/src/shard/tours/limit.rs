@@ -13,7 +13,7 @@ impl Shard {
     /// The number of places that a buyer holds or has bought on all dates, across all of their ids.
     pub(super) fn taken_in_tour(&self, tour: TourId, user: UserId) -> u32 {
         let dates = self.showtimes.range(tour.date_ids());
-        dates.map(|date| self.taken_by_linked_ids(date, user)).fold(0, u32::saturating_add)
+        dates.map(|date| self.taken_towards_limit(date, user)).fold(0, u32::saturating_add)
     }
 
     /// Refuses `more` places in exchange for `returned` ones, if they exceed the limit of the showtime or of its tour.
@@ -26,7 +26,7 @@ impl Shard {
     ) -> Result<(), Refusal> {
         self.check_tour_limit(showtime.id, user, more, returned)?;
         let max = showtime.sale().seats_per_buyer_max;
-        check_places(self.taken_by_linked_ids(showtime, user), more, returned, max)
+        check_places(self.taken_towards_limit(showtime, user), more, returned, max)
     }
 
     pub(in crate::shard) fn check_tour_limit(
@@ -50,7 +50,7 @@ impl Shard {
         let Some((tour, TourLimit { seats_max: Some(max), counts_addresses: true })) = self.limit_of(date.id) else {
             return Ok(());
         };
-        let address = date.address_key(email);
+        let address = date.address_key(email, self.state.rules());
         let counts = self.showtimes.range(tour.date_ids()).filter_map(|date| date.addresses.get(&address));
         let taken = counts.copied().fold(0, u32::saturating_add);
         if taken.saturating_add(more) > max { Err(Refusal::AddressLimit { max, taken }) } else { Ok(()) }

@@ -69,7 +69,7 @@ pub(crate) async fn accept_link(
     visit.redirect(&path, None, None)
 }
 
-/// The order that the link points to. The order page checks ownership.
+/// The order that the link points to, if staff created it before 0.7.0. The order page checks ownership.
 fn linked_order(query: &Query, showtime: ShowtimeId) -> Option<OrderId> {
     query.parsed("order").ok().flatten().filter(|order: &OrderId| order.group() == showtime.group())
 }

@@ -77,11 +77,11 @@ pub(crate) async fn open_entered_code(visit: Visit, query: Query) -> Result<Resp
     visit.redirect(&if code.is_empty() { "/tickets".to_owned() } else { short_link(&code) }, None, None)
 }
 
-/// `POST /orders/{order}/link`: the buyer replaces the link.
+/// `POST /orders/{order}/link`: the buyer replaces the link, and the entry codes unless `keep` is set.
 pub(crate) async fn renew(Id(id): Id<OrderId>, visit: Visit, form: Form) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let caller = visit.require_caller()?;
-    let written = with_retry(|| app.checkout.renew_ticket_link(caller, id, form.has("reissue"), &form.key)).await?;
+    let written = with_retry(|| app.checkout.renew_ticket_link(caller, id, !form.has("keep"), &form.key)).await?;
     visit.redirect(&format!("{}?renewed=1#link", order_path(id)), Some((id.group(), written.index)), None)
 }
 

@@ -18,7 +18,8 @@ use crate::tokens::Caller;
 use jiff::tz::TimeZone;
 use vestibule_api::Code;
 use vestibule_api::rights::{Scope, Scopes};
-use vestibule_engine::{ApiKey, MemberRole, TeamChange, Timestamp};
+use std::collections::BTreeMap;
+use vestibule_engine::{KeyOwner, ApiKey, MemberRole, TeamChange, Timestamp};
 use vestibule_web::views::{AddressRecord, Forms, KeyRow, Listed, Topic};
 
 const TEAM: &str = "/organiser/team";
@@ -57,7 +58,7 @@ pub(crate) async fn change_team(caller: Caller, visit: Visit, form: Form) -> Pag
             (app.accounts.reset_member_factors(caller, member()?).await.map_err(Problem::from), "factors-reset")
         }
         "remove" => (
-            app.organisations.remove_member(caller, member()?, form.has("revoke")).await.map_err(Problem::from),
+            app.organisations.remove_member(caller, member()?, form.has("keep")).await.map_err(Problem::from),
             "removed",
         ),
         _ => return Err(unknown_action()),
@@ -84,6 +85,13 @@ pub(crate) async fn change_team(caller: Caller, visit: Visit, form: Form) -> Pag
 
 async fn render_team(caller: Caller, mut visit: Visit, forms: Forms) -> PageResult {
     let team = *with_retry(|| visit.app.organisations.get_team(caller)).await?;
+    let mut member_keys = BTreeMap::<String, Vec<String>>::new();
+    for (id, owner) in with_retry(|| visit.app.organisations.key_owners(caller)).await? {
+        if let (KeyOwner::Member(user), Some(key)) = (owner, team.keys.get(&id)) {
+            member_keys.entry(user.to_string()).or_default().push(key.name.clone());
+        }
+    }
+    visit.details.member_keys = member_keys.into_iter().collect();
     let members = team.members.into_iter().map(|(user, member)| {
         let role = member.rank.as_str();
         let is_marked = user == caller.user;
@@ -98,9 +106,6 @@ async fn render_team(caller: Caller, mut visit: Visit, forms: Forms) -> PageResu
     members.sort_by_cached_key(|member| member.name.to_lowercase());
     invitations.sort_by(|a, b| a.email.cmp(&b.email));
     let roles = MemberRole::ALL.map(|rank| (rank.as_str(), Scopes::of(rank).names())).to_vec();
-    let keys = with_retry(|| visit.app.organisations.keys_by_creator(caller)).await?.into_iter();
-    visit.details.member_keys =
-        keys.map(|(user, keys)| (user.to_string(), keys.into_iter().map(|it| it.1).collect())).collect();
     TEAM.clone_into(&mut visit.path);
     visit.render_identity_page(Topic::Team { members, invitations, roles }, forms).await
 }
@@ -169,7 +174,13 @@ async fn render_keys(
 ) -> PageResult {
     let organisation = caller.organiser()?.organisation()?;
     let team = *with_retry(|| visit.app.organisations.get_team(caller)).await?;
+    let owners = with_retry(|| visit.app.organisations.key_owners(caller)).await?;
     let row = |(id, key): (u64, ApiKey)| KeyRow {
+        review: match owners.get(&id) {
+            Some(KeyOwner::Former) => Some("former"),
+            Some(KeyOwner::Unknown) => Some("unknown"),
+            Some(KeyOwner::Member(_)) | None => None,
+        },
         id: KeyId(organisation, id).to_string(),
         name: key.name,
         scopes: Scopes(key.scopes).names(),
@@ -179,7 +190,7 @@ async fn render_keys(
     };
     let mut keys: Vec<_> = team.keys.into_iter().map(row).collect();
     keys.sort_by_cached_key(|key| key.name.to_lowercase());
-    let suspended = with_retry(|| visit.app.organisations.list_suspended_keys(caller)).await?;
+    let suspended = with_retry(|| visit.app.organisations.list_restored_keys(caller)).await?;
     let suspended = suspended.iter().map(ToString::to_string);
     visit.details.suspended_keys = suspended.filter(|id| keys.iter().any(|key| key.id == *id)).collect();
     let offered = Scope::all().filter(|scope| *scope != Scope::Team).map(Scope::as_str);

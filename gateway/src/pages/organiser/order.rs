@@ -6,8 +6,9 @@ use super::order_sale::{name_operator, omit_exchanged_seats, sale_view};
 use super::order_transactions::{corrections_view, order_status_view, payee_fields, payer_accounts, transactions_view};
 use super::planner::prices::parse_amount;
 use super::refund_confirmation::{refund_row, render_refund_confirmation};
+use crate::common::cluster_level::Feature;
 use crate::http::extract::{Id, Query};
-use crate::http::links::{place_link, short_link};
+use crate::http::links::short_link;
 use crate::http::problem::Problem;
 use crate::pages::identity::audit_log;
 use crate::pages::shared::form::Form;
@@ -20,7 +21,7 @@ use crate::pages::shared::view_models::{
     current_total, items, line_items, moment, money, order_number, priced_order, show,
 };
 use crate::pages::shared::visit::{FrameSettings, Visit, error_notice};
-use crate::services::{OrderWithShowtime, RefundSelection, format_places, refundable_amount};
+use crate::services::{BuyerChange, OrderWithShowtime, RefundSelection, format_places, refundable_amount};
 use crate::tokens::Caller;
 use axum::response::Response;
 use futures::future::BoxFuture;
@@ -35,7 +36,7 @@ use vestibule_notifications::passes::RETURN_REASON;
 use vestibule_web::Page;
 use vestibule_web::views::{
     FieldProblem, FormField, MarketingConsent, Moment, OrderDone, OrderHistoryEntry, OrderHistoryEvent, OrderNoteView,
-    OrganiserOrder, SavedField, TicketLink,
+    OrganiserOrder, SavedField,
 };
 
 /// Maximum number of audit log entries on an order's page.
@@ -51,7 +52,6 @@ pub(super) fn path_of(id: OrderId) -> String {
 #[derive(Default)]
 pub(super) struct Extras<'a> {
     done: Option<OrderDone>,
-    link: Option<TicketLink>,
     /// The submitted email address and name, if they were not saved.
     typed: Option<(String, String)>,
     /// Changes that another user saved after the page was loaded.
@@ -216,8 +216,13 @@ pub(crate) async fn change_buyer(
     let name = Some(form.text("name")).filter(|name| !name.is_empty());
     // A counter sale may stay without an address.
     let address = Some(email).filter(|email| !email.is_empty() || name.is_none() || !contact_email(&order).is_empty());
-    match with_retry(|| app.back_office.update_order_buyer(caller, id, (address, name), &form.key)).await {
-        Ok(written) => redirect_to_order(visit, id, OrderDone::Address, written.index),
+    let is_new_address = address.is_some_and(|new| !contact_email(&order).eq_ignore_ascii_case(new.trim()));
+    let change = BuyerChange { email: address, name, keeps_codes: form.has("keep") };
+    let has_codes = order.state == OrderState::Completed && !contact_email(&order).is_empty();
+    let reissues = is_new_address && has_codes && !change.keeps_codes;
+    let done = if reissues && app.ctx.level.supports(Feature::Reissue).await? { OrderDone::Reissue } else { OrderDone::Address };
+    match with_retry(|| app.back_office.update_order_buyer(caller, id, change, &form.key)).await {
+        Ok(written) => redirect_to_order(visit, id, done, written.index),
         Err(problem) => {
             let typed = Some((email.to_owned(), name.unwrap_or_default().to_owned()));
             render_order(id, caller, visit, Extras { typed, refused: Some(problem), ..Extras::default() }).await
@@ -225,18 +230,17 @@ pub(crate) async fn change_buyer(
     }
 }
 
-/// `POST /organiser/orders/{order}/link`: with `renew`, replaces the ticket link. Otherwise shows a link that lets the
-/// buyer continue an unpaid order on another device.
+/// `POST /organiser/orders/{order}/link`: with `renew`, replaces the ticket link, and the entry codes unless `keep` is set.
 pub(crate) async fn link(Id(id): Id<OrderId>, caller: Caller, visit: Visit, form: Form) -> Result<Response, Problem> {
     let app = visit.app.clone();
-    if !form.text("renew").is_empty() {
-        let written = with_retry(|| app.checkout.renew_ticket_link(caller, id, form.has("reissue"), &form.key)).await?;
-        return visit.redirect(&format!("{}?renewed=1", path_of(id)), Some((id.group(), written.index)), None);
+    if form.text("renew").is_empty() {
+        return visit.redirect(&format!("{}?link=1#link-heading", path_of(id)), None, None);
     }
-    let grant = with_retry(|| app.back_office.share_order(caller, id)).await?;
-    let (url, ends_at) = with_retry(|| place_link(&app, grant, Some(id))).await?;
-    let link = Some(TicketLink { url, ends_at: moment(ends_at, None) });
-    render_order(id, caller, visit, Extras { link, ..Extras::default() }).await
+    let reissues = !form.has("keep");
+    let is_emailed = reissues && app.ctx.level.supports(Feature::Reissue).await?;
+    let written = with_retry(|| app.checkout.renew_ticket_link(caller, id, reissues, &form.key)).await?;
+    let result = if is_emailed { "link=1&did=reissue" } else { "renewed=1" };
+    visit.redirect(&format!("{}?{result}", path_of(id)), Some((id.group(), written.index)), None)
 }
 
 /// `POST /organiser/orders/{order}/resend`
@@ -332,8 +336,6 @@ pub(super) fn render_order(
         if let Some(place) = app.back_office.buyer_queue_position(&order).await {
             history.insert(0, OrderHistoryEntry { what: OrderHistoryEvent::CameIn { place }, at: None });
         }
-        let link =
-            extras.link.map(|link| TicketLink { ends_at: at(Timestamp(link.ends_at.millis.unsigned_abs())), ..link });
         let error = |field: &str, typed: &str| match typed {
             "" => FieldProblem::Missing,
             typed if field == "email" && !typed.contains('@') => FieldProblem::NoAt,
@@ -399,9 +401,8 @@ pub(super) fn render_order(
             visit.details.pay.priced = extras.shows_pro_forma.then(|| priced_order(&showtime.layout, &order, &lines));
         }
         visit.details.organiser.order.sale.shows_pro_forma = extras.shows_pro_forma;
-        visit.details.organiser.order.has_ticket_link = order.state == OrderState::Completed;
         // The link shows the entry codes, so reading it is audited.
-        if order.state == OrderState::Completed && extras.shows_ticket_link {
+        if extras.shows_ticket_link {
             let code = with_retry(|| app.checkout.get_ticket_link_code(caller, id)).await?;
             visit.details.ticket.link = Some((app.ctx.site().url(&short_link(&code)), code));
         }
@@ -420,7 +421,6 @@ pub(super) fn render_order(
             },
             left: offered_refund(&order).map(money),
             history,
-            link,
             done: extras.done,
             show,
         };

@@ -64,6 +64,7 @@ impl Filters {
             text: self.search.q.clone(),
             showtime: self.search.showtime.parse().ok(),
             state: order_state(&self.search.state),
+            has_old_codes: self.search.state == "oldCodes",
             days: from..=to,
             sort: match self.sort.as_str() {
                 "oldest" => OrderSort::Oldest,

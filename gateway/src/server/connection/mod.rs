@@ -59,12 +59,13 @@ async fn serve_until(mut listener: Box<dyn AnyListener>, gateway: Gateway, mut s
     gateway.spawn_drand_fetcher();
     // Background tasks may be aborted at any point: another gateway resumes their work.
     let mut background = JoinSet::new();
-    let tasks: [fn(Gateway) -> BoxFuture<'static, ()>; 5] = [
+    let tasks: [fn(Gateway) -> BoxFuture<'static, ()>; 6] = [
         |gateway| Box::pin(async move { gateway.reconcile_payments().await }),
         |gateway| Box::pin(async move { gateway.report_presence().await }),
         |gateway| Box::pin(async move { gateway.finish_jobs().await }),
         |gateway| Box::pin(async move { gateway.watch_readiness().await }),
         |gateway| Box::pin(async move { gateway.app.accounts.run_data_retention().await }),
+        |gateway| Box::pin(async move { gateway.app.organisations.run_key_reviews().await }),
     ];
     for task in tasks {
         let gateway = gateway.clone();

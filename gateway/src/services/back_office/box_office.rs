@@ -9,7 +9,7 @@ use crate::services::context::calendar::{Performance, Period};
 use crate::services::context::orders::{OrderWithShowtime, extract_order};
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::services::inventory::seat_notation;
-use crate::tokens::{Caller, PlaceGrant};
+use crate::tokens::Caller;
 use futures::stream::{self, StreamExt, TryStreamExt};
 use std::cmp::Reverse;
 use std::collections::btree_map::{BTreeMap, Entry};
@@ -17,7 +17,7 @@ use vestibule_cluster::Consistency;
 use vestibule_engine::{
     BoughtView, CorrectEmail, CorrectionOption, GroupId, OrderFilter, OrderId, OrderKey, OrderNote, OrderState,
     OrderView, OrganisationId, ReceiptFilter, RenameOrder, SeatId, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId,
-    TicketId, Timestamp,
+    Timestamp,
 };
 use vestibule_notifications::links::parse_order_number;
 use vestibule_payments::bank::reference;
@@ -48,9 +48,20 @@ pub(crate) struct OrderSearch {
     pub(crate) text: String,
     pub(crate) key: OrderKey,
     pub(crate) state: Option<OrderState>,
+    /// Only the orders whose entry codes were emailed to a former address, and are still valid.
+    pub(crate) has_old_codes: bool,
     pub(crate) limit: u32,
     /// The pagination cursor: `next` from the previous page.
     pub(crate) cursor: Option<String>,
+}
+
+/// What staff change about an order's buyer. `None` leaves a field as it is.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct BuyerChange<'a> {
+    pub(crate) email: Option<&'a str>,
+    pub(crate) name: Option<&'a str>,
+    /// Whether the entry codes stay valid although the address changes.
+    pub(crate) keeps_codes: bool,
 }
 
 /// One page of an organisation's orders, newest first.
@@ -88,7 +99,10 @@ impl BackOfficeService {
             None => self.identify_order(text).await,
             found => found,
         };
-        if let Some(id) = identified.filter(|_| key == OrderKey::default()) {
+        if let Some(id) = identified
+            && key == OrderKey::default()
+            && !search.has_old_codes
+        {
             let found = self.search_orders_by_id(caller, id, search).await?;
             // If the text looks like an order id but no such order is found, it may be part of an address.
             if !found.orders.is_empty() {
@@ -113,7 +127,7 @@ impl BackOfficeService {
             }
         }
         let pages = stream::iter(group_cursors.clone())
-            .map(|group_cursor| self.search_orders_in_group(&filter, &key, group_cursor))
+            .map(|group_cursor| self.search_orders_in_group(&filter, &key, search.has_old_codes, group_cursor))
             .buffered(CONCURRENCY);
         let (orders, group_cursors) = merge_pages(pages.try_collect().await?, &group_cursors, search.limit as usize);
         let next = group_cursors.iter().any(|group_cursor| group_cursor.counter() > 0).then(|| {
@@ -185,6 +199,7 @@ impl BackOfficeService {
         &self,
         filter: &OrderFilter,
         key: &OrderKey,
+        has_old_codes: bool,
         group_cursor: OrderId,
     ) -> Result<(Vec<BoughtView>, OrderId), ServiceError> {
         let mut found = Vec::new();
@@ -196,7 +211,10 @@ impl BackOfficeService {
             }
             let limit = (limit - found.len()) as u32;
             let filter = OrderFilter { before: Some(group_cursor), limit, ..filter.clone() };
-            let (orders, next) = self.ctx.cluster.orders_by_key(group_cursor.group(), filter, key).await?;
+            let (orders, next) = match has_old_codes {
+                true => self.ctx.cluster.orders_with_old_codes(group_cursor.group(), filter, key).await?,
+                false => self.ctx.cluster.orders_by_key(group_cursor.group(), filter, key).await?,
+            };
             found.extend(orders);
             group_cursor = next.unwrap_or(OrderId::new(group_cursor.group(), 0));
         }
@@ -253,12 +271,12 @@ impl BackOfficeService {
         }
     }
 
-    /// Updates an order's email address, buyer name, or both.
+    /// Updates an order's email address, buyer name, or both. A new address replaces the ticket link and entry codes.
     pub(crate) async fn update_order_buyer(
         &self,
         caller: Caller,
         id: OrderId,
-        (email, name): (Option<&str>, Option<&str>),
+        BuyerChange { email, name, keeps_codes }: BuyerChange<'_>,
         key: &IdempotencyKey,
     ) -> Result<WriteResult<OrderWithShowtime>, ServiceError> {
         let organiser = caller.organiser()?;
@@ -267,7 +285,9 @@ impl BackOfficeService {
         let (before, _) = self.ctx.get_organisation_order(caller, id).await?;
         let changed = match (email, name.clone()) {
             (Some(email), name) => {
-                let correction = CorrectEmail::new(id, email, name.map(CorrectionOption::Name).into_iter().collect());
+                let mut options = Vec::from_iter(name.map(CorrectionOption::Name));
+                options.extend(keeps_codes.then_some(CorrectionOption::KeepCodes));
+                let correction = CorrectEmail::new(id, email, options);
                 self.ctx.correct_email(caller, &before.order, correction, key).await?
             }
             (None, Some(name)) => {
@@ -280,22 +300,6 @@ impl BackOfficeService {
             }
         };
         Ok(changed.map(|order| OrderWithShowtime { order, name: name.or(before.name), showtime: before.showtime }))
-    }
-
-    /// Returns the grant for a link that shows an order's tickets on any device. Like a queue position link, it acts as
-    /// the buyer for everything in this showtime, and for nothing outside it.
-    pub(crate) async fn share_order(&self, caller: Caller, id: OrderId) -> Result<PlaceGrant, ServiceError> {
-        let organiser = caller.organiser()?;
-        let OrderWithShowtime { order, showtime, .. } = self.ctx.get_organisation_order(caller, id).await?.0;
-        tracing::info!(
-            event = "ticket_link_created",
-            order = %id,
-            by = %organiser.user,
-            "ticket link created for order"
-        );
-        let owner = Caller::without_staff_role(order.user, caller.grant, false);
-        let ticket = TicketId { showtime: order.showtime, number: order.ticket.unwrap_or_default() };
-        Ok(PlaceGrant { owner, ticket, position: 0, starts_at: showtime.starts_at() })
     }
 }
 

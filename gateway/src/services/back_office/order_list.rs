@@ -48,6 +48,8 @@ pub(crate) struct OrderListFilter {
     pub(crate) text: String,
     pub(crate) showtime: Option<ShowtimeId>,
     pub(crate) state: Option<OrderState>,
+    /// See [`OrderSearch::has_old_codes`].
+    pub(crate) has_old_codes: bool,
     /// The days on which the orders were placed, in the organisation's time zone.
     pub(crate) days: RangeInclusive<Date>,
     pub(crate) sort: OrderSort,
@@ -91,7 +93,7 @@ impl BackOfficeService {
         caller.require_scope(Scope::Privacy)?;
         let text = validation::parse_stored_email(email)?;
         let filter =
-            OrderListFilter { text, showtime: None, state: None, days: Date::MIN..=Date::MAX, sort: OrderSort::Newest };
+            OrderListFilter { text, showtime: None, state: None, has_old_codes: false, days: Date::MIN..=Date::MAX, sort: OrderSort::Newest };
         let mut list = self.list_orders(caller, &filter, 10_000).await?;
         list.orders.retain(|it| is_same_email(&it.order.email, &filter.text));
         if list.is_complete { Ok(list.orders) } else { Err(ServiceError::TooManyOrders) }
@@ -111,6 +113,7 @@ impl BackOfficeService {
             showtime: filter.showtime,
             text: filter.text.clone(),
             state: filter.state,
+            has_old_codes: filter.has_old_codes,
             limit: LIMIT_MAX,
             ..OrderSearch::default()
         };

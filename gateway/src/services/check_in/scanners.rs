@@ -5,7 +5,7 @@ use crate::common::error::ServiceError;
 use crate::common::idempotency::IdempotencyKey;
 use crate::services::organisations::api_keys::ApiKeyParams;
 use crate::services::sessions::account_store::is_refusal;
-use crate::services::sessions::api_key_auth::{KeyId, is_scanner_key, scanner_key_expiry};
+use crate::services::sessions::api_key_auth::{KeyId, scanner_key_expiry};
 use crate::tokens::{AuthSource, Caller};
 use vestibule_api::rights::Scope;
 use vestibule_engine::{Refusal, ShowtimeId, TeamChange, Timestamp};
@@ -68,7 +68,7 @@ impl CheckInService {
         ids.push(id);
         let mut scanners: Vec<_> = keys
             .into_iter()
-            .filter(|(_, key)| is_scanner_key(key) && now < key.ends_at)
+            .filter(|(_, key)| key.is_scanner() && now < key.ends_at)
             .filter(|(_, key)| ids.iter().any(|id| key.showtimes == [*id]))
             .map(|(number, key)| Scanner { id: KeyId(organisation, number), door: key.name, expires_at: key.ends_at })
             .collect();

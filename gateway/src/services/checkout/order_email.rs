@@ -6,11 +6,7 @@ use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation;
 use crate::tokens::Caller;
-use vestibule_engine::{CorrectEmail, CorrectionOption, OrderChanged, OrderId, OrderState, OrderView};
-
-/// How often an order's address may change before only the box office can change it. This keeps a buyer from pushing
-/// older entries out of the order's history.
-const CORRECTIONS_MAX: usize = 3;
+use vestibule_engine::{BUYER_CORRECTIONS_MAX, CorrectEmail, CorrectionOption, OrderChanged, OrderId, OrderState, OrderView};
 
 impl CheckoutService {
     /// Whether the buyer may correct the order's email address.
@@ -27,7 +23,7 @@ impl CheckoutService {
         }
         let notes = self.ctx.cluster.order_notes(order.order).await?;
         let corrections = notes.iter().filter(|note| matches!(note.change, OrderChanged::Readdressed { .. }));
-        Ok(corrections.count() < CORRECTIONS_MAX)
+        Ok(corrections.count() < BUYER_CORRECTIONS_MAX)
     }
 
     /// Changes the email address of the caller's unpaid order, and returns the log index of the change.
@@ -42,11 +38,12 @@ impl CheckoutService {
     ) -> Result<u64, ServiceError> {
         let order = self.ctx.get_own_order(caller, id).await?.order;
         let email = validation::parse_email(email)?;
-        let is_new = email != order.email;
-        if is_new && !self.can_correct_email(&order).await? {
+        // From level 7 the command checks this itself.
+        let is_checked = email == order.email || self.ctx.level.is_known_to_support(Feature::Reissue);
+        if !is_checked && !self.can_correct_email(&order).await? {
             return Err(out_of_bounds("order", "only the box office can change this order's email address"));
         }
-        let correction = CorrectEmail::new(id, email, vec![CorrectionOption::RenewLink]);
+        let correction = CorrectEmail::new(id, email, vec![CorrectionOption::ByBuyer]);
         Ok(self.ctx.correct_email(caller, &order, correction, key).await?.index)
     }
 }

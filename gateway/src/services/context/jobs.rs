@@ -81,6 +81,9 @@ pub(in crate::services) struct Batch {
 pub(in crate::services) struct Publication {
     pub(in crate::services) ticket_types: Vec<TicketType>,
     pub(in crate::services) limits_by_address: bool,
+    /// Whether `limits_by_address` holds for a copy too. A job from before 0.7.0 takes that from the original.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub(in crate::services) has_own_address_limit: bool,
     pub(in crate::services) offers_transfers: bool,
     /// One for each ticket type, or none.
     pub(in crate::services) type_limits: Vec<TypeLimits>,

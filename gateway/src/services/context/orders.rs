@@ -128,7 +128,7 @@ impl Context {
         Ok(all)
     }
 
-    /// Changes an order's email address, and sends the bank details of an awaited transfer to the new one.
+    /// Changes an order's email address, and sends the tickets, or the bank details of an awaited transfer, to the new one.
     pub(in crate::services) async fn correct_email(
         &self,
         caller: Caller,
@@ -142,7 +142,7 @@ impl Context {
         };
         match send(key.clone(), ShardCommand::CorrectEmail(correction.clone())).await {
             // Below level 5, and for a retry of a request from there, each part is a command of its own.
-            Err(CallError::Upgrading) => {}
+            Err(CallError::Upgrading) if !correction.options.contains(&CorrectionOption::KeepCodes) => {}
             Ok(applied) if applied.result == Err(Refusal::RequestIdReused) => {}
             applied => return applied?.into_write_result(None, extract_order),
         }
@@ -150,7 +150,7 @@ impl Context {
         let mut written = send(key.clone(), readdress).await?.into_write_result(None, extract_order)?;
         // An earlier attempt may have changed the address and then failed.
         let is_new = correction.email != before.email || written.replayed;
-        if is_new && correction.options.contains(&CorrectionOption::RenewLink) {
+        if is_new && correction.options.contains(&CorrectionOption::ByBuyer) {
             let renewed = send(key.step("link"), ShardCommand::RenewLink(RenewLink { order })).await?;
             written.index = renewed.into_write_result(None, |_| Ok(()))?.index;
         }

@@ -6,14 +6,13 @@ use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation;
 use crate::services::sessions::TeamSubsetKey;
 use crate::services::sessions::account_store::{encode_token, is_refusal};
-use crate::services::sessions::api_key_auth::{KeyId, is_scanner_key};
+use crate::services::sessions::api_key_auth::KeyId;
 use crate::services::sessions::authentication::API_KEY_PREFIX;
 use crate::tokens::{AuthSource, Caller, Grant};
 use sha2::{Digest, Sha256};
-use std::collections::BTreeMap;
 use vestibule_api::rights::{Scope, Scopes};
 use vestibule_engine::{
-    Actor, ApiKey, Denial, MemberRole, Millis, OrganisationId, Refusal, Role, ShowtimeId, TeamChange, Timestamp,
+    Actor, ApiKey, Millis, OrganisationId, Refusal, Role, ShowtimeId, TeamChange, Timestamp,
     UserId, fingerprint,
 };
 use vestibule_outbound::Address;
@@ -30,72 +29,7 @@ pub(crate) struct ApiKeyParams {
     pub(crate) ends_at: Timestamp,
 }
 
-/// The low bits of a key's id are random. The others identify its creator, for whom the released record has no field.
-const RANDOM_ID_BITS: u32 = 40;
-/// How many pages of the audit log are searched for the creators of older keys.
-const AUDIT_PAGES_MAX: usize = 25;
-
-fn creator_tag(user: UserId) -> u64 {
-    fingerprint(&[&user.0.to_be_bytes()]) as u64 >> RANDOM_ID_BITS
-}
-
 impl OrganisationService {
-    /// The ids and names of the keys and scanners that each member has created.
-    pub(crate) async fn keys_by_creator(
-        &self,
-        caller: Caller,
-    ) -> Result<BTreeMap<UserId, Vec<(u64, String)>>, ServiceError> {
-        let team = *self.get_team(caller).await?;
-        let organisation = caller.organiser()?.organisation()?;
-        let mut found = BTreeMap::<UserId, Vec<_>>::new();
-        let mut unknown = Vec::new();
-        let mut before = None;
-        let tags: BTreeMap<u64, UserId> = team.members.keys().map(|&user| (creator_tag(user), user)).collect();
-        for (id, key) in team.keys.into_iter().filter(|(_, key)| self.ctx.clock.now() < key.ends_at) {
-            tags.get(&(id >> RANDOM_ID_BITS))
-                .map_or(&mut unknown, |user| found.entry(*user).or_default())
-                .push((id, key.name));
-        }
-        // The log has only names, so an entry counts only if no other key has the same one.
-        let names: Vec<String> = found.values().flatten().chain(&unknown).map(|it| it.1.clone()).collect();
-        unknown.retain(|it| names.iter().filter(|name| **name == it.1).count() == 1);
-        for _ in 0..AUDIT_PAGES_MAX {
-            if unknown.is_empty() {
-                break;
-            }
-            let entries = self.list_audit_entries(organisation, before, None, 200).await?;
-            let Some(&(last, _)) = entries.last() else { break };
-            before = Some(last);
-            for (_, entry) in entries.into_iter().filter(|(_, it)| it.action == "add-key") {
-                let key =
-                    unknown.iter().position(|it| entry.detail.first() == Some(&it.1)).map(|at| unknown.swap_remove(at));
-                if let (Some(key), Actor::Person(user, _)) = (key, entry.by) {
-                    found.entry(user).or_default().push(key);
-                }
-            }
-        }
-        Ok(found)
-    }
-
-    /// Removes a member. Their keys go first, so that an interrupted request can be repeated.
-    pub(crate) async fn remove_member(
-        &self,
-        caller: Caller,
-        user: UserId,
-        revokes_keys: bool,
-    ) -> Result<(), ServiceError> {
-        if revokes_keys {
-            let members = self.get_team(caller).await?.members;
-            if members.iter().filter(|(_, it)| it.rank == MemberRole::Admin).map(|(id, _)| *id).eq([user]) {
-                return Err(Denial::LastAdmin.into());
-            }
-            for (id, _) in self.keys_by_creator(caller).await?.remove(&user).unwrap_or_default() {
-                self.change_team(caller, TeamChange::RemoveKey(id)).await?;
-            }
-        }
-        self.change_team(caller, TeamChange::Remove(user)).await
-    }
-
     /// The door that a paired scanner belongs to.
     pub(in crate::services) async fn paired_door(&self, caller: Caller) -> Result<Option<String>, ServiceError> {
         let AuthSource::Key(id) = caller.via else { return Ok(None) };
@@ -103,7 +37,7 @@ impl OrganisationService {
             .sessions
             .get_team_subset(TeamSubsetKey::api_key(caller.organiser()?.organisation()?, id), false)
             .await?;
-        Ok(team.keys.get(&id).filter(|key| is_scanner_key(key)).map(|key| key.name.clone()))
+        Ok(team.keys.get(&id).filter(|key| key.is_scanner()).map(|key| key.name.clone()))
     }
 
     /// Creates an API key for the caller's organisation. Returns its id and its secret, of which only a hash is stored.
@@ -151,10 +85,7 @@ impl OrganisationService {
         let parts: &[&[u8]] = &[b"key", &organisation.0.to_be_bytes(), &caller.user.0.to_be_bytes(), name.as_bytes()];
         let [high, low] = self.sessions.derive_secrets(key, parts).await?;
         let [id, _] = self.sessions.derive_secrets(&key.step("id"), parts).await?;
-        let id = KeyId(
-            organisation,
-            creator_tag(caller.user) << RANDOM_ID_BITS | (id.expose() as u64 % (1 << RANDOM_ID_BITS)),
-        );
+        let id = KeyId(organisation, id.expose() as u64);
         let text = format!("{API_KEY_PREFIX}{}", encode_token(&[id.bits(), high.expose(), low.expose()]));
         let stored = ApiKey {
             name,
@@ -183,13 +114,13 @@ impl OrganisationService {
     }
 
     /// The keys of the caller's organisation that a restore has suspended.
-    pub(crate) async fn list_suspended_keys(&self, caller: Caller) -> Result<Vec<KeyId>, ServiceError> {
+    pub(crate) async fn list_restored_keys(&self, caller: Caller) -> Result<Vec<KeyId>, ServiceError> {
         let organisation = caller.require_scope(Scope::Team)?.organisation()?;
         let ids = self.ctx.cluster.suspended_keys(organisation).await?;
         Ok(ids.into_iter().map(|id| KeyId(organisation, id)).collect())
     }
 
-    /// Makes a suspended key valid again. An active key stays as it is.
+    /// Makes a suspended key valid again, and makes the caller the owner of a key that has lost its own.
     pub(crate) async fn confirm_api_key(&self, caller: Caller, name: &str) -> Result<(), ServiceError> {
         let done = self.change_team(caller, TeamChange::ConfirmKey(self.get_api_key(caller, name).await?.0.1)).await;
         done.map_err(|error| if is_refusal(&error, Refusal::NoSuchUser) { ServiceError::NoSuchKey } else { error })
@@ -204,7 +135,7 @@ impl OrganisationService {
             if !suspended.is_empty() {
                 let keys = self.ctx.cluster.team(organisation).await?.keys.into_iter();
                 let keys = keys.filter(|(id, key)| suspended.contains(id) && now < key.ends_at);
-                all.extend(keys.map(|(id, key)| (KeyId(organisation, id), is_scanner_key(&key))));
+                all.extend(keys.map(|(id, key)| (KeyId(organisation, id), key.is_scanner())));
             }
         }
         Ok(all)

@@ -3,6 +3,7 @@
 pub(super) mod administration;
 pub(super) mod api_keys;
 mod audit_log;
+mod key_owners;
 mod oauth;
 mod service;
 pub(super) mod team;

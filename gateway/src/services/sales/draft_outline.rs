@@ -37,6 +37,8 @@ pub(crate) struct Outline {
     pub(crate) ticket_types: Vec<TicketTypeSpec>,
     /// The times apply to the first showtime. The other sales close at the same offset from their own start.
     pub(crate) sale: Sale,
+    /// Whether the organiser has turned the limit per email address off.
+    pub(crate) ignores_addresses: bool,
     pub(crate) accessible: Option<AccessibleHours>,
     /// Warnings from importing the venue's file, each as location and message.
     pub(crate) notes: Vec<[String; 2]>,
@@ -208,11 +210,8 @@ impl Outline {
 
     /// Applies a partial update to the sale settings.
     pub(crate) fn change_sale(&mut self, change: SaleChange) -> Result<(), ServiceError> {
-        if change.limit_by_address == Some(true) {
-            return Err(out_of_bounds(
-                "limitByAddress",
-                "not supported on drafts: enable it once the showtime is on sale",
-            ));
+        if let Some(is_limited) = change.limit_by_address {
+            self.ignores_addresses = !is_limited;
         }
         if let Some(hours) = change.accessible_opens_hours {
             self.accessible = Some(AccessibleHours { hours });

@@ -300,6 +300,8 @@ impl SalesService {
         let has_types_without_job = !ticket_types.is_empty() && !self.ctx.level.supports(Feature::Jobs).await?;
         let publication = Publication {
             ticket_types,
+            limits_by_address: !outline.ignores_addresses,
+            has_own_address_limit: true,
             offers_transfers,
             type_limits,
             original,
@@ -428,6 +430,7 @@ impl SalesService {
                 .filter(|it| !it.is_retired)
                 .collect(),
             sale,
+            ignores_addresses: self.has_declined_email_limit(id).await?,
             accessible: Some(AccessibleHours { hours }),
             has_pace: true,
             original: Some(id),

@@ -4,7 +4,9 @@ use super::service::SalesService;
 use crate::common::error::ServiceError;
 use crate::common::idempotency::IdempotencyKey;
 use crate::tokens::Caller;
-use vestibule_engine::{CountAddresses, ShardCommand, ShowtimeId};
+use vestibule_engine::{CountAddresses, Level, ShardCommand, ShowtimeId};
+
+const ON_BY_DEFAULT_FROM: Level = 7;
 
 impl SalesService {
     /// Enables or disables the per-email limit if a value is given, and returns the current setting.
@@ -26,5 +28,10 @@ impl SalesService {
     /// Whether the per-buyer limit also applies to the total of all orders with the same email address.
     pub(crate) async fn has_email_limit(&self, id: ShowtimeId) -> Result<bool, ServiceError> {
         Ok(self.ctx.cluster.counts_addresses(id).await?)
+    }
+
+    /// Whether somebody chose to sell without the limit. In a sale from before level 7, it was off unless chosen.
+    pub(super) async fn has_declined_email_limit(&self, id: ShowtimeId) -> Result<bool, ServiceError> {
+        Ok(!self.has_email_limit(id).await? && self.ctx.cluster.created_at_level(id).await? >= Some(ON_BY_DEFAULT_FROM))
     }
 }

@@ -167,7 +167,11 @@ impl Provisioner {
         let includes = |setting: Setting, _: &str| {
             let handling = setting.handling();
             let is_inherited = !replaced.is_empty() && handling.in_replacement == Source::Inheritance;
-            let is_set = setting == Setting::Transfers && publication.offers_transfers;
+            let is_set = match setting {
+                Setting::Transfers => publication.offers_transfers,
+                Setting::Addresses => publication.has_own_address_limit,
+                _ => false,
+            };
             handling.in_copy == Source::Comparison && !is_inherited && !is_set
         };
         let wanted = Wanted { includes: &includes, is_new: true };

@@ -86,7 +86,7 @@ impl SalesService {
             sale,
             draw_secret: generate_draw_secret(&self.ctx),
         });
-        let publication = Publication { limits_by_address: by_address == Some(true), ..Publication::default() };
+        let publication = Publication { limits_by_address: by_address.unwrap_or(true), ..Publication::default() };
         let options = SchedulingOptions {
             accessible,
             overlaps: new.overlaps.as_ref(),

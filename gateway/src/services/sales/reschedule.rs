@@ -16,7 +16,7 @@ use crate::common::validation::check_name;
 use crate::common::{audit_notes, effects};
 use crate::services::context::jobs::{DocumentScope, Fence, Task};
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
-use crate::services::sessions::api_key_auth::{SCANNER_KEY_GRACE, is_scanner_key, scanner_key_expiry};
+use crate::services::sessions::api_key_auth::{SCANNER_KEY_GRACE, scanner_key_expiry};
 use crate::tokens::Caller;
 use std::sync::Arc;
 use vestibule_api::time::time_text;
@@ -233,7 +233,7 @@ impl Deadlines {
         let keys = self.ctx.cluster.team(organisation).await?.keys;
         let wanted = scanner_key_expiry(after, self.ctx.clock.now());
         let own =
-            keys.into_iter().filter(|(_, key)| is_scanner_key(key) && ids.iter().any(|id| key.showtimes == [*id]));
+            keys.into_iter().filter(|(_, key)| key.is_scanner() && ids.iter().any(|id| key.showtimes == [*id]));
         let moved =
             own.filter(|(_, key)| key.ends_at == before + SCANNER_KEY_GRACE || (before..wanted).contains(&key.ends_at));
         Ok(moved.map(|(number, _)| JobOption::KeyExpiry(number, wanted)).collect())

@@ -4,6 +4,7 @@ use super::draw_secret::generate_draw_secret;
 use super::expected_demand::reservation_end;
 use super::overlap::OverlapResolution;
 use crate::common::error::{ServiceError, out_of_bounds};
+use crate::common::validation::check_name;
 use crate::services::context::Context;
 use crate::services::context::jobs::{RoundPlan, TourPlan};
 use std::collections::BTreeSet;
@@ -55,6 +56,7 @@ impl TourPlan {
         if !(1..=TOUR_ROUNDS_MAX).contains(&self.rounds.len()) {
             return Err(out_of_bounds("rounds", format!("expected 1 to {TOUR_ROUNDS_MAX} rounds")));
         }
+        self.rounds.iter().try_for_each(|round| check_name("name", &round.name))?;
         self.limit.validate()?;
         if self.rounds.iter().any(|round| round.ballot_turn.is_some()) {
             self.limit.require_for_ballot()?;

@@ -10,6 +10,7 @@ use crate::common::audit_notes;
 use crate::common::cluster_level::Feature;
 use crate::common::error::{ServiceError, no_such_event, no_such_showtime, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
+use crate::common::validation::check_name;
 use crate::services::context::Context;
 use crate::services::context::jobs::{Publication, RoundPlan, Task, TourPlan};
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
@@ -144,6 +145,7 @@ impl TourService {
         key: &IdempotencyKey,
         round: &RoundPlan,
     ) -> Result<WriteResult<ShowtimeId>, ServiceError> {
+        check_name("name", &round.name)?;
         self.sales.queue.check_provider(&round.gate)?;
         // A retry finds its own round.
         let is_other = |it: &RoundStatus| it.name != round.name;
@@ -167,6 +169,7 @@ impl TourService {
         round: ShowtimeId,
         name: &str,
     ) -> Result<WriteResult<()>, ServiceError> {
+        check_name("name", name)?;
         let applied = self.change_tour(caller, tour, key, TourChange::RenameRound(round, name.to_owned())).await?;
         applied.into_write_result(None, |_| Ok(()))
     }

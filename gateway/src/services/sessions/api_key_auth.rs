@@ -9,7 +9,7 @@ use futures::future::BoxFuture;
 use sha2::{Digest, Sha256};
 use std::fmt;
 use std::time::Duration;
-use vestibule_api::rights::{Scope, Scopes};
+use vestibule_api::rights::Scopes;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
     Actor, ApiKey, Millis, OrganisationId, Role, StaffCommand, TeamChange, Timestamp, UserId, fingerprint,
@@ -62,11 +62,6 @@ pub(in crate::services) const SCANNER_KEY_GRACE: Millis = Millis::from_secs(3 * 
 /// The engine refuses keys that last longer than a year.
 const KEY_TTL_MAX: Millis = Millis::from_secs(360 * 24 * 60 * 60);
 
-/// Whether a key can only scan, like that of a paired device.
-pub(in crate::services) fn is_scanner_key(key: &ApiKey) -> bool {
-    Scopes(key.scopes) == Scopes::from_iter([Scope::Scan])
-}
-
 pub(in crate::services) fn scanner_key_expiry(starts_at: Timestamp, now: Timestamp) -> Timestamp {
     (starts_at.max(now) + SCANNER_KEY_GRACE).min(now + KEY_TTL_MAX)
 }
@@ -81,7 +76,7 @@ impl SessionService {
     ) -> Result<Scopes, ServiceError> {
         let key = self.get_active_api_key(KeyId(organisation, id), bypass_cache).await?;
         // Scans must not write to the directory, so only a scanner's reads count as use.
-        let is_scan = bypass_cache && is_scanner_key(&key);
+        let is_scan = bypass_cache && key.is_scanner();
         if !is_scan && key.used_at.is_none_or(|at| at + LAST_USED_INTERVAL < self.ctx.clock.now()) {
             let _ = self
                 .send_staff_command(StaffCommand::Team(organisation, Actor::Operator, TeamChange::UseKey(id)))

@@ -194,8 +194,6 @@ pub struct OrderDetails {
     pub can_exchange: bool,
     /// Whether the order is a counter sale that can still be voided.
     pub can_void: bool,
-    /// Whether the order has a ticket link, which the page shows only on request.
-    pub has_ticket_link: bool,
     /// Whether the tickets were just sent again.
     pub is_resent: bool,
     /// Whether a new email address was refused because it has too many tickets.

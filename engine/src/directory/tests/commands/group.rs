@@ -140,7 +140,7 @@ fn raise_level_entry() -> Entry {
         refusal_cases: || vec![row!(RaiseLevel, "OutOfBounds", |args| args.to = 9)],
         generate: |dice, _| {
             DirectoryCommand::RaiseLevel(RaiseLevel {
-                to: dice.pick(&[0, 1, 2, 2, 2, 2, 3, 4, 5, 6, 7]),
+                to: dice.pick(&[0, 1, 2, 2, 2, 2, 3, 4, 5, 6, 7, 8]),
                 history: dice.below(5),
             })
         },

@@ -430,13 +430,14 @@ fn amend_order() -> Entry {
     ];
     Entry {
         verb: "settle",
-        // `settle o1 cash p2 500`, `settle o1 recall p1` or `settle o1 writeoff 500`
+        // `settle o1 cash p2 500`, `settle o1 recall p1`, `settle o1 reissue` or `settle o1 writeoff 500`
         read: |Line { words, .. }| {
             amend(
                 parse_order(words),
                 match words[1] {
                     "cash" => collect(parse_payment_id(words[2]), eur(words[3].parse().unwrap())),
                     "recall" => recall(parse_payment_id(words[2])),
+                    "reissue" => OrderAmendment::RenewLinkAndCodes,
                     _ => OrderAmendment::WriteOff(eur(words[2].parse().unwrap())),
                 },
             )
@@ -469,6 +470,9 @@ fn amend_order() -> Entry {
         weight: 0,
         may_have_effect: |model, _| !model.orders.is_empty(),
         generate: |dice, model, of| {
+            if dice.one_in(5) {
+                return amend(of.order.0, OrderAmendment::RenewLinkAndCodes);
+            }
             let mut useful = vec![amend(of.order.0, collect(random_payment_id(dice), of.amount(dice)))];
             for it in &model.orders {
                 let owed = model.outstanding(it);

@@ -142,7 +142,7 @@ fn raise_level() -> Entry {
         weight: 4,
         may_have_effect: |_, _| true,
         generate: |dice, _, _| {
-            let to = dice.pick(&[0, 1, 1, 2, 3, 4, 5, 6, 7]);
+            let to = dice.pick(&[0, 1, 1, 2, 3, 4, 5, 6, 7, 8]);
             let history = dice.pick(&[0, 1, 2, 3]);
             ShardCommand::RaiseLevel(RaiseLevel { to, history })
         },

@@ -199,17 +199,25 @@ fn create_order() -> Entry {
     }
 }
 
-fn correct(order: OrderId, email: &str, name: Option<&str>) -> ShardCommand {
-    let options = name.map(|name| CorrectionOption::Name(name.into())).into_iter().chain([CorrectionOption::RenewLink]);
+fn correct(order: OrderId, email: &str, name: Option<&str>, option: Option<CorrectionOption>) -> ShardCommand {
+    let options = name.map(|name| CorrectionOption::Name(name.into())).into_iter().chain(option);
     ShardCommand::CorrectEmail(CorrectEmail::new(order, email.into(), options.collect()))
 }
+
+const BY_BUYER: Option<CorrectionOption> = Some(CorrectionOption::ByBuyer);
+const KEEP_CODES: Option<CorrectionOption> = Some(CorrectionOption::KeepCodes);
 
 fn correct_email() -> Entry {
     Entry {
         verb: "correct",
-        read: |Line { words, .. }| correct(ORDER, words[0], None),
-        samples: vec![(10_520, correct(ORDER, "c@b.example", Some("Ann")))],
-        valid_cases: vec![(correct(ORDER, "ann@example.org", Some("Ann")), |world| script(world, "5s org raise 5"))],
+        // `correct a@b.example` by the buyer, and by staff `correct a@b.example staff` or `correct a@b.example keep`
+        read: |Line { words, .. }| match words.get(1).copied() {
+            None => correct(ORDER, words[0], None, BY_BUYER),
+            Some("keep") => correct(ORDER, words[0], None, KEEP_CODES),
+            Some(_) => correct(ORDER, words[0], None, None),
+        },
+        samples: vec![(10_520, correct(ORDER, "c@b.example", Some("Ann"), BY_BUYER))],
+        valid_cases: vec![(correct(ORDER, "ann@example.org", Some("Ann"), BY_BUYER), |world| script(world, "5s org raise 5"))],
         refusal_cases: |_| {
             vec![
                 row!(CorrectEmail, "OutOfBounds", |args| args.email = "nobody".into()),
@@ -227,7 +235,8 @@ fn correct_email() -> Entry {
         may_have_effect: |model, _| !model.orders.is_empty(),
         generate: |dice, _, of| {
             let email = dice.pick(&["a@b.example", "a@b.example", "c@b.example", "nobody"]);
-            correct(of.order.0, email, dice.pick(&[None, None, Some("Ann"), Some("")]))
+            let name = dice.pick(&[None, None, Some("Ann"), Some("")]);
+            correct(of.order.0, email, name, dice.pick(&[BY_BUYER, BY_BUYER, None, None, KEEP_CODES]))
         },
     }
 }

@@ -100,7 +100,7 @@ pub(super) async fn view(
         open,
         areas: areas.collect(),
         code: match &context.channel {
-            Some(channel) => views::Code::Opened { channel: channel.name().to_owned() },
+            Some(_) => views::Code::Opened,
             None if status.availability.iter().any(|counts| counts.blocked > 0) => views::Code::Wanted,
             None => views::Code::Useless,
         },

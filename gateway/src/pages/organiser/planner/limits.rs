@@ -20,6 +20,7 @@ pub(super) fn apply_form(context: &mut PlannerContext, form: &Form) -> PlannerEr
     if expects_rush != context.outline.crowd.is_hot() {
         context.outline.crowd.own_group = Some(expects_rush);
     }
+    context.outline.ignores_addresses = form.has("any-address");
     let has_queue = has_own_queue(context);
     let sale = &mut context.outline.sale;
     let seats = parse_number_field(form, "seats", SEATS_PER_HOLD_MAX, &mut wrong);
@@ -43,6 +44,7 @@ pub(super) fn view(context: &PlannerContext, form: Option<&Form>) -> LimitsStep 
     let minutes = |span: Millis| span.0.div_ceil(MINUTE).to_string();
     LimitsStep {
         seats: submitted_or_saved(form, "seats", || sale.seats_per_buyer_max.to_string()),
+        ignores_addresses: form.map_or(context.outline.ignores_addresses, |form| form.has("any-address")),
         minutes: submitted_or_saved(form, "minutes", || minutes(sale.hold_ttl)),
         no_single: form.map_or(sale.prevent_orphans, |form| !form.text("no-single").is_empty()),
         has_line: has_own_queue(context),
