@@ -90,9 +90,9 @@ x-gateway: &gateway
     # For trying things out: no money moves. For real money, remove this, mount a file with the accounts, and name it in
     # VESTIBULE_PAYMENTS: see docs/operations/payments.md.
     VESTIBULE_SANDBOX_PAYMENTS: "true"
-    # Everybody on this machine has one address here, that of Docker's bridge, so there is no limit for each address.
-    # Remove this when the proxy serves other machines.
-    VESTIBULE_ADDRESS_LIMIT: "0"
+    # Everybody on this machine has one address here, that of Docker's bridge, so its request quota is too high to reach.
+    # Guesses are still limited. Remove this when the proxy serves other machines.
+    VESTIBULE_ADDRESS_LIMIT: "1000000000"
     VESTIBULE_NODES: node-1:7100,node-2:7100,node-3:7100
     VESTIBULE_LOG_FORMAT: json
     VESTIBULE_TLS_CA: /certs/ca.pem

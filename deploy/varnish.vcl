@@ -13,6 +13,10 @@ backend gateway1 { .host = "10.0.0.11"; .port = "8080"; .probe = serving; }
 backend gateway2 { .host = "10.0.0.12"; .port = "8080"; .probe = serving; }
 # If all fail the check, buyers still get a page that retries.
 backend unchecked { .host = "10.0.0.11"; .port = "8080"; }
+# Each live stream occupies one of Varnish's threads, of which there are 10,000 by default (`thread_pools` times
+# `thread_pool_max`). Keep the sum of these limits below half of that. Further browsers get 503, and poll instead.
+backend streams1 { .host = "10.0.0.11"; .port = "8080"; .probe = serving; .max_connections = 2000; }
+backend streams2 { .host = "10.0.0.12"; .port = "8080"; .probe = serving; .max_connections = 2000; }
 
 sub vcl_init {
     new healthy = directors.round_robin();
@@ -21,6 +25,9 @@ sub vcl_init {
     new gateways = directors.fallback();
     gateways.add_backend(healthy.backend());
     gateways.add_backend(unchecked);
+    new streams = directors.round_robin();
+    streams.add_backend(streams1);
+    streams.add_backend(streams2);
 }
 
 sub vcl_recv {
@@ -32,6 +39,7 @@ sub vcl_recv {
     }
     # A live stream would otherwise be stored in memory for as long as it lasts.
     if (req.url ~ "^/api/v1/showtimes/[^/]+/(queue/)?live") {
+        set req.backend_hint = streams.backend();
         return (pipe);
     }
     if (req.url !~ "^/(assets/|pictures/|api/v1/(showtimes/[^/]+/queue|rooms/[^/]+/status)$)") {

@@ -77,7 +77,7 @@ fn check_gateway(args: &GatewayArgs) -> anyhow::Result<()> {
     let gateway = gateway::connect_with(cluster, GatewayConfig::default(), &args.nodes, &args.admin)?;
     let gateway = limits::apply_limits(payments::configure(gateway, accounts, args)?, &args.limits)?;
     gateway::set_public_url(gateway, &args.public_url, args.http)?.with_drand(&args.drand_urls)?;
-    if payments::has_sandbox(args) {
+    if args.sandbox_payments {
         let tickets =
             if args.sandbox_organisations.is_empty() { "tickets" } else { "the listed organisations' tickets" };
         eprintln!("note: sandbox payments are on, so anybody who reaches the gateway gets {tickets} without paying");

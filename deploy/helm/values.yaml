@@ -48,8 +48,10 @@ restore:
   from: ""
   # A Secret whose key `identity` decrypts the backup.
   identitySecret: ""
-  # Starts with online sales paused, until `ctl resume sales`.
-  pauseSales: false
+  # Starts with online sales paused, until `ctl resume sales`. Otherwise seats that were sold after the backup can be sold again.
+  pauseSales: true
+  # Accepts a full backup that has a later log beside it. To keep those orders, restore the result of `ctl replay` instead.
+  discardLaterOrders: false
 
 nodes:
   # Change this only through Helm, whose hooks move the data. `kubectl scale` does not.
@@ -81,7 +83,8 @@ gateways:
     minReplicas: 2
     maxReplicas: 10
     cpuPercent: 60
-  # The addresses from which the Ingress controller connects, or `none`. Rate limiting by address is off while this is empty.
+  # The addresses from which the Ingress controller connects and those of your CDN, or `none`. While this is empty, only
+  # guesses of codes, passwords and ticket links are limited per address.
   trustedProxies: []
   # Gives tickets away without payment.
   sandboxPayments: false

@@ -4,7 +4,7 @@ use super::addresses::{address, node_name};
 use super::backup::{BackupArgs, RecoverArgs, SourceArgs};
 use super::certs::CertsArgs;
 use super::connection::Nodes;
-use super::organisations::OrganisationsCommand;
+use super::organisations::{OrganisationArgs, OrganisationsCommand};
 use super::restore::{ReconcileArgs, RestoreArgs, ResumeArgs};
 use super::sale::SaleArgs;
 use clap::{Args, Subcommand};
@@ -164,16 +164,14 @@ pub(crate) enum CtlCommand {
     /// Manages organisations.
     #[command(subcommand)]
     Organisations(OrganisationsCommand),
-    /// Prints an access token for an organiser. An unknown organisation is created, with a warning. Anybody who reaches
-    /// the nodes can do this.
+    /// Prints an access token for an organiser. Anybody who reaches the nodes can do this.
     Token {
         #[command(flatten)]
         nodes: Nodes,
-        /// The organisation's name.
-        #[arg(long, default_value = "Demo House")]
-        organisation: String,
+        #[command(flatten)]
+        organisation: OrganisationArgs,
         /// Print a token for operators instead, for the calls under `/api/v1/admin`.
-        #[arg(long, conflicts_with = "organisation")]
+        #[arg(long, conflicts_with_all = ["organisation", "create"])]
         admin: bool,
     },
     /// Prints a single-use sign-in link for an organiser, valid for 15 minutes. Anyone with operator access to the
@@ -181,11 +179,10 @@ pub(crate) enum CtlCommand {
     SignIn {
         #[command(flatten)]
         nodes: Nodes,
-        /// Name of the organisation. It is created if needed.
-        #[arg(long, default_value = "Demo House")]
-        organisation: String,
+        #[command(flatten)]
+        organisation: OrganisationArgs,
         /// Print a link for operators instead, to the page of the cluster.
-        #[arg(long, conflicts_with = "organisation")]
+        #[arg(long, conflicts_with_all = ["organisation", "create"])]
         admin: bool,
         /// Public URL of a gateway, such as `https://tickets.example`. Nodes cannot supply it, so without this option
         /// the link uses `http://127.0.0.1:8080` and a warning is printed.

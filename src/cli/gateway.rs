@@ -13,7 +13,8 @@ pub(crate) struct GatewayArgs {
     /// Address on which the gateway listens.
     #[arg(long, env = "VESTIBULE_HTTP", default_value = "127.0.0.1:8080")]
     pub(crate) http: SocketAddr,
-    /// Address on which to serve `/metrics`, which `--http` then no longer serves. Health checks stay on `--http`.
+    /// Address on which to serve `/metrics`. Without it, `--http` serves them, but only to direct requests from loopback
+    /// and private addresses. Health checks stay on `--http`.
     #[arg(long, env = "VESTIBULE_GATEWAY_METRICS", value_name = "ADDRESS")]
     pub(crate) metrics: Option<SocketAddr>,
     /// Allow `--metrics` on a non-loopback address, without TLS. Anyone who can reach the port can read the metrics.
@@ -39,9 +40,8 @@ pub(crate) struct GatewayArgs {
     pub(crate) no_guests: bool,
     #[command(flatten)]
     pub(crate) accounts: PaymentsFile,
-    /// Enable the payment sandbox, which moves no money, even if the gateway is reachable from other machines or has
-    /// payment accounts. The sandbox serves every organisation without an account. Without the sandbox, those
-    /// organisations can take only free orders.
+    /// Enable the payment sandbox, which moves no money: anybody who reaches the gateway gets tickets for a test card.
+    /// The sandbox serves every organisation without an account. Without it, those organisations take no card payments.
     #[arg(long, env = "VESTIBULE_SANDBOX_PAYMENTS")]
     pub(crate) sandbox_payments: bool,
     /// With `--sandbox-payments`: the sandbox serves exactly these organisations (`org_…`, separated by commas), even
@@ -49,9 +49,9 @@ pub(crate) struct GatewayArgs {
     #[arg(long, env = "VESTIBULE_SANDBOX_ORGANISATIONS", value_name = "IDS", value_delimiter = ',')]
     #[arg(requires = "sandbox_payments")]
     pub(crate) sandbox_organisations: Vec<OrganisationId>,
-    /// Refuse sandbox payments, which are otherwise on while the gateway has only loopback addresses and no payment account.
+    /// Refuse sandbox payments, which is the default.
     #[arg(long, env = "VESTIBULE_NO_SANDBOX_PAYMENTS", conflicts_with = "sandbox_payments")]
-    pub(crate) no_sandbox_payments: bool,
+    no_sandbox_payments: bool,
     #[command(flatten)]
     pub(crate) public_url: PublicUrl,
     #[command(flatten)]
@@ -136,16 +136,16 @@ pub(crate) struct LimitArgs {
     #[arg(long, env = "VESTIBULE_STREAMS", value_parser = clap::value_parser!(u32).range(1..))]
     pub(crate) streams: Option<u32>,
     /// Trusted proxies in front of the gateway, as addresses and networks (`10.0.0.7,10.1.0.0/16`), or `none`.
-    /// `X-Forwarded-For`, or else `Forwarded`, is accepted only from them. Rate limiting by address is off until this
-    /// is set, because all clients behind an unknown proxy would share one quota.
+    /// `X-Forwarded-For`, or else `Forwarded`, is accepted only from them. Name your CDN too. Until this is set, only
+    /// guesses of codes, passwords and ticket links are limited per address, because all buyers may share a CDN's.
     #[arg(long, env = "VESTIBULE_TRUSTED_PROXIES", value_name = "ADDRESSES", value_delimiter = ',')]
     pub(crate) trusted_proxies: Vec<String>,
-    /// Rate limit per IP address, in requests per minute; 0 is no limit. An IPv6 /64 counts as one address, and a
-    /// mutating request counts as ten. Many buyers may share an address.
+    /// Rate limit per IP address with `--trusted-proxies`, in requests per minute. An IPv6 /64 counts as one address, and
+    /// a mutating request counts as ten. 0 turns off all limits per address, including those on guesses.
     #[arg(long, env = "VESTIBULE_ADDRESS_LIMIT", value_name = "REQUESTS", default_value_t = ADDRESS_LIMIT)]
     pub(crate) address_limit: u32,
-    /// Failed password sign-ins per IP address and hour, while the address limit applies; 0 is no limit. Magic links
-    /// and passkeys keep working beyond it.
+    /// Failed password sign-ins per IP address and hour; 0 is no limit. Magic links and passkeys keep
+    /// working beyond it.
     #[arg(long, env = "VESTIBULE_FAILED_SIGN_IN_LIMIT", value_name = "ATTEMPTS", default_value_t = FAILED_SIGN_IN_LIMIT)]
     pub(crate) failed_sign_in_limit: u32,
     /// Rate limit per buyer, in requests per minute across all their tokens and cookies; 0 is no limit. A mutating

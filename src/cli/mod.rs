@@ -30,7 +30,7 @@ pub(crate) use demo::DemoArgs;
 pub(crate) use draw::DrawCommand;
 pub(crate) use gateway::{AdminArgs, GatewayArgs, LimitArgs, PaymentsFile, PublicUrl, SignInArgs, is_private};
 pub(crate) use node::NodeArgs;
-pub(crate) use organisations::OrganisationsCommand;
+pub(crate) use organisations::{OrganisationArgs, OrganisationsCommand};
 pub(crate) use plan::PlanCommand;
 pub(crate) use rehearse::RehearseArgs;
 pub(crate) use relay::{RelayArgs, RelayFile, WebhookHosts};

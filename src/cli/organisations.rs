@@ -1,7 +1,18 @@
-//! Subcommands of `vestibule ctl organisations`.
+//! Subcommands of `vestibule ctl organisations`, and the options that name an organisation.
 
 use super::connection::Nodes;
-use clap::Subcommand;
+use clap::{Args, Subcommand};
+
+/// The organisation for which `ctl token` and `ctl sign-in` act.
+#[derive(Debug, Args)]
+pub(crate) struct OrganisationArgs {
+    /// The organisation's exact name. An unknown name is refused, unless the cluster has no organisation yet.
+    #[arg(long, default_value = "Demo House")]
+    pub(crate) organisation: String,
+    /// Create the organisation if none has this name.
+    #[arg(long)]
+    pub(crate) create: bool,
+}
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum OrganisationsCommand {

@@ -28,9 +28,16 @@ pub(crate) struct RestoreArgs {
     /// Name of the new cluster. It must differ from that of the cluster in the backup.
     #[arg(long, env = "VESTIBULE_CLUSTER")]
     pub(crate) cluster: String,
-    /// Start with online sales paused, until `ctl resume sales`. Give this to every node's restore, or to none.
+    /// Start with online sales paused until `ctl resume sales`, which is the default.
     #[arg(long)]
-    pub(crate) pause_sales: bool,
+    pause_sales: bool,
+    /// Start with online sales running, although seats that were sold after the backup can then be sold again. Give this
+    /// to every node's restore, or to none.
+    #[arg(long, conflicts_with = "pause_sales")]
+    pub(crate) no_pause_sales: bool,
+    /// Restore a full backup although continuous backup has stored a later log beside it, which `ctl replay` would add.
+    #[arg(long)]
+    pub(crate) discard_later_orders: bool,
 }
 
 #[derive(Debug, Args)]
@@ -65,7 +72,7 @@ pub(crate) enum Resumable {
     Scanners,
     /// All API keys, including any that were revoked after the backup.
     ApiKeys,
-    /// The sales that `restore --pause-sales` has paused.
+    /// The online sales that the restore has paused.
     Sales,
 }
 

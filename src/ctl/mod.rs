@@ -14,7 +14,7 @@ mod verify;
 use crate::admin::cluster_admin;
 use crate::admin::local_gateway::{with_gateway, with_retries};
 use crate::admin::sale::put_on_sale;
-use crate::cli::{CtlCommand, OrganisationsCommand};
+use crate::cli::{CtlCommand, OrganisationArgs, OrganisationsCommand};
 use crate::process::metrics;
 use crate::security;
 use crate::tools::draw;
@@ -27,16 +27,32 @@ const SIGN_IN_LINK_TTL: Duration = Duration::from_secs(15 * 60);
 /// The default gateway URL.
 const LOCAL_GATEWAY: &str = "http://127.0.0.1:8080";
 
-/// Runs `action`, which creates the organisation `name` if needed, and warns if it did: the name may be a typo.
-async fn warn_if_created<T>(
+/// The most names that the error about an unknown organisation lists.
+const LISTED_NAMES_MAX: usize = 20;
+
+/// Runs `action`, which creates the organisation if needed. An unknown name may be a typo, so it is refused unless it is
+/// the cluster's first or `--create` is given.
+async fn for_organisation<T>(
     gateway: &Gateway,
-    name: &str,
+    OrganisationArgs { organisation: name, create }: &OrganisationArgs,
     action: impl Future<Output = Result<T, GatewayError>>,
 ) -> Result<T, GatewayError> {
     let is_new = gateway.find_organisation(name).await?.is_none();
+    if is_new && !create {
+        let known = gateway.organisation_names().await?;
+        // Another command may have created it since the first query.
+        if !known.is_empty() && !known.contains(name) {
+            let listed = &known[..known.len().min(LISTED_NAMES_MAX)];
+            let detail = format!(
+                "no organisation is called {name:?}. Pass --organisation with an existing name, such as one of \
+                 {listed:?}, or add --create"
+            );
+            return Err(GatewayError { code: "no_such_organisation".to_owned(), detail });
+        }
+    }
     let result = action.await?;
     if is_new {
-        eprintln!("warning: created the organisation {name:?}, because none had this name. It has no members.");
+        eprintln!("note: created the organisation {name:?}. It has no members.");
     }
     Ok(result)
 }
@@ -95,7 +111,8 @@ pub(crate) async fn run(command: CtlCommand) -> anyhow::Result<ExitCode> {
             let token = with_retries(&cluster, &nodes, async |gateway| match admin {
                 true => gateway.admin_token().await,
                 false => {
-                    Ok(warn_if_created(&gateway, &organisation, gateway.organizer_token(&organisation)).await?.token)
+                    let issue = gateway.organizer_token(&organisation.organisation);
+                    Ok(for_organisation(&gateway, &organisation, issue).await?.token)
                 }
             });
             println!("{}", token.await?);
@@ -108,8 +125,8 @@ pub(crate) async fn run(command: CtlCommand) -> anyhow::Result<ExitCode> {
                 match admin {
                     true => gateway.admin_sign_in_link(SIGN_IN_LINK_TTL).await,
                     false => {
-                        warn_if_created(&gateway, &organisation, gateway.sign_in_link(&organisation, SIGN_IN_LINK_TTL))
-                            .await
+                        let issue = gateway.sign_in_link(&organisation.organisation, SIGN_IN_LINK_TTL);
+                        for_organisation(&gateway, &organisation, issue).await
                     }
                 }
             });

@@ -64,6 +64,9 @@ async fn restore_through(draft: &Path, args: RestoreArgs) -> anyhow::Result<Exit
     let from = &args.from;
     let input = Input::open(from, &args.source).await?;
     let verified = input.verify()?;
+    if !args.discard_later_orders {
+        input.require_no_later_log(&verified).await?;
+    }
     let stored_erasures = input.erasures(&verified.head).await?;
     ensure!(
         verified.head.cluster != args.cluster,
@@ -83,13 +86,13 @@ async fn restore_through(draft: &Path, args: RestoreArgs) -> anyhow::Result<Exit
         owner: directory.owner(),
     };
     let mut options = backup::RestoreOptions::default();
-    options.pauses_sales = args.pause_sales;
+    options.pauses_sales = !args.no_pause_sales;
     backup::restore_with(options, input.reader()?, &verified, &config, seams)
         .await
         .with_context(|| format!("{}", from.display()))?;
     drop(directory);
     let digests: Vec<_> = verified.groups.iter().map(|group| group.end.digest).collect();
-    let inputs = codec::encode(&(digests, verified.head.begun_at, &config.peers, args.pause_sales));
+    let inputs = codec::encode(&(digests, verified.head.begun_at, &config.peers, options.pauses_sales));
     fs::write(draft.join(ID_FILE), (fingerprint(&[&inputs]) as u64).to_string())?;
     // A node that is started with `--name` has no `--peers`.
     let founder = |(&node, address): (&u64, &String)| Founder { node, address: address.clone(), ..Founder::default() };
@@ -113,9 +116,12 @@ async fn restore_through(draft: &Path, args: RestoreArgs) -> anyhow::Result<Exit
         "note: the restored cluster has new signing keys and no sessions. Its API keys are suspended, and refunds and \
          email are paused. Once it runs, use `ctl reconcile` and `ctl resume`."
     );
-    input.report_completeness(&verified).await;
-    if args.pause_sales {
-        eprintln!("note: online sales are paused until `ctl resume sales`.");
+    input.report_completeness(&verified);
+    if options.pauses_sales {
+        eprintln!(
+            "note: online sales are paused, because seats that were sold after the backup look free. Deal with those \
+             orders, and then run `ctl resume sales`."
+        );
     }
     Ok(ExitCode::SUCCESS)
 }

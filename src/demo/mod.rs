@@ -87,8 +87,9 @@ pub(crate) async fn run(args: DemoArgs) -> anyhow::Result<ExitCode> {
     let connect_as = |role| {
         security::cluster(&nodes_at).inspect(|cluster| cluster.identify_as(role, SystemIds.draw() as u32, VERSION))
     };
-    // No rate limit by address, since a load test may run on this machine.
     let gateway = gateway::connect_with(connect_as("gateway")?, config, &nodes_at, &AdminArgs::default())?;
+    // Other requests have no quota, since a load test may run on this machine.
+    let gateway = gateway.with_guess_limits();
     let gateway =
         gateway.with_sandbox(accounts)?.with_node_control(nodes.control()).with_cors_origins(&args.cors_origins)?;
     let gateway = if has_name {

@@ -20,12 +20,12 @@ pub(crate) fn apply_limits(gateway: Gateway, args: &LimitArgs) -> anyhow::Result
     let gateway = gateway.with_failed_sign_in_limit(args.failed_sign_in_limit);
     match named[..] {
         [] => {
-            tracing::warn!(
+            tracing::info!(
                 event = "address_limit_disabled",
-                "requests are not limited by address: set --trusted-proxies to the proxies in front of \
-                 this gateway, or to `none`"
+                "only guesses are limited per address: to limit all requests, set --trusted-proxies to the proxies \
+                 and the CDN in front of this gateway, or to `none`"
             );
-            Ok(gateway)
+            Ok(gateway.with_guess_limits())
         }
         [only] if only == "none" => Ok(gateway.with_address_limit::<&str>(args.address_limit, &[])?),
         _ => Ok(gateway.with_address_limit(args.address_limit, &named)?),

@@ -53,7 +53,7 @@ pub(crate) async fn run(args: SetupArgs) -> anyhow::Result<ExitCode> {
          vestibule-relay, and run setup again"
     );
     ensure!(
-        gateway.limits.trusted_proxies.iter().any(|it| it != "none"),
+        gateway.limits.trusted_proxies != ["none"],
         "{CONFIG} has been edited, and trusts no proxy. Set `trusted_proxies = [\"127.0.0.1\"]` under [gateway], and run setup again"
     );
     ensure!(

@@ -32,10 +32,7 @@ impl Origin {
 
 /// The package's sample, changed for a proxy on this host.
 pub(super) fn config(url: &str) -> String {
-    SAMPLE
-        .replace("http://127.0.0.1:8080", url)
-        .replace(r#"["none"]"#, r#"["127.0.0.1"]"#)
-        .replace("# no_sandbox_payments", "no_sandbox_payments")
+    SAMPLE.replace("http://127.0.0.1:8080", url).replace("# trusted_proxies", "trusted_proxies")
 }
 
 /// Whether this is the package's sample, or the result of an earlier setup.
@@ -86,11 +83,9 @@ mod tests {
     }
 
     #[test]
-    fn configuration_refuses_the_sandbox_and_edits_are_recognised() {
+    fn configuration_names_the_proxy_and_edits_are_recognised() {
         let text = config("https://a.example");
-        for line in
-            [r#"public_url = "https://a.example""#, r#"trusted_proxies = ["127.0.0.1"]"#, "no_sandbox_payments = true"]
-        {
+        for line in [r#"public_url = "https://a.example""#, r#"trusted_proxies = ["127.0.0.1"]"#] {
             assert!(text.lines().any(|it| it == line), "{line}");
         }
         assert!(is_unedited(SAMPLE) && is_unedited(&text) && !is_unedited(&(text + "# mine\n")));

@@ -104,7 +104,7 @@ fn ctl_in_namespace(network: &Network, cluster: &Cluster, node: usize, args: &[&
 
 /// Whether a command that is sent to this node is carried out.
 fn accepts_commands(network: &Network, cluster: &Cluster, node: usize) -> bool {
-    ctl_in_namespace(network, cluster, node, &["token", "--organisation", "Isolated organisation"]).0
+    ctl_in_namespace(network, cluster, node, &["token", "--organisation", "Isolated organisation", "--create"]).0
 }
 
 /// Whether the node answers a linearizable query: `status` reads the node list.

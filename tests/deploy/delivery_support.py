@@ -129,7 +129,7 @@ class Sale:
         }
         flags = ["--id", "1", "--peers", f"1={node}", "--listen", node, "--data", "data", "--groups", "1"]
         start("node", vestibule(), "node", *flags, env=self.env)
-        start("gateway", vestibule(), "gateway", "--http", self.address, env=self.env)
+        start("gateway", vestibule(), "gateway", "--http", self.address, "--sandbox-payments", env=self.env)
         wait_for("the gateway", lambda: http_get(f"http://{self.address}/health/ready")[0] == 200)
         self.token = run(vestibule(), "ctl", "token", env=self.env).stdout.strip()
         self.showtime = self.create_showtime(seats)

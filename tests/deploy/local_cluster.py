@@ -40,7 +40,7 @@ class ClusterTest(ProcessTest):
             self.spawn(f"node-{it}", "node", *words, "--groups", 2, "--segment-mib", 1)
 
     def start_gateway(self):
-        self.spawn("gateway", "gateway", "--http", self.http, "--subject-limit", 0, "--address-limit", 0)
+        self.spawn("gateway", "gateway", "--http", self.http, "--sandbox-payments", "--subject-limit", 0, "--address-limit", 0)
         wait_for("the gateway", lambda: http_get(f"http://{self.http}/health/ready")[0] == 200)
         self.staff = self.ctl("token").stdout.strip()
 

@@ -162,6 +162,8 @@ class Availability(unittest.TestCase):
         for node in NODES:
             lab.ctl("restore", "--from", "backup", "--cluster", "second", "--id", node[1], "--data", f"second/{node}", "--peers", peers)
         restart(0)
+        lab.wait_until_healthy()
+        lab.ctl("resume", "sales")
         assert_holds_expire()
 
     def test_key_that_charges_a_card_is_never_refused(self):

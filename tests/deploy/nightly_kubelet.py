@@ -141,6 +141,8 @@ class RealKubelet(ProcessTest):
             variables = {"namespace": "default", "image_repository": "localhost/vestibule", "image_tag": "lab", "timeout_seconds": 240}
             (self.directory / "deploy/terraform/terraform.tfvars.json").write_text(json.dumps(variables | {"values": values}))
             self.lab(*tofu, "apply", "-auto-approve", "-no-color")
+        self.assertIn("paused since the restore: sales", self.admin("ctl", "status", "--wait", 120))
+        self.admin("ctl", "resume", "sales")
         self.assert_sells()
 
     def hooks_without_lookup(self, settings, event="upgrade"):

@@ -102,7 +102,7 @@ class PrometheusTest(ProcessTest):
         for number, address in enumerate(addresses, 1):
             options = ["--id", number, "--listen", address, "--peers", peers, "--groups", 2, "--data", f"data-{number}"]
             self.nodes.append(start(f"node-{number}", f"node-{number}", "node", *options))
-        start("gateway", "gateway", "gateway", "--http", http)
+        start("gateway", "gateway", "gateway", "--http", http, "--sandbox-payments")
         self.relay = start("relay", "gateway", "relay")
         self.operator = settings("operator")
         for address in [*self.targets["node"], *self.targets["relay"], http]:

@@ -1,8 +1,9 @@
-"""The sample nginx answers waiting browsers' polls from its cache."""
+"""The sample nginx answers waiting browsers' polls from its cache, and the sample Varnish keeps threads for pages."""
 
 import http.client
 import json
 import re
+import socket
 import time
 from concurrent.futures import ThreadPoolExecutor
 
@@ -53,3 +54,30 @@ class CachingProxy(ClusterTest):
         self.assertGreater(served(), 0)
         self.call(f"{path.removeprefix('/api/v1')}/message", self.staff, {"text": "Hello"})
         wait_for("the change", lambda: poll(0)["message"] == "Hello")
+
+    def test_varnish_serves_pages_while_more_browsers_want_a_stream_than_it_has_threads(self):
+        scale, default_threads_per_pool, pools = 100, 5000, 2
+        self.found(1)
+        self.start_gateway()
+        page, port = self.sell(), free_port()
+        host, gateway_port = self.http.split(":")
+        text = re.sub(r"10\.0\.0\.1[12]", host, (ROOT / "deploy/varnish.vcl").read_text()).replace("8080", gateway_port)
+        text = re.sub(r"(?<=\.max_connections = )\d+", lambda limit: str(int(limit[0]) // scale), text)
+        (self.directory / "varnish.vcl").write_text(text)
+        threads = default_threads_per_pool // scale
+        options = ["-F", "-j", "none", "-T", "none", "-n", self.directory / "varnish", "-f", self.directory / "varnish.vcl"]
+        options += ["-p", f"thread_pool_min={threads}", "-p", f"thread_pool_max={threads}"]
+        varnish = self.start("varnish", tool("varnishd"), *options, "-a", f"127.0.0.1:{port}")
+        # After SIGKILL, Varnish's worker would keep running.
+        self.addCleanup(varnish.stop)
+
+        def open_stream():
+            stream = self.enterContext(socket.create_connection(("127.0.0.1", port), 30))
+            stream.sendall(f"GET /api/v1{page}/queue/live HTTP/1.1\r\nHost: 127.0.0.1\r\n\r\n".encode())
+            return stream.recv(12, socket.MSG_WAITALL)[9:]
+
+        wait_for("Varnish", lambda: http_get(f"http://127.0.0.1:{port}{page}")[0] == 200)
+        wait_for("a stream", lambda: open_stream() == b"200")
+        self.assertEqual({open_stream() for _ in range(threads * pools + 10)}, {b"200", b"503"})
+        for path in page, f"/api/v1{page}/queue":
+            self.assertEqual(http_get(f"http://127.0.0.1:{port}{path}")[0], 200, path)

@@ -91,6 +91,12 @@ class ChartRendering(unittest.TestCase):
         files = [path.name for path in CHART.glob("values*.yaml") if "SANDBOX" in json.dumps(render("-f", path))]
         self.assertEqual(files, ["values-demo.yaml"])
 
+    def test_restore_pauses_sales_unless_told_otherwise(self):
+        for setting, resumes in [("", False), (",restore.pauseSales=false", True)]:
+            manifests = render("--set", f"restore.from=s3://b/a.backup{setting}")
+            commands = [pod["spec"]["containers"][0].get("args", []) for pod in pod_templates(manifests)]
+            self.assertEqual(["--no-pause-sales" in it for it in commands if "restore" in it], [resumes] * 3)
+
     def test_every_variable_is_one_that_the_program_reads(self):
         known = set(re.findall(r"^\| `(\w+)`", (ROOT / "docs/reference/configuration.md").read_text(), re.MULTILINE))
         manifests = render(values=EVERYTHING) + render("--set", "restore.from=s3://b/a.backup,restore.identitySecret=key")

@@ -58,7 +58,7 @@ class Disasters(ClusterTest):
         self.assertEqual(len(list(self.directory.glob("backups/*.backup.age"))), 1, "the restarted shipper resumed")
 
         self.ctl("replay", "--from", "backups/", "--out", "latest")
-        self.restore("latest", "--pause-sales")
+        self.restore("latest")
         self.start_nodes(1, 2)
         self.start_gateway()
         self.assertRegex(self.refusal("status", "--wait", 3), "node 3 at .* does not answer")
@@ -140,7 +140,7 @@ class Disasters(ClusterTest):
             shipper = self.spawn(key, "ctl", "backup", "--follow", "--out", "backups/", "--encrypt-to", key)
             count = 1 + (key == PUBLIC)
             wait_for("a full backup", lambda: len(list(self.directory.glob("backups/*.erasures.age"))) == count)
-            self.ctl("token", "--organisation", key)
+            self.ctl("token", "--organisation", key, "--create")
             shipper.stop()
         self.ctl("replay", "--from", "backups/", "--out", "latest")
         last = max(self.directory.glob("backups/*.log/*/*.age"))
@@ -149,10 +149,26 @@ class Disasters(ClusterTest):
         words = ["--cluster", "second", "--id", 1, "--data", "second", "--peers", f"1={self.nodes[1]}"]
         self.assertIn("ctl replay", self.refusal("restore", "--from", "backups/", *words))
 
+    def test_full_backup_is_refused_while_a_later_log_lies_beside_it(self):
+        self.found(1)
+        shipper = self.start_shipper("backups/")
+        self.wait_for_watermark(0)
+        self.ctl("token")
+        self.wait_for_watermark(time.time())
+        shipper.stop()
+        (older,) = self.directory.glob("backups/*.backup.age")
+        self.ctl("backup", "--out", "backups/", "--encrypt-to", PUBLIC)
+        newer = max(self.directory.glob("backups/*.backup.age"))
+        restore = ["restore", "--cluster", "second", "--id", 1, "--peers", f"1={self.nodes[1]}", "--data"]
+        self.assertIn("would lose its orders", self.refusal(*restore, "older", "--from", older))
+        self.assertFalse((self.directory / "older").exists())
+        self.ctl(*restore, "older", "--from", older, "--discard-later-orders")
+        self.ctl(*restore, "newer", "--from", newer)
+
     def test_node_that_was_restored_differently_is_refused(self):
         self.found()
         self.ctl("backup", "--out", "monday")
-        self.restore("monday", "--pause-sales")
+        self.restore("monday", "--no-pause-sales")
         data, peers = self.directory / self.cluster / "2", ",".join(f"{it}={at}" for it, at in self.nodes.items())
         shutil.rmtree(data)
         self.ctl("restore", "--from", "monday", "--cluster", self.cluster, "--id", 2, "--data", data, "--peers", peers)

@@ -36,7 +36,7 @@ class FlowControl(ProcessTest):
 
     def test_two_relays_share_one_limit(self):
         self.open_sale(per_second=8)
-        settings = self.server.settings("per_second = 8\nshared_limits = true")
+        settings = self.server.settings("per_second = 8")
         relays = [self.sale.start_relay(settings) for _ in range(2)]
         self.sale.buy("first@example.org")
         accepted = self.server.accepted

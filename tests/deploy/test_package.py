@@ -126,6 +126,7 @@ class PackageTest(ProcessTest):
         # nightly_systemd.py runs `setup`, and the script that gives the node its key.
         self.shell("""cd /etc/vestibule/certs; vestibule ctl certs . --node node-1 --gateway --operator
             chmod 644 *.pem; chown vestibule gateway.key; chown vestibule-node node-1.key""")
+        self.shell(rf"sed -i 's/^\[gateway]$/&\nsandbox_payments = true/' {CONFIG}")
         daemons = []
         with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as systemd:
             systemd.bind(f"/proc/{self.enter[2]}/root/run/notify")

@@ -78,7 +78,7 @@ class Tracing(ProcessTest):
         }
         flags = ["--id", "1", "--peers", f"1={node}", "--listen", node, "--data", "data", "--groups", "2"]
         self.start("node", vestibule(), "node", *flags, env=env)
-        self.gateway = self.start("gateway", vestibule(), "gateway", "--http", http, env=env)
+        self.gateway = self.start("gateway", vestibule(), "gateway", "--http", http, "--sandbox-payments", env=env)
         self.start("relay", vestibule(), "relay", "--relay", "relay.toml", "--metrics", health, env=env)
         for address in http, health:
             wait_for(f"{address} to be ready", lambda: http_get(f"http://{address}/health/ready")[0] == 200)

@@ -152,6 +152,7 @@ fn long_backup_taken_during_a_sale_can_be_restored() {
         runtime.block_on(async { check(&client(&new), &bought).await });
         let sold = seats_sold(&sold_of(&new, &busy));
         assert!(sold >= sold_before, "{name}: {sold} seats are sold where {sold_before} were before the backup");
+        assert!(new.ctl(&["resume", "sales"]).output().expect("the command runs").status.success());
         let rush = new.start_rush(&busy, "40", &["--seed", "42"]);
         clean_report(rush.finish());
         // The new cluster can be backed up too.
@@ -195,7 +196,7 @@ fn one_node_of_three_is_enough_to_recover_every_order() {
     assert!(before == contents(), "the survivor's data stays as it is");
     drop(old);
 
-    let new = Cluster::restore(&file, "second", 1);
+    let new = Cluster::restore_with(&file, "second", 1, &["--no-pause-sales"]);
     runtime.block_on(async {
         check(&client(&new), &bought).await;
         let again = order_next_seats(&client(&new), &showtime).await;

@@ -1,7 +1,7 @@
-//! Payments on the demo: a load test through the sandbox's payment page, and a bank transfer.
+//! Payments on the demo: a load test through the sandbox's payment page, and a bank transfer. Elsewhere the sandbox is off.
 
-use crate::support::{Process, clean_report};
-use serde_json::Value;
+use crate::support::{Cluster, Process, clean_report, http_request};
+use serde_json::{Value, json};
 use vestibule_client::{
     ArrivedTransfer, BestSeats, Client, EventSearch, FileFormat, HoldRequest, LedgerFilter, NewOrder, OrderState,
     PaymentProgress, PaymentStage, Settings, Token, TransactionState,
@@ -86,4 +86,19 @@ fn demo_accepts_bank_transfers() {
         Ok::<_, vestibule_client::Error>(())
     })
     .expect("every call is answered");
+}
+
+#[test]
+fn gateway_on_loopback_has_no_sandbox_without_its_flag() {
+    let cluster = Cluster::start_with_gateway_args(1, 1, &[]);
+    let showtime = cluster.sell(&cluster.token(), &["--method", "passthrough"]);
+    let guest = cluster.call("", "POST", "/auth/guest", &Value::Null);
+    let guest = guest["accessToken"].as_str().expect("a token");
+    let hold = cluster.call(guest, "POST", &format!("/showtimes/{showtime}/holds"), &json!({"best": {"quantity": 1}}));
+    let head = format!(
+        "POST /api/v1/orders HTTP/1.1\r\nAuthorization: Bearer {guest}\r\nContent-Type: application/json\r\nIdempotency-Key: o"
+    );
+    let order = json!({"holdId": hold["holdId"], "email": "ann@example.org"});
+    let answer = http_request(cluster.http_address(), &head, &order.to_string());
+    assert!(answer.contains("no_payment_provider"), "{answer}");
 }

@@ -1,4 +1,4 @@
-//! Operators create an organisation with its first admin, and are warned if they create one by accident.
+//! Operators create an organisation with its first admin, and never create one from a typo.
 
 use crate::relay::runtime;
 use crate::support::relay::{Relay, mail_table};
@@ -15,11 +15,18 @@ fn organisation_is_created_once_and_its_admin_is_invited() {
         (output.status.success(), output.stdout, String::from_utf8(output.stderr).expect("text"))
     };
     let create = |name, admin| run(&["organisations", "create", name, "--admin", admin, "--json"]);
-    let warns = |command, name| run(&[command, "--organisation", name]).2.contains("warning: created the organisation");
 
     assert!(!create("Globe", "not an address").0);
-    assert!(warns("token", "Globe"), "an invalid address creates nothing");
-    assert!(!warns("token", "Globe") && !warns("sign-in", "Globe") && warns("sign-in", "Glove"));
+    for command in ["token", "sign-in"] {
+        let (succeeded, stdout, error) = run(&[command, "--organisation", "Globe"]);
+        assert!(!succeeded && stdout.is_empty(), "neither an invalid address nor a refused {command} creates it");
+        assert!(error.contains(r#"["Demo House"]"#) && error.contains("--create"), "{error}");
+    }
+    for (command, name) in [("token", "Globe"), ("sign-in", "Rose")] {
+        assert!(run(&[command, "--organisation", name, "--create"]).2.contains("created the organisation"));
+        let (succeeded, _, error) = run(&[command, "--organisation", name]);
+        assert!(succeeded && !error.contains("created"), "{error}");
+    }
     let (succeeded, _, error) = create("Theatre Royal", "ann@example.org");
     assert!(!succeeded && error.contains("exists as org_") && error.contains("start a relay"), "{error}");
 

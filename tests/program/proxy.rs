@@ -19,7 +19,7 @@ fn proxy_forwards_streams_and_fails_over_between_gateways() {
     let gateways = [cluster.http_address(), addresses[1]];
     let http = gateways[1].to_string();
     let nodes = cluster.node_list();
-    let mut second = Process::start("gateway", &["gateway", "--http", &http, "--nodes", &nodes]);
+    let mut second = Process::start("gateway", &["gateway", "--http", &http, "--nodes", &nodes, "--sandbox-payments"]);
     let token = cluster.token();
     for gateway in gateways {
         wait_until_serving(gateway);

@@ -1,4 +1,4 @@
-//! A restore under a running gateway and relay, followed by `ctl reconcile` and `ctl resume`.
+//! A restore, also under a running gateway and relay, followed by `ctl reconcile` and `ctl resume`.
 
 use crate::relay::runtime;
 use crate::support::relay::{Relay, mail_table};
@@ -61,6 +61,31 @@ fn wait_for_state(cluster: &Cluster, token: &str, order: &str, state: &str) {
 }
 
 #[test]
+fn restored_cluster_sells_nothing_online_until_sales_are_resumed() {
+    let root = tempfile::tempdir().expect("a temporary directory");
+    let backup = root.path().join("backup").display().to_string();
+    let old = Cluster::start(1, 1);
+    let showtime = old.sell(&old.token(), &["--method", "passthrough"]);
+    ctl(&old, &["backup", "--out", &backup]);
+    drop(old);
+
+    let new = Cluster::restore(backup.as_ref(), "second", 1);
+    ctl(&new, &["status", "--wait"]);
+    let guest = text(&new.call("", "POST", "/auth/guest", &Null)["accessToken"]);
+    let holds = format!("/showtimes/{showtime}/holds");
+    let seat = json!({"best": {"quantity": 1}});
+    let head = format!(
+        "POST /api/v1{holds} HTTP/1.1\r\nAuthorization: Bearer {guest}\r\nContent-Type: application/json\r\nIdempotency-Key: 1"
+    );
+    let answer = eventually("the shard answers", || {
+        Some(http_request(new.http_address(), &head, &seat.to_string())).filter(|it| !it.starts_with("HTTP/1.1 503"))
+    });
+    assert!(answer.contains(r#""state":"paused""#), "{answer}");
+    assert!(ctl(&new, &["resume", "sales"]).ends_with("sales: running\n"));
+    assert!(new.call(&guest, "POST", &holds, &seat)["holdId"].is_string());
+}
+
+#[test]
 #[ignore = "long: just long"]
 fn long_gateway_and_relay_recover_from_a_restore_and_nothing_is_paid_twice() {
     let runtime = runtime();
@@ -108,6 +133,7 @@ fn long_gateway_and_relay_recover_from_a_restore_and_nothing_is_paid_twice() {
     actions.sort();
     assert_eq!(actions, ["none", "refundAtProvider", "repeatRefund"]);
     refund(&cluster, &staff);
+    ctl(&cluster, &["resume", "sales"]);
     buy(&cluster, &stripe, &showtime, "cleo@example.org");
     let said = ctl(&cluster, &["reconcile", "--payments", &settings]);
     assert!(said.ends_with("4 listed, 1 to act on.\n"), "{said}");

@@ -179,7 +179,7 @@ impl Cluster {
     pub(crate) fn start_at_localhost() -> (Self, String) {
         let mut cluster = Self::prepare(1, 1);
         let site = format!("http://localhost:{}", cluster.http_address().port());
-        cluster.extra_gateway_args = vec!["--public-url", site.clone().leak()].leak();
+        cluster.extra_gateway_args = vec!["--sandbox-payments", "--public-url", site.clone().leak()].leak();
         cluster.start_all();
         (cluster, site)
     }
@@ -187,7 +187,7 @@ impl Cluster {
     /// Starts nodes and a gateway that allows webhook endpoints on loopback.
     pub(crate) fn start_for_webhooks(nodes: usize) -> Self {
         let mut cluster = Self::prepare(nodes, 1);
-        cluster.extra_gateway_args = &["--webhook-hosts", "127.0.0.1"];
+        cluster.extra_gateway_args = &["--sandbox-payments", "--webhook-hosts", "127.0.0.1"];
         cluster.start_all();
         cluster
     }
@@ -294,7 +294,7 @@ impl Cluster {
         cluster
     }
 
-    /// Starts a cluster whose gateways have these extra arguments.
+    /// Starts a cluster whose gateways have these arguments in place of `--sandbox-payments`.
     pub(crate) fn start_with_gateway_args(nodes: usize, gateways: usize, args: &'static [&'static str]) -> Self {
         let mut cluster = Self::prepare(nodes, gateways);
         cluster.extra_gateway_args = args;
@@ -329,7 +329,7 @@ impl Cluster {
             first_seed: None,
             groups: GROUPS,
             extra_node_args: Vec::new(),
-            extra_gateway_args: &[],
+            extra_gateway_args: &["--sandbox-payments"],
             namespaces: Vec::new(),
             program: PROGRAM.into(),
             data_root: None,

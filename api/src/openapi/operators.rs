@@ -100,6 +100,7 @@ fn health() -> Vec<Call> {
             .returns::<HealthBody>(200, "Accepting")
             .errors(&[Code::NotReady]),
         call("getMetrics", "GET /metrics", "Returns metrics in the OpenMetrics text format, for Prometheus.")
+            .about("Only direct requests from loopback and private addresses get them. All others get 404.")
             .returns_as(200, "application/openmetrics-text", Some(file), "The metrics"),
         call("getDescription", "GET /openapi.json", "Returns this OpenAPI 3.1 document.")
             .about("A human-readable version is at `/api/docs`.")

@@ -35,6 +35,9 @@ impl Gateway {
         let address = free_address();
         let mut command = nodes.command();
         command.args(["gateway", "--http", &address.to_string(), "--nodes", &nodes.addresses()]).args(options);
+        if !options.contains(&"--payments") {
+            command.arg("--sandbox-payments");
+        }
         // One guest holds seats at full speed. Rate limiting stays on so that its cost is measured, but never rejects.
         command.envs(["VESTIBULE_SUBJECT_LIMIT", "VESTIBULE_HOUSE_LIMIT"].map(|name| (name, "1000000000")));
         // Log as in production, so that the cost of logging is measured.

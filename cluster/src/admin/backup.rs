@@ -10,7 +10,7 @@ use vestibule_engine::{
 };
 
 impl Admin {
-    /// The sales that `ctl restore --pause-sales` has paused, and nobody has resumed. `timeout` applies to each group.
+    /// The sales that `ctl restore` has paused, and nobody has resumed. `timeout` applies to each group.
     pub async fn paused_sales(&self, timeout: Duration) -> Result<Vec<ShowtimeId>, AdminError> {
         let cluster: &dyn Cluster = &*self.cluster;
         let ask = |group| async move {

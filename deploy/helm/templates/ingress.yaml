@@ -1,7 +1,7 @@
 {{- if .Values.ingress.enabled }}
 {{- $ingress := .Values.ingress }}
 {{- if not .Values.gateways.trustedProxies }}
-{{- fail "gateways.trustedProxies must list the addresses of the Ingress controller, or rate limiting by address is off" }}
+{{- fail "gateways.trustedProxies must list the addresses of the Ingress controller, so that requests are limited per IP address" }}
 {{- end }}
 apiVersion: networking.k8s.io/v1
 kind: Ingress

@@ -39,7 +39,7 @@ spec:
       {{- end }}
       containers:
         - {{ include "vestibule.container" (list $ $.Values.nodes.resources) | indent 10 | trim }}
-          args: [ctl, restore, --from, {{ quote $.Values.restore.from }}{{ if $.Values.restore.pauseSales }}, --pause-sales{{ end }}]
+          args: [ctl, restore, --from, {{ quote $.Values.restore.from }}{{ if not $.Values.restore.pauseSales }}, --no-pause-sales{{ end }}{{ if $.Values.restore.discardLaterOrders }}, --discard-later-orders{{ end }}]
           env:
             {{- $variables := dict
               "VESTIBULE_BACKUP_IDENTITY" (and $identity "/config/identity")

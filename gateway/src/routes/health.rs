@@ -1,11 +1,13 @@
 //! Health checks and metrics.
 
+use crate::http::forwarded::{has_proxy_header, is_private};
 use crate::http::problem::Problem;
 use crate::http::responses::json;
 use crate::services::AppState;
-use axum::extract::State;
+use axum::extract::{ConnectInfo, Request, State};
 use axum::response::{IntoResponse, Response};
-use http::{StatusCode, header};
+use http::{StatusCode, Version, header};
+use std::net::SocketAddr;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use vestibule_api::Code;
@@ -42,10 +44,25 @@ pub(super) async fn accepting(State(app): State<Arc<AppState>>) -> Result<Respon
 }
 
 /// `GET /metrics`, in the text format of Prometheus.
-pub(super) async fn metrics(State(app): State<Arc<AppState>>) -> Response {
-    if app.operations.hides_metrics.load(Ordering::Relaxed) {
+pub(super) async fn metrics(State(app): State<Arc<AppState>>, request: Request) -> Response {
+    if app.operations.hides_metrics.load(Ordering::Relaxed) || may_be_public(&app, &request) {
         return Problem::new(Code::NotFound, "no route matches this path").into_response();
     }
     let kind = "application/openmetrics-text; version=1.0.0; charset=utf-8";
     ([(header::CONTENT_TYPE, kind)], app.operations.render_metrics()).into_response()
+}
+
+/// Whether a request comes from a public address, or shows a sign of a proxy.
+fn may_be_public(app: &AppState, request: &Request) -> bool {
+    let peer = request.extensions().get::<ConnectInfo<SocketAddr>>();
+    let has_public_peer = peer.is_some_and(|peer| !is_private(peer.ip()));
+    // An unconfigured nginx adds no header, but uses HTTP/1.0.
+    let is_proxied = has_proxy_header(request.headers()) || request.version() == Version::HTTP_10;
+    // A load balancer that only terminates TLS changes nothing, so the request still names the shop's host.
+    let host = request.headers().get(header::HOST).and_then(|host| host.to_str().ok());
+    let host = host.or(request.uri().authority().map(|authority| authority.as_str()));
+    let site = app.ctx.site();
+    let public_host = site.origin.strip_prefix("https://");
+    let names_public_host = host.zip(public_host).is_some_and(|(host, public)| host.eq_ignore_ascii_case(public));
+    has_public_peer || is_proxied || names_public_host
 }

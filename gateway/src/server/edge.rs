@@ -4,7 +4,7 @@ use super::cors::{Cors, CorsDecision};
 use super::detach::DetachedWrites;
 use super::header_limits::{head_too_large, is_head_too_large};
 use super::load_shed::Slots;
-use super::rate_limit::{AddressLimits, Charges, SubjectLimits, peer_of};
+use super::rate_limit::{AddressLimits, Charges, GuessLimits, SubjectLimits, peer_of};
 use super::rehearsal;
 use super::request_id::{REQUEST_ID, RequestIds};
 use super::request_span;
@@ -13,7 +13,6 @@ use super::security_headers::{add_nosniff, add_security_headers};
 use crate::common::error::no_such_showtime;
 use crate::common::metrics::{RouteMetrics, ShedReason};
 use crate::common::secret::RawSecret;
-use crate::http::forwarded::is_forwarded;
 use crate::http::problem::{OwnBody, Problem};
 use crate::http::table::forward_former_id;
 use crate::pages;
@@ -41,6 +40,8 @@ pub(super) struct Edge {
     pub(super) app: Arc<AppState>,
     /// Rate limits per IP address, if trusted proxies are configured.
     pub(super) limits: OnceLock<AddressLimits>,
+    /// Limits on wrong codes, passwords and ticket links per IP address.
+    pub(super) guesses: OnceLock<GuessLimits>,
     /// Rate limits per buyer, organisation and API key.
     pub(super) subjects: SubjectLimits,
     /// Limits the number of in-flight requests.
@@ -60,6 +61,7 @@ impl Edge {
     pub(super) fn new(app: Arc<AppState>) -> Self {
         Self {
             limits: OnceLock::new(),
+            guesses: OnceLock::new(),
             subjects: SubjectLimits::default(),
             slots: Slots::new(app.ctx.config.requests_max),
             reserve: ReservedSlots::new(app.ctx.config.requests_max),
@@ -79,10 +81,6 @@ pub(super) async fn edge_middleware(State(edge): State<Arc<Edge>>, request: Requ
         return response;
     }
     let app = &*edge.app;
-    // nginx, as it comes, adds no header and names the gateway's address, but it uses HTTP/1.0.
-    app.payments
-        .sandbox_exposure
-        .check(|| request.version() == http::Version::HTTP_10 || is_forwarded(request.uri(), request.headers()));
     let started = Instant::now();
     let request_id = edge.ids.for_request(request.headers());
     let method = request.method().clone();
@@ -155,7 +153,7 @@ pub(super) async fn edge_middleware(State(edge): State<Arc<Edge>>, request: Requ
 }
 
 async fn handle(edge: &Edge, route: &str, request: Request, next: Next) -> Response {
-    let Edge { app, limits, subjects, slots, reserve, .. } = edge;
+    let Edge { app, limits, guesses, subjects, slots, reserve, .. } = edge;
     if is_head_too_large(&request) {
         return head_too_large().into_response();
     }
@@ -182,14 +180,14 @@ async fn handle(edge: &Edge, route: &str, request: Request, next: Next) -> Respo
         let mut charges = Charges::default();
         let rehearsal = rehearsal::of_request(app, route, &parts.headers);
         let limits = limits.get().filter(|_| rehearsal.is_none());
-        let mut response = match charges.take(app, limits, subjects, &mut parts).await {
+        let mut response = match charges.take(app, limits, guesses.get(), subjects, &mut parts).await {
             Some(rejection) => rejection,
             None => match forward_former_id(app, route, &mut parts).await {
                 Some(id) if !rehearsal::may_access(rehearsal, id) => Problem::from(no_such_showtime()).into_response(),
                 _ => next.run(Request::from_parts(parts, body)).await,
             },
         };
-        charges.finish(&mut response);
+        charges.finish(app, &mut response);
         response
     };
     match tokio::time::timeout(app.ctx.config.request_timeout, AssertUnwindSafe(answer).catch_unwind()).await {

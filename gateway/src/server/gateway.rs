@@ -1,7 +1,7 @@
 //! [`Gateway`], the crate's public handle.
 
 use super::edge::Edge;
-use super::rate_limit::{AddressLimits, FAILED_SIGN_INS_PER_HOUR, TrustedProxies};
+use super::rate_limit::{AddressLimits, FAILED_SIGN_INS_PER_HOUR, GuessLimits, TrustedProxies};
 use super::router::router;
 use crate::common::config::GatewayConfig;
 use crate::common::error::ServiceError;
@@ -132,13 +132,6 @@ impl Gateway {
         self.with_accounts(accounts)
     }
 
-    /// For a sandbox that is meant only for this machine: once a request has come through a proxy, the log and the back
-    /// office show a warning.
-    pub fn with_sandbox_exposure_warning(self) -> Self {
-        self.app.payments.sandbox_exposure.watch();
-        self
-    }
-
     /// Sets the public URL, such as `https://tickets.example`. It is the base of generated links, and the required
     /// origin of mutating requests that use cookies. It must have no path, because pages are served at the root.
     pub fn with_public_url(self, url: &str) -> Result<Self, GatewayError> {
@@ -180,17 +173,25 @@ impl Gateway {
 
     /// Sets the rate limit per IP address. An IPv6 /64 counts as one address, and a mutating request counts as ten.
     /// Behind the trusted `proxies` (addresses or networks), the forwarded client address is used. Only the first call
-    /// takes effect; by default there is no limit.
+    /// takes effect; by default there is no limit. This includes the [limits on guesses](Self::with_guess_limits).
     pub fn with_address_limit<S: AsRef<str>>(self, per_minute: u32, proxies: &[S]) -> Result<Self, GatewayError> {
         let proxies = TrustedProxies::new(proxies)
             .map_err(|error| GatewayError { code: "invalid_proxy".to_owned(), detail: error.to_string() })?;
         let salt = self.app.ctx.ids.draw() as u64;
-        self.edge.limits.get_or_init(|| AddressLimits::new(per_minute, self.failed_sign_ins_per_hour, proxies, salt));
-        Ok(self)
+        self.edge.limits.get_or_init(|| AddressLimits::new(per_minute, proxies, salt));
+        Ok(self.with_guess_limits())
     }
 
-    /// Sets the number of failed password sign-ins per IP address and hour (default: 3,000); 0 is no limit. It is part
-    /// of the [address limit](Self::with_address_limit), so call this first.
+    /// Limits wrong access codes, passwords and ticket links per IP address. This needs no list of proxies, because
+    /// these limits stop no sale even if all buyers share a CDN's address. Only the first call takes effect.
+    pub fn with_guess_limits(self) -> Self {
+        let salt = self.app.ctx.ids.draw() as u64;
+        self.edge.guesses.get_or_init(|| GuessLimits::new(self.failed_sign_ins_per_hour, salt));
+        self
+    }
+
+    /// Sets the number of failed password sign-ins per IP address and hour (default: 3,000); 0 is no limit. It is one
+    /// of the [limits on guesses](Self::with_guess_limits), so call this first.
     pub fn with_failed_sign_in_limit(self, per_hour: u32) -> Self {
         Self { failed_sign_ins_per_hour: per_hour, ..self }
     }

@@ -79,14 +79,20 @@ impl LinkKey {
 
     /// Verifies a code and returns its order and generation. Ignores case, spaces and hyphens.
     pub fn read(&self, typed: &str) -> Option<(OrderId, u8)> {
-        let given = digits(typed).filter(|digits| (PREFIX_LEN + MAC_LEN..=LEN_MAX).contains(&digits.len()))?;
-        let value = |digits: &[u8]| digits.iter().fold(0, |value, &digit| value << 5 | u64::from(digit));
-        let counter = Some(value(&given[PREFIX_LEN..given.len() - MAC_LEN])).filter(|counter| *counter < 1 << 48)?;
-        let order = OrderId::new(GroupId(value(&given[1..PREFIX_LEN]) as u32 + 1), counter);
+        let order = order_of_code(typed)?;
+        let given = digits(typed)?;
         let generation = given[0];
         verify_slices_are_equal(&digits(&self.code(order, generation))?, &given).ok()?;
         Some((order, generation))
     }
+}
+
+/// The order that a code names. Only [`LinkKey::read`] says whether the code is valid.
+pub fn order_of_code(typed: &str) -> Option<OrderId> {
+    let given = digits(typed).filter(|digits| (PREFIX_LEN + MAC_LEN..=LEN_MAX).contains(&digits.len()))?;
+    let value = |digits: &[u8]| digits.iter().fold(0, |value, &digit| value << 5 | u64::from(digit));
+    let counter = Some(value(&given[PREFIX_LEN..given.len() - MAC_LEN])).filter(|counter| *counter < 1 << 48)?;
+    Some(OrderId::new(GroupId(value(&given[1..PREFIX_LEN]) as u32 + 1), counter))
 }
 
 /// Decodes one base 32 character, accepting lower case and look-alike letters.

@@ -58,6 +58,7 @@ struct Entry {
     /// The ids (`org_…`) of the organisations that use this account. Defaults to all that have no other account.
     organisations: Option<Vec<String>>,
     /// The provider's rate limit for this account: 1 to 100,000. Defaults to 100, or to 25 with a Stripe test key.
+    /// Stripe also limits each endpoint, which must allow a quarter of this, and at least 25.
     calls_per_second: Option<u32>,
     /// The base URL of the API, which must use HTTPS or loopback. Defaults to the provider's own.
     url: Option<String>,

@@ -58,9 +58,9 @@ pub struct KafkaSettings {
     pub servers: Vec<String>,
     /// The topic that all events are published to.
     pub topic: String,
-    /// Whether to use TLS. Defaults to `false`.
-    #[serde(default)]
-    pub tls: bool,
+    /// Whether to use TLS. Defaults to `false`, but must be set if the mechanism `plain` sends a password to another
+    /// machine.
+    pub tls: Option<bool>,
     /// A PEM file with the CAs to trust instead of the public root CAs.
     pub ca_file: Option<PathBuf>,
     /// SASL credentials, if the cluster requires them.

@@ -9,15 +9,15 @@ use std::time::Duration;
 
 #[derive(Default)]
 pub(crate) struct FlowSettings {
-    /// The maximum number of messages per second from this relay: 1 to 100,000. There is no limit by default.
+    /// The maximum number of messages per second: 1 to 100,000. There is no limit by default.
     per_second: Option<u32>,
-    /// The maximum number of messages per minute from this relay: 1 to 100,000. There is no limit by default.
+    /// The maximum number of messages per minute: 1 to 100,000. There is no limit by default.
     per_minute: Option<u32>,
-    /// The maximum number of concurrent sends from this relay: 1 to 256. The default is four times `connections` for
+    /// The maximum number of concurrent sends: 1 to 256. The default is four times `connections` for
     /// `[mail]`, and otherwise 32.
     max_connections: Option<u32>,
     /// Whether these limits apply to all relays together. One relay then sends, and the others stand by. The default is
-    /// `false`.
+    /// `true` if `per_second`, `per_minute` or `max_connections` is set.
     shared_limits: Option<bool>,
     /// Brokers only: the event types to publish, such as `orders.completed` or `orders.*`. The default is all types.
     pub(crate) events: Option<Vec<String>>,
@@ -70,10 +70,12 @@ impl FlowSettings {
             }
         }
         let connections = self.max_connections.map_or(default_connections, |count| count as usize);
+        // Without a limit there is nothing to share, so all relays send.
+        let has_limit = self.per_second.is_some() || self.per_minute.is_some() || self.max_connections.is_some();
         Ok(Limits {
             per_second: self.per_second,
             per_minute: self.per_minute,
-            is_shared: self.shared_limits.unwrap_or(false),
+            is_shared: self.shared_limits.unwrap_or(has_limit),
             ..Limits::of_connections(connections)
         })
     }

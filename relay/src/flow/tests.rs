@@ -228,3 +228,20 @@ fn retry_after_is_seconds_or_a_date() {
         assert_eq!(feedback::retry_after(&headers, Timestamp(10_000)), seconds.map(Duration::from_secs), "{text}");
     }
 }
+
+#[test]
+fn configured_limits_are_shared_by_default() {
+    #[derive(serde::Deserialize)]
+    struct NoOtherKeys {}
+
+    for (table, is_shared) in [
+        ("per_second = 8", true),
+        ("per_minute = 30", true),
+        ("max_connections = 3", true),
+        ("per_second = 8\nshared_limits = false", false),
+        ("", false),
+    ] {
+        let table_with_flow: super::WithFlow<NoOtherKeys> = toml::from_str(table).unwrap();
+        assert_eq!(table_with_flow.flow.limits(16).unwrap().is_shared, is_shared, "{table}");
+    }
+}

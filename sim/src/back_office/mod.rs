@@ -142,6 +142,11 @@ impl Office {
             self.to_bounce.borrow_mut().extend(NODES.into_iter().chain(GATEWAYS));
             self.token.take();
             staff.reconnect().await?;
+            let admin = Admin::new(self.connect(), Arc::new(SimIds::new(self.dice())));
+            // The run's deadline ends this loop.
+            while admin.resume_sales().await.is_err() {
+                sleep(PAUSE).await;
+            }
             staff.work(6).await?;
             checks::at_rest(&staff).await?;
         }

@@ -51,19 +51,26 @@ impl Input {
         files::verify(self.reader()?, &self.path)
     }
 
-    /// Says up to when the data is complete, and warns if a log with later orders lies beside the backup.
-    pub(crate) async fn report_completeness(&self, verified: &Verified) {
+    /// Says up to when the data is complete.
+    pub(crate) fn report_completeness(&self, verified: &Verified) {
         eprintln!("note: the data is complete up to {}.", catalogue::time_of(&verified.head));
+    }
+
+    /// Fails if continuous backup has stored a log beside this backup that goes on after it.
+    pub(crate) async fn require_no_later_log(&self, verified: &Verified) -> anyhow::Result<()> {
         let is_scheduled = self.path.file_name().and_then(|name| catalogue::Entry::parse(name.to_str()?)).is_some();
-        if let Some(store) = self.store.as_ref().filter(|_| is_scheduled)
-            && LogDirectory::list(store)
-                .await
-                .is_ok_and(|logs| logs.iter().any(|log| log.history == verified.history()))
-        {
-            eprintln!(
-                "warning: the log beside this backup has the later orders. To keep them, restore the result of `vestibule ctl replay` instead."
+        let Some(store) = self.store.as_ref().filter(|_| is_scheduled) else { return Ok(()) };
+        // The operator may have permission to read only this one file. `erasures` reports that.
+        let Ok(logs) = LogDirectory::list(store).await else { return Ok(()) };
+        for log in logs.iter().filter(|log| log.history == verified.history()) {
+            ensure!(
+                log.end().await? <= verified.head.begun_at,
+                "the log beside this backup goes on after {}, and this restore would lose its orders. Restore the \
+                 result of `vestibule ctl replay` instead, or pass --discard-later-orders",
+                catalogue::time_of(&verified.head)
             );
         }
+        Ok(())
     }
 
     /// Reads the backup from its start. Earlier readers must not be used afterwards.

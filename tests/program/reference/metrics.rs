@@ -31,7 +31,7 @@ fn page_is_current() {
 
     let mut page = Page::new("Metrics");
     page.text(
-        "Each process serves `GET /metrics` at its `--metrics` address, or a gateway without one on its HTTP port, \
+        "Each process serves `GET /metrics` at its `--metrics` address, or a gateway without one to private addresses on its HTTP port, \
          in the OpenMetrics format that [Prometheus scrapes](../operations/monitoring.md). The samples of a \
          histogram end in `_bucket`, `_sum` and `_count`. A gauge described with \"whether\" is 1 or 0. Labels \
          follow the word \"by\", and a metric with labels may be absent until it has a sample. Group 0 is the \

@@ -50,7 +50,6 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         add_variant(samples, "queue-waiting", what).channels = enabled_channels(mail, sms);
     }
     add_variant(samples, "organiser-evenings", "mail-stalled").channels.is_mail_stalled = true;
-    add_variant(samples, "organiser-evenings", "sandbox-exposed").is_sandbox_exposed = true;
     let order = samples
         .iter()
         .find(|it| matches!(&it.page, Page::OrganiserOrder(order) if order.left.is_some()))

@@ -83,8 +83,6 @@ invoice-date = Datum
 ## Die Sandbox
 
 sandbox = Testzahlung
-sandbox-exposed = In diesem Shop gibt es Tickets ohne Bezahlung.
-sandbox-exposed-next = Testzahlungen sind eingeschaltet, und der Shop ist offenbar öffentlich erreichbar. Bitten Sie Ihren Systemadministrator, sie vor dem Verkauf abzuschalten.
 sandbox-open = { $amount } bezahlen
 sandbox-open-lead = Dies ist eine Testzahlung für die Bestellung { $number }. Wählen Sie das Ergebnis; es wird nichts abgebucht.
 sandbox-pay = Jetzt bezahlen

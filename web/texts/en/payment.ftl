@@ -83,8 +83,6 @@ invoice-date = Date
 ## The sandbox
 
 sandbox = Test payment
-sandbox-exposed = Anyone who reaches this shop can get tickets without paying.
-sandbox-exposed-next = Test payments are on, and the shop appears to be public. Ask your system administrator to turn them off before you sell.
 sandbox-open = Pay { $amount }
 sandbox-open-lead = This is a test payment for order { $number }. Choose an outcome; you won’t be charged.
 sandbox-pay = Pay now

@@ -302,7 +302,6 @@ impl Visit {
                 self.details.member = Some(staff_member_view(&self.app, caller).await);
             }
             if let Some(caller) = self.staff_caller {
-                self.details.is_sandbox_exposed = self.app.payments.sandbox_exposure.is_exposed();
                 self.details.performance = Box::pin(load_performance_nav(&self.app, caller, &self.path)).await;
                 self.details.tour_nav = Box::pin(load_tour_nav(&self.app, caller, &self.path)).await;
             }

@@ -1,27 +1,28 @@
 //! Rate limiting: first per IP address, then per [subject](subjects).
 //!
 //! ```text
-//!   connection, X-Forwarded-For ──▶ proxies ──▶ address ──▶ gcra ──▶ subjects ──▶ handler, or 429
+//!   connection, X-Forwarded-For ──▶ proxies ──▶ address ──▶ guesses ──▶ quota ──▶ subjects ──▶ handler, or 429
 //! ```
 //!
-//! The address limit is off until [`Gateway::with_address_limit`](crate::Gateway::with_address_limit) sets the trusted
-//! proxies, because all clients behind an unknown proxy would share one quota. Each gateway counts separately.
-//! Requests from [shops] count only against their subjects.
+//! An address has a request quota only once [`Gateway::with_address_limit`](crate::Gateway::with_address_limit) sets the
+//! trusted proxies, because all buyers behind an unknown CDN would share it. [Guesses](guesses) are limited without
+//! them. Each gateway counts separately. Requests from [shops] count only against their subjects.
 
 mod gcra;
+mod guesses;
 mod proxies;
 mod shops;
 mod subjects;
 
-use crate::http::extract::{AccessCodesThrottled, PasswordsThrottled};
-use crate::http::links::SHORT_LINKS;
 use crate::http::problem::Problem;
 use crate::services::AppState;
 use axum::extract::ConnectInfo;
 use axum::response::{IntoResponse, Response};
 use gcra::{QuotaExceeded, RateLimiter, address_key};
+use guesses::{Attempt, ClientAddress};
+pub(super) use guesses::{FAILED_SIGN_INS_PER_HOUR, GuessLimits};
 use http::request::Parts;
-use http::{Extensions, HeaderMap, HeaderName, HeaderValue, Method, StatusCode};
+use http::{Extensions, HeaderMap, HeaderName, HeaderValue, Method};
 pub(crate) use proxies::TrustedProxies;
 use proxies::is_forwarded;
 use shops::Sender;
@@ -33,20 +34,8 @@ use vestibule_api::Code;
 
 /// The cost, in requests, of a mutating request or of creating a guest.
 const WRITE_COST: u32 = 10;
-/// Invalid ticket links allowed per address and minute. Buyers mistype, and many may share an address.
-const LINK_GUESSES_PER_MINUTE: u32 = 20;
-/// Failed attempts at entry gates per address and minute, after which a guest's access code needs a proof of work.
-const WRONG_CODES_PER_MINUTE: u32 = 30;
-/// Searches for the tickets of an email address allowed per address and minute. Each asks every group.
-const TICKET_SEARCHES_PER_MINUTE: u32 = 60;
-const TICKET_SEARCH_PATHS: [&str; 2] = ["/api/v1/ticket-links", "/tickets/find"];
 /// Unknown API keys that are looked up per address and minute before the address limit applies.
 const KEY_LOOKUPS_PER_MINUTE: u32 = 60;
-/// The default for failed password sign-ins per address and hour.
-pub(super) const FAILED_SIGN_INS_PER_HOUR: u32 = 3_000;
-const LOGIN_PATH: &str = "/api/v1/auth/login";
-/// The same form also requests magic links and submits passkeys.
-const SIGN_IN_PAGE: &str = "/account/sign-in";
 /// Jitter for `Retry-After`, because clients that share an address are rejected together.
 const JITTER_SECS: u128 = 10;
 /// Paths exempt from rate limiting. A page is useless without its assets, monitoring must always work, and payment
@@ -62,11 +51,7 @@ const RATE_LIMIT_POLICY: HeaderName = HeaderName::from_static("ratelimit-policy"
 pub(crate) struct AddressLimits {
     proxies: TrustedProxies,
     quota: Quota,
-    link_guesses: RateLimiter,
-    wrong_codes: RateLimiter,
-    failed_sign_ins: Option<RateLimiter>,
     key_lookups: RateLimiter,
-    ticket_searches: RateLimiter,
     has_warned: AtomicBool,
 }
 
@@ -109,20 +94,11 @@ impl Quota {
 
 impl AddressLimits {
     /// `salt` must be secret.
-    pub(crate) fn new(per_minute: u32, failed_sign_ins_per_hour: u32, proxies: TrustedProxies, salt: u64) -> Self {
-        let quota = Quota::new("address", per_minute, salt);
-        let guessed = RateLimiter::new(LINK_GUESSES_PER_MINUTE, salt);
-        let failed = (failed_sign_ins_per_hour > 0)
-            .then(|| RateLimiter::with_window(Duration::from_secs(60 * 60), failed_sign_ins_per_hour, salt));
-        let key_lookups = RateLimiter::new(KEY_LOOKUPS_PER_MINUTE, salt);
+    pub(crate) fn new(per_minute: u32, proxies: TrustedProxies, salt: u64) -> Self {
         Self {
             proxies,
-            quota,
-            link_guesses: guessed,
-            wrong_codes: RateLimiter::new(WRONG_CODES_PER_MINUTE, salt),
-            failed_sign_ins: failed,
-            key_lookups,
-            ticket_searches: RateLimiter::new(TICKET_SEARCHES_PER_MINUTE, salt),
+            quota: Quota::new("address", per_minute, salt),
+            key_lookups: RateLimiter::new(KEY_LOOKUPS_PER_MINUTE, salt),
             has_warned: AtomicBool::new(false),
         }
     }
@@ -174,36 +150,11 @@ impl AddressLimits {
             warning();
         }
     }
-
-    /// For routes that check a secret or search all groups, returns their own limiter and the statuses that count.
-    fn failure_limiter(&self, method: &Method, path: &str) -> Option<(&RateLimiter, &'static [StatusCode])> {
-        if path.starts_with(SHORT_LINKS) {
-            return Some((&self.link_guesses, &[StatusCode::NOT_FOUND]));
-        }
-        if method == Method::POST && is_entry_gate(path) {
-            return Some((&self.wrong_codes, &[StatusCode::FORBIDDEN, StatusCode::UNPROCESSABLE_ENTITY]));
-        }
-        if method == Method::POST && TICKET_SEARCH_PATHS.contains(&path) {
-            return Some((&self.ticket_searches, &[StatusCode::OK, StatusCode::ACCEPTED]));
-        }
-        if method == Method::POST && [LOGIN_PATH, SIGN_IN_PAGE].contains(&path) {
-            return Some((
-                self.failed_sign_ins.as_ref()?,
-                &[StatusCode::UNAUTHORIZED, StatusCode::UNPROCESSABLE_ENTITY],
-            ));
-        }
-        None
-    }
 }
 
 /// The connection's peer address, if any.
 pub(super) fn peer_of(extensions: &Extensions) -> Option<SocketAddr> {
     extensions.get::<ConnectInfo<SocketAddr>>().map(|peer| peer.0)
-}
-
-/// Whether the path is that of the page or the API call where a buyer enters an access code.
-fn is_entry_gate(path: &str) -> bool {
-    path.strip_prefix("/api/v1").unwrap_or(path).starts_with("/showtimes/") && path.ends_with("/entry")
 }
 
 fn quota_header(text: String) -> HeaderValue {
@@ -228,13 +179,16 @@ fn too_many_requests(app: &AppState, wait: Duration, detail: String) -> Response
     Problem::new(Code::TooManyRequests, detail).with_retry_after(|| secs).into_response()
 }
 
+fn too_many_attempts(app: &AppState, wait: Duration) -> Response {
+    too_many_requests(app, wait, "too many attempts from this address".to_owned())
+}
+
 /// The quotas that a request was counted against, each with what is left of it.
 #[derive(Default)]
 pub(super) struct Charges<'a> {
     address: Option<(&'a Quota, u64)>,
     subject: Option<(&'a Quota, u64)>,
-    /// The limiter for failed attempts, the statuses that count as one, and the address's key.
-    failures: Option<(&'a RateLimiter, &'static [StatusCode], u64)>,
+    attempt: Option<Attempt<'a>>,
 }
 
 impl<'a> Charges<'a> {
@@ -243,6 +197,7 @@ impl<'a> Charges<'a> {
         &mut self,
         app: &AppState,
         limits: Option<&'a AddressLimits>,
+        guesses: Option<&'a GuessLimits>,
         subjects: &'a SubjectLimits,
         request: &mut Parts,
     ) -> Option<Response> {
@@ -250,30 +205,30 @@ impl<'a> Charges<'a> {
         if cost == 0 {
             return None;
         }
+        let peer = peer_of(&request.extensions);
+        let client = limits.zip(peer).and_then(|(limits, peer)| limits.client_ip(peer, &request.headers));
+        if let Some(guesses) = guesses
+            && let Some(peer) = peer
+        {
+            let address = client.map_or(ClientAddress::Unverified { peer: peer.ip() }, ClientAddress::Verified);
+            match guesses.begin(address, request) {
+                Ok(attempt) => self.attempt = attempt,
+                Err(wait) => return Some(too_many_attempts(app, wait)),
+            }
+        }
         let mut verified = None;
         if let Some(limits) = limits
-            && let Some(address) =
-                peer_of(&request.extensions).and_then(|peer| limits.client_ip(peer, &request.headers))
+            && let Some(address) = client
         {
             let key = address_key(address);
-            let path = request.uri.path();
-            let failures = limits.failure_limiter(&request.method, path);
-            if let Some(Err(QuotaExceeded { wait, .. })) = failures.map(|(limiter, _)| limiter.check(key)) {
-                if path == SIGN_IN_PAGE {
-                    request.extensions.insert(PasswordsThrottled { wait });
-                } else if is_entry_gate(path) {
-                    request.extensions.insert(AccessCodesThrottled);
-                } else {
-                    return Some(too_many_requests(app, wait, "too many attempts from this address".to_owned()));
-                }
-            }
-            if let Sender::Other(caller) = shops::identify(app, path, &request.headers, &limits.key_lookups, key).await
-            {
-                verified = caller;
-                self.failures = failures.map(|(limiter, statuses)| (limiter, statuses, key));
-                if let Some(wait) = limits.quota.take(key, cost, &mut self.address) {
-                    limits.warn_if_proxy(address, &request.headers);
-                    return Some(too_many_requests(app, wait, "rate limit exceeded for this address".to_owned()));
+            match shops::identify(app, request.uri.path(), &request.headers, &limits.key_lookups, key).await {
+                Sender::Shop => self.attempt = None,
+                Sender::Other(caller) => {
+                    verified = caller;
+                    if let Some(wait) = limits.quota.take(key, cost, &mut self.address) {
+                        limits.warn_if_proxy(address, &request.headers);
+                        return Some(too_many_requests(app, wait, "rate limit exceeded for this address".to_owned()));
+                    }
                 }
             }
         }
@@ -283,10 +238,9 @@ impl<'a> Charges<'a> {
     }
 
     /// Counts a failed attempt, and adds the `RateLimit` headers.
-    pub(super) fn finish(self, response: &mut Response) {
-        if let Some((limiter, _, key)) = self.failures.filter(|(_, statuses, _)| statuses.contains(&response.status()))
-        {
-            limiter.charge(key);
+    pub(super) fn finish(self, app: &AppState, response: &mut Response) {
+        if let Some(wait) = self.attempt.and_then(|attempt| attempt.finish(response.status())) {
+            *response = too_many_attempts(app, wait);
         }
         for (quota, left) in self.subject.into_iter().chain(self.address) {
             quota.add_headers(left, response.headers_mut());

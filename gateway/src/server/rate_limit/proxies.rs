@@ -3,6 +3,7 @@
 //! Clients can forge `X-Forwarded-For`, but each proxy appends the address of its own peer. Entries are therefore read
 //! from the right, for as long as a trusted proxy wrote them.
 
+use crate::http::forwarded::is_private;
 use http::{HeaderMap, HeaderName, header};
 use ipnet::IpNet;
 use std::net::{IpAddr, SocketAddr};
@@ -29,25 +30,32 @@ impl TrustedProxies {
 
     /// The rightmost address that is not a trusted proxy. `None` if there is none, or a proxy reported it as unknown.
     pub(super) fn client_ip(&self, peer: IpAddr, headers: &HeaderMap) -> Option<IpAddr> {
-        let peer = peer.to_canonical();
-        if !self.contains(peer) {
-            return Some(peer);
+        // Most requests of a gateway without proxies end here, before any header is looked up.
+        if !self.contains(peer.to_canonical()) {
+            return Some(peer.to_canonical());
         }
-        // Prefer `X-Forwarded-For`, which nearly all proxies set. A proxy that sets one of the two headers passes the
-        // other through unchecked.
-        let name = if headers.contains_key(X_FORWARDED_FOR) { X_FORWARDED_FOR } else { header::FORWARDED };
-        // Split as bytes, since the client-supplied part may not be valid UTF-8.
-        let lines = headers.get_all(&name).iter().rev();
-        let entries = lines.flat_map(|line| line.as_bytes().rsplit(|byte| *byte == b','));
-        for entry in entries {
-            let address =
-                std::str::from_utf8(entry).ok().and_then(|entry| parse_entry(entry, name == header::FORWARDED))?;
-            if !self.contains(address) {
-                return Some(address);
-            }
-        }
-        None
+        hops(peer, headers).find(|&address| !self.contains(address))
     }
+}
+
+/// The sender's address if no proxies are named: every loopback or private address counts as a proxy. The result may be
+/// a CDN's address, and is a private one if no public one is known.
+pub(super) fn nearest_public_address(peer: IpAddr, headers: &HeaderMap) -> IpAddr {
+    let public = hops(peer, headers).find(|&address| !is_private(address));
+    public.or_else(|| hops(peer, headers).last()).unwrap_or(peer)
+}
+
+/// The peer and then the forwarded addresses from the right, up to the first entry that is no address.
+fn hops(peer: IpAddr, headers: &HeaderMap) -> impl Iterator<Item = IpAddr> {
+    // Prefer `X-Forwarded-For`, which nearly all proxies set. A proxy that sets one of the two headers passes the
+    // other through unchecked.
+    let has_parameters = !headers.contains_key(X_FORWARDED_FOR);
+    let name = if has_parameters { header::FORWARDED } else { X_FORWARDED_FOR };
+    // Split as bytes, since the client-supplied part may not be valid UTF-8.
+    let lines = headers.get_all(name).into_iter().rev();
+    let entries = lines.flat_map(|line| line.as_bytes().rsplit(|byte| *byte == b','));
+    let forwarded = entries.map_while(move |entry| parse_entry(std::str::from_utf8(entry).ok()?, has_parameters));
+    std::iter::once(peer.to_canonical()).chain(forwarded)
 }
 
 /// Whether the request has a forwarding header.
@@ -103,6 +111,20 @@ mod tests {
             assert_eq!(of("10.0.0.1", lines), None, "{lines:?}");
         }
         assert_eq!(sender(&[], "10.0.0.1", &[(xff, "203.0.113.9")]), Some("10.0.0.1".to_owned()));
+    }
+
+    #[test]
+    fn without_named_proxies_only_private_peers_can_forward() {
+        for (peer, forwarded, expected) in [
+            ("198.51.100.4", "203.0.113.9", "198.51.100.4"),
+            ("127.0.0.1", "1.2.3.4, 203.0.113.9", "203.0.113.9"),
+            ("::ffff:172.17.0.1", "1.2.3.4, 203.0.113.9, 100.64.0.9, fd00::1", "203.0.113.9"),
+            ("10.0.0.1", "192.168.1.7", "192.168.1.7"),
+            ("10.0.0.1", "1.2.3.4, unknown", "10.0.0.1"),
+        ] {
+            let headers = HeaderMap::from_iter([(X_FORWARDED_FOR, http::HeaderValue::from_static(forwarded))]);
+            assert_eq!(nearest_public_address(peer.parse().unwrap(), &headers).to_string(), expected, "{forwarded}");
+        }
     }
 
     #[test]

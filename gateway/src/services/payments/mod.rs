@@ -20,7 +20,6 @@ pub(super) mod refunds;
 mod restore_state;
 mod reversals;
 mod sandbox;
-mod sandbox_exposure;
 mod service;
 pub(super) mod transfer_terms;
 mod unmatched_payments;

@@ -2,7 +2,6 @@
 
 use super::provider_state::PaymentProviderState;
 use super::restore_state::RestoreState;
-use super::sandbox_exposure::SandboxExposure;
 use crate::services::context::Context;
 use std::sync::Arc;
 use tokio::sync::Semaphore;
@@ -12,7 +11,6 @@ const PAYMENT_TASKS_MAX: usize = 1_024;
 
 /// Payments and refunds through providers, and their reconciliation.
 pub(crate) struct PaymentService {
-    pub(crate) sandbox_exposure: SandboxExposure,
     pub(super) ctx: Arc<Context>,
     /// Limits concurrent background payment tasks.
     pub(super) payment_task_permits: Arc<Semaphore>,
@@ -23,7 +21,6 @@ pub(crate) struct PaymentService {
 impl PaymentService {
     pub(in crate::services) fn new(ctx: &Arc<Context>) -> Arc<Self> {
         Arc::new(Self {
-            sandbox_exposure: SandboxExposure::default(),
             ctx: Arc::clone(ctx),
             payment_task_permits: Arc::new(Semaphore::new(PAYMENT_TASKS_MAX)),
             providers: PaymentProviderState::default(),

@@ -32,8 +32,8 @@ async fn typos_behind_one_address_do_not_lock_out_a_campus() {
 async fn magic_link_works_beyond_the_limit_on_failed_sign_ins() {
     let fixture = RelayFixture::open().await;
     fixture.person(ANN).await;
-    let world = fixture.world.another_gateway_configured(|gateway| gateway.with_failed_sign_in_limit(2));
-    let world = world.with_rate_limit(30_000, &[]);
+    let world =
+        fixture.world.another_gateway_configured(|gateway| gateway.with_failed_sign_in_limit(2).with_guess_limits());
     for (password, status) in [("wrong", 401), ("wrong", 401), (PASSWORD, 429)] {
         assert_eq!(post_from_campus(&world, "/auth/login", json!({"email": ANN, "password": password})).await, status);
     }

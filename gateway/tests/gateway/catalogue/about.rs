@@ -65,6 +65,28 @@ async fn link_guessing_is_rate_limited_per_ip() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn link_guessing_behind_an_unnamed_cdn_closes_no_other_link() {
+    let world = World::new().with_public_url(ORIGIN);
+    let showtime = open_sale(&world).await;
+    let attacked = buyer(&world, &showtime, &["Stalls-A-1"]).await.page.ticket_link();
+    let other = buyer(&world, &showtime, &["Stalls-A-2"]).await.page.ticket_link();
+    let world = world.another_gateway_configured(vestibule_gateway::Gateway::with_guess_limits).with_public_url(ORIGIN);
+    let open = async |path: &str, from: &str| world.plain("GET", path).from(from).send().await.status.as_u16();
+    let cdn = "198.51.100.4";
+    let order_part = &attacked[.."/t/0000-0000".len()];
+    for guess in 0..20 {
+        // Another spelling of the order gains no new quota.
+        let separator = "%20".repeat(guess);
+        assert_eq!(open(&format!("{order_part}{separator}0000-0000-{guess:04}"), cdn).await, 404);
+    }
+    for wrong in ["/t/0000-0777-0000-0000-0000", "/t/nonsense"] {
+        assert_eq!(open(wrong, cdn).await, 429, "{wrong}");
+    }
+    assert_eq!(open(&attacked, cdn).await, 429, "the guesser cannot tell the right secret from a wrong one");
+    assert_eq!([open(&other, cdn).await, open(&attacked, "203.0.113.9").await], [200, 200]);
+}
+
+#[tokio::test(start_paused = true)]
 async fn my_tickets_shows_remainder_after_refund() {
     let world = World::new().with_public_url(ORIGIN);
     let mut ann = buyer(&world, &open_sale(&world).await, &["Stalls-A-1", "Stalls-A-2", "Stalls-A-3"]).await;

@@ -148,27 +148,6 @@ async fn test_payment_is_not_refunded_through_stripe_after_switch() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn back_office_warns_once_a_default_sandbox_gets_a_forwarded_request() {
-    for (is_default, name, value, warns) in [
-        (true, "accept", "*/*", false),
-        (true, "x-forwarded-for", "192.0.2.1", true),
-        (true, "host", "tickets.example", true),
-        (false, "x-forwarded-for", "192.0.2.1", false),
-    ] {
-        let world = World::new().another_gateway_with_sandbox();
-        let cookies = crate::support::browser::signed_in(&world, ORGANISATION).await.cookies;
-        let cookies: String = cookies.iter().map(|(name, value)| format!("{name}={value}; ")).collect();
-        if is_default {
-            world.gateway.clone().with_sandbox_exposure_warning();
-        }
-        world.plain("GET", "http://localhost/").header(name, value).send().await;
-        let page = world.plain("GET", "http://localhost/organiser").header("cookie", &cookies).send().await;
-        assert_eq!(page.status, StatusCode::OK);
-        assert_eq!(String::from_utf8_lossy(&page.body).contains("can get tickets without paying"), warns, "{name}");
-    }
-}
-
-#[tokio::test(start_paused = true)]
 async fn sandbox_for_one_organisation_gives_away_no_other_tickets() {
     let world = World::new();
     let listed = [world.gateway.organizer_token("Opera").await.unwrap().organisation];

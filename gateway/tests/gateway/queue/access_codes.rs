@@ -6,6 +6,7 @@ use crate::support::shop::{MINUTE, ORGANISATION, text};
 use crate::support::{TestResponse, World};
 use http::StatusCode;
 use serde_json::{Value, Value::Null, json};
+use vestibule_gateway::Gateway;
 
 const CODE: &str = "FRIENDS-2026";
 const SCHOOL: &str = "203.0.113.9";
@@ -195,4 +196,60 @@ async fn address_with_many_wrong_codes_needs_a_proof_of_work() {
     let challenge = world.ok(&fan, &format!("GET {}/challenge", sale.path), Null).await;
     let solved = vestibule_auth::proof_of_work::solve(&challenge).expect("the challenge can be solved");
     assert_eq!(enter(&fan, json!({"code": CODE, "altcha": solved})).await.status, 204);
+}
+
+/// The peer and the `X-Forwarded-For` of a client's requests through a CDN that the operator has not named: directly,
+/// through a proxy that appends to the header, through one that replaces it, and through one that adds nothing.
+const UNNAMED_CDN_ROUTES: [(&str, &str); 4] = [
+    ("198.51.100.4", "CLIENT"),
+    ("10.0.0.2", "CLIENT, 198.51.100.4"),
+    ("127.0.0.1", "198.51.100.4"),
+    ("127.0.0.1", ""),
+];
+
+#[tokio::test(start_paused = true)]
+async fn guesser_behind_an_unnamed_cdn_is_throttled_and_keeps_no_fan_out() {
+    for (peer, forwarded) in UNNAMED_CDN_ROUTES {
+        let world = World::new().another_gateway_configured(Gateway::with_guess_limits);
+        let sale = Presale::open(world, "fifo").await;
+        let world = &sale.world;
+        let enter = async |client: u8, buyer: &str, body: Value| {
+            let forwarded = forwarded.replace("CLIENT", &format!("203.0.113.{client}"));
+            let call = world.post(&format!("{}/entry", sale.path)).header("x-forwarded-for", &forwarded);
+            call.token(buyer).from(peer).json(body).send().await
+        };
+        // A new claimed address gains no new quota.
+        for client in 0..60 {
+            let answer = enter(client, &world.guest().await, json!({"code": "GUESS"})).await;
+            assert_eq!(answer.status, if client < 30 { 403 } else { 429 }, "{peer} {forwarded}");
+        }
+        let fan = world.guest().await;
+        enter(99, &fan, json!({"code": CODE})).await.expect_problem(429, "proof_of_work_required");
+        let challenge = world.ok(&fan, &format!("GET {}/challenge", sale.path), Null).await;
+        let solved = vestibule_auth::proof_of_work::solve(&challenge).expect("the challenge can be solved");
+        assert_eq!(enter(99, &fan, json!({"code": CODE, "altcha": solved})).await.status, 204);
+        let joined = world.post(&format!("{}/queue/entries", sale.path)).token(&fan).from(peer).send().await;
+        assert!(joined.status.is_success() && joined.header("ratelimit").is_empty(), "{}", joined.status);
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn buyers_who_are_asked_for_a_proof_of_work_do_not_prolong_the_throttle() {
+    let world = World::new().another_gateway_configured(Gateway::with_guess_limits).with_public_url(ORIGIN);
+    let sale = Presale::open(world, "fifo").await;
+    let submit = async |code: &str| {
+        let cookie = format!("__Host-session={}", sale.world.guest().await);
+        let call = sale.world.plain("POST", &format!("{}/entry", sale.path)).header("cookie", &cookie);
+        let call = call.header("origin", ORIGIN).header("content-type", "application/x-www-form-urlencoded");
+        call.from(SCHOOL).body(format!("key=1&invitation={code}")).send().await
+    };
+    for _ in 0..30 {
+        assert_eq!(submit("GUESS").await.status, 422);
+    }
+    for _ in 0..60 {
+        let page = submit(CODE).await;
+        assert_contains_all(&String::from_utf8_lossy(&page.body), &["we need to check your browser", CODE]);
+    }
+    sale.world.advance(MINUTE / 20).await;
+    assert_eq!(submit(CODE).await.status, 303);
 }

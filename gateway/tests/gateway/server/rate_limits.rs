@@ -9,13 +9,13 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::{TcpListener, TcpStream};
-use vestibule_gateway::{GatewayConfig, HeavyWork, serve};
+use vestibule_gateway::{Gateway, GatewayConfig, HeavyWork, serve};
 
 const SCHOOL: &str = "203.0.113.9";
 const OTHERS: &str = "198.51.100.4";
 
 async fn metrics(world: &World) -> String {
-    String::from_utf8(world.get("/metrics").from(SCHOOL).send().await.body.to_vec()).unwrap()
+    String::from_utf8(world.get("/metrics").send().await.body.to_vec()).unwrap()
 }
 
 #[tokio::test(start_paused = true)]
@@ -87,8 +87,8 @@ async fn forwarded_ip_counts_only_from_trusted_proxies() {
 }
 
 #[tokio::test]
-async fn rate_limit_is_off_until_proxies_are_configured() {
-    let world = World::new();
+async fn request_quota_is_off_until_proxies_are_configured() {
+    let world = World::new().another_gateway_configured(Gateway::with_guess_limits);
     for _ in 0..100 {
         let guest = world.post("/auth/guest").from(SCHOOL).send().await;
         assert!(guest.status == StatusCode::CREATED && guest.header("ratelimit").is_empty());

@@ -76,6 +76,43 @@ fn expect_problem(answer: &str, status: u16, code: &str) {
 
 const GUEST: &str = "POST /api/v1/auth/guest HTTP/1.1\r\nhost: x\r\nconnection: close\r\ncontent-length: 0\r\n\r\n";
 
+/// A proxy may take the bare line feeds for the body's end, and what follows for another request.
+#[tokio::test]
+async fn chunked_body_with_a_bare_line_feed_in_its_trailers_is_refused() {
+    let served = served(support::config()).await;
+    let token = served.world.organizer().await;
+    for (key, ending, status) in [(1, "A: b\r\nC: d\r\n\r\n", "201"), (2, "A: b\n\nC: d\r\n\r\n", "400")] {
+        let request = format!(
+            "POST /api/v1/events HTTP/1.1\r\nhost: x\r\nconnection: close\r\nauthorization: Bearer {token}\r\n\
+             idempotency-key: {key}\r\ncontent-type: application/json\r\ntransfer-encoding: chunked\r\n\r\n\
+             10\r\n{{\"title\":\"Play\"}}\r\n0\r\n{ending}"
+        );
+        let answer = read_all(send(served.address, &request).await).await;
+        assert!(answer.starts_with(&format!("HTTP/1.1 {status}")), "{answer}");
+    }
+}
+
+#[tokio::test]
+async fn metrics_are_served_only_to_direct_private_requests() {
+    let world = World::new().with_public_url("https://tickets.example");
+    for (peer, header, value, status) in [
+        ("127.0.0.1", "host", "127.0.0.1:8080", 200),
+        ("10.0.0.7", "host", "gateway1:8080", 200),
+        ("fd00::7", "host", "tickets.example:8080", 200),
+        ("203.0.113.9", "host", "127.0.0.1:8080", 404),
+        ("2001:db8::9", "host", "gateway1:8080", 404),
+        ("127.0.0.1", "x-forwarded-for", "10.0.0.7", 404),
+        ("10.0.0.7", "forwarded", "for=203.0.113.9", 404),
+        ("10.0.0.7", "host", "Tickets.example", 404),
+    ] {
+        let answer = world.get("/metrics").header(header, value).from(peer).send().await;
+        assert_eq!(answer.status, status, "{peer} with {header}: {value}");
+    }
+    let served = served(support::config()).await;
+    let through_nginx = read_all(send(served.address, "GET /metrics HTTP/1.0\r\nhost: 127.0.0.1\r\n\r\n").await).await;
+    assert!(through_nginx.starts_with("HTTP/1.0 404"), "{through_nginx}");
+}
+
 #[tokio::test]
 async fn request_headers_have_time_and_size_limits() {
     let served = served(GatewayConfig { head_timeout: Duration::from_millis(100), ..support::config() }).await;

@@ -220,18 +220,25 @@ fn restored_log_position(head: &GroupHead) -> LogPosition {
 }
 
 /// The choices of a restore. They must be the same for every node.
-#[derive(Debug, Clone, Copy, Default)]
+#[derive(Debug, Clone, Copy)]
 #[non_exhaustive]
 pub struct RestoreOptions {
     /// Whether online sales start paused: see [`Shard::mark_restored`].
     pub pauses_sales: bool,
 }
 
+impl Default for RestoreOptions {
+    /// Sales are paused, because the seats that were sold after the backup look free.
+    fn default() -> Self {
+        Self { pauses_sales: true }
+    }
+}
+
 /// Prepares the data of one node of a new cluster: its log and its checkpoints, which must both be empty. `verified` is
 /// the result of [`verify`] for the same backup. Every node must be prepared with the same backup and the same
 /// `config.peers`.
 ///
-/// The data distrusts the backup's credentials, and has refunds and email paused: see [`Directory::secure_restored`].
+/// The data distrusts the backup's credentials, and has sales, refunds and email paused: see [`Directory::secure_restored`].
 pub async fn restore<R: Read>(
     input: R,
     verified: &Verified,

@@ -24,6 +24,7 @@ use rskafka::client::{
 };
 use rskafka::record::Record;
 use std::collections::BTreeMap;
+use std::net::IpAddr;
 use std::num::NonZeroU32;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -63,8 +64,15 @@ impl Kafka {
         let Some(servers) = servers.filter(|servers| (1..=SERVERS_MAX).contains(&servers.len())) else {
             return Err(BrokerError::bad("servers", format!("must list 1 to {SERVERS_MAX} servers as host:port")));
         };
+        let sends_password = sasl.as_ref().is_some_and(|sasl| sasl.mechanism == Mechanism::Plain);
+        if sends_password && settings.tls.is_none() && !servers.iter().all(is_loopback) {
+            let problem = "must be set when the mechanism `plain` sends a password to another machine: \
+                           `true` encrypts it, and `false` sends it in clear text";
+            return Err(BrokerError::bad("tls", problem));
+        }
+        let is_tls = settings.tls.unwrap_or(false);
         // `rskafka` uses everything before the first colon as the TLS server name.
-        if settings.tls && servers.iter().any(|server| server.host.contains(':')) {
+        if is_tls && servers.iter().any(|server| server.host.contains(':')) {
             return Err(BrokerError::bad("servers", "cannot hold an IPv6 address with `tls`: use the server's name"));
         }
         let is_allowed = |byte: u8| byte.is_ascii_alphanumeric() || b".-_".contains(&byte);
@@ -73,12 +81,12 @@ impl Kafka {
         }
         let oauth_token_file = credentials.oauth_token_file.clone();
         if let Some(path) = &oauth_token_file {
-            if sasl.is_some() || !settings.tls {
+            if sasl.is_some() || !is_tls {
                 return Err(BrokerError::bad("oauth_token_file", "needs `tls`, and cannot be used with `sasl`"));
             }
             oauth_login(path)?;
         }
-        let tls = tls(settings.tls, settings.ca_file.as_deref(), credentials)?;
+        let tls = tls(is_tls, settings.ca_file.as_deref(), credentials)?;
         Ok(Self { servers, topic, tls, sasl, oauth_token_file, partitions: Mutex::default() })
     }
 
@@ -154,6 +162,10 @@ impl Client for Kafka {
         link.leaders.insert(partition, leader);
         sent.map(|_offsets| batch.len())
     }
+}
+
+fn is_loopback(server: &Endpoint) -> bool {
+    server.host.eq_ignore_ascii_case("localhost") || server.host.parse().is_ok_and(|ip: IpAddr| ip.is_loopback())
 }
 
 fn login(sasl: &Sasl) -> SaslConfig {

@@ -62,3 +62,20 @@ fn errors_name_the_problem_without_leaking_secrets() {
         assert!(complaint.contains(expected) && !complaint.contains("4711"), "{table}\n=> {complaint}");
     }
 }
+
+#[cfg(feature = "kafka")]
+#[test]
+fn kafka_sends_no_clear_password_to_another_machine_by_default() {
+    let remote = KAFKA.replace("[::1]", "kafka.example");
+    let login = |mechanism| format!("sasl = {{ mechanism = '{mechanism}', user = 'u', password = '4711' }}\n");
+    let complaint = settings_error(&format!("{remote}{}", login("plain"))).unwrap_or_default();
+    assert!(complaint.contains("`tls` must be set") && !complaint.contains("4711"), "{complaint}");
+    for table in [
+        format!("{KAFKA}{}", login("plain")),
+        format!("{remote}{}", login("scram-sha-512")),
+        format!("{remote}{}tls = true", login("plain")),
+        format!("{remote}{}tls = false", login("plain")),
+    ] {
+        assert_eq!(settings_error(&table), None, "{table}");
+    }
+}

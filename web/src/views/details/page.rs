@@ -39,8 +39,6 @@ pub struct PageDetails {
 
     /// The unfinished jobs, each with its kind, its event's title and its start.
     pub jobs: Vec<(&'static str, Option<String>, crate::views::Moment)>,
-    /// Whether the public can reach a payment sandbox that nobody has asked for.
-    pub is_sandbox_exposed: bool,
     /// The enabled notification channels.
     pub channels: EnabledChannels,
     /// The member viewing an organiser page. If `None`, the page offers all actions.
@@ -101,7 +99,7 @@ impl PageDetails {
         }
         are_equal! {
             about, brand, ticket, queue, waitlist, suspended_keys, draw, seats, pay, room,
-            cluster, jobs, is_sandbox_exposed, channels, member, performance, entry_requirements,
+            cluster, jobs, channels, member, performance, entry_requirements,
             only_accessible, areas, site_url, session, form, member_keys, refund_warnings, pager, tour, remaining_turn,
             readiness, pass_terms, tour_nav, run
         }
