@@ -103,8 +103,6 @@ codes! {
     409 LastWay "last_way" "The account's last sign-in method cannot be removed.";
     409 InUse "in_use" "The resource is still in use.";
     409 SaleRejects "sale_rejects" "The method of this sale is `reject`: nobody gets in.";
-    409 DuplicateRefund "duplicate_refund"
-        "The same refund was made less than ten minutes ago. Send an `Idempotency-Key` to refund again.";
     409 NoWaitlist "no_waitlist" "This sale has no waitlist.";
     409 WaitlistNotOpen "waitlist_not_open"
         "People are waiting in the queue. The waitlist opens once the showtime has sold out.";
@@ -197,7 +195,7 @@ codes! {
     422 WrongBeacon "wrong_beacon" "The randomness does not match the beacon's value for the round.";
     422 NothingChosen "nothing_chosen" "Forms only: no seat or order was selected.";
     426 UpgradeRequired "upgrade_required" "This endpoint requires a WebSocket upgrade.";
-    429 TooManyRequests "too_many_requests" "Rate limit exceeded for your IP address or user. Nothing was done.";
+    429 TooManyRequests "too_many_requests" "Rate limit exceeded for your IP address or user, or too many large bodies at once. Nothing was done.";
     429 TooManyTries "too_many_tries" "Too many password, code or email attempts for this address or buyer.";
     429 ProofOfWorkRequired "proof_of_work_required" "Many wrong access codes came from this address. Send the code with a solved challenge.";
     431 HeadTooLarge "head_too_large" "The URL and headers are too long.";
@@ -268,7 +266,8 @@ impl Code {
             Refusal::BeaconMissing => Self::BeaconMissing,
             Refusal::SeatsFit => Self::SeatsFit,
             Refusal::MoreThanDue { .. } => Self::MoreThanDue,
-            Refusal::DuplicateRefund => Self::DuplicateRefund,
+            // It answers only `RefundOnce`, which no gateway sends.
+            Refusal::DuplicateRefund => Self::Refused,
             Refusal::NoLine => Self::NoLine,
             Refusal::WrongQueueState { .. } => Self::WrongQueueState,
             Refusal::QueueFull => Self::QueueFull,

@@ -78,6 +78,17 @@ pub(crate) struct ActiveBuyer {
     pub(crate) is_stale: bool,
 }
 
+impl ActiveBuyer {
+    /// Whether this is a room's visitor, whom [`Presence::record_admitted`] has recorded.
+    pub(crate) fn is_seen_by_proxy(&self) -> bool {
+        matches!(self.ticket, KnownTicketState::Inside(number) if self.user == visitor_key(number))
+    }
+}
+
+fn visitor_key(number: TicketNumber) -> UserId {
+    UserId(u128::MAX - u128::from(number.0))
+}
+
 impl Default for Presence {
     fn default() -> Self {
         Self { stripes: std::array::from_fn(|_| Mutex::default()) }
@@ -93,7 +104,7 @@ impl Presence {
     /// Records a request by a visitor who is known to be admitted. The user id is kept from outside sites, so the entry
     /// gets a key of its own.
     pub(crate) fn record_admitted(&self, ticket: TicketId) {
-        let user = UserId(u128::MAX - u128::from(ticket.number.0));
+        let user = visitor_key(ticket.number);
         let state = Some(KnownTicketState::Inside(ticket.number));
         self.update((ticket.showtime, user), state, |entry| entry.idle_rounds = 0);
     }

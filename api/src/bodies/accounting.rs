@@ -55,9 +55,8 @@ pub struct WriteOffInput {
 /// The rules for refunds through the API.
 #[derive(Debug, Clone, Default, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-#[non_exhaustive]
 pub struct RefundSettings {
-    /// Refuses a refund without an `Idempotency-Key`, because a retry could pay twice. It is off in a new organisation.
+    /// Always `true`: a refund that a retry could pay twice needs an `Idempotency-Key`.
     pub require_idempotency_key: bool,
 }
 

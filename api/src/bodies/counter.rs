@@ -14,7 +14,7 @@ use vestibule_engine::{ExchangeQuote, Settlement, Tender};
 #[non_exhaustive]
 pub struct CounterQuoteInput {
     pub hold_id: String,
-    /// The ticket types. Places that are not named have the full price.
+    /// The ticket types. Other places get the current tier, or else the full price.
     #[serde(default)]
     #[schema(max_items = 100)]
     pub tickets: Vec<TicketChoice>,
@@ -28,7 +28,7 @@ pub struct CounterQuoteInput {
 pub struct CounterSaleInput {
     /// A counter hold.
     pub hold_id: String,
-    /// The ticket types. Places that are not named have the full price.
+    /// The ticket types. Other places get the current tier, or else the full price.
     #[serde(default)]
     #[schema(max_items = 100)]
     pub tickets: Vec<TicketChoice>,
@@ -73,7 +73,7 @@ impl CounterSaleMethod {
 pub struct ComplimentarySaleInput {
     /// A counter hold.
     pub hold_id: String,
-    /// The ticket types. Places that are not named have the full price.
+    /// The ticket types. Other places get the current tier, or else the full price.
     #[serde(default)]
     #[schema(max_items = 100)]
     pub tickets: Vec<TicketChoice>,
@@ -98,7 +98,7 @@ pub struct ExchangeQuoteInput {
     pub pass_ids: Vec<String>,
     /// A counter hold in the order's showtime.
     pub hold_id: String,
-    /// The types of the new tickets. Places that are not named have the full price.
+    /// The types of the new tickets. Other places get the current tier, or else the full price.
     #[serde(default)]
     #[schema(max_items = 100)]
     pub tickets: Vec<TicketChoice>,
@@ -114,7 +114,7 @@ pub struct ExchangeInput {
     pub pass_ids: Vec<String>,
     /// A counter hold in the order's showtime.
     pub hold_id: String,
-    /// The types of the new tickets. Places that are not named have the full price.
+    /// The types of the new tickets. Other places get the current tier, or else the full price.
     #[serde(default)]
     #[schema(max_items = 100)]
     pub tickets: Vec<TicketChoice>,

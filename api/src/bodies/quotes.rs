@@ -15,9 +15,8 @@ pub struct TicketChoice {
     pub seat: Option<String>,
     /// The name of a standing area.
     pub area: Option<String>,
-    /// The type's number. `0`, the default, is the full price.
-    #[serde(default)]
-    pub ticket_type: u8,
+    /// The type's number. `0` is the full price. Default: the current tier.
+    pub ticket_type: Option<u8>,
     /// With `area`: how many of its places have this type. Default 1.
     #[schema(minimum = 1, maximum = 100)]
     pub quantity: Option<u32>,
@@ -28,14 +27,14 @@ pub struct TicketChoice {
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 #[non_exhaustive]
 pub struct QuoteInput {
-    /// The ticket types. Places that are not named have the full price.
+    /// The ticket types. Other places get the current tier, or else the full price.
     #[serde(default)]
     #[schema(max_items = 100)]
     pub tickets: Vec<TicketChoice>,
     /// A promo code. Case and spaces are ignored.
     #[schema(min_length = 1, max_length = 100)]
     pub promo_code: Option<String>,
-    /// Gives the places that are not named the cheapest tier that is on sale, as the shop does.
+    /// Has no effect: tiers always apply.
     #[serde(default)]
     pub apply_tiers: bool,
 }

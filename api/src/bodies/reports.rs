@@ -177,7 +177,7 @@ pub struct ReturnedBody<'a> {
 #[derive(Debug, Serialize, ToSchema)]
 pub struct GuestList<'a> {
     pub items: Vec<GuestOfShow<'a>>,
-    /// `false` if the list is truncated.
+    /// Always `true`: a list of more than 200,000 orders is refused.
     pub complete: bool,
 }
 

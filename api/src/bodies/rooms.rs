@@ -42,10 +42,11 @@ pub struct RoomInput {
     #[serde(default, deserialize_with = "some")]
     #[schema(nullable = false)]
     pub opens_at: Option<Time>,
-    /// When the run ends: at most a year from now. Default 30 days after the opening. It is purged a day later.
-    #[serde(default, deserialize_with = "some")]
-    #[schema(nullable = false)]
-    pub closes_at: Option<Time>,
+    /// When the run ends: at most a year from now. It is purged a day later. With `null`, the default, the room has no
+    /// end.
+    #[serde(default, deserialize_with = "clearable")]
+    #[schema(value_type = Option<Time>)]
+    pub closes_at: Option<Option<Time>>,
     /// In a room, `maxActive` is at most 1000000, and `sessionSeconds` defaults to 1800.
     #[serde(default, deserialize_with = "some")]
     #[schema(nullable = false)]
@@ -54,8 +55,8 @@ pub struct RoomInput {
     #[serde(default, deserialize_with = "some")]
     #[schema(nullable = false, minimum = 1, maximum = 86400)]
     pub session_total_seconds: Option<u64>,
-    /// A visitor whom `/guard` has not seen for this long stops counting against `maxActive`. Default 300. Send `null`
-    /// if the site uses a connector, which reports no activity: a visitor then counts until the session ends.
+    /// A visitor whom `/guard` has not seen for this long stops counting against `maxActive`. Default 300. With
+    /// `null`, and on a site without a proxy, a visitor counts until the session ends.
     #[serde(default, deserialize_with = "clearable")]
     #[schema(value_type = Option<u64>, minimum = 60, maximum = 3600)]
     pub idle_seconds: Option<Option<u64>>,
@@ -93,6 +94,8 @@ pub struct RoomOptions {
     pub renew_on_activity: bool,
     pub cross_site_cookie: bool,
     pub auto_admit: bool,
+    /// Whether the organiser chose no end. `None` until a gateway has decided that for a room of an earlier release.
+    pub is_open_ended: Option<bool>,
 }
 
 /// What anybody may know of a room.
@@ -114,7 +117,7 @@ pub struct RoomRunInput {
     pub prequeue_at: Option<Time>,
     /// When admission begins. Default now.
     pub opens_at: Option<Time>,
-    /// When the run ends: at most a year from now. Default 30 days after the opening.
+    /// When the run ends: at most a year from now. By default the room has no end.
     pub closes_at: Option<Time>,
 }
 
@@ -146,7 +149,10 @@ pub struct RoomBody {
     pub method: String,
     pub prequeue_at: Option<Time>,
     pub opens_at: Option<Time>,
+    /// When the run ends. With `openEnded`, this time moves ahead before it is reached.
     pub closes_at: Time,
+    /// Whether the room keeps queueing until you give it an end.
+    pub open_ended: bool,
     pub admission: AdmissionBody,
     pub session_total_seconds: u64,
     pub idle_seconds: Option<u64>,
@@ -187,6 +193,7 @@ impl RoomBody {
             prequeue_at: sale.prequeue_at.map(Time),
             opens_at: sale.opens_at.map(Time),
             closes_at: Time(room.ends_at()),
+            open_ended: false,
             admission: AdmissionBody::from(&sale.admission),
             session_total_seconds: sale.hold_total_max.0 / 1_000,
             idle_seconds: settings.idle_timeout.map(|timeout| timeout.0 / 1_000),
@@ -205,8 +212,9 @@ impl RoomBody {
     }
 
     pub fn with_options(self, options: RoomOptions) -> Self {
-        let RoomOptions { enabled, renew_on_activity, cross_site_cookie, auto_admit } = options;
-        Self { enabled, renew_on_activity, cross_site_cookie, auto_admit, ..self }
+        let RoomOptions { enabled, renew_on_activity, cross_site_cookie, auto_admit, is_open_ended } = options;
+        let open_ended = is_open_ended == Some(true);
+        Self { open_ended, enabled, renew_on_activity, cross_site_cookie, auto_admit, ..self }
     }
 }
 

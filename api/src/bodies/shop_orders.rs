@@ -28,7 +28,7 @@ pub struct NewOrderInput {
     /// Your own reference for the order, such as a cart id. It need not be unique, and any buyer can choose it.
     #[schema(min_length = 1, max_length = 200)]
     pub external_reference: Option<String>,
-    /// The ticket types. Places that are not named have the full price.
+    /// The ticket types. Other places get the current tier, or else the full price.
     #[schema(max_items = 100)]
     pub tickets: Option<Vec<TicketChoice>>,
     /// A promo code. Case and spaces are ignored.

@@ -265,7 +265,7 @@ impl Call {
         if is_change {
             codes.extend([Code::MalformedRequest, Code::UnknownField, Code::BodyTooLarge, Code::BodyTooSlow]);
         }
-        if !self.parameters.is_empty() {
+        if !self.parameters.is_empty() || !matches!(who, Who::Anybody | Who::Owner) {
             codes.push(Code::MalformedRequest);
         }
         match self.key {

@@ -134,10 +134,9 @@ fn counter() -> Vec<Call> {
             .errors(&[Code::AmountChanged, Code::WrongOrderState, Code::OutOfBounds]),
         call("getRefundSettings", "GET /refund-settings", "Returns the rules for refunds through the API.")
             .returns::<RefundSettings>(200, "The settings"),
-        call("changeRefundSettings", "PATCH /refund-settings", "Sets the rules for refunds through the API.")
+        call("changeRefundSettings", "PATCH /refund-settings", "Changes nothing: the rules for refunds are fixed.")
             .takes::<RefundSettings>(json!({"requireIdempotencyKey": true}))
-            .returns::<RefundSettings>(200, "The settings")
-            .errors(&[Code::AtCapacity]),
+            .returns::<RefundSettings>(200, "The settings"),
         call("getCounterSettings", "GET /counter-settings", "Returns the limit for clerks.")
             .returns::<CounterSettings>(200, "The settings"),
         call("changeCounterSettings", "PATCH /counter-settings", "Sets the limit for clerks.")

@@ -79,8 +79,8 @@ pub const RULES: &[(&str, &str)] = &[
     (
         "Lists",
         "For pagination, send `limit`, and a list's `nextCursor` as `cursor`. On the last page it is `null`. \
-         An unknown query parameter is ignored, so a misspelt filter returns too much. The response then has a \
-         `Vestibule-Warning` header.",
+         A request by staff or with an API key gets 400 if a query parameter is unknown, repeated or invalid. Public \
+         and buyers' routes ignore unknown parameters.",
     ),
 ];
 

@@ -339,13 +339,11 @@ fn box_office() -> Vec<Call> {
         call("refundOrder", "POST /orders/{order}/refunds", "Refunds an order in full or in part.")
             .about(
                 "Send `seats`, `places` or `amount`, or none of them for a full refund. \
-                 `refunded` increases once the refund completes. Always send an `Idempotency-Key`: without one, a \
-                 repeated request for an `amount` or for `places` can refund again, and the response has a \
-                 `Vestibule-Warning` header. Organisations created at cluster version 6 or above refuse such a repetition \
-                 for ten minutes. An organisation can require the key in `/refund-settings`.",
+                 `refunded` increases once the refund completes. A refund of an `amount` or of `places`, or with \
+                 `keepSeats`, needs an `Idempotency-Key`, because its repetition could pay again.",
             )
             .takes_idempotency_key()
-            .errors(&[Code::IdempotencyKeyRequired, Code::DuplicateRefund])
+            .errors(&[Code::IdempotencyKeyRequired])
             .takes::<RefundInput>(json!({"seats": ["Stalls-C-12"], "reason": "Ill"}))
             .returns::<RefundedBody>(202, "The order, with the refund pending")
             .errors(&[

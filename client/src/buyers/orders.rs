@@ -12,7 +12,7 @@ use serde_json::json;
 
 /// Order operations for buyers.
 impl<C: Connector> Client<C> {
-    /// Prices a hold with ticket types and a promo code.
+    /// Prices a hold with ticket types and a promo code. Other places get the current tier.
     pub async fn quote_hold(
         &self,
         access: &Token,
@@ -21,18 +21,6 @@ impl<C: Connector> Client<C> {
         promo_code: Option<&str>,
     ) -> Result<Quote, Error> {
         let body = json!({"tickets": tickets, "promoCode": promo_code});
-        self.fetch_json(Call::post(segments!["holds", hold, "quote"]).token(access).json(&body)).await
-    }
-
-    /// Like [`quote_hold`](Self::quote_hold), but the places that are not named get the cheapest tier, as in the shop.
-    pub async fn quote_hold_with_tiers(
-        &self,
-        access: &Token,
-        hold: &HoldId,
-        tickets: &[TicketChoice],
-        promo_code: Option<&str>,
-    ) -> Result<Quote, Error> {
-        let body = json!({"tickets": tickets, "promoCode": promo_code, "applyTiers": true});
         self.fetch_json(Call::post(segments!["holds", hold, "quote"]).token(access).json(&body)).await
     }
 

@@ -64,7 +64,7 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::get("/refund-settings").token(token)).await
     }
 
-    /// Sets the rules for refunds through the API.
+    /// Changes nothing: the rules for refunds are fixed.
     pub async fn change_refund_settings(
         &self,
         token: &Token,

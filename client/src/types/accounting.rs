@@ -34,7 +34,7 @@ pub enum CounterTender {
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct RefundSettings {
-    /// Refuses a refund without an `Idempotency-Key`, because a retry would pay twice. New organisations have it on.
+    /// Always `true`: a refund that a retry could pay twice needs an `Idempotency-Key`.
     pub require_idempotency_key: bool,
 }
 

@@ -11,7 +11,7 @@ use time::OffsetDateTime;
 pub struct CounterBasket {
     /// The hold.
     pub hold_id: HoldId,
-    /// The ticket types. Places that are not named have the full price.
+    /// The ticket types. Other places get the current tier, or else the full price.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub tickets: Vec<TicketChoice>,
     /// A promo code. Complimentary tickets take none.
@@ -20,7 +20,7 @@ pub struct CounterBasket {
 }
 
 impl CounterBasket {
-    /// A hold at the full price.
+    /// A hold at the current price.
     pub fn new(hold_id: HoldId) -> Self {
         Self { hold_id, tickets: Vec::new(), promo_code: None }
     }
@@ -105,7 +105,7 @@ pub struct Exchange {
     pub pass_ids: Vec<PassId>,
     /// The hold.
     pub hold_id: HoldId,
-    /// The types of the new tickets. Places that are not named have the full price.
+    /// The types of the new tickets. Other places get the current tier, or else the full price.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub tickets: Vec<TicketChoice>,
     /// Why money is waived or paid out, for the audit log. A quote ignores it.
@@ -114,7 +114,7 @@ pub struct Exchange {
 }
 
 impl Exchange {
-    /// An exchange for tickets at the full price.
+    /// An exchange for tickets at the current price.
     pub fn new(pass_ids: Vec<PassId>, hold_id: HoldId) -> Self {
         Self { pass_ids, hold_id, tickets: Vec::new(), reason: None }
     }

@@ -150,7 +150,7 @@ pub struct NewOrder {
     /// Your own reference for the order, such as a cart id.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub external_reference: Option<String>,
-    /// The ticket types. Places that are not named have the full price.
+    /// The ticket types. Other places get the current tier, or else the full price.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub tickets: Vec<super::TicketChoice>,
     /// A promo code.

@@ -248,7 +248,7 @@ pub struct SoldAfter {
 pub struct GuestList {
     /// One entry for each order.
     pub items: Vec<ListedGuest>,
-    /// `false` if the list is truncated.
+    /// Always `true`: a list of more than 200,000 orders is refused.
     pub complete: bool,
     /// The cursor of the next page, if there is one.
     #[serde(rename = "nextCursor")]

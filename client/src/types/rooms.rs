@@ -27,9 +27,12 @@ pub struct Room {
     /// When admission begins.
     #[serde(default, with = "time::serde::rfc3339::option")]
     pub opens_at: Option<OffsetDateTime>,
-    /// When the run ends.
+    /// When the run ends. With `open_ended`, this time moves ahead before it is reached.
     #[serde(with = "time::serde::rfc3339")]
     pub closes_at: OffsetDateTime,
+    /// Whether the room keeps queueing until it is given an end.
+    #[serde(default)]
+    pub open_ended: bool,
     /// The admission rate and limits.
     pub admission: AdmissionSettings,
     /// The maximum length of a session, including renewals.
@@ -95,9 +98,9 @@ pub struct RoomSettings {
     /// When admission begins.
     #[serde(skip_serializing_if = "Option::is_none", with = "time::serde::rfc3339::option")]
     pub opens_at: Option<OffsetDateTime>,
-    /// When the run ends, at most a year from now.
-    #[serde(skip_serializing_if = "Option::is_none", with = "time::serde::rfc3339::option")]
-    pub closes_at: Option<OffsetDateTime>,
+    /// When the run ends, at most a year from now. `Some(None)` removes the end.
+    #[serde(skip_serializing_if = "Option::is_none", serialize_with = "times::write_or_clear")]
+    pub closes_at: Option<Option<OffsetDateTime>>,
     /// The admission rate and limits.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub admission: Option<AdmissionSettings>,
@@ -134,7 +137,7 @@ impl RoomSettings {
     }
 }
 
-/// The schedule of a room's next run. By default it is a FIFO queue that opens now and ends after 30 days.
+/// The schedule of a room's next run. By default it is a FIFO queue that opens now and has no end.
 #[derive(Debug, Clone, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]

@@ -142,8 +142,8 @@ impl Ticketing for Api {
 
     async fn quote_hold(&self, request: Request<proto::QuoteHoldRequest>) -> Reply<proto::QuoteHoldResponse> {
         let (caller, request) = self.split(request);
-        let proto::QuoteHoldRequest { hold_id, tickets, promo_code, apply_tiers } = request;
-        let body = json!({"tickets": ticket_choices(&tickets), "promoCode": promo_code, "applyTiers": apply_tiers});
+        let proto::QuoteHoldRequest { hold_id, tickets, promo_code, apply_tiers: _ } = request;
+        let body = json!({"tickets": ticket_choices(&tickets), "promoCode": promo_code});
         unary(&caller, Call::post("/holds/{}/quote", &[&hold_id]).body(body), messages::quote).await
     }
 
@@ -216,6 +216,8 @@ impl Ticketing for Api {
 fn ticket_choices(choices: &[proto::TicketChoice]) -> Vec<Value> {
     let to_json = |choice: &proto::TicketChoice| {
         let proto::TicketChoice { seat, area, quantity, ticket_type } = choice;
+        // Protocol Buffers do not tell 0 from a missing number.
+        let ticket_type = Some(ticket_type).filter(|&&number| number != 0);
         json!({"seat": seat, "area": area, "quantity": quantity, "ticketType": ticket_type})
     };
     choices.iter().map(to_json).collect()

@@ -103,6 +103,8 @@ pub(crate) struct Showtime {
     index_min: Mutex<u64>,
     /// Set once the plan was corrected. The cache then loads the showtime anew.
     is_outdated: AtomicBool,
+    /// For a room's run: whether a proxy has asked this gateway about an admitted visitor.
+    pub(crate) is_behind_proxy: AtomicBool,
 }
 
 #[derive(Default)]
@@ -188,6 +190,7 @@ impl Showtime {
             fetching: SingleFlight::default(),
             index_min: Mutex::new(0),
             is_outdated: AtomicBool::new(false),
+            is_behind_proxy: AtomicBool::new(false),
         })
     }
 

@@ -34,9 +34,6 @@ pub(crate) enum Feature {
     CreateOrder,
     RoomOptions,
     HmacCookies,
-    /// All gateways enforce an organisation's demand for idempotency keys on refunds.
-    RefundKeys,
-    RefundOnce,
     /// A replacement shares the quotas and access codes of the sale that it replaces.
     SharedReplacements,
     /// A type can say whether it is a tier.
@@ -71,9 +68,8 @@ impl Feature {
             | Self::Receipts
             | Self::ErasureOfMentions
             | Self::LimitOnChangedAddress => 4,
-            Self::Jobs | Self::CreateOrder | Self::RoomOptions | Self::HmacCookies | Self::RefundKeys => 5,
-            Self::RefundOnce
-            | Self::SharedReplacements
+            Self::Jobs | Self::CreateOrder | Self::RoomOptions | Self::HmacCookies => 5,
+            Self::SharedReplacements
             | Self::TierChoices
             | Self::Timetables
             | Self::Batches
@@ -142,7 +138,6 @@ mod tests {
                 (Feature::Jobs, rules.stores_jobs),
                 (Feature::Reissue, rules.reissues_tickets),
                 (Feature::KeyOwners, rules.ties_keys_to_members),
-                (Feature::RefundOnce, rules.refuses_duplicate_refunds),
             ];
             for (feature, has_rule) in features {
                 assert_eq!(level >= feature.first_level(), has_rule, "{feature:?} at level {level}");

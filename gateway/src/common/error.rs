@@ -198,8 +198,8 @@ pub(crate) enum ServiceError {
     #[error("the payment provider cannot be reached just now")]
     ProviderUnavailable,
     #[error(
-        "a report covers at most a million orders of a showtime, or 200,000 open amounts: page through GET /orders \
-         instead"
+        "there are too many orders for one report (100,000 in an export, 200,000 guests or open amounts, or a million \
+         of one showtime): narrow the filter, or page through GET /orders"
     )]
     TooManyOrders,
     #[error("too many open streams: poll every few seconds instead")]

@@ -2,6 +2,7 @@
 
 pub(crate) mod audit_notes;
 pub(crate) mod blocking;
+pub(crate) mod body_budget;
 pub(crate) mod clock;
 pub(crate) mod cluster_level;
 pub(crate) mod code_attempts;

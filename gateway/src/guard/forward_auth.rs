@@ -207,6 +207,7 @@ pub(super) async fn callback(
 ) -> Result<Response, Problem> {
     charge_lookup(&app, &client, id)?;
     let room = app.rooms.room(id).await?;
+    app.rooms.record_proxy(&room);
     let id = id.to_string();
     let site = app.ctx.site();
     let guard = Guard::new(signer(&room, &id, app.ctx.clock.now()), &site.origin)

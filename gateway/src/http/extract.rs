@@ -1,14 +1,12 @@
 //! Request extractors for path ids, idempotency keys, JSON bodies and query strings.
 
+use super::body::read_body;
 use super::problem::Problem;
 use crate::common::idempotency::IdempotencyKey;
 use crate::services::AppState;
 use axum::extract::rejection::RawPathParamsRejection;
 use axum::extract::{FromRequest, FromRequestParts, RawPathParams, Request};
-use bytes::Bytes;
-use http::header;
 use http::request::Parts;
-use http_body_util::{BodyExt, LengthLimitError, Limited};
 use serde::de::DeserializeOwned;
 use std::str::FromStr;
 use std::sync::Arc;
@@ -119,28 +117,6 @@ impl FromRequest<Arc<AppState>> for NoBody {
         #[serde(deny_unknown_fields)]
         struct Empty {}
         OptionalBody::<Empty>::from_request(request, app).await.map(|_| Self)
-    }
-}
-
-/// The whole body, unless it is longer than `len_max` or does not arrive in time.
-pub(crate) async fn read_body(request: Request, app: &AppState, len_max: usize) -> Result<Bytes, Problem> {
-    let too_large = || {
-        let detail = format!("the body is longer than {len_max} bytes");
-        Problem::new(Code::BodyTooLarge, detail)
-    };
-    let announced = request.headers().get(header::CONTENT_LENGTH).and_then(|len| len.to_str().ok()?.parse().ok());
-    if announced.is_some_and(|len: u64| len > len_max as u64) {
-        return Err(too_large());
-    }
-    let body = Limited::new(request.into_body(), len_max).collect();
-    match tokio::time::timeout(app.ctx.config.body_timeout, body).await {
-        Ok(Ok(body)) => Ok(body.to_bytes()),
-        Ok(Err(error)) if error.is::<LengthLimitError>() => Err(too_large()),
-        Ok(Err(error)) => Err(Problem::malformed(format!("the body was interrupted: {error}"))),
-        Err(_) => {
-            let detail = "the body did not arrive in time; nothing was done";
-            Err(Problem::new(Code::BodyTooSlow, detail))
-        }
     }
 }
 

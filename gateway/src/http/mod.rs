@@ -1,6 +1,7 @@
 //! HTTP helpers shared by API, page and stream handlers: extractors, authentication, cookies and responses.
 
 pub(crate) mod account_cookies;
+pub(crate) mod body;
 pub(crate) mod cache_control;
 pub(crate) mod client;
 pub(crate) mod cluster_overview;
@@ -16,7 +17,7 @@ pub(crate) mod links;
 pub(crate) mod negotiation;
 pub(crate) mod optional_caller;
 pub(crate) mod problem;
-pub(crate) mod query_warnings;
+pub(crate) mod query_check;
 pub(crate) mod responses;
 pub(crate) mod session;
 pub(crate) mod table;

@@ -224,10 +224,6 @@ fn with_refusal_fields(problem: Problem, refusal: Refusal, seats: Vec<String>) -
         Refusal::Pricing(
             PricingRefusal::PromoCodeUnknown | PricingRefusal::PromoCodeExpired | PricingRefusal::PromoCodeUsedUp,
         ) => problem.with("field", "promoCode"),
-        Refusal::DuplicateRefund => {
-            let detail = format!("{refusal}: if this is not a retry, send it with an Idempotency-Key header");
-            Problem::new(problem.code(), detail)
-        }
         Refusal::MoreThanDue { due } => problem.with("due", due),
         Refusal::AreaFull { available } => problem.with("available", available),
         Refusal::WrongOrderState { state } => problem.with("state", state.as_str()),

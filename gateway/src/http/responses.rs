@@ -61,3 +61,10 @@ pub(crate) fn download(file: vestibule_notifications::File) -> Result<Response, 
     ];
     Ok((headers, file.bytes).into_response())
 }
+
+/// Adds a `Vestibule-Warning` header.
+pub(crate) fn warn(response: &mut Response, text: &str) {
+    if let Ok(text) = HeaderValue::from_str(text) {
+        response.headers_mut().append("vestibule-warning", text);
+    }
+}

@@ -3,7 +3,7 @@
 
 use super::extract::{ForwardedShowtime, Id, PathParams};
 use super::problem::Problem;
-use super::{query_warnings, session};
+use super::{query_check, session};
 use crate::common::effects;
 use crate::services::AppState;
 use crate::tokens::{AuthSource, Caller};
@@ -88,8 +88,8 @@ pub(crate) fn guarded(
     (who, need): (Who, ScopeRequirement),
     route: MethodRouter<Arc<AppState>>,
 ) -> MethodRouter<Arc<AppState>> {
-    let route = match query_warnings::applies_to(path, who) {
-        true => route.route_layer(middleware::from_fn(query_warnings::check_query)),
+    let route = match query_check::warns(path, who) {
+        true => route.route_layer(middleware::from_fn(query_check::warn_of_query)),
         false => route,
     };
     match who {
@@ -160,6 +160,9 @@ async fn guard(
         (_, Some((scope, _))) => caller.require_scope(scope).map(|_| caller)?,
         _ => caller.admin().map(|()| caller)?,
     };
+    if who != Who::OwnerOrHouse || caller.organiser().is_ok() {
+        query_check::require_valid_query(&parts)?;
+    }
     parts.extensions.insert(caller);
     if matches!(need, Some((Scope::Sales, Some(action))) if !DRAFT_ACTIONS.contains(&action)) {
         // Boxed, so that this future does not enlarge the future of every request.

@@ -2,8 +2,9 @@
 
 use crate::cache::PictureName;
 use crate::common::idempotency::IdempotencyKey;
+use crate::http::body::read_body;
 use crate::http::etag::{expected_version, with_version};
-use crate::http::extract::{Body, Id, NoBody, read_body};
+use crate::http::extract::{Body, Id, NoBody};
 use crate::http::problem::Problem;
 use crate::http::responses::{json, replayed};
 use crate::services::{AppState, PICTURE_FIELD, VenueChange, WriteResult};

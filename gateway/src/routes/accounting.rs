@@ -5,7 +5,7 @@ use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::{Body, Id};
 use crate::http::problem::Problem;
 use crate::http::responses::{json, replayed};
-use crate::services::{AppState, COUNTER_LIMIT_FIELD, KeylessRefunds, REDUCTION_LIMIT_FIELD};
+use crate::services::{AppState, COUNTER_LIMIT_FIELD, REDUCTION_LIMIT_FIELD};
 use crate::tokens::Caller;
 use axum::extract::State;
 use axum::response::Response;
@@ -52,24 +52,13 @@ pub(super) async fn write_off(
 }
 
 /// `GET /refund-settings`
-pub(super) async fn show_refund_settings(
-    State(app): State<Arc<AppState>>,
-    caller: Caller,
-) -> Result<Response, Problem> {
-    let mut body = RefundSettings::default();
-    let keyless = app.ctx.keyless_refunds(caller.organiser()?.organisation()?).await?;
-    body.require_idempotency_key = keyless == KeylessRefunds::Refused;
-    json(StatusCode::OK, &body)
+pub(super) async fn show_refund_settings() -> Result<Response, Problem> {
+    json(StatusCode::OK, &RefundSettings { require_idempotency_key: true })
 }
 
-/// `PATCH /refund-settings`
-pub(super) async fn change_refund_settings(
-    State(app): State<Arc<AppState>>,
-    caller: Caller,
-    Body(input): Body<RefundSettings>,
-) -> Result<Response, Problem> {
-    app.ctx.set_refunds_require_key(caller.organiser()?.organisation()?, input.require_idempotency_key).await?;
-    json(StatusCode::OK, &input)
+/// `PATCH /refund-settings`. The rule is the same for all organisations, so nothing is stored.
+pub(super) async fn change_refund_settings(_: Body<RefundSettings>) -> Result<Response, Problem> {
+    show_refund_settings().await
 }
 
 /// `GET /counter-settings`

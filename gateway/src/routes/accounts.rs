@@ -168,6 +168,10 @@ pub(super) async fn export(State(app): State<Arc<AppState>>, caller: Caller) -> 
             "part of the cluster is unavailable, so the export would be incomplete",
         ));
     }
+    let records = app.accounts.list_own_records(caller).await?;
+    if records.is_cut || records.are_orders_cut {
+        return Err(super::address_records::too_many_records());
+    }
     let ids = app.accounts.list_own_orders(caller).await?.0.iter().map(|own| own.order.order).collect();
     let addresses = app.receipts.list_billing_addresses(ids).await?;
     let mut body = AccountExportBody::new(
@@ -176,7 +180,7 @@ pub(super) async fn export(State(app): State<Arc<AppState>>, caller: Caller) -> 
         membership_bodies(&app, user).await?,
         orders.items,
         app.ctx.get_buyer_holdings(caller).await?.0.places.iter().map(ToString::to_string).collect(),
-        records_body(&app.accounts.list_own_records(caller).await?),
+        records_body(&records),
     );
     body.billing_addresses.extend(addresses.into_iter().map(|(order, it)| BillingAddressBody::new(order, it)));
     let mut response = json(StatusCode::OK, &body)?;

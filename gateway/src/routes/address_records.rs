@@ -11,6 +11,7 @@ use axum::extract::State;
 use axum::response::Response;
 use http::{HeaderValue, StatusCode, header};
 use std::sync::Arc;
+use vestibule_api::Code;
 use vestibule_api::bodies::accounts::AddressInput;
 use vestibule_api::bodies::address_records::AddressRecordsBody;
 use vestibule_api::bodies::address_records::{ConsentBody, PersonExportBody};
@@ -33,8 +34,18 @@ pub(super) async fn export(
     export_person(&app, caller, &input.email).await
 }
 
+pub(super) fn too_many_records() -> Problem {
+    let detail =
+        "this address has 200 or more orders, waitlist entries or transfers, so the export would be incomplete";
+    Problem::new(Code::LimitReached, detail)
+}
+
 pub(crate) async fn export_person(app: &AppState, caller: Caller, email: &str) -> Result<Response, Problem> {
     let orders = app.back_office.list_orders_of(caller, email).await?;
+    let records = app.accounts.find_personal_records(caller, email).await?;
+    if records.is_cut {
+        return Err(too_many_records());
+    }
     let ids: Vec<_> = orders.iter().map(|it| it.order.order).collect();
     let addresses = app.receipts.list_billing_addresses(ids.clone()).await?.into_iter();
     let mut summary = Vec::new();
@@ -49,7 +60,7 @@ pub(crate) async fn export_person(app: &AppState, caller: Caller, email: &str) -
         shop_order_bodies(app, &orders).await?,
         addresses.map(|(order, it)| BillingAddressBody::new(order, it)).collect(),
         app.ctx.order_accounts(ids).await?.into_values().filter_map(ConsentBody::of).collect(),
-        records_body(&app.accounts.find_personal_records(caller, email).await?),
+        records_body(&records),
     );
     // People read this file, so it is indented.
     let text = serde_json::to_string_pretty(&body).and_then(serde_json::value::RawValue::from_string);

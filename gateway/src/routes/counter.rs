@@ -2,6 +2,7 @@
 
 use super::holds::{hold_body, hold_response, parse_seat_request};
 use super::orders::{order_body, order_response};
+use crate::cache::Showtime;
 use crate::common::error::no_such_hold;
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::{Body, Id, NoBody};
@@ -9,8 +10,8 @@ use crate::http::language::ReaderLanguage;
 use crate::http::problem::Problem;
 use crate::http::responses::{json, replayed};
 use crate::services::{
-    AppState, CounterHoldChange, CounterSale, ExchangeRequest, OrderWithShowtime, parse_pass_ids, rounded_for_cash,
-    rounded_for_cash_after, ticket_types_by_line,
+    AppState, CounterHoldChange, CounterSale, ExchangeRequest, OrderWithShowtime, TieredAttempt, TieredSale,
+    parse_pass_ids, rounded_for_cash, rounded_for_cash_after, ticket_types_by_line,
 };
 use crate::tokens::Caller;
 use axum::extract::State;
@@ -77,9 +78,11 @@ pub(super) async fn quote(
     Body(input): Body<CounterQuoteInput>,
 ) -> Result<Response, Problem> {
     let (_, showtime) = app.ctx.get_own_showtime(caller, id).await?;
-    let types = ticket_types_by_line(&input.tickets, &showtime.layout)?;
-    let selection = TicketSelection { types, promo_code: input.promo_code };
-    let quote = app.counter.quote(caller, id, parse_hold_id(&input.hold_id)?, selection).await?;
+    let chosen = ticket_types_by_line(&input.tickets, &showtime.layout)?;
+    let hold = parse_hold_id(&input.hold_id)?;
+    let quote =
+        |types| app.counter.quote(caller, id, hold, TicketSelection { types, promo_code: input.promo_code.clone() });
+    let quote = app.ctx.quote_at_current_tiers(&showtime, hold, &chosen, quote).await?;
     let mut body = QuoteBody::new(&quote, showtime.seating(&[]));
     body.cash_total = rounded_for_cash(quote.total).map(Into::into);
     json(StatusCode::OK, &body)
@@ -111,8 +114,7 @@ pub(super) async fn sell(
         name: input.name,
         language,
     };
-    let written = app.counter.sell(caller, id, sale, &key).await?;
-    Ok(replayed(json(StatusCode::CREATED, &order_body(&app, &written.value).await?)?, written.replayed))
+    sell_at_current_tiers(&app, caller, &showtime, sale, &key).await
 }
 
 /// `POST /showtimes/{id}/complimentary-sales`. It is a route of its own because only these sales are audited.
@@ -134,8 +136,30 @@ pub(super) async fn give_complimentary(
         name: input.name,
         language,
     };
-    let written = app.counter.sell(caller, id, sale, &key).await?;
-    Ok(replayed(json(StatusCode::CREATED, &order_body(&app, &written.value).await?)?, written.replayed))
+    sell_at_current_tiers(&app, caller, &showtime, sale, &key).await
+}
+
+async fn sell_at_current_tiers(
+    app: &AppState,
+    caller: Caller,
+    showtime: &Arc<Showtime>,
+    sale: CounterSale,
+    key: &IdempotencyKey,
+) -> Result<Response, Problem> {
+    let send = |TieredAttempt { types, key, .. }| {
+        let mut sale = sale.clone();
+        sale.selection.types = types;
+        Box::pin(async move { app.counter.sell(caller, showtime.id(), sale, &key).await })
+    };
+    let (order, is_replayed) =
+        match app.ctx.sell_at_current_tiers(showtime, sale.hold, &sale.selection.types, key, send).await? {
+            TieredSale::Sent(written) => (written.value, written.replayed),
+            TieredSale::Repeated => {
+                let id = app.ctx.find_order_of_hold(sale.hold).await?;
+                (app.ctx.get_organisation_order(caller, id).await?.0, true)
+            }
+        };
+    Ok(replayed(json(StatusCode::CREATED, &order_body(app, &order).await?)?, is_replayed))
 }
 
 /// `POST /orders/{id}/void`
@@ -159,7 +183,8 @@ pub(super) async fn quote_exchange(
 ) -> Result<Response, Problem> {
     let (order, _) = app.ctx.get_organisation_order(caller, id).await?;
     let wanted = parse_exchange(&order, &input.pass_ids, &input.hold_id, &input.tickets)?;
-    let quote = app.counter.quote_exchange(caller, &order, wanted).await?;
+    let quote = |types| app.counter.quote_exchange(caller, &order, ExchangeRequest { types, ..wanted.clone() });
+    let quote = app.ctx.quote_at_current_tiers(&order.showtime, wanted.hold, &wanted.types, quote).await?;
     let mut body = ExchangeQuoteBody::new(&quote, order.showtime.seating(&[]));
     let cash_before = app.counter.get_counter_account(id).await?.cash;
     body.cash_difference = rounded_for_cash_after(cash_before, quote.difference).map(Into::into);
@@ -178,8 +203,19 @@ pub(super) async fn exchange_seats(
     let wanted = parse_exchange(&order, &input.pass_ids, &input.hold_id, &input.tickets)?;
     let terms =
         (input.expected_difference.into(), input.settlement.into(), input.reason.as_deref().unwrap_or_default());
-    let written = app.counter.exchange_seats(caller, &order, wanted, terms, &key).await?;
-    order_response(&app, &written.value, written.replayed).await
+    let counter = &app.counter;
+    let order = &order;
+    let send = |TieredAttempt { types, key, .. }| {
+        let wanted = ExchangeRequest { types, ..wanted.clone() };
+        Box::pin(async move { counter.exchange_seats(caller, order, wanted, terms, &key).await })
+    };
+    match app.ctx.sell_at_current_tiers(&order.showtime, wanted.hold, &wanted.types, &key, send).await? {
+        TieredSale::Sent(written) => order_response(&app, &written.value, written.replayed).await,
+        TieredSale::Repeated => {
+            app.ctx.require_exchanged(id, &wanted.line_ids).await?;
+            order_response(&app, &app.ctx.get_organisation_order(caller, id).await?.0, true).await
+        }
+    }
 }
 
 fn parse_hold_id(text: &str) -> Result<HoldId, Problem> {

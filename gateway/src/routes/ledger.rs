@@ -5,11 +5,12 @@ use super::receipts::tax_sums;
 use super::reports::{export_response, parse_format, slug};
 use crate::common::spreadsheet::export_text;
 use crate::common::validation::order_number;
-use crate::http::extract::{Body, Query, read_body};
+use crate::http::body::read_body;
+use crate::http::extract::{Body, Query};
 use crate::http::language::ReaderLanguage;
 use crate::http::problem::Problem;
-use crate::http::query_warnings::warn;
 use crate::http::responses::json;
+use crate::http::responses::warn;
 use crate::services::{
     AppState, Ledger, LedgerSelection, NextRefundStatus, PayoutMatch, PayoutReconciliation, debt_totals,
     ledger_line_kind, ledger_line_method, ledger_line_reference,

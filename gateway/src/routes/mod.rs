@@ -315,7 +315,7 @@ table! {
     POST "/orders/{order}/counter-payments" Organisation(Counter, "counter-payment") => accounting::take_payment;
     POST "/orders/{order}/write-offs" Organisation(Money, "write-off") => accounting::write_off;
     GET "/refund-settings" Organisation(Money) => accounting::show_refund_settings;
-    PATCH "/refund-settings" Organisation(Money, "seller") => accounting::change_refund_settings;
+    PATCH "/refund-settings" Organisation(Money) => accounting::change_refund_settings;
     GET "/counter-settings" Organisation(Money) => accounting::show_counter_settings;
     PATCH "/counter-settings" Organisation(Money, "seller") => accounting::change_counter_settings;
     GET "/showtimes/{showtime}/cancellation-tasks" Organisation(Reports) => accounting::show_cancellation_tasks;

@@ -1,7 +1,7 @@
 //! OAuth 2 and OpenID Connect endpoints for API clients.
 
 use crate::common::error::ServiceError;
-use crate::http::extract::read_body;
+use crate::http::body::read_body;
 use crate::http::problem::Problem;
 use crate::http::responses::json;
 use crate::http::session::bearer;

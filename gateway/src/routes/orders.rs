@@ -5,10 +5,9 @@ use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::{Body, Id, NoBody};
 use crate::http::language::ReaderLanguage;
 use crate::http::problem::Problem;
-use crate::http::query_warnings::warn;
 use crate::http::responses::{json, replayed};
 use crate::services::{
-    AppState, NewOrder, NextRefundStatus, OrderWithShowtime, RefundSelection, WriteResult, current_lines,
+    AppState, NewOrder, NextRefundStatus, OrderChoices, OrderWithShowtime, RefundSelection, WriteResult, current_lines,
 };
 use crate::tokens::Caller;
 use axum::extract::State;
@@ -27,9 +26,6 @@ use vestibule_api::time::Time;
 use vestibule_engine::{CategoryId, HoldId, OrderId, OrderLines, PassTransfer, ShopData};
 use vestibule_notifications::passes::{OrderPass, PassPlace};
 
-/// The header `Vestibule-Warning` of a refund without an idempotency key.
-const REFUND_WARNING: &str = "send an Idempotency-Key: without one, repeating this request can refund twice";
-
 /// `POST /orders`
 pub(super) async fn create(
     State(app): State<Arc<AppState>>,
@@ -41,27 +37,21 @@ pub(super) async fn create(
     key.required()?;
     let hold = input.hold_id.parse().map_err(|_| no_such_hold())?;
     let tickets = input.tickets.unwrap_or_default();
-    let priced = match input.expected_total {
-        Some(total) => {
-            let (selection, _showtime) =
-                Box::pin(app.checkout.resolve_selection(caller, hold, &tickets, input.promo_code)).await?;
-            Some((selection, total.into()))
-        }
-        None if tickets.is_empty() && input.promo_code.is_none() => None,
-        None => {
-            let detail = "expectedTotal is required with tickets or promoCode: get it from POST /holds/{id}/quote";
-            return Err(Problem::malformed(detail).with("field", "expectedTotal"));
-        }
-    };
+    if input.expected_total.is_none() && (!tickets.is_empty() || input.promo_code.is_some()) {
+        let detail = "expectedTotal is required with tickets or promoCode: get it from POST /holds/{id}/quote";
+        return Err(Problem::malformed(detail).with("field", "expectedTotal"));
+    }
     let order = NewOrder {
         email: &input.email,
         name: input.name.as_deref(),
         language,
         reference: input.external_reference.as_deref(),
-        priced: priced.as_ref(),
+        priced: None,
         consent: input.marketing_consent.as_deref(),
     };
-    let written = app.checkout.place_order(caller, hold, order, &key).await?;
+    let choices =
+        OrderChoices { tickets: &tickets, promo_code: input.promo_code, total: input.expected_total.map(Into::into) };
+    let written = Box::pin(app.checkout.place_order_with_choices(caller, hold, order, choices, &key)).await?;
     let mut data = ShopData::default();
     data.reference = input.external_reference;
     let body = ShopOrderBody::new(order_body(&app, &written.value).await?, written.value.order.user, data);
@@ -75,14 +65,7 @@ pub(super) async fn quote(
     caller: Caller,
     Body(input): Body<QuoteInput>,
 ) -> Result<Response, Problem> {
-    let (mut selection, showtime) =
-        app.checkout.resolve_selection(caller, id, &input.tickets, input.promo_code).await?;
-    if input.apply_tiers {
-        let hold = app.checkout.get_hold(caller, id).await?.hold;
-        let prices = showtime.price_places(&showtime.prices_now().await?, &hold.places, Some(id), &selection.types);
-        selection.types.extend(prices.into_iter().map(|(line_id, it)| (line_id, it.ticket_type)));
-    }
-    let quote = app.checkout.quote_hold(caller, id, selection).await?;
+    let (quote, showtime) = app.checkout.quote_choices(caller, id, &input.tickets, input.promo_code).await?;
     json(StatusCode::OK, &QuoteBody::new(&quote, showtime.seating(&[])))
 }
 
@@ -136,11 +119,7 @@ pub(super) async fn refund(
 ) -> Result<Response, Problem> {
     let RefundRequest { part, keeps_places, reason } = parse_refund(input)?;
     let written = app.payments.refund_order(caller, id, part, keeps_places, reason, &key).await?;
-    let mut response = refund_response(&app, written).await?;
-    if key.required().is_err() {
-        warn(&mut response, REFUND_WARNING);
-    }
-    Ok(response)
+    refund_response(&app, written).await
 }
 
 pub(super) async fn refund_response(

@@ -3,7 +3,6 @@
 use crate::common::idempotency::digest;
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
-use crate::http::query_warnings::warn;
 use crate::http::responses::json;
 use axum::response::Response;
 use http::StatusCode;
@@ -24,9 +23,18 @@ impl Page {
         Self { limit: limit(query), cursor: query.text("cursor").map(str::to_owned), next_cursor: None }
     }
 
-    /// Parses the cursor. An invalid one is ignored with a warning.
+    /// Parses the cursor. An invalid one stays, and fails the [check](Self::check_cursor).
     pub(super) fn take_cursor<T>(&mut self, parse: impl FnOnce(&str) -> Option<T>) -> Option<T> {
         parse(self.cursor.as_deref()?).inspect(|_| self.cursor = None)
+    }
+
+    /// Refuses a cursor that was not used, because the client would get the first items again.
+    pub(super) fn check_cursor(&self) -> Result<(), Problem> {
+        if self.cursor.is_none() {
+            return Ok(());
+        }
+        let detail = "the parameter cursor is not valid: expected the nextCursor of this list, and a limit";
+        Err(Problem::malformed(detail).with("field", "cursor"))
     }
 
     /// Reduces `items` to the requested page. A cursor has the position and a hash of the `id` of the last item, so the
@@ -56,11 +64,8 @@ impl Page {
             #[serde(rename = "nextCursor", skip_serializing_if = "Option::is_none")]
             next_cursor: Option<Option<String>>,
         }
-        let mut response = json(StatusCode::OK, &Paged { list, next_cursor: self.limit.map(|_| self.next_cursor) })?;
-        if self.cursor.is_some() {
-            warn(&mut response, "the parameter cursor is ignored; expected the nextCursor of this list and a limit");
-        }
-        Ok(response)
+        self.check_cursor()?;
+        json(StatusCode::OK, &Paged { list, next_cursor: self.limit.map(|_| self.next_cursor) })
     }
 }
 
@@ -69,8 +74,7 @@ fn limit(query: &Query) -> Option<usize> {
 }
 
 /// Returns the requested page of a list sorted by `key`, and the cursor for the next page. Without a limit, returns all
-/// remaining items. An invalid limit is ignored, because these lists were released without pagination and ignored the
-/// parameter then.
+/// remaining items.
 pub(super) fn paginate<T, K: Ord>(
     mut items: Vec<T>,
     query: &Query,

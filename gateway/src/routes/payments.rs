@@ -3,7 +3,8 @@
 use super::orders::{order_body, order_response};
 use crate::common::error::out_of_bounds;
 use crate::common::idempotency::IdempotencyKey;
-use crate::http::extract::{Body, Id, NoBody, day, read_body};
+use crate::http::body::read_body;
+use crate::http::extract::{Body, Id, NoBody, day};
 use crate::http::problem::Problem;
 use crate::http::responses::{json, replayed};
 use crate::services::{

@@ -1,7 +1,8 @@
 //! API handler that previews the import of a seating plan or seat list.
 
+use crate::http::body::read_body;
 use crate::http::cache_control;
-use crate::http::extract::{Query, read_body};
+use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use crate::http::responses::json_bytes;
 use crate::services::{AppState, VenueFile, parse_venue_file};

@@ -244,7 +244,7 @@ fn guest_list_response(guests: &ShowtimeGuestList, mut page: Page) -> Result<Res
             areas: areas.collect(),
         }
     });
-    let mut body = GuestList { items: items.collect(), complete: guests.is_complete };
+    let mut body = GuestList { items: items.collect(), complete: true };
     page.select(&mut body.items, |guest| format!("{} {}", guest.order_id, guest.email));
     page.respond(&body)
 }

@@ -88,6 +88,7 @@ async fn previewed_dates(
         page.limit = Some(page.limit.map_or(PREVIEWED_MAX, |limit| limit.min(PREVIEWED_MAX)));
     }
     page.select(&mut dates, ToString::to_string);
+    page.check_cursor()?;
     Ok(dates)
 }
 

@@ -5,10 +5,11 @@ use super::events::showtime_of_event;
 use super::pagination::Page;
 use crate::common::error::{no_such_event, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
+use crate::http::body::read_body;
 use crate::http::etag::{expected_version, with_version};
-use crate::http::extract::{Body, Id, OptionalBody, Query, read_body, read_json};
+use crate::http::extract::{Body, Id, OptionalBody, Query, read_json};
 use crate::http::problem::Problem;
-use crate::http::query_warnings::warn;
+use crate::http::responses::warn;
 use crate::http::responses::{json, json_bytes, replayed, with_age};
 use crate::http::session::OptionalOrganiser;
 use crate::services::{

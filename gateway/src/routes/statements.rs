@@ -1,7 +1,8 @@
 //! The API handler for bank statement imports.
 
 use crate::common::error::ServiceError;
-use crate::http::extract::{Query, read_body};
+use crate::http::body::read_body;
+use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use crate::http::responses::json;
 use crate::services::{AppState, DebitStatus, StatementDebit, StatementLine, parse_mapping, split_id};

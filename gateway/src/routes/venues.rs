@@ -2,7 +2,8 @@
 
 use super::pagination::paginate;
 use crate::common::idempotency::IdempotencyKey;
-use crate::http::extract::{Id, Query, read_body, read_json};
+use crate::http::body::read_body;
+use crate::http::extract::{Id, Query, read_json};
 use crate::http::negotiation::negotiate_media;
 use crate::http::problem::Problem;
 use crate::http::responses::json;

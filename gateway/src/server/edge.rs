@@ -13,6 +13,7 @@ use super::security_headers::{add_nosniff, add_security_headers};
 use crate::common::error::no_such_showtime;
 use crate::common::metrics::{RouteMetrics, ShedReason};
 use crate::common::secret::RawSecret;
+use crate::http::body::LeaseKeeper;
 use crate::http::problem::{OwnBody, Problem};
 use crate::http::table::forward_former_id;
 use crate::pages;
@@ -177,6 +178,7 @@ async fn handle(edge: &Edge, route: &str, request: Request, next: Next) -> Respo
     };
     let answer = async {
         let (mut parts, body) = request.into_parts();
+        let _body_lease = LeaseKeeper::attach(&mut parts, &body);
         let mut charges = Charges::default();
         let rehearsal = rehearsal::of_request(app, route, &parts.headers);
         let limits = limits.get().filter(|_| rehearsal.is_none());

@@ -283,6 +283,12 @@ impl Gateway {
         self.app.readiness.watch().await;
     }
 
+    /// Keeps the rooms queueing whose organisers chose no end. Never returns. [`serve`](crate::serve) runs this task;
+    /// callers that serve the [`router`](Self::router) themselves must run it too.
+    pub async fn keep_rooms_open(&self) {
+        self.app.rooms.keep_rooms_open().await;
+    }
+
     /// Periodically reports active buyers to the cluster, so that idle admitted buyers stop counting against capacity.
     /// Never returns. [`serve`](crate::serve) runs this task; it is optional for callers that serve the
     /// [`router`](Self::router) themselves. If no gateway reports, no buyer counts as idle.

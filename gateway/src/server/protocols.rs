@@ -13,7 +13,7 @@ use super::request_id::REQUEST_ID;
 use super::security_headers::add_security_headers;
 use crate::common::metrics::{ShedReason, StreamEnd};
 use crate::common::streams::OpenStream;
-use crate::http::extract::read_body;
+use crate::http::body::read_body;
 use crate::http::problem::Problem;
 use axum::Router;
 use axum::body::Body;

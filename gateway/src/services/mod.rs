@@ -77,7 +77,9 @@ pub(crate) use checkout::holds::{
 pub(crate) use checkout::order_documents::OrderDocumentKind;
 pub(crate) use checkout::pass_keys::OrderPasses;
 pub(crate) use checkout::place_order::NewOrder;
+pub(crate) use checkout::quotes::OrderChoices;
 pub(crate) use context::buyer_state_cache::BuyerState;
+pub(crate) use context::current_tiers::{TieredAttempt, TieredSale};
 pub(crate) use context::jobs::{RoundPlan, TourPlan};
 pub(crate) use context::order_prices::current_lines;
 pub(crate) use context::orders::OrderWithShowtime;
@@ -143,7 +145,6 @@ pub(crate) use sales::transfer_deadlines::default_transfer_terms;
 pub(crate) use back_office::cash_up::entry_kind;
 pub(crate) use back_office::sales_report::ticket_types_text;
 pub(crate) use context::calendar::{Performance, Period};
-pub(crate) use context::settings::KeylessRefunds;
 pub(crate) use context::tax_terms::OrganisationTax;
 pub(crate) use inventory::corrections::{Correction, SEAT_MARKS};
 pub(crate) use payments::daily_reconciliation::run_daily_checks;

@@ -52,7 +52,7 @@ impl RoomGuardLayer {
             room: room.into(),
             secret: secret.into(),
             previous_secret: None,
-            is_cross_site: false,
+            is_cross_site: true,
             client_address: |_| None,
         }))
     }
@@ -63,7 +63,14 @@ impl RoomGuardLayer {
         self
     }
 
+    /// Makes the session cookie `SameSite=Lax`. A visitor whom a payment page posts back to the site must queue again.
+    pub fn without_cross_site_cookie(mut self) -> Self {
+        Arc::make_mut(&mut self.0).is_cross_site = false;
+        self
+    }
+
     /// Makes the session cookie of an HTTPS site `SameSite=None`, so that a payment page can post a form to the site.
+    /// This is the default.
     pub fn with_cross_site_cookie(mut self) -> Self {
         Arc::make_mut(&mut self.0).is_cross_site = true;
         self

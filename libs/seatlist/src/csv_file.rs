@@ -11,10 +11,12 @@ use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
 const DELIMITERS: [u8; 4] = [b';', b',', b'\t', b'|'];
 /// A longer cell indicates an unbalanced quotation mark.
 const CELL_LEN_MAX: usize = 10_000;
+/// The reader keeps all cells of a line, and needs up to 16 bytes for each.
+const LINE_LEN_MAX: usize = 1 << 20;
 
 pub(crate) fn read(file: &[u8], mut parser: SeatListParser) -> Result<SeatList, String> {
     let encoding = encoding(file);
-    let text = decode(file, encoding);
+    let text = decode(file, encoding)?;
     let header = |delimiter| {
         let lines = lines(&text, delimiter).take(HEADER_SEARCH_LINES).filter_map(Result::ok);
         lines
@@ -37,7 +39,7 @@ pub(crate) fn read(file: &[u8], mut parser: SeatListParser) -> Result<SeatList, 
 
 /// Reads the first `rows_max` rows of a file with any header. The delimiter is the one that splits the most lines.
 pub(crate) fn read_table(file: &[u8], rows_max: usize) -> Result<Table, String> {
-    let text = decode(file, encoding(file));
+    let text = decode(file, encoding(file))?;
     let split_count = |&delimiter: &u8| {
         let lines = lines(&text, delimiter).take(HEADER_SEARCH_LINES).filter_map(Result::ok);
         lines.filter(|line| line.cells.len() > 1).count()
@@ -48,9 +50,13 @@ pub(crate) fn read_table(file: &[u8], rows_max: usize) -> Result<Table, String> 
 }
 
 /// The file's text with `\n` for each line ending, so that line numbers are correct.
-fn decode(file: &[u8], encoding: &'static Encoding) -> String {
+fn decode(file: &[u8], encoding: &'static Encoding) -> Result<String, String> {
     let (text, _, _) = encoding.decode(file);
-    text.replace("\r\n", "\n").replace('\r', "\n")
+    let text = text.replace("\r\n", "\n").replace('\r', "\n");
+    match text.lines().position(|line| line.len() > LINE_LEN_MAX) {
+        Some(index) => Err(format!("line {}: it has more than {LINE_LEN_MAX} bytes", index + 1)),
+        None => Ok(text),
+    }
 }
 
 /// Detects the encoding from the byte-order mark or the positions of zero bytes. Otherwise uses UTF-8 if valid, or else

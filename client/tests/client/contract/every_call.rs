@@ -134,7 +134,7 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
         method: Some(RoomMethod::Draw),
         prequeue_at: Some(Some(time)),
         opens_at: Some(time),
-        closes_at: Some(time),
+        closes_at: Some(Some(time)),
         admission: Some(AdmissionSettings {
             rate_per_minute: Some(1),
             max_active: Some(1),
@@ -204,7 +204,6 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
         order(token, hold, "ann@example.org", key);
         place_order(token, &NewOrder::new(hold.clone(), text()), key);
         place_order(token, &with!(NewOrder::new(hold.clone(), text()), name: Some(text()), external_reference: Some(text())), key);
-        quote_hold_with_tiers(token, hold, &[], None);
         quote_hold(token, hold, &[vestibule_client::TicketChoice::seat(text(), 1), vestibule_client::TicketChoice::area(text(), 2, 1)], Some("SPRING"));
         place_order(token, &with!(NewOrder::new(hold.clone(), text()), tickets: vec![vestibule_client::TicketChoice::seat(text(), 1), vestibule_client::TicketChoice::area(text(), 2, 1)], promo_code: Some(text()), expected_total: Some(money()), marketing_consent: Some(text())), key);
         get_order(token, order);

@@ -7,7 +7,7 @@ use crate::http::problem::Problem;
 use crate::pages::shared::form::Form;
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::showtime_context::{ShowtimeContext, path_of};
-use crate::pages::shared::view_models::{items, total};
+use crate::pages::shared::view_models::{items_at, total};
 use crate::pages::shared::visit::Visit;
 use crate::services::{AppState, SeatRequest, seat_ids};
 use vestibule_api::Code;
@@ -24,7 +24,7 @@ pub(super) async fn view(visit: &Visit, context: &ShowtimeContext, form: &Form) 
     let seats = seat_ids(&form.all("seats"), layout).ok()?;
     let areas = areas(form).map(|(name, quantity)| Some((layout.map.area_id(name)?, quantity)));
     let places = Places { seats: seats.into_iter().collect(), areas: areas.collect::<Option<_>>()? };
-    let items = items(&places, None, &context.showtime);
+    let items = items_at(&context.status.sale.prices, &places, None, &context.showtime);
     let total = total(&items)?;
     let retake = if context.is_sold_out() {
         Retake::Taken

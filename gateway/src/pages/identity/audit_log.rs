@@ -18,6 +18,7 @@ use jiff::tz::TimeZone;
 use std::collections::BTreeMap;
 use std::time::Duration;
 use tokio::time::Instant;
+use vestibule_api::Code;
 use vestibule_engine::{
     Actor, AuditEntry, EventId, OrderId, OrganisationId, RoomId, ShowtimeId, Timestamp, UserId, VenueId, plain,
 };
@@ -172,6 +173,10 @@ pub(crate) async fn show(caller: Caller, mut visit: Visit, query: Query) -> Page
         None => ((PAGE_LEN, PAGE_QUERIES_MAX), SUBJECTS_MAX),
     };
     let (found, next) = search(&app, organisation, &filter, query.parsed("before")?, limits).await?;
+
+    if format.is_some() && next.is_some() {
+        return Err(Problem::new(Code::LimitReached, "the audit log is too long for one file: choose fewer days"));
+    }
 
     let language = visit.language;
     let until = Instant::now() + NAME_LOOKUP_TIMEOUT;

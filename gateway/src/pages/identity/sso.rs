@@ -3,7 +3,8 @@
 
 use super::shared::{PageResult, SIGN_IN, form_with_values};
 use crate::common::idempotency::IdempotencyKey;
-use crate::http::extract::{Query, read_body};
+use crate::http::body::read_body;
+use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use crate::http::{account_cookies, session};
 use crate::pages::shared::form::Form;

@@ -158,7 +158,7 @@ pub(crate) async fn show_guests(Id(id): Id<ShowtimeId>, caller: Caller, mut visi
 }
 
 fn guest_list(
-    ShowtimeGuestList { showtime, cached_event, list, is_complete: is_whole }: &ShowtimeGuestList,
+    ShowtimeGuestList { showtime, cached_event, list }: &ShowtimeGuestList,
     states: &[u8],
     now: Timestamp,
 ) -> GuestList {
@@ -172,7 +172,7 @@ fn guest_list(
         show: show(showtime, cached_event.as_deref()),
         plan: seat_plan::draw(&showtime.layout, states),
         rows: rows.collect(),
-        is_cut: !is_whole || list.len() > PRINTED_MAX,
+        is_cut: list.len() > PRINTED_MAX,
         made_at: moment(now, cached_event.as_deref().and_then(|cached_event| cached_event.zone(showtime.info.venue))),
     }
 }

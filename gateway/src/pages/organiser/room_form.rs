@@ -52,7 +52,7 @@ pub(super) fn saved_values(room: &Room) -> BTreeMap<String, String> {
         ("method", sale.method.to_string()),
         ("prequeue", time(sale.prequeue_at)),
         ("opens", time(sale.opens_at)),
-        ("closes", time(sale.closes_at)),
+        ("closes", if room.is_open_ended() { String::new() } else { time(sale.closes_at) }),
         ("fail-open", checkbox(settings.fails_open)),
         ("bind", checkbox(settings.binds_address)),
         ("total", minutes(sale.hold_total_max)),
@@ -105,7 +105,7 @@ pub(super) fn parse_room(form: &Form) -> Result<RoomInput, FieldErrors> {
     input.method = read_method(&reader);
     input.prequeue_at = read_time(&mut reader, "prequeue");
     input.opens_at = read_time(&mut reader, "opens").flatten();
-    input.closes_at = read_time(&mut reader, "closes").flatten();
+    input.closes_at = read_time(&mut reader, "closes");
     input.fail_open = reader.edited_checkbox("fail-open");
     input.bind_address = reader.edited_checkbox("bind");
     input.renew_on_activity = reader.edited_checkbox("renew");

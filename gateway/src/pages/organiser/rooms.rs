@@ -172,6 +172,7 @@ fn summary(room: &Room, now: Timestamp) -> RoomSummary {
     summary.name = record.settings.name.clone();
     summary.return_urls = record.settings.return_urls.clone();
     summary.ends_at = (record.ends_at() > now).then(|| moment(record.ends_at(), None));
+    summary.is_open_ended = room.is_open_ended();
     summary.is_off = !room.options.enabled;
     summary.state = room.state.map(|state| state.to_string());
     summary

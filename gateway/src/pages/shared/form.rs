@@ -7,7 +7,7 @@ use crate::common::error::{ServiceError, TokenError};
 use crate::common::idempotency::{IdempotencyKey, digest};
 use crate::common::list_error::ListError;
 use crate::common::validation;
-use crate::http::extract::read_body;
+use crate::http::body::read_body;
 use crate::http::problem::Problem;
 use crate::http::session;
 use crate::services::AppState;
@@ -91,12 +91,10 @@ impl Form {
         let parts =
             parse_multipart(&kind, body).await.ok_or_else(|| Problem::malformed("invalid multipart/form-data body"))?;
         let file = parts.iter().find(|part| part.is_file).map(|part| part.bytes.clone()).unwrap_or_default();
+        // The multipart boundary is random, so the idempotency key hashes only the parts.
+        let sent = digest(&parts.iter().flat_map(|part| [part.name.as_bytes(), &part.bytes]).collect::<Vec<_>>());
         let fields = parts.into_iter().filter(|part| !part.is_file);
         let fields = fields.map(|part| (part.name, String::from_utf8_lossy(&part.bytes).into_owned())).collect();
-        // The multipart boundary is random, so the idempotency key hashes only the parts.
-        let fields: Vec<(String, String)> = fields;
-        let text = fields.iter().map(|(name, value)| format!("{name}={value}\n")).collect::<String>();
-        let sent = digest(&[text.as_bytes(), &file]);
         Ok((Self::new(fields, &path, &sent)?, file))
     }
 

@@ -64,6 +64,7 @@ async fn serve_until(mut listener: Box<dyn AnyListener>, gateway: Gateway, mut s
         |gateway| Box::pin(async move { gateway.report_presence().await }),
         |gateway| Box::pin(async move { gateway.finish_jobs().await }),
         |gateway| Box::pin(async move { gateway.watch_readiness().await }),
+        |gateway| Box::pin(async move { gateway.keep_rooms_open().await }),
         |gateway| Box::pin(async move { gateway.app.accounts.run_data_retention().await }),
         |gateway| Box::pin(async move { gateway.app.organisations.run_key_reviews().await }),
     ];

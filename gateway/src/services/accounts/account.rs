@@ -8,6 +8,7 @@ use crate::services::sessions::authentication::SignedIn;
 use crate::services::sessions::login::language_code;
 use crate::tokens::{AuthSource, Caller};
 use std::cmp::Reverse;
+use std::collections::BTreeMap;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
     Account, AccountChange, AccountPreferences, AddressKey, AddressRecords, AddressStep, Denial, ExactAddress,
@@ -226,8 +227,13 @@ impl AccountService {
             _ => self.list_tickets_by_email(caller).await?,
         };
         let (own, has_own) = self.ctx.get_buyer_holdings(caller).await?;
-        orders.retain(|found| own.orders.iter().all(|order| order.order != found.order.order));
-        orders.extend(own.orders.into_iter().map(|order| AccountOrderEntry { order, code: None }));
+        let mut placed = BTreeMap::new();
+        for listed in own.orders.chunk_by(|one, other| one.order.group() == other.order.group()) {
+            let all = self.ctx.complete_orders(listed[0].order.group(), caller.user, listed.to_vec()).await?;
+            placed.extend(all.into_iter().filter(|it| caller.covers_showtime(it.showtime)).map(|it| (it.order, it)));
+        }
+        orders.retain(|found| !placed.contains_key(&found.order.order));
+        orders.extend(placed.into_values().map(|order| AccountOrderEntry { order, code: None }));
         orders.sort_by_key(|found| Reverse((found.order.placed_at, found.order.order)));
         Ok(AddressTickets { orders, received, is_complete: has_all && has_own })
     }

@@ -20,12 +20,18 @@ use vestibule_engine::{
 const GROUP_CONCURRENCY: usize = 16;
 /// The maximum number of related addresses that are listed.
 const RELATED_MAX: usize = 50;
+/// A group returns at most this many records of each kind.
+const RECORDS_MAX: usize = 200;
 
 /// The records of one address, each with its showtime.
 #[derive(Default)]
 pub(crate) struct PersonalRecords {
     pub(crate) entries: Vec<(WaitlistEntry, Arc<Showtime>)>,
     pub(crate) transfers: Vec<(ReceivedTransfer, Arc<Showtime>)>,
+    /// Whether a group may have more entries or transfers than it returned.
+    pub(crate) is_cut: bool,
+    /// Whether a group may have more orders with this address than it returns.
+    pub(crate) are_orders_cut: bool,
 }
 
 impl AccountService {
@@ -73,6 +79,8 @@ impl AccountService {
         let mut all = PersonalRecords::default();
         for (_, records) in self.query_address_records(groups, address, Consistency::Linearizable).await {
             let records = records?;
+            all.is_cut |= records.entries.len().max(records.transfers.len()) >= RECORDS_MAX;
+            all.are_orders_cut |= records.orders.len() >= RECORDS_MAX;
             for entry in records.entries {
                 let showtime = self.ctx.cache.showtime(entry.view.showtime).await?;
                 all.entries.push((entry, showtime));

@@ -27,10 +27,10 @@ use vestibule_web::Language;
 
 /// The number of days reported, ending today. Earlier sales count towards the first day.
 const DAYS_MAX: i64 = 400;
-/// The maximum number of orders on a guest list.
-const GUESTS_MAX: usize = 50_000;
+/// The maximum number of orders on a guest list. A longer one is refused, because a part of it would mislead.
+const GUESTS_MAX: usize = 200_000;
 /// The maximum number of queries per guest list. Each query scans a bounded number of orders.
-const QUERIES_MAX: usize = 500;
+const QUERIES_MAX: usize = 1_000;
 /// The page size for reading orders.
 const PAGE_LEN: u32 = 1_000;
 /// How many orders are queried for their transfers concurrently.
@@ -96,8 +96,6 @@ pub(crate) struct ShowtimeGuestList {
     pub(crate) showtime: Arc<Showtime>,
     pub(crate) cached_event: Option<Arc<CachedEvent>>,
     pub(crate) list: Vec<Guest>,
-    /// `false` if the list was truncated.
-    pub(crate) is_complete: bool,
 }
 
 impl BackOfficeService {
@@ -211,8 +209,7 @@ impl BackOfficeService {
             ..OrderFilter::default()
         };
         let mut list = Vec::new();
-        let mut is_complete = false;
-        for _ in 0..QUERIES_MAX {
+        for queries in 1.. {
             let (mut orders, next) = self.ctx.cluster.orders(id.group(), filter.clone()).await?;
             if is_cancelled {
                 // Staff still need to reach those who had tickets at the cancellation.
@@ -232,13 +229,14 @@ impl BackOfficeService {
                 promo_code: String::new(),
                 checked_in: 0,
             }));
-            is_complete = next.is_none() && list.len() <= GUESTS_MAX;
-            if next.is_none() || list.len() >= GUESTS_MAX {
+            if list.len() > GUESTS_MAX || next.is_some() && queries == QUERIES_MAX {
+                return Err(ServiceError::TooManyOrders);
+            }
+            if next.is_none() {
                 break;
             }
             filter.before = next;
         }
-        list.truncate(GUESTS_MAX);
         let mut sent = self.find_sent_places(id).await?;
         list.iter_mut().for_each(|guest| guest.sent = sent.remove(&guest.order).unwrap_or_default());
         let checked_in = self.count_check_ins(id).await?;
@@ -267,7 +265,7 @@ impl BackOfficeService {
             list
         });
         let list = list.await?;
-        Ok(ShowtimeGuestList { showtime, cached_event, list, is_complete })
+        Ok(ShowtimeGuestList { showtime, cached_event, list })
     }
 
     /// For each order with transfers, the places of the valid passes that the buyer no longer has.
@@ -278,7 +276,7 @@ impl BackOfficeService {
             Ok((order, sent.map(|line| line.spot).collect()))
         };
         let orders = self.ctx.cluster.orders_with_transfers(id).await?;
-        stream::iter(orders).take(GUESTS_MAX).map(read).buffered(CONCURRENCY).try_collect().await
+        stream::iter(orders).map(read).buffered(CONCURRENCY).try_collect().await
     }
 
     /// How many tickets of each order were scanned, whether or not their holders have left again.

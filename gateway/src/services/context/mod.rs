@@ -2,6 +2,7 @@
 
 pub(super) mod buyer_state_cache;
 pub(super) mod calendar;
+pub(super) mod current_tiers;
 pub(super) mod documents;
 mod due_groups;
 mod groups_cache;
@@ -15,6 +16,7 @@ mod showtimes;
 pub(super) mod tax_terms;
 mod ticket_keys;
 mod upgrade;
+mod user_orders;
 pub(super) mod write_result;
 
 pub(crate) use service::Context;

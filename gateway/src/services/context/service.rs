@@ -5,6 +5,7 @@ use super::due_groups::DueGroups;
 use super::groups_cache::GroupsCache;
 use crate::cache::{CatalogueCache, EventCache, ForwardCache, ShowtimeCache, SiteBrandCache, SummaryCache};
 use crate::common::blocking::BlockingPool;
+use crate::common::body_budget::BodyBudget;
 use crate::common::cluster_level::ClusterLevel;
 use crate::common::config::GatewayConfig;
 use crate::common::erased::Erased;
@@ -35,6 +36,7 @@ pub(crate) struct ContextFields {
     pub(crate) blocking_pool: BlockingPool,
     /// Processes organisers' imports and exports one at a time, because each takes seconds and a lot of memory.
     pub(crate) file_pool: BlockingPool,
+    pub(crate) body_budget: BodyBudget,
     pub(in crate::services) cluster: ClusterCalls,
     pub(in crate::services) catalogue: CatalogueCache,
     pub(in crate::services) event_cache: EventCache,
@@ -78,6 +80,7 @@ impl Context {
             )),
             forwards: ForwardCache::new(cluster.clone()),
             file_pool: BlockingPool::serial(config.heavy_work),
+            body_budget: BodyBudget::default(),
             catalogue: CatalogueCache::new(cluster.clone()),
             event_cache: EventCache::default(),
             site_brand: SiteBrandCache::default(),

@@ -7,7 +7,8 @@ use vestibule_api::bodies::quotes::TicketChoice;
 use vestibule_engine::{AreaId, LineId, SEATS_PER_HOLD_MAX, TicketTypeId};
 
 /// Converts choices to the types of a [`TicketSelection`](vestibule_engine::TicketSelection). An area's places are
-/// assigned in the order of the choices. The engine checks that the hold has these places.
+/// assigned in the order of the choices. Places without a type are left out. The engine checks that the hold has
+/// the others.
 pub(crate) fn ticket_types_by_line(
     choices: &[TicketChoice],
     layout: &Layout,
@@ -15,7 +16,7 @@ pub(crate) fn ticket_types_by_line(
     let mut types = Vec::new();
     let mut assigned = BTreeMap::<AreaId, u16>::new();
     for choice in choices {
-        let ticket_type = TicketTypeId(choice.ticket_type);
+        let ticket_type = choice.ticket_type.map(TicketTypeId);
         let quantity = choice.quantity.unwrap_or(1);
         if quantity == 0 || quantity.saturating_add(types.len() as u32) > SEATS_PER_HOLD_MAX {
             let reason = format!("each quantity must be positive, and their sum at most {SEATS_PER_HOLD_MAX}");
@@ -36,5 +37,5 @@ pub(crate) fn ticket_types_by_line(
             _ => return Err(out_of_bounds("tickets", "each element needs either a seat, or an area and a quantity")),
         }
     }
-    Ok(types)
+    Ok(types.into_iter().filter_map(|(line_id, ticket_type)| Some((line_id, ticket_type?))).collect())
 }

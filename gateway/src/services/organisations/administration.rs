@@ -67,7 +67,7 @@ impl OrganisationService {
         let command =
             DirectoryCommand::CreateOrganisation(CreateOrganisation { by: caller.user, name: name.to_owned() });
         match self.ctx.cluster.directory(key.request_id(&*self.ctx.ids, caller.user), command).await?.outcome()? {
-            Outcome::OrganisationCreated { organisation } => self.ctx.set_up_organisation(organisation).await,
+            Outcome::OrganisationCreated { organisation } => Ok(organisation),
             other => Err(unexpected(&other)),
         }
     }

@@ -7,13 +7,12 @@ use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation::check_line;
 use crate::services::context::orders::{OrderWithShowtime, extract_order};
-use crate::services::context::settings::KeylessRefunds;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::services::inventory::seat_request::{SeatRequest, seat_ids};
 use crate::tokens::Caller;
 use vestibule_engine::{
-    LineId, Money, OrderId, OrderPart, OrderView, Places, RefundOnce, RefundOrder, RefundPart, RefundPasses, Refusal,
-    SeatChoice, ShardCommand, ShardQuery,
+    LineId, Money, OrderId, OrderPart, OrderView, Places, RefundOrder, RefundPart, RefundPasses, Refusal, SeatChoice,
+    ShardCommand, ShardQuery,
 };
 
 /// The part of an order to refund, with seats and areas identified by name.
@@ -38,6 +37,14 @@ enum Refund {
 }
 
 impl RefundSelection {
+    /// Whether a second identical request would find something else to refund, even if the first voided its tickets.
+    const fn can_repeat(&self) -> bool {
+        match self {
+            Self::Area { .. } | Self::Amount(_) => true,
+            Self::Whole | Self::Seats(_) | Self::Lines(_) => false,
+        }
+    }
+
     fn resolve(
         self,
         order: OrderId,
@@ -119,7 +126,8 @@ impl PaymentService {
         Ok(RefundPreview { places, line_ids, amount: Money { amount: sum.min(left.amount), ..left }, loaded })
     }
 
-    /// Refunds all or part of an order. The refunded seats go back on sale unless `keeps_places` is set.
+    /// Refunds all or part of an order. The refunded seats go back on sale unless `keeps_places` is set. A refund
+    /// whose repetition could pay again needs an idempotency key.
     pub(crate) async fn refund_order(
         &self,
         caller: Caller,
@@ -132,17 +140,10 @@ impl PaymentService {
         let organiser = caller.organiser()?;
         check_line("reason", &reason)?;
         let OrderWithShowtime { showtime, name, order: before } = self.ctx.get_organisation_order(caller, id).await?.0;
-        let keyless = match key.required() {
-            Ok(_) => None,
-            Err(_) => Some(self.ctx.keyless_refunds(showtime.info.organisation).await?),
-        };
-        if keyless == Some(KeylessRefunds::Refused) {
-            return Err(ServiceError::IdempotencyKeyRequired);
+        if keeps_places || part.can_repeat() {
+            key.required()?;
         }
         let command = match part.resolve(id, &showtime.layout, keeps_places, reason)? {
-            Refund::Part(request) if keyless == Some(KeylessRefunds::AcceptedUnlessRepeated) => {
-                ShardCommand::RefundOnce(Box::new(RefundOnce::new(request)))
-            }
             // Prefers the older command, which works while the cluster is being upgraded.
             Refund::Part(RefundPart { part: OrderPart::Whole, reason, .. }) if !keeps_places => {
                 ShardCommand::RefundOrder(RefundOrder { order: id, seats: None, reason })

@@ -56,6 +56,13 @@ impl TicketTypeSpec {
         TypeSettings::new(resolved, self.limits(), self.is_tier)
     }
 
+    /// Whether buyers would get this type without choosing it, if the sale opened now.
+    pub(crate) fn is_tier_on_sale(&self, map: &SeatMap, now: Timestamp) -> bool {
+        let resolved = self.prices.values().next().and_then(|price| self.resolve(map, price.currency).ok());
+        let is_on_sale = !self.is_retired && self.until.is_none_or(|until| now < until);
+        is_on_sale && resolved.is_some_and(|it| self.settings(it).is_tier())
+    }
+
     pub(crate) fn limits(&self) -> TypeLimits {
         let mut limits = TypeLimits::default();
         limits.quota = self.quota;

@@ -6,6 +6,7 @@ use crate::presence::{ActiveBuyer, KnownTicketState};
 use futures::future::join_all;
 use futures::stream::{self, StreamExt};
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::atomic::Ordering;
 use std::time::Duration;
 use tokio::time::{MissedTickBehavior, interval, sleep};
 use vestibule_cluster::Consistency;
@@ -76,7 +77,15 @@ impl QueueService {
         received: &[ActiveBuyer],
     ) -> Result<Option<ShowtimeId>, ServiceError> {
         let queue = self.queue_of(showtime).await?;
-        let status = self.ctx.cache.showtime_or_run(queue).await?.status().await?;
+        let cached = self.ctx.cache.showtime_or_run(queue).await?;
+        if received.iter().any(ActiveBuyer::is_seen_by_proxy) {
+            cached.is_behind_proxy.store(true, Ordering::Relaxed);
+        }
+        // Only a proxy tells the gateway who is active on a room's site. Without one, everybody would seem idle.
+        if cached.info.room.is_some() && !cached.is_behind_proxy.load(Ordering::Relaxed) {
+            return Ok(None);
+        }
+        let status = cached.status().await?;
         // A ballot has no idle timeout, and its turns last for days.
         let needs_heartbeat = status.ballot().is_none();
         let status = &status.view;

@@ -99,7 +99,7 @@ impl RoomService {
         let run = room.record.run;
         let settings = changed_settings(&before.settings, input)?;
         self.check_options(input).await?;
-        let patch = queue_patch(&room.sale, input, now)?;
+        let patch = queue_patch(&room, input, now)?;
         let sale = patch.apply(&room.sale);
         let expected = expected_version.unwrap_or(before.version);
         let mut index = 0;
@@ -149,7 +149,9 @@ impl RoomService {
         let sale = new_run(&before.sale, input, self.ctx.clock.now())?;
         let change = RoomChange::StartRun { sale, draw_secret: self.generate_secret() };
         let request = key.request_id(&*self.ctx.ids, caller.user);
-        let replayed = self.send_change(request, (before.organisation, id), change).await?.replayed;
+        let WriteResult { value: version, replayed, .. } =
+            self.send_change(request, (before.organisation, id), change).await?;
+        self.store_open_ended((before.organisation, id), version, input.closes_at.is_none()).await?;
         let written = self.reload(id, replayed).await?;
         if written.value.record.run != before.run {
             self.purge_run(before.run).await;
@@ -187,7 +189,7 @@ impl RoomService {
     }
 
     /// Returns the room's version after the change.
-    async fn send_change(
+    pub(super) async fn send_change(
         &self,
         request: RequestId,
         (organisation, room): (OrganisationId, RoomId),
@@ -209,7 +211,7 @@ impl RoomService {
     }
 
     /// Purges a run now if its group answers. Otherwise the run's own deadline does so.
-    async fn purge_run(&self, run: ShowtimeId) {
+    pub(super) async fn purge_run(&self, run: ShowtimeId) {
         let command = ShardCommand::PurgeShowtime(PurgeShowtime { showtime: run });
         if let Ok(applied) = self.ctx.cluster.shard_idempotent(run.group(), command).await
             && let Some(cached) = self.ctx.cache.cached_showtime(run)
@@ -218,7 +220,7 @@ impl RoomService {
         }
     }
 
-    fn generate_secret(&self) -> [u8; 32] {
+    pub(super) fn generate_secret(&self) -> [u8; 32] {
         let mut secret = [0; 32];
         secret[..16].copy_from_slice(&self.ctx.ids.draw().to_be_bytes());
         secret[16..].copy_from_slice(&self.ctx.ids.draw().to_be_bytes());

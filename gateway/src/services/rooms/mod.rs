@@ -2,6 +2,7 @@
 
 mod lookup;
 mod management;
+mod open_ended;
 mod options;
 mod renewal;
 mod renewal_cache;

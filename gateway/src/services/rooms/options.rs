@@ -10,7 +10,7 @@ use vestibule_cluster::Consistency;
 use vestibule_engine::{DirectoryQuery, OrganisationId, RequestId, RoomId, RoomRecord};
 
 const SETTING: &str = "room-options";
-const NAMES: [&str; 4] = ["enabled", "renew", "crossSite", "autoAdmit"];
+const NAMES: [&str; 5] = ["enabled", "renew", "crossSite", "autoAdmit", "openEnded"];
 /// How often a write is tried while others change rooms of the organisation.
 const ATTEMPTS_MAX: u32 = 8;
 
@@ -18,14 +18,15 @@ const ATTEMPTS_MAX: u32 = 8;
 /// from undoing a later one.
 type Stored = BTreeMap<u64, BTreeMap<String, (u64, bool)>>;
 
-fn given(input: &RoomInput) -> [Option<bool>; 4] {
-    [input.enabled, input.renew_on_activity, input.cross_site_cookie, input.auto_admit]
+fn given(input: &RoomInput) -> [Option<bool>; 5] {
+    let is_open_ended = input.closes_at.map(|end| end.is_none());
+    [input.enabled, input.renew_on_activity, input.cross_site_cookie, input.auto_admit, is_open_ended]
 }
 
 impl RoomService {
     /// Refuses a switch that a gateway of the previous release would ignore.
     pub(super) async fn check_options(&self, input: &RoomInput) -> Result<(), ServiceError> {
-        let [enabled, others @ ..] = given(input);
+        let [enabled, others @ .., _] = given(input);
         if enabled == Some(false) || others.contains(&Some(true)) {
             self.ctx.level.require(Feature::RoomOptions).await?;
         }
@@ -40,24 +41,44 @@ impl RoomService {
     ) -> Result<(RoomOptions, u64), ServiceError> {
         let consistency = if is_linearizable { Consistency::Linearizable } else { Consistency::AppliedMin(0) };
         let (stored, version): (Stored, _) = self.ctx.read_setting(room.organisation, SETTING, consistency).await?;
-        let [enabled, renew, cross_site, auto_admit] = NAMES.map(|name| Some(stored.get(&room.room.0)?.get(name)?.1));
+        let [enabled, renew, cross_site, auto_admit, open_ended] =
+            NAMES.map(|name| Some(stored.get(&room.room.0)?.get(name)?.1));
         let mut options = RoomOptions::default();
         options.enabled = enabled.unwrap_or(true);
         options.renew_on_activity = renew.unwrap_or(false);
         options.cross_site_cookie = cross_site.unwrap_or(false);
         options.auto_admit = auto_admit.unwrap_or(false);
+        options.is_open_ended = open_ended;
         Ok((options, version))
     }
 
     /// Stores the switches of the input that gave the room this version. In a new room, absent ones are on.
     pub(super) async fn store_options(
         &self,
-        (organisation, id): (OrganisationId, RoomId),
+        room: (OrganisationId, RoomId),
         version: u64,
         input: &RoomInput,
     ) -> Result<(), ServiceError> {
-        let values = given(input).map(|value| value.or((version == 1).then_some(true)));
-        if values == [None; 4] || !self.ctx.level.supports(Feature::RoomOptions).await? {
+        self.store_values(room, version, given(input).map(|value| value.or((version == 1).then_some(true)))).await
+    }
+
+    /// Stores whether the run that the room has at this version is without an end.
+    pub(super) async fn store_open_ended(
+        &self,
+        room: (OrganisationId, RoomId),
+        version: u64,
+        is_open_ended: bool,
+    ) -> Result<(), ServiceError> {
+        self.store_values(room, version, [None, None, None, None, Some(is_open_ended)]).await
+    }
+
+    async fn store_values(
+        &self,
+        (organisation, id): (OrganisationId, RoomId),
+        version: u64,
+        values: [Option<bool>; 5],
+    ) -> Result<(), ServiceError> {
+        if values == [None; 5] || !self.ctx.level.supports(Feature::RoomOptions).await? {
             return Ok(());
         }
         let mut attempts = 1;

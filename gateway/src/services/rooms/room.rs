@@ -50,6 +50,11 @@ impl Room {
         self.previous_secret.as_ref().filter(|(_, until)| now < *until).map(|(secret, until)| (&**secret, *until))
     }
 
+    /// Whether the organiser chose no end, so that the room keeps queueing.
+    pub(crate) fn is_open_ended(&self) -> bool {
+        self.options.is_open_ended == Some(true)
+    }
+
     /// How long after its own expiry a cookie may belong to a renewed session.
     pub(crate) fn renewal_secs(&self) -> u64 {
         if self.options.renew_on_activity { self.sale.hold_total_max.0 / 1_000 } else { 0 }

@@ -1,13 +1,22 @@
 //! The sessions of a room's admitted visitors.
 
+use super::room::Room;
 use super::service::RoomService;
 use crate::common::error::{ServiceError, no_such_ticket};
+use std::sync::atomic::Ordering;
 use vestibule_engine::{LeaveQueue, Refusal, ShardAnswer, ShardCommand, ShardQuery, TicketId, TicketView};
 
 impl RoomService {
     /// Records in memory that an admitted visitor is active. The next presence report restarts their idle timeout.
     pub(crate) fn record_activity(&self, ticket: TicketId) {
         self.queue.presence.record_admitted(ticket);
+    }
+
+    /// Records that a proxy guards the room's site, so that a visitor without requests can be taken for idle.
+    pub(crate) fn record_proxy(&self, room: &Room) {
+        if let Some(run) = self.ctx.cache.cached_showtime(room.record.run) {
+            run.is_behind_proxy.store(true, Ordering::Relaxed);
+        }
     }
 
     pub(super) async fn read_ticket(

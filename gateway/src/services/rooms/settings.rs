@@ -1,5 +1,6 @@
 //! Turns an organiser's input into the settings of a room and its queue.
 
+use super::room::Room;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::validation::check_name;
 use url::Url;
@@ -8,7 +9,10 @@ use vestibule_api::time::time_text;
 use vestibule_engine::{Method, Millis, RoomSettings, Sale, SalePatch, Timestamp};
 
 const DAY_SECS: u64 = 24 * 60 * 60;
-const RUN_LEN_DEFAULT: Millis = Millis::from_secs(30 * DAY_SECS);
+/// The engine needs an end for every run. Without a chosen one, a run is given this long, and is extended in time.
+pub(super) const RUN_LEN_DEFAULT: Millis = Millis::from_secs(30 * DAY_SECS);
+/// A run without a chosen end is extended once it has less than this left.
+const RUN_LEFT_MIN: Millis = Millis::from_secs(14 * DAY_SECS);
 /// A run's queue tickets are freed only by its purge.
 const RUN_LEN_MAX: Millis = Millis::from_secs(366 * DAY_SECS);
 const SESSION_SECS_DEFAULT: u64 = 30 * 60;
@@ -33,7 +37,7 @@ pub(super) fn new_room(input: &RoomInput, now: Timestamp) -> Result<(RoomSetting
     schedule.method = input.method;
     schedule.prequeue_at = input.prequeue_at.flatten();
     schedule.opens_at = input.opens_at;
-    schedule.closes_at = input.closes_at;
+    schedule.closes_at = input.closes_at.flatten();
     Ok((settings, new_run(&limits_patch(&sale, input)?.apply(&sale), &schedule, now)?))
 }
 
@@ -67,14 +71,20 @@ pub(super) fn changed_settings(before: &RoomSettings, input: &RoomInput) -> Resu
 }
 
 /// The change to the queue of the current run.
-pub(super) fn queue_patch(before: &Sale, input: &RoomInput, now: Timestamp) -> Result<SalePatch, ServiceError> {
-    let patch = SalePatch {
+pub(super) fn queue_patch(room: &Room, input: &RoomInput, now: Timestamp) -> Result<SalePatch, ServiceError> {
+    let before = &room.sale;
+    let mut patch = SalePatch {
         method: input.method.map(method_of),
         prequeue_at: input.prequeue_at.map(|at| at.map(|at| at.0)),
         opens_at: input.opens_at.map(|at| Some(at.0)),
-        closes_at: input.closes_at.map(|at| Some(at.0)),
+        closes_at: input.closes_at.flatten().map(|at| Some(at.0)),
         ..limits_patch(before, input)?
     };
+    let loses_end = input.closes_at == Some(None);
+    let moves_open_ended = input.closes_at.is_none() && input.opens_at.is_some() && room.is_open_ended();
+    if loses_end || moves_open_ended {
+        patch.closes_at = extended_end(&patch.apply(before), now).map(Some);
+    }
     let after = patch.apply(before);
     let schedule = |sale: &Sale| (sale.method, sale.prequeue_at, sale.opens_at, sale.closes_at);
     if schedule(&after) != schedule(before) && before.closes_at <= Some(now) {
@@ -85,6 +95,12 @@ pub(super) fn queue_patch(before: &Sale, input: &RoomInput, now: Timestamp) -> R
     }
     after.validate_for_room()?;
     Ok(patch)
+}
+
+/// The next end of a run without a chosen one, if its current end is near.
+pub(super) fn extended_end(sale: &Sale, now: Timestamp) -> Option<Timestamp> {
+    let from = sale.opens_at.map_or(now, |at| at.max(now));
+    (sale.closes_at < Some(from + RUN_LEFT_MIN)).then_some(from + RUN_LEN_DEFAULT)
 }
 
 /// The change to the admission limits. The engine extends a session as often as a hold, so the hold settings carry the

@@ -50,7 +50,7 @@ impl SessionService {
         let command = DirectoryCommand::CreateOrganisation(CreateOrganisation { by, name: name.to_owned() });
         let applied = self.ctx.cluster.directory(RequestId(by.0), command).await?;
         match applied.outcome()? {
-            Outcome::OrganisationCreated { organisation } => self.ctx.set_up_organisation(organisation).await,
+            Outcome::OrganisationCreated { organisation } => Ok(organisation),
             other => Err(ServiceError::internal(format!("unexpected outcome of creating an organisation: {other:?}"))),
         }
     }

@@ -6,6 +6,7 @@ use crate::support::shop::{HOUR, text};
 use crate::support::{World, eur};
 use http::StatusCode;
 use serde_json::{Value, Value::Null, json};
+use std::sync::atomic::Ordering;
 use vestibule_gateway::route_permissions;
 
 #[test]
@@ -28,30 +29,54 @@ fn every_path_with_patch_has_get() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn ineffective_query_parameters_get_a_warning() {
+async fn staff_request_with_an_ineffective_query_parameter_is_refused() {
     let fixture = RelayFixture::without_relay().await;
     fixture.sold("A-1").await;
     let guests = format!("/showtimes/{}/guests", fixture.showtime);
+    let order = text(&fixture.staff("GET", "/orders", Null).await.json()["items"][0]["orderId"]);
     for (path, expected) in [
-        (
-            "/orders?status=completed".to_owned(),
-            "the unknown parameter \"status\" is ignored; known parameters: showtimeId",
-        ),
-        ("/events?t%C3%B6wn%0A=Ulm".to_owned(), "the unknown parameter \"t\\u{f6}wn\\n\" is ignored"),
-        ("/seller?x=1".to_owned(), "the unknown parameter \"x\" is ignored; known parameters: none"),
-        ("/orders?q=a&q=b".to_owned(), "the parameter q is repeated"),
-        ("/venues?limit=ten".to_owned(), "the parameter limit is ignored"),
-        (format!("{guests}?limit=1&cursor=nonsense"), "the parameter cursor is ignored"),
-        ("/ledger?way=nonsense".to_owned(), "no entry of these days has this way"),
-        ("/orders?state=completed&limit=5".to_owned(), ""),
+        ("/orders?status=completed".to_owned(), "\"status\" is unknown; known parameters: showtimeId"),
+        ("/seller?t%C3%B6wn%0A=1".to_owned(), "\"t\\u{f6}wn\\n\" is unknown; known parameters: none"),
+        (format!("/orders/{order}?x=1"), "\"x\" is unknown"),
+        ("/orders?q=a&q=b".to_owned(), "q is repeated"),
+        ("/venues?limit=ten".to_owned(), "limit is not valid: expected a whole number"),
+        ("/api-keys?suspended=yes".to_owned(), "suspended is not valid: expected true or false"),
+        ("/ledger?format=pdf".to_owned(), "format is not valid: expected one of json, csv, xlsx"),
+        ("/ledger?lang=xx".to_owned(), "lang is not valid"),
+        (format!("{guests}?limit=1&cursor=nonsense"), "cursor is not valid"),
+    ] {
+        let problem = fixture.staff("GET", &path, Null).await.expect_problem(400, "malformed_request");
+        assert!(text(&problem["detail"]).starts_with(&format!("the parameter {expected}")), "{path}: {problem}");
+    }
+    fixture.staff("GET", "/orders?state=completed&limit=5&q=&lang=de", Null).await.expect(StatusCode::OK);
+}
+
+#[tokio::test(start_paused = true)]
+async fn refused_query_changes_nothing() {
+    let world = World::new();
+    let token = world.organizer().await;
+    let event = json!({"title": "Hamlet"});
+    world.ok(&token, "POST /events", event.clone()).await;
+    let commands = world.cluster.commands.load(Ordering::SeqCst);
+    let problem = world.api(&token, "POST /events?dry_run=true", event).await.expect_problem(400, "malformed_request");
+    assert_eq!(problem["field"], "dry_run");
+    assert_eq!(world.cluster.commands.load(Ordering::SeqCst), commands);
+}
+
+#[tokio::test(start_paused = true)]
+async fn public_route_only_warns_of_unknown_query_parameters() {
+    let fixture = RelayFixture::without_relay().await;
+    for (path, expected) in [
+        ("/events?utm_source=mail".to_owned(), "the parameter \"utm_source\" is unknown"),
         (format!("/showtimes/{}/queue?x=1", fixture.showtime), ""),
+        ("/ledger?way=nonsense".to_owned(), "no entry of these days has this way"),
     ] {
         let answer = fixture.staff("GET", &path, Null).await;
         let warning = answer.header("vestibule-warning");
         assert_eq!(answer.status, StatusCode::OK, "{path}");
         assert!(warning.starts_with(expected) && warning.is_empty() == expected.is_empty(), "{path}: {warning}");
     }
-    let many = fixture.staff("GET", "/seller?a&b&c&d&e&f&g", Null).await;
+    let many = fixture.staff("GET", "/events?a&b&c&d&e&f&g", Null).await;
     assert_eq!(many.headers.get_all("vestibule-warning").iter().count(), 5);
 }
 

@@ -6,5 +6,6 @@ mod cash_up;
 mod demand;
 mod figures;
 mod ledger;
+mod long_lists;
 mod order_management;
 mod workflows;

@@ -1,9 +1,9 @@
 //! Refunds through the API without an `Idempotency-Key`.
 
-use crate::support::shop::{ORGANISATION, Order, SECOND, Shop};
+use crate::support::shop::{ORGANISATION, Order, Shop};
 use crate::support::{TestResponse, World, eur};
 use http::StatusCode;
-use serde_json::{Value::Null, json};
+use serde_json::{Value, json};
 use vestibule_engine::{LEVEL_MAX, Level};
 
 /// A paid order of an organisation that was created at this level, after the upgrade.
@@ -17,68 +17,43 @@ async fn paid_order(created_at: Level) -> (Shop, Order) {
     (shop, order)
 }
 
-async fn refund_without_key(world: &World, order: &Order, cents: i64) -> TestResponse {
-    let token = world.organizer().await;
-    let body = json!({"amount": eur(cents), "reason": "ill"});
-    world.post(&format!("/orders/{}/refunds", order.id)).token(&token).json(body).send().await
+async fn refund_without_key(world: &World, order: &Order, mut part: Value) -> TestResponse {
+    part["reason"] = json!("ill");
+    world.post(&format!("/orders/{}/refunds", order.id)).token(&world.organizer().await).json(part).send().await
+}
+
+/// The cents that were paid back or are due.
+async fn returned(shop: &Shop, order: &Order) -> i64 {
+    let order = shop.read(&format!("/orders/{}", order.id)).await;
+    ["refunded", "refundDue"].iter().map(|field| order[field]["amount"].as_i64().unwrap()).sum()
 }
 
 #[tokio::test(start_paused = true)]
-async fn new_organisation_refuses_an_identical_refund_for_ten_minutes() {
-    let (shop, order) = paid_order(LEVEL_MAX).await;
-    let first = refund_without_key(&shop.world, &order, 300).await;
-    assert_eq!(first.status, StatusCode::ACCEPTED);
-    assert!(first.header("vestibule-warning").contains("Idempotency-Key"));
-
-    shop.world.advance(590 * SECOND).await;
-    let retry = refund_without_key(&shop.world.another_gateway(), &order, 300).await;
-    let problem = retry.expect_problem(409, "duplicate_refund");
-    assert!(problem["detail"].as_str().unwrap().contains("Idempotency-Key"), "{problem}");
-    refund_without_key(&shop.world, &order, 200).await.expect(StatusCode::ACCEPTED);
-    let keyed = shop.book(&order, "refunds", json!({"amount": eur(300), "reason": "ill"})).await;
-    assert_eq!(keyed.status, StatusCode::ACCEPTED);
-    assert!(keyed.header("vestibule-warning").is_empty());
-
-    shop.world.advance(11 * SECOND).await;
-    refund_without_key(&shop.world, &order, 300).await.expect(StatusCode::ACCEPTED);
-    let after = shop.read(&format!("/orders/{}", order.id)).await;
-    let cents = |field: &str| after[field]["amount"].as_i64().unwrap();
-    assert_eq!(cents("refunded") + cents("refundDue"), 1_100);
+async fn refund_that_could_repeat_needs_a_key_in_every_organisation() {
+    for level in [4, 5, LEVEL_MAX] {
+        let (shop, order) = paid_order(level).await;
+        let token = shop.world.organizer().await;
+        let settings = shop.world.ok(&token, "PATCH /refund-settings", json!({"requireIdempotencyKey": false})).await;
+        assert_eq!(settings["requireIdempotencyKey"], true);
+        for part in [
+            json!({"amount": eur(300)}),
+            json!({"places": {"area": "Pit", "quantity": 1}}),
+            json!({"seats": ["Stalls-A-1"], "keepSeats": true}),
+            json!({"keepSeats": true}),
+        ] {
+            refund_without_key(&shop.world, &order, part).await.expect_problem(400, "idempotency_key_required");
+        }
+        assert_eq!(returned(&shop, &order).await, 0);
+    }
 }
 
 #[tokio::test(start_paused = true)]
-async fn concurrent_identical_refunds_pay_once() {
-    let (shop, order) = paid_order(LEVEL_MAX).await;
-    let other = shop.world.another_gateway();
-    let (one, two) =
-        tokio::join!(refund_without_key(&shop.world, &order, 300), refund_without_key(&other, &order, 300));
-    let mut statuses = [one.status, two.status];
-    statuses.sort();
-    assert_eq!(statuses, [StatusCode::ACCEPTED, StatusCode::CONFLICT]);
-}
-
-#[tokio::test(start_paused = true)]
-async fn new_organisation_can_require_the_key() {
-    let (shop, order) = paid_order(LEVEL_MAX).await;
-    let token = shop.world.organizer().await;
-    assert_eq!(shop.world.ok(&token, "GET /refund-settings", Null).await["requireIdempotencyKey"], false);
-    shop.world.ok(&token, "PATCH /refund-settings", json!({"requireIdempotencyKey": true})).await;
-    refund_without_key(&shop.world, &order, 300).await.expect_problem(400, "idempotency_key_required");
-}
-
-#[tokio::test(start_paused = true)]
-async fn organisation_from_level_5_still_requires_the_key() {
-    let (shop, order) = paid_order(5).await;
-    refund_without_key(&shop.world, &order, 300).await.expect_problem(400, "idempotency_key_required");
-    let token = shop.world.organizer().await;
-    shop.world.ok(&token, "PATCH /refund-settings", json!({"requireIdempotencyKey": false})).await;
-    refund_without_key(&shop.world, &order, 300).await.expect(StatusCode::ACCEPTED);
-}
-
-#[tokio::test(start_paused = true)]
-async fn organisation_from_level_4_still_accepts_identical_refunds() {
-    let (shop, order) = paid_order(4).await;
-    for _ in 0..2 {
-        refund_without_key(&shop.world, &order, 300).await.expect(StatusCode::ACCEPTED);
+async fn refund_that_voids_its_tickets_needs_no_key_and_pays_once() {
+    for part in [json!({}), json!({"seats": ["Stalls-A-1"]})] {
+        let (shop, order) = paid_order(LEVEL_MAX).await;
+        let refunded = refund_without_key(&shop.world, &order, part.clone()).await.expect(StatusCode::ACCEPTED);
+        let retry = refund_without_key(&shop.world, &order, part).await;
+        assert!(retry.status.is_client_error(), "{}", retry.json());
+        assert_eq!(returned(&shop, &order).await, refunded["total"]["amount"]);
     }
 }

@@ -377,6 +377,22 @@ async fn idle_timeout_runs_while_the_room_has_no_requests() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn visitor_of_a_site_without_a_proxy_counts_for_the_whole_session() {
+    let site = GuardedSite::new(json!({"idleSeconds": 300})).await;
+    let gateway = site.world.gateway.clone();
+    tokio::spawn(async move { gateway.report_presence().await });
+    let mut ann = site.visitor();
+    ann.join("/sale").await;
+    assert_eq!(ann.queue_state().await, "admitted");
+    let mut bob = site.visitor();
+    bob.join("/sale").await;
+    for _ in 0..60 {
+        site.pass(10).await;
+        assert_eq!(bob.queue_state().await, "waiting");
+    }
+}
+
+#[tokio::test(start_paused = true)]
 async fn bound_cookie_works_only_from_its_address() {
     for is_bound in [true, false] {
         let site = GuardedSite::new(json!({"bindAddress": is_bound})).await;

@@ -4,3 +4,4 @@ mod guard;
 mod guard_adapters;
 mod guard_options;
 mod management;
+mod open_ended;

@@ -5,6 +5,7 @@ mod ballots;
 pub(crate) mod concurrent_edits;
 mod conditional_changes;
 mod console;
+mod current_tiers;
 mod dedicated_groups;
 mod drafts;
 mod long_runs;

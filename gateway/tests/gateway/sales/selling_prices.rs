@@ -43,8 +43,13 @@ async fn list_basket_quote_and_checkout_show_one_price() {
     let (guest, held) = hold(&it.world, &it.sales[0], seat(3)).await;
     assert_eq!(held.json()["total"], eur(5_000));
     let quote = format!("POST /holds/{}/quote", text(&held.json()["holdId"]));
-    assert_eq!(it.world.api(&guest, &quote, json!({})).await.json()["total"], eur(5_000));
-    assert_eq!(it.world.api(&guest, &quote, json!({"applyTiers": true})).await.json()["total"], eur(1_000));
+    assert_eq!(
+        it.world.api(&guest, &quote, json!({"tickets": [{"seat": "Stalls-A-3", "ticketType": 0}]})).await.json()["total"],
+        eur(5_000)
+    );
+    for body in [json!({}), json!({"applyTiers": false}), json!({"tickets": [{"seat": "Stalls-A-3"}]})] {
+        assert_eq!(it.world.api(&guest, &quote, body).await.json()["total"], eur(1_000));
+    }
 }
 
 #[tokio::test(start_paused = true)]

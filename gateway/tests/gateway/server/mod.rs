@@ -8,3 +8,4 @@ mod response_cache;
 mod serve;
 mod shop_limits;
 mod tokens;
+mod upload_budget;

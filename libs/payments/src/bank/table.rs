@@ -8,6 +8,8 @@ use vestibule_engine::Currency;
 /// The maximum number of records before the header.
 const PREAMBLE_LEN_MAX: usize = 50;
 const COLUMNS_MAX: usize = 256;
+/// The reader needs up to 24 bytes for each cell, even for an empty one.
+const CELLS_MAX: usize = 128 * LINES_MAX;
 const DELIMITERS: [u8; 4] = *b";,\t|";
 /// The maximum length of a heading or cell that is shown to the user, in characters.
 pub(super) const EXCERPT_LEN_MAX: usize = 60;
@@ -40,6 +42,7 @@ pub(super) struct Record {
 impl Table {
     /// Parses a table. The header is the first record with the most `known` column names, and needs at least two.
     pub(super) fn read(text: &str, known: &[&[&str]]) -> Result<Self, BadFile> {
+        check_size(text)?;
         let is_known = |cell: &&str| {
             let name = Heading::new(cell).name;
             known.iter().any(|names| names.contains(&name.as_str()))
@@ -62,6 +65,7 @@ impl Table {
     /// Parses a table whose header is unknown or missing. Its body starts at the first of the widest records that
     /// satisfy `is_data`, and the record above is the header if it is about as wide.
     pub(super) fn read_by_content(text: &str, is_data: impl Fn(&Record) -> bool) -> Result<Self, BadFile> {
+        check_size(text)?;
         let mut widest = 2;
         let mut best = None;
         for delimiter in DELIMITERS {
@@ -192,6 +196,14 @@ pub(super) fn one_line(text: &str, len_max: usize) -> String {
     let words = text.split(|it: char| it.is_whitespace() || it.is_control() || is_bidi_control(it));
     let letters = words.filter(|word| !word.is_empty()).flat_map(|word| " ".chars().chain(word.chars()));
     letters.skip(1).take(len_max).collect::<String>().trim_end().to_owned()
+}
+
+/// Refuses a text with more cells than any table has, before they take memory.
+fn check_size(text: &str) -> Result<(), BadFile> {
+    if DELIMITERS.iter().all(|&delimiter| text.matches(char::from(delimiter)).nth(CELLS_MAX).is_none()) {
+        return Ok(());
+    }
+    Err(if text.lines().nth(LINES_MAX).is_some() { BadFile::TooLong } else { BadFile::Format })
 }
 
 fn records(text: &str, delimiter: u8) -> impl Iterator<Item = Record> {

@@ -45,6 +45,8 @@ pub struct RoomSummary {
     pub is_off: bool,
     /// When the run ends. `None` once it has ended.
     pub ends_at: Option<Moment>,
+    /// Whether the organiser chose no end, so that `ends_at` is never reached.
+    pub is_open_ended: bool,
 }
 
 /// The values that an organiser copies into a proxy or connector, besides the room's id.

@@ -11,9 +11,12 @@ pub(super) fn view(context: &PlannerContext) -> ReviewStep {
     let outline = &context.outline;
     let sale = &context.outline.sale;
     let zone = outline.effective_time_zone(&context.venues);
-    let costs = outline.prices.values().copied();
-    let span = costs.clone().min_by_key(|price| price.amount).zip(costs.max_by_key(|price| price.amount));
     let map = context.layout.as_ref().map(|layout| &layout.corrected_map);
+    let full_prices = outline.prices.values().copied();
+    let tiers = outline.ticket_types.iter().filter(|it| map.is_some_and(|map| it.is_tier_on_sale(map, context.now)));
+    let tier_prices = tiers.flat_map(|it| it.prices.values().copied());
+    let lowest = full_prices.clone().chain(tier_prices).min_by_key(|price| price.amount);
+    let span = lowest.zip(full_prices.max_by_key(|price| price.amount));
     let groups = map.into_iter().flat_map(|map| map.categories.iter().zip(venue::seats_by_category(map)));
     let groups = groups.map(|(category, seats)| PricedGroup {
         name: category.name.clone(),

@@ -249,6 +249,7 @@ fn a_bad_file_is_refused_with_the_reason() {
         ("Date,Text,Amount\n2.1.27,a,12,50".into(), BadFile::Line(2)),
         ("Date,Text,Amount\n01/24/2027,a,12".into(), BadFile::Line(2)),
         (format!("Date;Amount;Text\n{}", "2.1.27;1;a\n".repeat(LINES_MAX + 1)), BadFile::TooLong),
+        (format!("Date;Amount;Text\n2.1.27;1;a{}", ";".repeat(3_000_000)), BadFile::Format),
     ] {
         assert_eq!(read(file.as_bytes(), EUR), Err(why), "{file:.80}");
     }
