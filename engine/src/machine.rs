@@ -1,7 +1,8 @@
 //! The interface of a state machine.
 
 use crate::{
-    CorruptRow, DirtyRows, Envelope, EventRecord, GroupId, Level, Needs, Reply, Row, SeatMap, Sequence, Timestamp,
+    CorruptRow, DirtyRows, Envelope, EventRecord, GroupId, Growth, Level, Needs, Reply, Row, SeatMap, Sequence,
+    Timestamp,
 };
 use std::sync::Arc;
 

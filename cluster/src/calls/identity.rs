@@ -4,12 +4,13 @@
 use super::error::CallError;
 use super::sender::ClusterCalls;
 use crate::Consistency;
-use std::sync::atomic::Ordering;
 use std::collections::BTreeMap;
-use vestibule_engine::{KeyOwner, Timestamp, 
+use std::sync::atomic::Ordering;
+use vestibule_engine::{
     Account, AddressKey, AddressRecord, Directory, DirectoryAnswer, DirectoryCommand, DirectoryQuery, GroupId,
-    IdentityAnswer, IdentityCommand, IdentityQuery, OrganisationId, Outcome, RequestId, Shard, ShardAnswer,
-    ShardCommand, ShardQuery, StaffAnswer, StaffCommand, StaffQuery, Team, UserId, canonical_email, email_spellings,
+    IdentityAnswer, IdentityCommand, IdentityQuery, KeyOwner, OrganisationId, Outcome, RequestId, Shard, ShardAnswer,
+    ShardCommand, ShardQuery, StaffAnswer, StaffCommand, StaffQuery, Team, Timestamp, UserId, canonical_email,
+    email_spellings,
 };
 
 impl ClusterCalls {

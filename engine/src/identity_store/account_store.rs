@@ -12,7 +12,7 @@ use crate::protocol::validation::{check_capacity, check_email};
 use crate::row::{CorruptRow, Row, RowWriter, join_u128, row_value, split_u128};
 use crate::storage::schema::{KeyPrefix, Stored};
 use crate::storage::stored_map::StoredMap;
-use crate::{Event, Millis, OrganisationId, Outcome, Refusal, RelayJob, Rules, Timestamp, UserId, codec};
+use crate::{Denial, Event, Millis, OrganisationId, Outcome, Refusal, RelayJob, Rules, Timestamp, UserId, codec};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use std::collections::{BTreeMap, BTreeSet};

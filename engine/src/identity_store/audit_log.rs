@@ -3,7 +3,7 @@
 use crate::identity::*;
 use crate::protocol::validation::{check_capacity, check_text};
 use crate::storage::stored_map::StoredMap;
-use crate::{OrganisationId, Refusal, Rules};
+use crate::{OrganisationId, Refusal, Rules, fingerprint};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The maximum number of entries plus subjects per organisation.

@@ -9,7 +9,7 @@
 use crate::identity::*;
 use crate::protocol::identity::account_details::CREDENTIAL_ID_LEN_MAX;
 use crate::protocol::validation::{check_capacity, check_email, check_text};
-use crate::{Millis, Outcome, Refusal, Timestamp};
+use crate::{Denial, Fingerprint, Millis, Outcome, Refusal, Timestamp};
 
 const SESSIONS_MAX: usize = 20;
 const LINKS_MAX: usize = 8;

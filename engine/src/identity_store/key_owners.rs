@@ -1,9 +1,9 @@
 //! Who answers for each API key. A key does not outlive its owner's right to create it, unless an admin keeps it.
 
 use super::audit_log::AuditLog;
-use crate::identity::{Actor, ApiKey, KeyOwner, MemberRole, Team, TeamChange, fingerprint};
+use crate::identity::{Actor, ApiKey, KeyOwner, MemberRole, Team, TeamChange};
 use crate::storage::stored_map::StoredMap;
-use crate::{OrganisationId, Timestamp, UserId};
+use crate::{OrganisationId, Timestamp, UserId, fingerprint};
 use std::collections::BTreeMap;
 
 /// In the ids of keys from 0.6.0, the bits above these are a hash of the creator's id.
@@ -52,7 +52,8 @@ impl KeyOwners {
 
     /// Makes the actor the owner of a key that has lost its own. Returns whether it had.
     pub(super) fn confirm(&mut self, organisation: OrganisationId, key: u64, by: &Actor) -> bool {
-        let is_ownerless = matches!(self.owners.get(&[organisation.0, key]), Some(KeyOwner::Unknown | KeyOwner::Former));
+        let is_ownerless =
+            matches!(self.owners.get(&[organisation.0, key]), Some(KeyOwner::Unknown | KeyOwner::Former));
         if is_ownerless {
             self.add(organisation, key, by);
         }

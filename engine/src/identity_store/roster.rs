@@ -8,7 +8,10 @@ use crate::identity::*;
 use crate::protocol::validation::{check_capacity, check_email, check_text};
 use crate::row::split_u128;
 use crate::storage::stored_map::StoredMap;
-use crate::{KeyAlgorithm, Millis, OrganisationId, Outcome, Refusal, Timestamp, TokenKey, UserId};
+use crate::{
+    Denial, Fingerprint, KeyAlgorithm, Millis, OrganisationId, Outcome, Refusal, Timestamp, TokenKey, UserId,
+    fingerprint,
+};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Bound;
@@ -300,7 +303,8 @@ impl Roster {
             match *change {
                 TeamChange::AddKey(id, _) if logged.is_some() => self.key_owners.add(organisation, id, by),
                 // An operator who resumes all keys after a restore has not reviewed their owners.
-                TeamChange::ConfirmKey(id) if *by == Actor::Operator && self.restore.is_suspended(organisation, id) => {}
+                TeamChange::ConfirmKey(id) if *by == Actor::Operator && self.restore.is_suspended(organisation, id) => {
+                }
                 TeamChange::ConfirmKey(id) if self.key_owners.confirm(organisation, id, by) => {
                     logged = Some(("confirm-key", vec![team.keys[&id].name.clone()]));
                 }

@@ -1,6 +1,6 @@
 //! Command envelopes as stored in the log, and their replies.
 
-use crate::{Outcome, Refusal};
+use crate::{Outcome, Refusal, RequestId};
 use serde::{Deserialize, Serialize};
 
 /// A command with its request id.

@@ -1,7 +1,7 @@
 //! Order lines and what happens to their passes after the sale: check-in, transfer and return. All commands need
 //! level 4. `docs/engine/passes.md` has the rules.
 
-use crate::{AreaId, CategoryId, LanguageCode, LineId, Money, OrderId, ShowtimeId, Timestamp, UserId};
+use crate::{AreaId, CategoryId, LanguageCode, LineId, Money, OrderId, PassRefusal, ShowtimeId, Timestamp, UserId};
 use serde::{Deserialize, Serialize};
 
 /// The maximum number of scans in one [`RecordScans`].

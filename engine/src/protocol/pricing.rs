@@ -2,7 +2,8 @@
 //! `docs/engine/pricing.md` has the rules.
 
 use crate::{
-    CategoryId, HoldId, LineId, Money, PlaceOrder, ShowtimeId, TaxRate, TaxTerms, TaxTotal, Timestamp, UserId,
+    CategoryId, HoldId, LineId, Money, PlaceOrder, ShowtimeId, TaxRate, TaxTerms, TaxTotal, TicketTypeId, Timestamp,
+    UserId,
 };
 use serde::{Deserialize, Serialize};
 

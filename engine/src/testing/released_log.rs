@@ -1,4 +1,4 @@
-//! Replays random commands that release bab44497 applied. During a rolling upgrade both programs apply one log, so every
+//! Replays commands that releases 0.5.0 and 0.6.0 applied, at every level up to their own. During a rolling upgrade both programs apply one log, so every
 //! command must give the same reply and the same rows in both.
 //!
 //! A fixture is zlib-compressed text. The line `small` or `production` starts a new machine with those bounds. Every
@@ -38,13 +38,15 @@ fn replay<M: StateMachine<Command: Debug>>(fixture: &[u8], new: impl Fn(Bounds) 
 }
 
 #[test]
-fn shard_applies_a_log_as_the_last_release_did() {
-    let fixture = include_bytes!("../../tests/fixtures/shard-log-v5.zlib");
-    replay(fixture, |bounds| Shard::with_bounds(SHARD, bounds));
+fn shard_applies_logs_as_the_releases_did() {
+    let new = |bounds| Shard::with_bounds(SHARD, bounds);
+    replay(include_bytes!("../../tests/fixtures/shard-log-v5.zlib"), new);
+    replay(include_bytes!("../../tests/fixtures/shard-log-v6.zlib"), new);
 }
 
 #[test]
-fn directory_applies_a_log_as_the_last_release_did() {
-    let fixture = include_bytes!("../../tests/fixtures/directory-log-v5.zlib");
-    replay(fixture, |bounds| Directory::with_bounds(GroupId::DIRECTORY, bounds));
+fn directory_applies_logs_as_the_releases_did() {
+    let new = |bounds| Directory::with_bounds(GroupId::DIRECTORY, bounds);
+    replay(include_bytes!("../../tests/fixtures/directory-log-v5.zlib"), new);
+    replay(include_bytes!("../../tests/fixtures/directory-log-v6.zlib"), new);
 }

@@ -271,7 +271,11 @@ fn pass(body: &Value) -> Option<proto::Pass> {
 }
 
 pub(crate) fn check_in(body: &Value) -> Option<proto::CheckInResult> {
-    let verdict = proto::ScanVerdict::from_str_name(&variant("SCAN_VERDICT", &body["result"])?)?;
+    let verdict = match body["result"].as_str() {
+        // Released scanners know no other verdict for it.
+        Some("wrongTime") => proto::ScanVerdict::WrongShowtime,
+        _ => proto::ScanVerdict::from_str_name(&variant("SCAN_VERDICT", &body["result"])?)?,
+    };
     Some(proto::CheckInResult {
         result: verdict.into(),
         pass: scanned_pass(&body["pass"]),

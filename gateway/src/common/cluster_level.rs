@@ -56,6 +56,8 @@ pub(crate) enum Feature {
     KeyOwners,
     /// All gateways accept channel codes that do not contain the channel's name.
     UnnamedChannelCodes,
+    /// Admins can be told that a room has ended.
+    EndedRoomNotices,
 }
 
 impl Feature {
@@ -78,7 +80,7 @@ impl Feature {
             | Self::AuditedReads
             | Self::Tours
             | Self::PassTerms => 6,
-            Self::Reissue | Self::KeyOwners | Self::UnnamedChannelCodes => 7,
+            Self::Reissue | Self::KeyOwners | Self::UnnamedChannelCodes | Self::EndedRoomNotices => 7,
         }
     }
 }

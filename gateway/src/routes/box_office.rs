@@ -70,7 +70,8 @@ pub(super) async fn update_buyer(
     key: IdempotencyKey,
     Body(input): Body<OrderChange>,
 ) -> Result<Response, Problem> {
-    let change = BuyerChange { email: input.email.as_deref(), name: input.name.as_deref(), keeps_codes: input.keep_codes };
+    let change =
+        BuyerChange { email: input.email.as_deref(), name: input.name.as_deref(), keeps_codes: input.keep_codes };
     let written = app.back_office.update_order_buyer(caller, id, change, &key).await?;
     Ok(replayed(json(StatusCode::OK, &order_body(&app, &written.value).await?)?, written.replayed))
 }

@@ -209,7 +209,8 @@ pub(super) async fn draft_response(app: &AppState, draft: &Draft) -> Result<Resp
 }
 
 pub(super) fn sale_body(outline: &Outline) -> SaleBody {
-    SaleBody::new(&outline.sale, outline.accessible.and_then(|accessible| accessible.hours)).limited_by_address(!outline.ignores_addresses)
+    SaleBody::new(&outline.sale, outline.accessible.and_then(|accessible| accessible.hours))
+        .limited_by_address(!outline.ignores_addresses)
 }
 
 async fn draft_body(app: &AppState, draft: &Draft) -> Result<DraftBody, Problem> {

@@ -22,9 +22,9 @@ use vestibule_api::bodies::settings::RetentionPatch;
 use vestibule_api::bodies::teams::*;
 use vestibule_api::rights::Scopes;
 use vestibule_api::time::Time;
-use vestibule_engine::{KeyOwner, 
-    Actor, ApiKey, AuditEntry, INVITATION_TTL, Invitation, Member, MemberRole, OrganisationId, Refusal, TeamChange,
-    UserId,
+use vestibule_engine::{
+    Actor, ApiKey, AuditEntry, INVITATION_TTL, Invitation, KeyOwner, Member, MemberRole, OrganisationId, Refusal,
+    TeamChange, UserId,
 };
 
 type HandlerResult = Result<Response, Problem>;
@@ -209,7 +209,8 @@ pub(super) async fn keys(State(app): State<Arc<AppState>>, caller: Caller, query
     }
     if let Some(wanted) = query.parsed::<bool>("suspended")? {
         let restored = app.organisations.list_restored_keys(caller).await?;
-        let is_suspended = |id: u64| restored.contains(&KeyId(organisation, id)) || owners.get(&id) == Some(&KeyOwner::Former);
+        let is_suspended =
+            |id: u64| restored.contains(&KeyId(organisation, id)) || owners.get(&id) == Some(&KeyOwner::Former);
         keys.retain(|&id, _| is_suspended(id) == wanted);
     }
     json(

@@ -131,7 +131,8 @@ impl KeyRing {
         let (channel, value) = parse(code)?;
         let minutes = value >> MAC_BITS;
         let given = value & ((1 << MAC_BITS) - 1);
-        let is_ours = |channel: &String| self.codes.iter().any(|key| is_equal(mac(key, scope, channel, minutes), given));
+        let is_ours =
+            |channel: &String| self.codes.iter().any(|key| is_equal(mac(key, scope, channel, minutes), given));
         // Phones capitalise the first letter that is typed.
         let channel = [channel.to_owned(), channel.to_lowercase()].into_iter().find(is_ours)?;
         Some((channel, expiry_of(value)))

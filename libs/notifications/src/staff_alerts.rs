@@ -6,7 +6,10 @@ use crate::email::Email;
 use crate::error::ComposeError;
 use crate::links::order_number;
 use crate::organisation::OrganisationSettings;
-use vestibule_engine::{KeyOwner, Event, MemberRole, OrderId, OrganisationId, TransactionKind, TransactionState};
+use vestibule_cluster::Consistency;
+use vestibule_engine::{
+    DirectoryQuery, Event, KeyOwner, MemberRole, OrderId, OrganisationId, RoomId, TransactionKind, TransactionState,
+};
 use vestibule_web::Language;
 
 impl Composer {
@@ -81,6 +84,22 @@ impl Composer {
         let values = [("house", &*organisation.name), ("keys", &*names)];
         Email::organiser_alert(&organisation, to, "email-keys", &values, self.url("/organiser/keys"), self.now())
             .map(Some)
+    }
+
+    /// Tells one of the [admins](Self::admins) that a room has stopped queueing, unless it has been deleted.
+    pub async fn about_ended_room(
+        &self,
+        id: OrganisationId,
+        room: RoomId,
+        admin: u64,
+    ) -> Result<Option<Email>, ComposeError> {
+        let Some((_, to)) = self.admins(id).await?.into_iter().find(|it| it.0 == admin) else { return Ok(None) };
+        let rooms = self.cluster().rooms(&DirectoryQuery::Rooms(id), Consistency::Linearizable).await?;
+        let Some(record) = rooms.into_iter().find(|it| it.room == room) else { return Ok(None) };
+        let organisation = self.reader().organisation(id).await?;
+        let values = [("room", &*record.settings.name)];
+        let url = self.url(&format!("/organiser/rooms/{room}"));
+        Email::organiser_alert(&organisation, to, "email-room-ended", &values, url, self.now()).map(Some)
     }
 
     /// Tells one of the [admins](Self::admins) that the bank account has changed.

@@ -156,7 +156,12 @@ impl MailDeliverer {
                 AccountNotice::BankAccountChanged(organisation, digits) => {
                     self.composer.about_bank_account(*organisation, lane.key, &String::from_utf8_lossy(digits)).await?
                 }
-                AccountNotice::KeysNeedReview(organisation) => self.composer.about_key_review(*organisation, lane.key).await?,
+                AccountNotice::KeysNeedReview(organisation) => {
+                    self.composer.about_key_review(*organisation, lane.key).await?
+                }
+                AccountNotice::RoomEnded(organisation, room) => {
+                    self.composer.about_ended_room(*organisation, *room, lane.key).await?
+                }
                 notice => self.composer.about_notice(notice).await?,
             },
             (Event::ErrandAsked { organisation, errand: job }, _) => {
@@ -367,9 +372,9 @@ impl Deliverer for MailDeliverer {
                 return Ok(if self.stream == stream { pass_transfers::route(record, transfer) } else { Vec::new() });
             }
             if let (Stream::Accounts, Event::AccountNotified { notice }) = (self.stream, &record.event)
-                && let AccountNotice::BankAccountChanged(organisation, _) | AccountNotice::KeysNeedReview(organisation) = &**notice
+                && let Some(organisation) = notice.for_admins_of()
             {
-                let admins = self.composer.admins(*organisation).await?.into_iter();
+                let admins = self.composer.admins(organisation).await?.into_iter();
                 return Ok(admins.map(|(key, _)| (Lane { receiver: 0, showtime: None, key }, key)).collect());
             }
             let lane = |key| (Lane { receiver: 0, showtime: record.showtime, key }, 0);

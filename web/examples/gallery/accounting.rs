@@ -91,9 +91,7 @@ fn add_write_off(samples: &mut Vec<Sample>) {
 }
 
 fn add_ticket_link_and_payout(samples: &mut Vec<Sample>) {
-    let has_link = |it: &Sample| {
-        matches!(&it.page, Page::OrganiserOrder(order) if order.link.is_none()) && it.details.ticket.link.is_some()
-    };
+    let has_link = |it: &Sample| matches!(&it.page, Page::OrganiserOrder(_)) && it.details.ticket.link.is_some();
     let details = &mut variant(samples, "hidden-link", has_link).details;
     details.ticket.link = None;
     let is_owed = |it: &Sample| {

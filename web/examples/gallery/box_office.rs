@@ -1,6 +1,6 @@
 //! Sample box office pages.
 
-use super::{Change, DAY, HOUR, OPENING, SATURDAY, euros, hold, moment, show};
+use super::{Change, HOUR, OPENING, euros, hold, moment, show};
 use vestibule_web::{
     Frame, Page,
     views::{

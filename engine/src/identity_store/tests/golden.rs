@@ -69,7 +69,7 @@ let erasure = Erasure::Account(user);
         ]) },
         format_all_variants([AccountMail::Link(why), AccountMail::Known, AccountMail::Moved(text()), AccountMail::Changed]),
         { use RelayJob::*; [Invitation(7), AccountMail(user, crate::AccountMail::Known)].map(|it| format!("Errand {}", value_line(it))).into() },
-        { use AccountNotice::*; format_all_variants([Changed(user, SecurityChange::Password), TicketLinks(LanguageCode::USUAL, vec![]), Closed(text(), LanguageCode::USUAL, vec![]), BankAccountChanged(crate::OrganisationId(1), *b"3000"), KeysNeedReview(organisation)]) },
+        { use AccountNotice::*; format_all_variants([Changed(user, SecurityChange::Password), TicketLinks(LanguageCode::USUAL, vec![]), Closed(text(), LanguageCode::USUAL, vec![]), BankAccountChanged(crate::OrganisationId(1), *b"3000"), KeysNeedReview(organisation), RoomEnded(organisation, crate::RoomId(7))]) },
         format_all_variants([TicketRef::Order(OrderId(7)), TicketRef::Transfer(OrderId(7), 8)]),
         { use SecurityChange::*; format_all_variants([Password, LoginAdded, AuthenticatorAdded, AuthenticatorRemoved, PasskeyAdded, PasskeyRemoved, FactorsReset]) },
         { use SaleAudience::*; format_all_variants([Anybody, Confirmed, Invited, Provider(text()), Shop]) },

@@ -106,7 +106,8 @@ fn raise_finds_the_owners_of_older_keys_and_revokes_nothing() {
     let mut harness = Harness::with_two_admins(6);
     harness.add_member(3, MemberRole::Admin);
     let tagged = fingerprint(&[&2_u128.to_be_bytes()]) as u64 >> 40 << 40;
-    let keys = [(1, 1, "shop"), (3, 2, "gone"), (OPERATOR, 3, "ops"), (1, 4, "twin"), (2, 5, "twin"), (2, tagged, "twin")];
+    let keys =
+        [(1, 1, "shop"), (3, 2, "gone"), (OPERATOR, 3, "ops"), (1, 4, "twin"), (2, 5, "twin"), (2, tagged, "twin")];
     for (by, id, name) in keys {
         harness.add_key(by, id, name, 5).unwrap();
     }

@@ -6,8 +6,8 @@ mod record;
 pub use record::EventRecord;
 
 use crate::{
-    Entrants, EventId, GroupId, HoldId, Millis, Money, NodeNumber, NodeState, OfferId, OrderId, OrganisationId,
-    PaymentId, SeatId, Sequence, ShowtimeId, TicketNumber, Timestamp, UserId, VenueId,
+    DrawBundle, Entrants, EventId, GroupId, HoldId, Millis, Money, NodeNumber, NodeState, OfferId, OrderId,
+    OrganisationId, PaymentId, Places, SeatId, Sequence, ShowtimeId, TicketNumber, Timestamp, UserId, VenueId,
 };
 use serde::{Deserialize, Serialize};
 

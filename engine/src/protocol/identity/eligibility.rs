@@ -191,7 +191,7 @@ pub enum IdentityCommand {
 
 impl IdentityCommand {
     pub(crate) fn is_level_7(&self) -> bool {
-        matches!(self, Self::Notify(_, crate::AccountNotice::KeysNeedReview(_)))
+        matches!(self, Self::Notify(_, crate::AccountNotice::KeysNeedReview(_) | crate::AccountNotice::RoomEnded(..)))
     }
 
     pub(crate) fn is_level_6(&self) -> bool {

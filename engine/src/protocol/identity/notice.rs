@@ -23,12 +23,24 @@ pub enum AccountNotice {
     BankAccountChanged(crate::OrganisationId, [u8; 4]),
     /// Asks an organisation's admins to confirm or remove the API keys that have lost their owner. Requires level 7.
     KeysNeedReview(crate::OrganisationId),
+    /// Tells an organisation's admins that a room stopped queueing at an end that nobody chose. Requires level 7.
+    RoomEnded(crate::OrganisationId, crate::RoomId),
 }
 
 impl AccountNotice {
+    /// The organisation whose admins get this notice, if it is not for one address.
+    pub const fn for_admins_of(&self) -> Option<crate::OrganisationId> {
+        match *self {
+            Self::BankAccountChanged(id, _) | Self::KeysNeedReview(id) | Self::RoomEnded(id, _) => Some(id),
+            Self::Changed(..) | Self::TicketLinks(..) | Self::Closed(..) => None,
+        }
+    }
+
     pub(crate) fn check(&self) -> Result<(), Refusal> {
         let (language, tickets) = match self {
-            Self::Changed(..) | Self::BankAccountChanged(..) | Self::KeysNeedReview(_) => return Ok(()),
+            Self::Changed(..) | Self::BankAccountChanged(..) | Self::KeysNeedReview(_) | Self::RoomEnded(..) => {
+                return Ok(());
+            }
             Self::TicketLinks(language, tickets) => (language, tickets),
             Self::Closed(email, language, tickets) => check_email(email).map(|()| (language, tickets))?,
         };

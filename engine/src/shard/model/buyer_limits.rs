@@ -103,7 +103,9 @@ impl Model {
         let show = &self.shows[&id];
         let orders = self.orders.iter().filter(|order| {
             let counts = matches!(order.state, OrderState::PendingPayment | OrderState::Completed);
-            order.showtime == id && counts && show.normalise_email(&order.email, self.level) == show.normalise_email(email, self.level)
+            order.showtime == id
+                && counts
+                && show.normalise_email(&order.email, self.level) == show.normalise_email(email, self.level)
         });
         orders.map(|order| count_places(&order.places)).sum()
     }

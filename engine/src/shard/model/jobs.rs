@@ -168,7 +168,7 @@ impl Model {
             return Err(bounds("order", "only the box office can change this order's email address"));
         }
         copy.execute(&ShardCommand::ReaddressOrder(ReaddressOrder { order, email: args.email.clone() }))?;
-        let is_other_mailbox = before.email.to_ascii_lowercase() != args.email.to_ascii_lowercase();
+        let is_other_mailbox = !before.email.eq_ignore_ascii_case(&args.email);
         let ends_links = self.level >= 7 && is_other_mailbox && before.email != ERASED_ADDRESS;
         if ends_links || is_new && is_by_buyer {
             copy.execute(&ShardCommand::RenewLink(RenewLink { order }))?;

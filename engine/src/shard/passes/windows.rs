@@ -60,7 +60,7 @@ impl Shard {
         const DAY: Millis = Millis::from_secs(24 * 60 * 60);
         let now = self.state.now;
         let has_day_ahead = self.options_of(id).is_some_and(|it| it.windows.iter().any(|day| now < day.until));
-        has_day_ahead || self.notifications.schedules.get(&[id.0]).is_none_or(|it| now < it.starts_at + DAY)
+        has_day_ahead || self.notifications.start_of(id).is_none_or(|start| now < start + DAY)
     }
 
     /// When a visit that begins at this time ends by itself.

@@ -81,7 +81,10 @@ impl Shard {
         // Mutate and emit events.
         let &RecordPayment { order: id, payment, outcome, amount } = args;
         let showtime = order.showtime;
-        if matches!(effect, PaymentEffect::Refund(ENTRY_ENDED)) && has_succeeded && order.state == OrderState::PendingPayment {
+        if matches!(effect, PaymentEffect::Refund(ENTRY_ENDED))
+            && has_succeeded
+            && order.state == OrderState::PendingPayment
+        {
             // While an order is pending, its money waits for the rest of a transfer and is not refunded.
             self.expire_order(id, events);
         }

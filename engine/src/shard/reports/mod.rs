@@ -90,7 +90,12 @@ struct Sold {
 }
 
 impl Shard {
-    pub(super) fn find_orders(&self, filter: &OrderFilter, key: OrderKey, condition: OrderCondition) -> QueryStep<Self> {
+    pub(super) fn find_orders(
+        &self,
+        filter: &OrderFilter,
+        key: OrderKey,
+        condition: OrderCondition,
+    ) -> QueryStep<Self> {
         let mut seats: BTreeMap<ShowtimeId, BTreeSet<SeatId>> = BTreeMap::new();
         for &(showtime, seat) in &filter.seats {
             seats.entry(showtime).or_default().insert(seat);

@@ -16,10 +16,10 @@ use crate::pages::shared::visit::Visit;
 use crate::services::{ApiKeyParams, AppState, KeyId};
 use crate::tokens::Caller;
 use jiff::tz::TimeZone;
+use std::collections::BTreeMap;
 use vestibule_api::Code;
 use vestibule_api::rights::{Scope, Scopes};
-use std::collections::BTreeMap;
-use vestibule_engine::{KeyOwner, ApiKey, MemberRole, TeamChange, Timestamp};
+use vestibule_engine::{ApiKey, KeyOwner, MemberRole, TeamChange, Timestamp};
 use vestibule_web::views::{AddressRecord, Forms, KeyRow, Listed, Topic};
 
 const TEAM: &str = "/organiser/team";

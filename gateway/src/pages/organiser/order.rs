@@ -220,7 +220,11 @@ pub(crate) async fn change_buyer(
     let change = BuyerChange { email: address, name, keeps_codes: form.has("keep") };
     let has_codes = order.state == OrderState::Completed && !contact_email(&order).is_empty();
     let reissues = is_new_address && has_codes && !change.keeps_codes;
-    let done = if reissues && app.ctx.level.supports(Feature::Reissue).await? { OrderDone::Reissue } else { OrderDone::Address };
+    let done = if reissues && app.ctx.level.supports(Feature::Reissue).await? {
+        OrderDone::Reissue
+    } else {
+        OrderDone::Address
+    };
     match with_retry(|| app.back_office.update_order_buyer(caller, id, change, &form.key)).await {
         Ok(written) => redirect_to_order(visit, id, done, written.index),
         Err(problem) => {

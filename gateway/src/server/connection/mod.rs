@@ -59,7 +59,7 @@ async fn serve_until(mut listener: Box<dyn AnyListener>, gateway: Gateway, mut s
     gateway.spawn_drand_fetcher();
     // Background tasks may be aborted at any point: another gateway resumes their work.
     let mut background = JoinSet::new();
-    let tasks: [fn(Gateway) -> BoxFuture<'static, ()>; 6] = [
+    let tasks: [fn(Gateway) -> BoxFuture<'static, ()>; 7] = [
         |gateway| Box::pin(async move { gateway.reconcile_payments().await }),
         |gateway| Box::pin(async move { gateway.report_presence().await }),
         |gateway| Box::pin(async move { gateway.finish_jobs().await }),

@@ -92,8 +92,14 @@ impl BackOfficeService {
     ) -> Result<Vec<OrderWithShowtime>, ServiceError> {
         caller.require_scope(Scope::Privacy)?;
         let text = validation::parse_stored_email(email)?;
-        let filter =
-            OrderListFilter { text, showtime: None, state: None, has_old_codes: false, days: Date::MIN..=Date::MAX, sort: OrderSort::Newest };
+        let filter = OrderListFilter {
+            text,
+            showtime: None,
+            state: None,
+            has_old_codes: false,
+            days: Date::MIN..=Date::MAX,
+            sort: OrderSort::Newest,
+        };
         let mut list = self.list_orders(caller, &filter, 10_000).await?;
         list.orders.retain(|it| is_same_email(&it.order.email, &filter.text));
         if list.is_complete { Ok(list.orders) } else { Err(ServiceError::TooManyOrders) }

@@ -15,11 +15,12 @@ use crate::services::context::jobs::DocumentScope;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::tokens::Caller;
 use bytes::Bytes;
-use vestibule_cluster::{Applied, CallError, Consistency};
+use vestibule_api::Code;
+use vestibule_cluster::{Applied, Consistency};
 use vestibule_engine::{
-    AccountNotice, AddressKey, AmendVenue, ChangeProfile, DirectoryAnswer, DirectoryCommand, DirectoryQuery, EventId,
-    FirstCommand, GroupId, IdentityCommand, OrganisationId, PROFILE_TEXT_LEN_MAX, Picture, Profile, ProfileOf,
-    PutPicture, Refusal, RequestId, ShardCommand, UserId, VenueDetails, VenueId, venue_digest,
+    AccountNotice, AmendVenue, ChangeProfile, DirectoryAnswer, DirectoryCommand, DirectoryQuery, EventId, FirstCommand,
+    GroupId, OrganisationId, PROFILE_TEXT_LEN_MAX, Picture, Profile, ProfileOf, PutPicture, Refusal, RequestId,
+    ShardCommand, UserId, VenueDetails, VenueId, venue_digest,
 };
 use vestibule_payments::bank::payee;
 
@@ -295,11 +296,9 @@ impl CatalogueService {
         if BANK_ACCOUNT_FIELDS.iter().any(|(name, _)| texts.get(*name).is_some_and(|it| *it != before(name))) {
             let digits = texts.get("iban").or(stored.get("iban")).and_then(|it| it.as_bytes().last_chunk().copied());
             let notice = AccountNotice::BankAccountChanged(organisation, digits.unwrap_or(*b"----"));
-            let command = ShardCommand::People(Box::new(IdentityCommand::Notify(AddressKey(0), notice)));
-            match self.ctx.cluster.shard(self.ctx.organisation_home_group(organisation).await?, request, command).await
-            {
-                Err(CallError::Upgrading) => {}
-                applied => drop(applied?.outcome()?),
+            match self.ctx.notify_admins(organisation, request, notice).await {
+                Err(error) if error.code() == Code::Upgrading => {}
+                result => result?,
             }
         }
         Ok(())

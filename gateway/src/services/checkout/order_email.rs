@@ -6,7 +6,9 @@ use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation;
 use crate::tokens::Caller;
-use vestibule_engine::{BUYER_CORRECTIONS_MAX, CorrectEmail, CorrectionOption, OrderChanged, OrderId, OrderState, OrderView};
+use vestibule_engine::{
+    BUYER_CORRECTIONS_MAX, CorrectEmail, CorrectionOption, OrderChanged, OrderId, OrderState, OrderView,
+};
 
 impl CheckoutService {
     /// Whether the buyer may correct the order's email address.

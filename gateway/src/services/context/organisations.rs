@@ -8,8 +8,8 @@ use futures::stream::{self, StreamExt, TryStreamExt};
 use std::collections::BTreeSet;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    Currency, DirectoryAnswer, DirectoryQuery, EventFilter, EventId, GroupId, MoneyView, OrganisationId, ProfileOf,
-    Refusal, ShowtimeRecord,
+    AccountNotice, AddressKey, Currency, DirectoryAnswer, DirectoryQuery, EventFilter, EventId, GroupId,
+    IdentityCommand, MoneyView, OrganisationId, ProfileOf, Refusal, RequestId, ShardCommand, ShowtimeRecord,
 };
 
 /// The page size for reading an organisation's events.
@@ -82,6 +82,18 @@ impl Context {
     pub(crate) async fn organisation_home_group(&self, organisation: OrganisationId) -> Result<GroupId, ServiceError> {
         let groups = u64::from(self.cache.group_count().await?);
         Ok(GroupId(organisation.0.checked_rem(groups).ok_or(Refusal::NoGroups)? as u32 + 1))
+    }
+
+    /// Emails an organisation's admins, once for each request id.
+    pub(in crate::services) async fn notify_admins(
+        &self,
+        organisation: OrganisationId,
+        request: RequestId,
+        notice: AccountNotice,
+    ) -> Result<(), ServiceError> {
+        let command = ShardCommand::People(Box::new(IdentityCommand::Notify(AddressKey(0), notice)));
+        self.cluster.shard(self.organisation_home_group(organisation).await?, request, command).await?.outcome()?;
+        Ok(())
     }
 
     /// An organisation's name, or `None` if it cannot be read from the directory.

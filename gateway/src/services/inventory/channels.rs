@@ -16,10 +16,6 @@ use vestibule_engine::{SeatId, ShowtimeChange, ShowtimeId, Timestamp};
 pub(crate) struct Channel(String);
 
 impl Channel {
-    pub(crate) fn name(&self) -> &str {
-        &self.0
-    }
-
     pub(crate) fn into_name(self) -> String {
         self.0
     }

@@ -12,8 +12,7 @@ use crate::tokens::{AuthSource, Caller, Grant};
 use sha2::{Digest, Sha256};
 use vestibule_api::rights::{Scope, Scopes};
 use vestibule_engine::{
-    Actor, ApiKey, Millis, OrganisationId, Refusal, Role, ShowtimeId, TeamChange, Timestamp,
-    UserId, fingerprint,
+    Actor, ApiKey, Millis, OrganisationId, Refusal, Role, ShowtimeId, TeamChange, Timestamp, UserId, fingerprint,
 };
 use vestibule_outbound::Address;
 /// The lifetime of the link that hands a buyer over from a shop.

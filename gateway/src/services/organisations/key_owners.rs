@@ -8,8 +8,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 use vestibule_api::rights::Scope;
 use vestibule_engine::{
-    AccountNotice, AddressKey, Denial, IdentityCommand, KeyOwner, MemberRole, RequestId, ShardCommand, StaffCommand,
-    TeamChange, UserId, fingerprint,
+    AccountNotice, Denial, KeyOwner, MemberRole, RequestId, StaffCommand, TeamChange, UserId, fingerprint,
 };
 
 /// How often each gateway looks for admins who must be asked to review their keys.
@@ -22,7 +21,12 @@ impl OrganisationService {
     }
 
     /// Removes a member, and their keys unless the caller takes those over.
-    pub(crate) async fn remove_member(&self, caller: Caller, user: UserId, keeps_keys: bool) -> Result<(), ServiceError> {
+    pub(crate) async fn remove_member(
+        &self,
+        caller: Caller,
+        user: UserId,
+        keeps_keys: bool,
+    ) -> Result<(), ServiceError> {
         if self.ctx.level.supports(Feature::KeyOwners).await? {
             let change = if keeps_keys { TeamChange::RemoveKeepingKeys(user) } else { TeamChange::Remove(user) };
             return self.change_team(caller, change).await;
@@ -57,10 +61,8 @@ impl OrganisationService {
         for (organisation, requested_at) in self.ctx.cluster.key_reviews().await? {
             let announce = async {
                 let parts: [&[u8]; 3] = [b"key review", &organisation.0.to_be_bytes(), &requested_at.0.to_be_bytes()];
-                let notify = IdentityCommand::Notify(AddressKey(0), AccountNotice::KeysNeedReview(organisation));
-                let group = self.ctx.organisation_home_group(organisation).await?;
-                let command = ShardCommand::People(Box::new(notify));
-                self.ctx.cluster.shard(group, RequestId(fingerprint(&parts)), command).await?.outcome()?;
+                let notice = AccountNotice::KeysNeedReview(organisation);
+                self.ctx.notify_admins(organisation, RequestId(fingerprint(&parts)), notice).await?;
                 self.sessions.send_staff_command(StaffCommand::AnnounceKeyReview(organisation, requested_at)).await
             };
             // An unavailable shard delays only the organisations whose emails it sends.

@@ -6,13 +6,15 @@
 use super::room::Room;
 use super::service::RoomService;
 use super::settings::{RUN_LEN_DEFAULT, extended_end, new_run};
+use crate::common::cluster_level::Feature;
 use crate::common::error::ServiceError;
 use crate::common::idempotency::step;
 use std::time::Duration;
 use vestibule_api::bodies::rooms::RoomRunInput;
 use vestibule_cluster::Consistency::Linearizable;
 use vestibule_engine::{
-    DirectoryQuery, Millis, QueueState, RequestId, RoomChange, RoomRecord, Sale, SalePatch, ShardCommand, UpdateSale,
+    AccountNotice, DirectoryQuery, Millis, QueueState, RequestId, RoomChange, RoomRecord, Sale, SalePatch,
+    ShardCommand, UpdateSale,
 };
 
 const INTERVAL: Duration = Duration::from_secs(60 * 60);
@@ -72,12 +74,13 @@ impl RoomService {
         }
         let is_live = self.ctx.clock.now() < record.ends_at();
         if !is_live {
-            tracing::warn!(
-                event = "room_ended_by_default",
-                room = %record.room,
-                organisation = %record.organisation,
-                "the room stopped queueing after 30 days: tell its organiser to start a new run"
-            );
+            // The choice stays open until the email can be sent.
+            if !self.ctx.level.supports(Feature::EndedRoomNotices).await? {
+                return Ok(false);
+            }
+            let request = step(RequestId(record.run.0.into()), "ended");
+            let notice = AccountNotice::RoomEnded(record.organisation, record.room);
+            self.ctx.notify_admins(record.organisation, request, notice).await?;
         }
         self.store_open_ended((record.organisation, record.room), record.version, is_live).await?;
         Ok(is_live)

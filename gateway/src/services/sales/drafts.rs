@@ -312,7 +312,6 @@ impl SalesService {
             local_length_minutes: running_time.and_then(|it| it.local_minutes),
             tier_choices,
             tour: options.tour.plan().cloned(),
-            ..Publication::default()
         };
         let how = SchedulingOptions {
             accessible,

@@ -232,8 +232,7 @@ impl Deadlines {
     ) -> Result<Vec<JobOption>, ServiceError> {
         let keys = self.ctx.cluster.team(organisation).await?.keys;
         let wanted = scanner_key_expiry(after, self.ctx.clock.now());
-        let own =
-            keys.into_iter().filter(|(_, key)| key.is_scanner() && ids.iter().any(|id| key.showtimes == [*id]));
+        let own = keys.into_iter().filter(|(_, key)| key.is_scanner() && ids.iter().any(|id| key.showtimes == [*id]));
         let moved =
             own.filter(|(_, key)| key.ends_at == before + SCANNER_KEY_GRACE || (before..wanted).contains(&key.ends_at));
         Ok(moved.map(|(number, _)| JobOption::KeyExpiry(number, wanted)).collect())

@@ -138,7 +138,7 @@ impl SessionService {
     ) -> Result<ApiKey, ServiceError> {
         let subset = TeamSubsetKey::api_key(organisation, id);
         let is_scanner =
-            || self.teams.get_stale(&subset).is_some_and(|team| team.keys.get(&id).is_some_and(is_scanner_key));
+            || self.teams.get_stale(&subset).is_some_and(|team| team.keys.get(&id).is_some_and(ApiKey::is_scanner));
         let team = self.get_team_subset(subset, bypass_cache && !is_scanner()).await?;
         let is_current = |key: &ApiKey| self.ctx.clock.now() < key.ends_at;
         match team.keys.get(&id) {

@@ -67,7 +67,7 @@ fn enums_have_every_value_of_the_json_api() {
     ] {
         let values = &enums.iter().find(|it| it.name() == name).unwrap().value;
         for word in document["components"]["schemas"][schema]["enum"].as_array().expect(schema) {
-            let wanted = plain(&format!("{name}{}", text(word)));
+            let wanted = plain(&format!("{name}{}", text(word).replace("wrongTime", "wrongShowtime")));
             assert!(values.iter().any(|value| plain(value.name()) == wanted), "{name} lacks {word}");
         }
     }

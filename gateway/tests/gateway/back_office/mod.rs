@@ -8,4 +8,5 @@ mod figures;
 mod ledger;
 mod long_lists;
 mod order_management;
+mod reissue;
 mod workflows;

@@ -2,6 +2,7 @@
 
 use crate::support::World;
 use crate::support::guarded_site::GuardedSite;
+use crate::support::notifications::{RelayFixture, assert_contains_all};
 use http::StatusCode;
 use serde_json::{Value, json};
 use std::time::Duration;
@@ -99,4 +100,17 @@ async fn room_without_a_stored_choice_has_no_end_if_its_live_run_has_the_default
         assert_eq!(room(&site).await["openEnded"], is_open_ended);
         assert_eq!(is_queueing(&site).await, is_open_ended);
     }
+}
+
+#[tokio::test(start_paused = true)]
+async fn admins_hear_once_of_a_room_that_had_ended_by_default() {
+    let site = GuardedSite::in_world(World::at_level(4), json!({})).await;
+    site.pass(31 * 24 * 60 * 60).await;
+    site.world.cluster.raise_to(LEVEL_MAX);
+    let mut fixture = RelayFixture::without_relay_in(&site.world).await;
+    fixture.start_relay("").await;
+    fixture.member("ann@theatre.example", "admin").await;
+    pass_days(&site, 3).await;
+    let [email] = fixture.expect_emails().await;
+    assert_contains_all(&email.text, &["no longer protects your site", &site.id]);
 }

@@ -1,5 +1,6 @@
 //! Tests of `services/sales`, through the API and the pages.
 
+mod address_limit;
 pub(crate) mod amend;
 mod ballots;
 pub(crate) mod concurrent_edits;

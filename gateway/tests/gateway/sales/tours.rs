@@ -302,3 +302,13 @@ async fn round_that_staff_open_comes_before_a_later_scheduled_one() {
     let refused = world.api(&tour.staff, &format!("POST /tours/{}/rounds", tour.id), at_the_same_time).await;
     refused.expect_problem(422, "out_of_bounds");
 }
+
+#[tokio::test(start_paused = true)]
+async fn round_name_cannot_reverse_the_text_around_it() {
+    let world = World::new();
+    let tour = Tour::open(&world).await;
+    let rounds = json!([{"name": "Fans\u{202e}", "sale": {"method": "fifo", "opensAt": OPEN_NOW}}]);
+    let refused =
+        world.api(&tour.staff, "POST /tours", json!({"eventId": tour.date_body["eventId"], "rounds": rounds})).await;
+    assert_eq!(refused.expect_problem(422, "out_of_bounds")["field"], "name");
+}

@@ -64,8 +64,12 @@ impl RelayFixture {
     }
 
     pub async fn without_relay() -> Self {
+        Self::without_relay_in(&World::new()).await
+    }
+
+    pub async fn without_relay_in(world: &World) -> Self {
         let mailbox = Arc::<Mailbox>::default();
-        let world = World::new().another_gateway_configured(|gateway| {
+        let world = world.another_gateway_configured(|gateway| {
             gateway.with_mailbox(mailbox.clone()).with_webhook_hosts(localhost_allowlist())
         });
         Self { shop: Shop::open(world, ORGANISATION).await, mailbox, read: Cell::new(0), relay: None }

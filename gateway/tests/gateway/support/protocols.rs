@@ -19,7 +19,7 @@ use vestibule_dispatch::Dispatcher;
 /// The messages of a partner's gRPC client.
 #[allow(dead_code, unreachable_pub, clippy::all, reason = "generated")]
 pub mod v1 {
-    include!(concat!(env!("CARGO_MANIFEST_DIR"), "/grpc/src/generated/vestibule.api.v1.rs"));
+    include!("../../../grpc/src/generated/vestibule.api.v1.rs");
 }
 
 impl World {
