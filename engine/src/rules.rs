@@ -209,6 +209,8 @@ pub struct Rules {
     pub counts_released_orders: bool,
     /// An API key stops working when its creator loses the right to create it.
     pub ties_keys_to_members: bool,
+    /// Replacing a sale ends its waitlist at once. Without this rule, it stays for ever if the queue has called nobody.
+    pub ends_replaced_waitlists: bool,
 }
 
 impl Rules {
@@ -301,6 +303,7 @@ impl Rules {
             refunds_ended_days: is_seventh,
             counts_released_orders: is_seventh,
             ties_keys_to_members: is_seventh,
+            ends_replaced_waitlists: is_seventh,
         }
     }
 

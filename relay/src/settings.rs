@@ -202,7 +202,8 @@ mod tests {
             let settings = Settings::read(&format!("[mail]\nhost = 'a'\n{keys}\nfrom = 'a@b.example'"));
             settings.map_err(|error| error.to_string())?.mail.unwrap().flow.limits(16)
         };
-        let wanted = Limits { per_second: Some(14), per_minute: Some(30), ..Limits::of_connections(3) };
+        let wanted =
+            Limits { per_second: Some(14), per_minute: Some(30), is_shared: true, ..Limits::of_connections(3) };
         assert_eq!(limits("per_second = 14\nper_minute = 30\nmax_connections = 3"), Ok(wanted));
         assert_eq!(limits(""), Ok(Limits::of_connections(16)));
         assert_eq!(limits("per_second = 0").unwrap_err(), "per_second: must be between 1 and 100000");

@@ -23,7 +23,8 @@ async fn buy(client: &Client, showtime: &str) -> BTreeMap<usize, (Token, Order)>
         let guest = client.guest().await.expect("a guest").access_token;
         let wish = HoldRequest::Seats { seats: pair.to_vec() };
         let hold = client.hold(&guest, &showtime.into(), &wish, &key(buyer, "hold")).await.expect("a hold");
-        let order = client.order(&guest, &hold.hold_id, "ann@example.org", &key(buyer, "order")).await;
+        let email = format!("buyer{buyer}@example.org");
+        let order = client.order(&guest, &hold.hold_id, &email, &key(buyer, "order")).await;
         let order = order.expect("an order");
         if buyer >= 2 {
             let paid = client.pay(&guest, &order.order_id, "tok_ok", &key(buyer, "pay")).await.expect("an answer");

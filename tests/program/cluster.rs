@@ -141,7 +141,7 @@ fn acknowledged_writes_survive_killing_all_processes() {
             let order = if buyer < 7 {
                 Some(
                     client
-                        .order(&guest, &hold.hold_id, "ann@example.org", &self::key(buyer, "order"))
+                        .order(&guest, &hold.hold_id, &format!("buyer{buyer}@example.org"), &self::key(buyer, "order"))
                         .await
                         .expect("an order"),
                 )

@@ -101,7 +101,8 @@ fn health() -> Vec<Call> {
             .errors(&[Code::NotReady]),
         call("getMetrics", "GET /metrics", "Returns metrics in the OpenMetrics text format, for Prometheus.")
             .about("Only direct requests from loopback and private addresses get them. All others get 404.")
-            .returns_as(200, "application/openmetrics-text", Some(file), "The metrics"),
+            .returns_as(200, "application/openmetrics-text", Some(file), "The metrics")
+            .errors(&[Code::NotFound]),
         call("getDescription", "GET /openapi.json", "Returns this OpenAPI 3.1 document.")
             .about("A human-readable version is at `/api/docs`.")
             .header("If-None-Match", "Your cached `ETag`. The response is 304 if it still matches.")

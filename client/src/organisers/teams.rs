@@ -73,7 +73,14 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::post("/api-keys").token(token).key(key).json(new)).await
     }
 
-    /// The API keys. `suspended` selects those that a restore has suspended, or the others.
+    /// The API keys whose creator has left, or has lost the role for them.
+    pub async fn ownerless_api_keys(&self, token: &Token) -> Result<Vec<ApiKey>, Error> {
+        let list: List<_> =
+            self.fetch_json(Call::get("/api-keys").token(token).query("ownerless", Some("true"))).await?;
+        Ok(list.items)
+    }
+
+    /// The API keys. `suspended` selects the suspended ones, or the others.
     pub async fn api_keys(&self, token: &Token, suspended: Option<bool>) -> Result<Vec<ApiKey>, Error> {
         let list: List<_> = self
             .fetch_json(
@@ -95,7 +102,7 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::get(segments!["api-keys", id]).token(token)).await
     }
 
-    /// Confirms an API key that a restore has suspended.
+    /// Confirms an API key that is suspended or has lost its owner.
     pub async fn confirm_api_key(&self, token: &Token, id: &ApiKeyId) -> Result<(), Error> {
         self.send_no_content(Call::post(segments!["api-keys", id, "confirm"]).token(token)).await
     }

@@ -302,7 +302,7 @@ impl Shard {
                 Due::Opening(showtime) => self.open_on_time(showtime, &mut events),
                 Due::Closing(showtime) => self.close_on_time(showtime, &mut events),
                 Due::Order(_) | Due::Hold(_) if self.extend_while_frozen(due, &mut events) => {}
-                Due::Order(order) => self.expire_order(order, &mut events),
+                Due::Order(order) => self.expire_due_order(order, &mut events),
                 Due::Hold(hold) => self.expire_hold(hold, &mut events),
                 Due::Session(id, _) | Due::Claims(id, _) if self.extend_unusable_turn(id, due, &mut events) => {}
                 Due::Session(showtime, ticket) => self.expire_session(showtime, ticket, &mut events),

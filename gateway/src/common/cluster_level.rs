@@ -18,6 +18,7 @@ pub(crate) struct ClusterLevel {
 pub(crate) enum Feature {
     /// All gateways accept the token issuers that the directory lists.
     TokenIssuers,
+    AddressLimit,
     OperatorKey,
     Ed25519Cookies,
     HoldWithLatestTicket,
@@ -63,7 +64,7 @@ pub(crate) enum Feature {
 impl Feature {
     fn first_level(self) -> Level {
         match self {
-            Self::TokenIssuers | Self::OperatorKey | Self::Ed25519Cookies => 3,
+            Self::TokenIssuers | Self::AddressLimit | Self::OperatorKey | Self::Ed25519Cookies => 3,
             Self::HoldWithLatestTicket
             | Self::Counter
             | Self::Pricing

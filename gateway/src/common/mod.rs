@@ -16,14 +16,14 @@ pub(crate) mod list_error;
 pub(crate) mod metrics;
 pub(crate) mod node_control;
 pub(crate) mod retry_after;
-pub(crate) mod running_time;
 pub(crate) mod secret;
 pub(crate) mod shared_body;
 pub(crate) mod single_flight;
 pub(crate) mod site;
 pub(crate) mod spreadsheet;
 pub(crate) mod streams;
-pub(crate) mod time_zones;
 pub(crate) mod ttl_cache;
 pub(crate) mod validation;
 pub(crate) mod working_days;
+
+pub(crate) use vestibule_notifications::{running_time, time_zones};

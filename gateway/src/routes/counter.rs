@@ -11,7 +11,8 @@ use crate::http::problem::Problem;
 use crate::http::responses::{json, replayed};
 use crate::services::{
     AppState, CounterHoldChange, CounterSale, ExchangeRequest, OrderWithShowtime, TieredAttempt, TieredSale,
-    parse_pass_ids, rounded_for_cash, rounded_for_cash_after, ticket_types_by_line,
+    find_order_of_hold, parse_pass_ids, quote_at_current_tiers, require_exchanged, rounded_for_cash,
+    rounded_for_cash_after, sell_at_current_tiers, ticket_types_by_line,
 };
 use crate::tokens::Caller;
 use axum::extract::State;
@@ -82,7 +83,7 @@ pub(super) async fn quote(
     let hold = parse_hold_id(&input.hold_id)?;
     let quote =
         |types| app.counter.quote(caller, id, hold, TicketSelection { types, promo_code: input.promo_code.clone() });
-    let quote = app.ctx.quote_at_current_tiers(&showtime, hold, &chosen, quote).await?;
+    let quote = quote_at_current_tiers(&app.ctx, &showtime, hold, &chosen, quote).await?;
     let mut body = QuoteBody::new(&quote, showtime.seating(&[]));
     body.cash_total = rounded_for_cash(quote.total).map(Into::into);
     json(StatusCode::OK, &body)
@@ -114,7 +115,7 @@ pub(super) async fn sell(
         name: input.name,
         language,
     };
-    sell_at_current_tiers(&app, caller, &showtime, sale, &key).await
+    complete_sale(&app, caller, &showtime, sale, &key).await
 }
 
 /// `POST /showtimes/{id}/complimentary-sales`. It is a route of its own because only these sales are audited.
@@ -136,10 +137,10 @@ pub(super) async fn give_complimentary(
         name: input.name,
         language,
     };
-    sell_at_current_tiers(&app, caller, &showtime, sale, &key).await
+    complete_sale(&app, caller, &showtime, sale, &key).await
 }
 
-async fn sell_at_current_tiers(
+async fn complete_sale(
     app: &AppState,
     caller: Caller,
     showtime: &Arc<Showtime>,
@@ -152,10 +153,10 @@ async fn sell_at_current_tiers(
         Box::pin(async move { app.counter.sell(caller, showtime.id(), sale, &key).await })
     };
     let (order, is_replayed) =
-        match app.ctx.sell_at_current_tiers(showtime, sale.hold, &sale.selection.types, key, send).await? {
+        match sell_at_current_tiers(&app.ctx, showtime, sale.hold, &sale.selection.types, key, send).await? {
             TieredSale::Sent(written) => (written.value, written.replayed),
             TieredSale::Repeated => {
-                let id = app.ctx.find_order_of_hold(sale.hold).await?;
+                let id = find_order_of_hold(&app.ctx, sale.hold).await?;
                 (app.ctx.get_organisation_order(caller, id).await?.0, true)
             }
         };
@@ -184,7 +185,7 @@ pub(super) async fn quote_exchange(
     let (order, _) = app.ctx.get_organisation_order(caller, id).await?;
     let wanted = parse_exchange(&order, &input.pass_ids, &input.hold_id, &input.tickets)?;
     let quote = |types| app.counter.quote_exchange(caller, &order, ExchangeRequest { types, ..wanted.clone() });
-    let quote = app.ctx.quote_at_current_tiers(&order.showtime, wanted.hold, &wanted.types, quote).await?;
+    let quote = quote_at_current_tiers(&app.ctx, &order.showtime, wanted.hold, &wanted.types, quote).await?;
     let mut body = ExchangeQuoteBody::new(&quote, order.showtime.seating(&[]));
     let cash_before = app.counter.get_counter_account(id).await?.cash;
     body.cash_difference = rounded_for_cash_after(cash_before, quote.difference).map(Into::into);
@@ -209,10 +210,10 @@ pub(super) async fn exchange_seats(
         let wanted = ExchangeRequest { types, ..wanted.clone() };
         Box::pin(async move { counter.exchange_seats(caller, order, wanted, terms, &key).await })
     };
-    match app.ctx.sell_at_current_tiers(&order.showtime, wanted.hold, &wanted.types, &key, send).await? {
+    match sell_at_current_tiers(&app.ctx, &order.showtime, wanted.hold, &wanted.types, &key, send).await? {
         TieredSale::Sent(written) => order_response(&app, &written.value, written.replayed).await,
         TieredSale::Repeated => {
-            app.ctx.require_exchanged(id, &wanted.line_ids).await?;
+            require_exchanged(&app.ctx, id, &wanted.line_ids).await?;
             order_response(&app, &app.ctx.get_organisation_order(caller, id).await?.0, true).await
         }
     }

@@ -129,13 +129,13 @@ impl BookingDetails {
         // Day tickets cover only their own days.
         let ends: Option<Vec<_>> = self.tickets.iter().map(|it| it.valid_until).collect();
         let start = self.visit_at();
-        let end = ends.and_then(|ends| ends.into_iter().max());
+        let end = ends.and_then(|ends| ends.into_iter().max()).or(self.show.ends_at);
         let appointment = Appointment {
             uid: self.show.uid.clone(),
             sequence: self.show.sequence,
             stamp_millis: self.now.0,
             starts_millis: start.0,
-            minutes: end.map(|end| (end.0.saturating_sub(start.0) / 60_000) as u32).or(self.show.length),
+            minutes: end.map(|end| (end.0.saturating_sub(start.0) / 60_000) as u32),
             title: self.show.title.clone(),
             location: self.show.location.clone(),
             description: lines.chain(order).chain([link]).collect::<Vec<_>>().join("\n"),

@@ -4,7 +4,8 @@ use crate::entry_days::former_entry;
 use crate::organisation::OrganisationSettings;
 use crate::passes::{OrderPass, Pass, PassPlace};
 use crate::reader::{ShowtimeInfo, ShowtimeSeats};
-use crate::seats;
+use crate::running_time::RunningTime;
+use crate::{seats, time_zones};
 use jiff::tz::{TimeZone, TimeZoneDatabase};
 use std::sync::Arc;
 use vestibule_documents::isolate;
@@ -43,9 +44,10 @@ pub(crate) struct Show {
     pub(crate) zone: Option<String>,
     /// When the places that the email is about first admit, if they have entry days.
     pub(crate) first_entry: Option<Timestamp>,
-    /// How many minutes before the start the doors open. `length` is the running time in minutes.
+    /// How many minutes before the start the doors open.
     pub(crate) doors: Option<u32>,
-    pub(crate) length: Option<u32>,
+    /// `None` unless the event states a running time.
+    pub(crate) ends_at: Option<Timestamp>,
     pub(crate) venue: String,
     /// The venue with its address and city.
     pub(crate) location: String,
@@ -98,6 +100,7 @@ impl Show {
         let place = [Some(&billing.venue.name), info.venue.get("address"), Some(&billing.venue.city)];
         let place: Vec<&str> =
             place.into_iter().flatten().map(String::as_str).filter(|part| !part.is_empty()).collect();
+        let zone = time_zones::named(billing.venue.time_zone.as_deref());
         let reason = cancellation.map(|it| &it.reason).or(billing.moved.as_ref().map(|moved| &moved.reason));
         Self {
             title: info.title.clone(),
@@ -106,7 +109,7 @@ impl Show {
             first_entry: None,
             zone: billing.venue.time_zone.clone(),
             doors: number("doorsMinutes"),
-            length: number("lengthMinutes"),
+            ends_at: RunningTime::stated(&info.event).map(|it| it.end(billing.starts_at, &zone)),
             venue: billing.venue.name.clone(),
             location: place.join(", "),
             moved: billing.moved.as_ref().map(|moved| (moved.before, moved.at)),
@@ -256,7 +259,7 @@ impl BookingDetails {
             first_entry: None,
             zone: Some("UTC".to_owned()),
             doors: Some(60),
-            length: Some(150),
+            ends_at: Some(starts_at + vestibule_engine::Millis::from_secs(150 * 60)),
             venue: words.word("email-sample-venue"),
             location: words.word("email-sample-venue"),
             moved: None,

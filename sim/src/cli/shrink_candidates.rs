@@ -136,7 +136,7 @@ mod tests {
     #[test]
     fn every_candidate_is_smaller_so_that_shrinking_ends() {
         let steps = "at 2 s: node 1 hangs for 3 s\nat 7 s: a node is killed\nat 7 s: node 2 is drained";
-        let (start, _) = read(&format!("like = seed 7\nsale = 9 s\nlull = 4 s\n{steps}"));
+        let (start, _) = read(&format!("like = seed 7\nsale = 9 s\nquiet period = 4 s\n{steps}"));
         for pick in [<[Candidate]>::first, <[Candidate]>::last] {
             let mut script = start.clone();
             let rounds = (0..200).position(|_| {

@@ -224,7 +224,7 @@ mod tests {
     fn invalid_scenarios_are_rejected() {
         for (text, words) in [
             ("nodes = 2", "`nodes = 2`: `2` is not a number from 3 to 7"),
-            ("line = long", "not one of `none`, `fifo`, `draw`"),
+            ("queue = long", "not one of `none`, `fifo`, `draw`"),
             ("latency = 9 ms to 2 ms", "not from 9 ms"),
             ("faults = random", "add `like = seed 7`"),
             ("sale = 2 s\nat 3 s: a node hangs", "ends before the step at 3 s"),

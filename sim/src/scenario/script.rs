@@ -75,6 +75,8 @@ impl Script {
     }
 
     fn parse_setting(&mut self, name: &str, value: &str) -> Result<(), String> {
+        // Extensions copy this name from `examples/kiosk.rs`.
+        let name = if name == "line" { "queue" } else { name };
         let Some(setting) = SETTINGS.iter().find(|setting| setting.name == name) else {
             let names: Vec<&str> = SETTINGS.iter().map(|setting| setting.name).collect();
             return Err(format!("there is no setting `{name}`. There are: {}", names.join(", ")));
@@ -190,9 +192,8 @@ mod tests {
     }
 
     #[test]
-    fn former_setting_names_are_accepted() {
-        let script = Script::parse("line = fifo\nthorough = no").expect("the script parses");
-        assert_eq!(script.to_string(), "queue = fifo\nrun until covered = no\n");
+    fn setting_of_the_documented_example_is_accepted() {
+        assert_eq!(Script::parse("line = none").expect("the script parses").to_string(), "queue = none\n");
     }
 
     #[test]

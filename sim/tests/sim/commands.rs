@@ -22,7 +22,7 @@ fn with_scenario(text: &str) -> tempfile::TempDir {
 #[test]
 fn named_buyers_follow_the_script() {
     let folder = with_scenario(
-        "line = fifo
+        "queue = fifo
          at 0 s: ann joins the line
          at 0 s: bob holds 1 seat
          at 0 s: cem holds 1 seat

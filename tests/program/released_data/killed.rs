@@ -19,8 +19,8 @@ use vestibule_raft::data::DataDir;
 use vestibule_raft::seams::{Spawner, SystemIds, ThreadSpawner};
 use vestibule_raft::state::GroupState;
 
-/// The time from the kill to the upgrade. The sandbox keeps a slow refund pending for two minutes.
-const DOWNTIME_MILLIS: u64 = 180_000;
+/// The time from the kill to the upgrade. A pending refund is polled again after ten minutes.
+const DOWNTIME_MILLIS: u64 = 11 * 60_000;
 const REDIRECTS_MAX: usize = 5;
 
 /// The content of `killed.json`, which the recorder explains.
@@ -101,8 +101,8 @@ impl Killed {
         }
     }
 
-    /// Shows that the kill interrupted the refund and the publication.
-    fn check_work_was_unfinished(&self, world: &ReleasedCluster) {
+    /// Shows that the kill interrupted the refund and the publication. Returns the number of dates that were scheduled.
+    fn check_work_was_unfinished(&self, world: &ReleasedCluster) -> usize {
         let (node, _) = &world.nodes[0];
         let killed_at = Timestamp(self.killed_at);
         let order: OrderId = self.refunded_order.parse().expect("an order's id");
@@ -110,16 +110,17 @@ impl Killed {
         let ShardAnswer::Order(Some(order)) = shard.query(&ShardQuery::Order(order)) else { panic!("no {order}") };
         assert_eq!(order.refunded.amount, 0, "the refund was finished before the kill");
 
-        let Some(event) = &self.published_event else { return };
+        let Some(event) = &self.published_event else { return 0 };
         let (directory, _) =
             world.runtime.block_on(replay_until::<Directory>(&node.log(GroupId::DIRECTORY), killed_at));
         let query = DirectoryQuery::Showtimes(event.parse().expect("an event's id"));
         let DirectoryAnswer::Showtimes(dates) = directory.query(&query) else { panic!("no {event}") };
         let is_unfinished = dates.iter().any(|date| date.state == ShowtimeState::Provisioning);
         assert!(is_unfinished, "the publication was finished before the kill");
+        dates.len()
     }
 
-    fn check_work_is_finished(&self, world: &ReleasedCluster) {
+    fn check_work_is_finished(&self, world: &ReleasedCluster, date_count: usize) {
         let get = |path: &str| get_json(world.http, &world.token, path);
         let order = eventually("the refund is paid", || {
             Some(get(&format!("/orders/{}", self.refunded_order))).filter(|order| order["state"] == "refunded")
@@ -133,7 +134,7 @@ impl Killed {
             let dates = get(&format!("/events/{event}"))["showtimes"].as_array()?.clone();
             dates.iter().all(|date| date["state"] == "active").then_some(dates)
         });
-        assert_eq!(dates.len(), 41, "the original date and the recorder's DATE_COUNT");
+        assert_eq!(dates.len(), date_count);
         for date in dates {
             let seats = get(&format!("/showtimes/{}/seats", date["showtimeId"].as_str().expect("an id")));
             assert_eq!(seats["states"]["Stalls-A-1"], "available");
@@ -243,8 +244,8 @@ fn check_after_the_raise(release: Release, killed: &Killed) {
     let world = ReleasedCluster::start(&release.killed_data(root.path()), Start::at(killed.upgraded_at()));
     world.wait_for_raise();
     killed.check_answers(&world);
-    killed.check_work_was_unfinished(&world);
-    killed.check_work_is_finished(&world);
+    let date_count = killed.check_work_was_unfinished(&world);
+    killed.check_work_is_finished(&world, date_count);
     for link in &killed.links {
         link.open(world.http).unwrap_or_else(|page| panic!("{link:?}: {page}"));
     }

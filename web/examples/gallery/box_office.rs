@@ -36,6 +36,8 @@ pub(super) fn add_all(add: &mut dyn FnMut(&str, Page, Change<'_>)) {
         Page::OrderList(FoundOrders { search, outcomes, next: None, ..orders() }),
         &of_organisation,
     );
+    let search = Search { state: "oldCodes".to_owned(), ..Search::default() };
+    add("office-orders-old-codes", Page::OrderList(FoundOrders { search, ..orders() }), &of_organisation);
     add("office-orders-none", Page::OrderList(FoundOrders { rows: Vec::new(), ..orders() }), &of_organisation);
 
     let several = refund_confirmation(&[Some(190), None, Some(95)], false);
@@ -44,6 +46,8 @@ pub(super) fn add_all(add: &mut dyn FnMut(&str, Page, Change<'_>)) {
     add("office-refund-nothing", Page::RefundConfirmation(refund_confirmation(&[None], false)), &of_organisation);
 
     add("office-order", Page::OrganiserOrder(order()), &of_organisation);
+    let reissued = OrganiserOrder { done: Some(OrderDone::Reissue), ..order() };
+    add("office-order-reissued", Page::OrganiserOrder(reissued), &of_organisation);
     let done = Some(OrderDone::Refund);
     let left = Some(euros(95));
     add(

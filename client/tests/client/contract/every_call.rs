@@ -425,6 +425,7 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
         showtime_id: Some(showtime.clone()),
         q: Some(text()),
         state: Some(OrderState::RefundDue),
+        old_codes: true,
         user_id: Some(text()),
         external_reference: Some(text()),
         limit: Some(1),
@@ -449,7 +450,7 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
         order_changes(token, &ChangesFrom::Time(OffsetDateTime::UNIX_EPOCH), Some(10));
         order_changes(token, &ChangesFrom::Cursor(text()), None);
         change_order(token, order, &OrderChange::default(), key);
-        change_order(token, order, &with!(OrderChange::default(), email: Some(text()), name: Some(text())), key);
+        change_order(token, order, &with!(OrderChange::default(), email: Some(text()), name: Some(text()), keep_codes: true), key);
         link_order(token, order);
         refund(token, order, None, "Ill", key);
         refund(token, order, Some(seats), "Ill", key);

@@ -72,6 +72,7 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
         withdraw_invitation(token, &InvitationId::from("invitation_1"));
         add_api_key(token, new_key, key);
         api_keys(token, Some(true));
+        ownerless_api_keys(token);
         api_key(token, api_key);
         confirm_api_key(token, api_key);
         remove_api_key(token, api_key);

@@ -41,7 +41,7 @@ fn level_never_decreases() {
         0s raise 1           => done
         0s raise 2           => done
         0s raise 1           => done
-        0s raise 7           => refused: level is out of bounds: 7 is not between 1 and 6
+        0s raise 8           => refused: level is out of bounds: 8 is not between 1 and 7
         0s raise 2 history=0 => refused: history is out of bounds: 0 is no name
         0s restart           => restarted
     "#]]);

@@ -89,7 +89,12 @@ impl Model {
                     let left = promo.uses_max.map_or(u32::MAX / 2, |max| max - self.uses(id, &promo.code));
                     self.jobs.inherited_uses.insert((id, promo.code.clone()), left.min(*uses));
                 }
-                (_, ShowtimeChange::Replace) => _ = self.jobs.replaced.insert(id),
+                (_, ShowtimeChange::Replace) => {
+                    self.jobs.replaced.insert(id);
+                    if self.level >= 7 {
+                        self.end_waiting(id);
+                    }
+                }
                 (_, ShowtimeChange::ResetScans) => self.reset_scans(id),
                 (_, ShowtimeChange::JoinTour) => self.join_tour(id),
                 _ => {}

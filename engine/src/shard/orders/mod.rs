@@ -98,6 +98,9 @@ pub(super) fn capture(order: &mut OrderView, amount: Money, is_kept: bool) {
     }
 }
 
+/// The reason for refunding a payment that came after the last entry day of one of its places.
+pub(super) const ENTRY_ENDED: &str = "the entry day has ended";
+
 impl Shard {
     pub(super) fn order(&self, id: OrderId) -> Result<&OrderView, Refusal> {
         if id.group() != self.state.group {
@@ -138,12 +141,16 @@ impl Shard {
         }
     }
 
-    /// Ends an order that was not paid in time, and its hold. The deadline is already removed.
-    pub(super) fn expire_order(&mut self, id: OrderId, events: &mut Events) {
+    /// Ends an order that was not paid in time. The deadline is already removed.
+    pub(super) fn expire_due_order(&mut self, id: OrderId, events: &mut Events) {
         let order = self.orders.get(id.counter()).expect("a pending order has a deadline");
-        let hold_id = order.hold;
-        let pay_by = order.pay_by;
-        self.deadlines.insert(pay_by, super::Due::Order(id));
+        self.deadlines.insert(order.pay_by, super::Due::Order(id));
+        self.expire_order(id, events);
+    }
+
+    /// Ends a pending order with its hold and its deadline.
+    pub(super) fn expire_order(&mut self, id: OrderId, events: &mut Events) {
+        let hold_id = self.order_mut(id).hold;
         let hold = self.free_hold(hold_id);
         self.count_promo_use(id, false);
         self.set_shared_code_use(id, SharedCodeUse::GivenBack);
@@ -158,6 +165,14 @@ impl Shard {
         self.emit_blocked_again(showtime, &hold.places.seats, events);
         self.block_occupied_seats(id, &hold.places.seats, events);
         self.end_admission_if_bought(self.ticket_of_hold(hold_id, &hold), events);
+    }
+
+    /// Whether a place of an unpaid order can no longer admit. A guest who came in before their transfer was reversed
+    /// still owes the money.
+    pub(super) fn is_too_late_to_pay(&self, order: &OrderView) -> bool {
+        self.state.rules().refunds_ended_days
+            && self.require_entry_ahead(order.showtime, &order.places).is_err()
+            && !self.has_used_pass(order)
     }
 
     /// Completes an order whose hold is live.
@@ -200,7 +215,7 @@ impl Shard {
             }
         }
         if self.is_too_late_to_pay(order) {
-            return Err(super::payments::record_payment::ENTRY_ENDED);
+            return Err(ENTRY_ENDED);
         }
         let fits = |&(area, count): &(crate::AreaId, u32)| {
             usize::from(area.0) < showtime.areas.len() && showtime.free_places(area) >= count

@@ -7,7 +7,7 @@ mod note_transaction;
 mod open_transaction;
 pub(crate) mod poll_queues;
 mod queries;
-pub(super) mod record_payment;
+mod record_payment;
 mod record_refund;
 pub(crate) mod refund_once;
 mod refund_order;

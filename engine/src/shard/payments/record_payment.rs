@@ -3,6 +3,7 @@
 use super::history::is_at_failure_limit;
 use crate::group_state::Events;
 use crate::shard::Shard;
+use crate::shard::orders::ENTRY_ENDED;
 use crate::shard::orders::{AMOUNT_MAX, CAPTURED_MAX, capture, captured_in, closed_state, exceeds_currency_limit};
 use crate::{
     Event, Money, OrderId, OrderState, OrderView, Outcome, PaymentOutcome, PaymentView, RecordPayment, Refusal,
@@ -30,9 +31,6 @@ enum PaymentEffect {
     /// The whole payment must be refunded, for this reason.
     Refund(&'static str),
 }
-
-/// The reason for refunding a payment that came after the last entry day of one of its places.
-pub(in crate::shard) const ENTRY_ENDED: &str = "the entry day has ended";
 
 impl Shard {
     pub(crate) fn record_payment(&mut self, args: &RecordPayment, events: &mut Events) -> Result<Outcome, Refusal> {
@@ -156,14 +154,6 @@ impl Shard {
                 self.check_rebook(order).map_or_else(PaymentEffect::Refund, |()| PaymentEffect::Rebook)
             }
         }
-    }
-
-    /// Whether a place of an unpaid order can no longer admit. A guest who came in before their transfer was reversed
-    /// still owes the money.
-    pub(in crate::shard) fn is_too_late_to_pay(&self, order: &OrderView) -> bool {
-        self.state.rules().refunds_ended_days
-            && self.require_entry_ahead(order.showtime, &order.places).is_err()
-            && !self.has_used_pass(order)
     }
 
     /// Adds the money to the order, and carries out the payment's effect.

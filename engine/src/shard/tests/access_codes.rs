@@ -159,41 +159,41 @@ fn late_payment_needs_a_free_use_of_the_shared_code() {
 #[test]
 fn released_code_keeps_its_ticket_limit() {
     check(expect![[r#"
-        0s org raise 7 => done
+        0s org raise 7                               => done
         0s org sale passthrough perbuyer=3 perhold=3 => created 1
-        0s org people gate invited => done
-        0s org people codes 1 => done
-        1s ann people qualify code=1 only => done
-        1s ann hold A1 A2 => x
-        1s ann order h1 => x
-        1s ann pay o1 p1 ok 10000 => x
-        2s org people release 1 => done
-        3s bob people qualify code=1 only => done
-        3s org restart => restarted
-        3s bob hold B1 B2 => x
-        3s bob hold B1 => x
-        3s bob order h2 => x
-        4s org people release 1 => done
-        4s cat people qualify code=1 only => done
-        4s cat hold B3 => x
-        5s bob cancel o2 => x
-        5s cat hold B3 => x
+        0s org people gate invited                   => done
+        0s org people codes 1                        => done
+        1s ann people qualify code=1 only            => done
+        1s ann hold A1 A2                            => h1 of ann: A1 A2, 10000 until 301s
+        1s ann order h1                              => o1 pendingPayment until 601s: A1 A2, 10000
+        1s ann pay o1 p1 ok 10000                    => o1 completed: A1 A2, 10000, captured 10000
+        2s org people release 1                      => done
+        3s bob people qualify code=1 only            => done
+        3s org restart                               => restarted
+        3s bob hold B1 B2                            => refused: the seat limit per buyer is 3, with 2 already held or bought
+        3s bob hold B1                               => h2 of bob: B1, 3000 until 303s
+        3s bob order h2                              => o2 pendingPayment until 603s: B1, 3000
+        4s org people release 1                      => done
+        4s cat people qualify code=1 only            => done
+        4s cat hold B3                               => refused: the seat limit per buyer is 3, with 3 already held or bought
+        5s bob cancel o2                             => o2 canceled: B1, 3000
+        5s cat hold B3                               => h3 of cat: B3, 3000 until 305s
     "#]]);
 }
 
 #[test]
 fn late_payment_of_a_former_holder_fits_the_limit_of_the_code() {
     check(expect![[r#"
-        0s org raise 7 => done
+        0s org raise 7                                           => done
         0s org sale passthrough payment=10s perbuyer=1 perhold=1 => created 1
-        0s org people gate invited => done
-        0s org people codes 1 => done
-        1s ann people qualify code=1 only => done
-        1s ann hold A1 => x
-        1s ann order h1 => x
-        12s org people release 1 => done
-        12s bob people qualify code=1 only => done
-        12s bob hold A2 => x
-        13s ann pay o1 p1 ok 5000 => x
+        0s org people gate invited                               => done
+        0s org people codes 1                                    => done
+        1s ann people qualify code=1 only                        => done
+        1s ann hold A1                                           => h1 of ann: A1, 5000 until 301s
+        1s ann order h1                                          => o1 pendingPayment until 11s: A1, 5000
+        12s org people release 1                                 => done
+        12s bob people qualify code=1 only                       => done
+        12s bob hold A2                                          => h2 of bob: A2, 5000 until 312s
+        13s ann pay o1 p1 ok 5000                                => o1 refundDue: A1, 5000, captured 5000, due 5000
     "#]]);
 }

@@ -530,7 +530,7 @@ fn rejoining_buyer_goes_to_the_back() {
         21s bob leave                                          => done
         21s bob join                                           => refused: the queue is closed
         21s org raise 1                                        => done
-        21s org raise 7                                        => refused: level is out of bounds: 7 is not between 1 and 6
+        21s org raise 8                                        => refused: level is out of bounds: 8 is not between 1 and 7
         21s org raise 2 0                                      => refused: history is out of bounds: 0 is no name
         21s org show line                                      => closed, 6 joined, 0 entrants, cursor 4, 1 active
     "#]]);

@@ -335,17 +335,17 @@ fn closing_as_unused_is_refused_while_the_sale_is_in_use() {
 #[test]
 fn gmail_dots_count_as_one_address_in_an_old_sale_from_level_7() {
     check(expect![[r#"
-        0s org raise 5 => done
+        0s org raise 5                               => done
         0s org sale passthrough perbuyer=2 perhold=2 => created 1
-        0s org addresses count => done
-        1s ann hold A1 => x
-        1s ann order h1 a.nn@gmail.com => x
-        1s bob hold A2 A3 => x
-        1s bob order h2 an.n@gmail.com => x
-        2s org raise 7 => done
-        3s cat hold A4 => x
-        3s cat order h3 ann@googlemail.com => x
-        4s bob cancel o2 => x
-        4s cat order h3 ann@googlemail.com => x
+        0s org addresses count                       => done
+        1s ann hold A1                               => h1 of ann: A1, 5000 until 301s
+        1s ann order h1 a.nn@gmail.com               => o1 pendingPayment until 601s: A1, 5000
+        1s bob hold A2 A3                            => h2 of bob: A2 A3, 10000 until 301s
+        1s bob order h2 an.n@gmail.com               => o2 pendingPayment until 601s: A2 A3, 10000
+        2s org raise 7                               => done
+        3s cat hold A4                               => h3 of cat: A4, 5000 until 303s
+        3s cat order h3 ann@googlemail.com           => refused: the seat limit per email address is 2, with 3 already ordered
+        4s bob cancel o2                             => o2 canceled: A2 A3, 10000
+        4s cat order h3 ann@googlemail.com           => o3 pendingPayment until 604s: A4, 5000
     "#]]);
 }

@@ -266,14 +266,14 @@ fn late_payment_does_not_rebook_a_day_that_is_over() {
 #[test]
 fn guest_who_came_in_still_owes_a_recalled_transfer() {
     check(expect![[r#"
-        0s org raise 7 => done
-        0s org sale passthrough => created 1
-        0s org apply 1 day=100 => x
-        1s ann hold A1 => x
-        1s ann order h1 => x
-        1s org transfer o1 p1 5000 => x
-        99s north scan o1 A1 n1 => x
-        101s org settle o1 recall p1 => x
-        102s org transfer o1 p2 5000 => x
+        0s org raise 7               => done
+        0s org sale passthrough      => created 1
+        0s org apply 1 day=100       => applied except []
+        1s ann hold A1               => h1 of ann: A1, 5000 until 301s
+        1s ann order h1              => o1 pendingPayment until 601s: A1, 5000
+        1s org transfer o1 p1 5000   => o1 completed: A1, 5000, captured 5000
+        99s north scan o1 A1 n1      => Valid
+        101s org settle o1 recall p1 => o1 pendingPayment until 900s: A1, 5000
+        102s org transfer o1 p2 5000 => o1 completed: A1, 5000, captured 5000
     "#]]);
 }

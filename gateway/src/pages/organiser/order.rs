@@ -238,6 +238,7 @@ pub(crate) async fn change_buyer(
 pub(crate) async fn link(Id(id): Id<OrderId>, caller: Caller, visit: Visit, form: Form) -> Result<Response, Problem> {
     let app = visit.app.clone();
     if form.text("renew").is_empty() {
+        with_retry(|| app.ctx.get_organisation_order(caller, id)).await?;
         return visit.redirect(&format!("{}?link=1#link-heading", path_of(id)), None, None);
     }
     let reissues = !form.has("keep");

@@ -3,6 +3,7 @@
 use super::service::AccountService;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::validation;
+use crate::services::context::user_orders::complete_orders;
 use crate::services::sessions::account_store::{extract_number, parse_link_token};
 use crate::services::sessions::authentication::SignedIn;
 use crate::services::sessions::login::language_code;
@@ -229,7 +230,7 @@ impl AccountService {
         let (own, has_own) = self.ctx.get_buyer_holdings(caller).await?;
         let mut placed = BTreeMap::new();
         for listed in own.orders.chunk_by(|one, other| one.order.group() == other.order.group()) {
-            let all = self.ctx.complete_orders(listed[0].order.group(), caller.user, listed.to_vec()).await?;
+            let all = complete_orders(&self.ctx, listed[0].order.group(), caller.user, listed.to_vec()).await?;
             placed.extend(all.into_iter().filter(|it| caller.covers_showtime(it.showtime)).map(|it| (it.order, it)));
         }
         orders.retain(|found| !placed.contains_key(&found.order.order));

@@ -5,7 +5,9 @@ use super::service::CheckoutService;
 use crate::cache::Showtime;
 use crate::common::error::{ServiceError, no_such_hold};
 use crate::common::idempotency::IdempotencyKey;
-use crate::services::context::current_tiers::{TieredAttempt, TieredSale};
+use crate::services::context::current_tiers::{
+    TieredAttempt, TieredSale, find_order_of_hold, quote_at_current_tiers, sell_at_current_tiers,
+};
 use crate::services::context::orders::OrderWithShowtime;
 use crate::services::context::write_result::WriteResult;
 use crate::services::inventory::ticket_choices::ticket_types_by_line;
@@ -34,7 +36,7 @@ impl CheckoutService {
         let showtime = self.showtime_of_own_hold(caller, hold).await?.ok_or_else(no_such_hold)?;
         let chosen = ticket_types_by_line(tickets, &showtime.layout)?;
         let quote = |types| self.quote_hold(caller, hold, TicketSelection { types, promo_code: promo_code.clone() });
-        Ok((self.ctx.quote_at_current_tiers(&showtime, hold, &chosen, quote).await?, showtime))
+        Ok((quote_at_current_tiers(&self.ctx, &showtime, hold, &chosen, quote).await?, showtime))
     }
 
     /// Like [`place_order`](Self::place_order), with the prices of [`quote_choices`](Self::quote_choices).
@@ -58,10 +60,10 @@ impl CheckoutService {
             let priced = choices.total.or(open_total).map(|total| (selection, total));
             async move { self.place_order(caller, hold, NewOrder { priced: priced.as_ref(), ..new }, &key).await }
         };
-        match self.ctx.sell_at_current_tiers(&showtime, hold, &chosen, key, send).await? {
+        match sell_at_current_tiers(&self.ctx, &showtime, hold, &chosen, key, send).await? {
             TieredSale::Sent(written) => Ok(written),
             TieredSale::Repeated => {
-                let value = self.get_order(caller, self.ctx.find_order_of_hold(hold).await?).await?;
+                let value = self.get_order(caller, find_order_of_hold(&self.ctx, hold).await?).await?;
                 Ok(WriteResult { value, replayed: true, index: 0 })
             }
         }

@@ -16,7 +16,7 @@ mod showtimes;
 pub(super) mod tax_terms;
 mod ticket_keys;
 mod upgrade;
-mod user_orders;
+pub(super) mod user_orders;
 pub(super) mod write_result;
 
 pub(crate) use service::Context;

@@ -14,71 +14,69 @@ const HOLDINGS_MAX: usize = 200;
 const PAGE_LEN: u32 = 1_000;
 const PAGES_MAX: usize = 100;
 
-impl Context {
-    pub(super) async fn list_orders_of_user(
-        &self,
-        group: GroupId,
-        user: UserId,
-    ) -> Result<Vec<OrderView>, ServiceError> {
-        self.complete_orders(group, user, self.cluster.holdings(group, user).await?.orders).await
-    }
+pub(super) async fn list_orders_of_user(
+    ctx: &Context,
+    group: GroupId,
+    user: UserId,
+) -> Result<Vec<OrderView>, ServiceError> {
+    complete_orders(ctx, group, user, ctx.cluster.holdings(group, user).await?.orders).await
+}
 
-    /// Adds the orders that the limits kept out of a buyer's holdings in one group.
-    pub(in crate::services) async fn complete_orders(
-        &self,
-        group: GroupId,
-        user: UserId,
-        listed: Vec<OrderView>,
-    ) -> Result<Vec<OrderView>, ServiceError> {
-        let organisations = self.organisations_with_more_orders(&listed).await?;
-        let mut orders: BTreeMap<_, _> = listed.into_iter().map(|it| (it.order, it)).collect();
-        for organisation in organisations {
-            orders.extend(self.search_user(group, organisation, user).await?.into_iter().map(|it| (it.order, it)));
-        }
-        Ok(orders.into_values().collect())
+/// Adds the orders that the limits kept out of a buyer's holdings in one group.
+pub(in crate::services) async fn complete_orders(
+    ctx: &Context,
+    group: GroupId,
+    user: UserId,
+    listed: Vec<OrderView>,
+) -> Result<Vec<OrderView>, ServiceError> {
+    let organisations = organisations_with_more_orders(ctx, &listed).await?;
+    let mut orders: BTreeMap<_, _> = listed.into_iter().map(|it| (it.order, it)).collect();
+    for organisation in organisations {
+        orders.extend(search_user(ctx, group, organisation, user).await?.into_iter().map(|it| (it.order, it)));
     }
+    Ok(orders.into_values().collect())
+}
 
-    async fn organisations_with_more_orders(
-        &self,
-        listed: &[OrderView],
-    ) -> Result<BTreeSet<OrganisationId>, ServiceError> {
-        if listed.len() >= HOLDINGS_MAX {
-            return Ok(self.list_organisation_ids().await?.into_iter().collect());
-        }
-        let mut organisations = BTreeSet::new();
-        for orders in listed.chunk_by(|one, other| one.showtime == other.showtime) {
-            if orders.len() >= HOLDINGS_PER_SHOWTIME_MAX {
-                organisations.insert(self.cache.showtime(orders[0].showtime).await?.info.organisation);
-            }
-        }
-        Ok(organisations)
+async fn organisations_with_more_orders(
+    ctx: &Context,
+    listed: &[OrderView],
+) -> Result<BTreeSet<OrganisationId>, ServiceError> {
+    if listed.len() >= HOLDINGS_MAX {
+        return Ok(list_organisation_ids(ctx).await?.into_iter().collect());
     }
+    let mut organisations = BTreeSet::new();
+    for orders in listed.chunk_by(|one, other| one.showtime == other.showtime) {
+        if orders.len() >= HOLDINGS_PER_SHOWTIME_MAX {
+            organisations.insert(ctx.cache.showtime(orders[0].showtime).await?.info.organisation);
+        }
+    }
+    Ok(organisations)
+}
 
-    /// The ids of all organisations, oldest first.
-    pub(in crate::services) async fn list_organisation_ids(&self) -> Result<Vec<OrganisationId>, ServiceError> {
-        match self.cluster.ask_directory(&DirectoryQuery::Organisations, Consistency::Linearizable).await? {
-            DirectoryAnswer::Organisations(all) => Ok(all.iter().map(|it| it.organisation).collect()),
-            _ => Err(ServiceError::internal("unexpected response to the organisations query")),
-        }
+/// The ids of all organisations, oldest first.
+pub(in crate::services) async fn list_organisation_ids(ctx: &Context) -> Result<Vec<OrganisationId>, ServiceError> {
+    match ctx.cluster.ask_directory(&DirectoryQuery::Organisations, Consistency::Linearizable).await? {
+        DirectoryAnswer::Organisations(all) => Ok(all.iter().map(|it| it.organisation).collect()),
+        _ => Err(ServiceError::internal("unexpected response to the organisations query")),
     }
+}
 
-    async fn search_user(
-        &self,
-        group: GroupId,
-        organisation: OrganisationId,
-        user: UserId,
-    ) -> Result<Vec<OrderView>, ServiceError> {
-        let key = OrderKey { user: Some(user), reference: None };
-        let mut filter = OrderFilter { organisation, limit: PAGE_LEN, ..OrderFilter::default() };
-        let mut found = Vec::new();
-        for _ in 0..PAGES_MAX {
-            let (orders, next) = self.cluster.orders_by_key(group, filter.clone(), &key).await?;
-            found.extend(orders.into_iter().map(|it| it.order));
-            if next.is_none() {
-                return Ok(found);
-            }
-            filter.before = next;
+async fn search_user(
+    ctx: &Context,
+    group: GroupId,
+    organisation: OrganisationId,
+    user: UserId,
+) -> Result<Vec<OrderView>, ServiceError> {
+    let key = OrderKey { user: Some(user), reference: None };
+    let mut filter = OrderFilter { organisation, limit: PAGE_LEN, ..OrderFilter::default() };
+    let mut found = Vec::new();
+    for _ in 0..PAGES_MAX {
+        let (orders, next) = ctx.cluster.orders_by_key(group, filter.clone(), &key).await?;
+        found.extend(orders.into_iter().map(|it| it.order));
+        if next.is_none() {
+            return Ok(found);
         }
-        Err(ServiceError::TooManyOrders)
+        filter.before = next;
     }
+    Err(ServiceError::TooManyOrders)
 }

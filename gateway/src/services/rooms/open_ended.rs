@@ -9,6 +9,7 @@ use super::settings::{RUN_LEN_DEFAULT, extended_end, new_run};
 use crate::common::cluster_level::Feature;
 use crate::common::error::ServiceError;
 use crate::common::idempotency::step;
+use crate::services::context::user_orders::list_organisation_ids;
 use std::time::Duration;
 use vestibule_api::bodies::rooms::RoomRunInput;
 use vestibule_cluster::Consistency::Linearizable;
@@ -38,7 +39,7 @@ impl RoomService {
     }
 
     async fn check_rooms(&self) -> Result<(), ServiceError> {
-        for organisation in self.ctx.list_organisation_ids().await? {
+        for organisation in list_organisation_ids(&self.ctx).await? {
             for record in self.ctx.cluster.rooms(&DirectoryQuery::Rooms(organisation), Linearizable).await? {
                 let room = record.room;
                 // An unavailable group must not hold up the rooms of other groups. Two weeks remain for another try.

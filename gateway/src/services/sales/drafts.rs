@@ -300,7 +300,7 @@ impl SalesService {
         let has_types_without_job = !ticket_types.is_empty() && !self.ctx.level.supports(Feature::Jobs).await?;
         let publication = Publication {
             ticket_types,
-            limits_by_address: !outline.ignores_addresses,
+            limits_by_address: !outline.ignores_addresses && self.ctx.level.supports(Feature::AddressLimit).await?,
             has_own_address_limit: true,
             offers_transfers,
             type_limits,

@@ -86,7 +86,8 @@ impl SalesService {
             sale,
             draw_secret: generate_draw_secret(&self.ctx),
         });
-        let publication = Publication { limits_by_address: by_address.unwrap_or(true), ..Publication::default() };
+        let limits_by_address = by_address.unwrap_or(self.ctx.level.supports(Feature::AddressLimit).await?);
+        let publication = Publication { limits_by_address, ..Publication::default() };
         let options = SchedulingOptions {
             accessible,
             overlaps: new.overlaps.as_ref(),

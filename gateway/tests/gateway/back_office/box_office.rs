@@ -109,7 +109,8 @@ async fn pagination_lists_each_order_once() {
         assert!(emails.len() == 7 || next == Value::Null);
         seen.extend(emails);
         // New orders do not move the others between pages.
-        buy(&world, &first, json!({"area": "Standing", "quantity": 1}), "late@example.org").await;
+        buy(&world, &first, json!({"area": "Standing", "quantity": 1}), &format!("late{}@example.org", seen.len()))
+            .await;
         match next.as_str() {
             Some(next) => cursor = format!("&cursor={next}"),
             None => break,
@@ -181,7 +182,7 @@ async fn box_office_refunds_seat_changes_email_and_shares_link() {
         office.page.html
     );
     office.submit(&format!("{path}/address"), &[("email", " ann@example.org ")]).await;
-    assert!(office.page.contains("We’ve updated the order."));
+    assert!(office.page.contains("We’ve replaced the ticket link"));
     assert_eq!(find(&world, &own, "q=ann@").await.0, ["ann@example.org"]);
 
     // The link opens the tickets on a new device, and nothing else.
@@ -527,7 +528,7 @@ async fn guests_with_same_email_share_purchase_limit() {
     assert!(office.page.contains("across all orders with the same email address"), "{}", office.page.html);
     office.submit(&format!("{path}/addresses"), &[("count", "no")]).await;
     assert!(office.page.status == 200 && office.page.contains("can buy more with the same"), "{}", office.page.html);
-    assert_eq!(shown().await["limitByAddress"], Value::Null);
+    assert_eq!(shown().await["limitByAddress"], false);
     order("Circle-A-1").await.expect(StatusCode::CREATED);
 }
 

@@ -18,7 +18,11 @@ async fn hold(world: &World, showtime: &str, token: &str, wish: Value) -> String
 }
 
 async fn order(world: &World, token: &str, hold: &str) -> String {
-    let order = world.post("/orders").token(token).key(hold).json(json!({"holdId": hold, "email": "a@example.org"}));
+    let order = world
+        .post("/orders")
+        .token(token)
+        .key(hold)
+        .json(json!({"holdId": hold, "email": format!("{hold}@example.org")}));
     order.send().await.expect(StatusCode::CREATED)["orderId"].as_str().unwrap().to_owned()
 }
 

@@ -7,7 +7,7 @@ use http::StatusCode;
 use serde_json::{Value, json};
 
 fn on_sale() -> Value {
-    json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z"})
+    json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z", "limitByAddress": false})
 }
 
 /// Buys seats or places. Returns the order's id.

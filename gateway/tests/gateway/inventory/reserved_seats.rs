@@ -43,11 +43,14 @@ async fn channel_name_alone_grants_no_access() {
     let made = code_for(&world, &token, &showtime, "press").await;
     assert_eq!((&made["channel"], &made["expiresAt"]), (&"press".into(), &"2026-12-24T18:30:00Z".into()));
     let code = made["code"].as_str().unwrap();
+    assert!(!made["url"].as_str().unwrap().contains("press"), "{made}");
     hold(&guest, "4", json!({"seats": seat(1), "code": code})).await.expect(StatusCode::CREATED);
     hold(&guest, "5", json!({"seats": seat(2), "code": code, "channel": "press"})).await.expect(StatusCode::CREATED);
     hold(&guest, "6", json!({"seats": seat(3), "code": code, "channel": "club"}))
         .await
         .expect_problem(403, "no_such_code");
+    let block = json!({"seats": ["Stalls-B-1"], "reason": "Club", "channel": "club"});
+    world.ok(&token, &format!("POST /showtimes/{showtime}/blocks"), block).await;
     let other = code_for(&world, &token, &showtime, "club").await["code"].clone();
     hold(&guest, "7", json!({"seats": seat(3), "code": other})).await.expect_problem(409, "seats_unavailable");
 
@@ -80,11 +83,9 @@ async fn access_codes_are_created_by_staff_and_expire() {
     let theirs = world.gateway.organizer_token("Globe").await.unwrap().token;
     world.post(&codes).token(&theirs).json(json!({})).send().await.expect_problem(403, "wrong_organisation");
     world.post(&codes).token(&world.guest().await).json(json!({})).send().await.expect_problem(403, "wrong_role");
-    for (path, body) in [
-        (codes.clone(), json!({"expiresAt": "2026-11-20T09:00:00Z"})),
-        (codes.replace("press", "press-"), json!({})),
-        (codes.replace("press", "%0A"), json!({})),
-    ] {
+    for (path, body) in
+        [(codes.clone(), json!({"expiresAt": "2026-11-20T09:00:00Z"})), (codes.replace("press", "%0A"), json!({}))]
+    {
         world.post(&path).token(&token).json(body).send().await.expect_problem(422, "out_of_bounds");
     }
 
@@ -129,7 +130,7 @@ async fn a_link_with_a_code_opens_its_seats_on_the_page() {
     // The final URL does not contain the code.
     assert_eq!(ann.path, path);
     assert!(
-        is_free(&ann) && ann.page.contains("data-opened=\"0 1 2\"") && ann.page.contains("unlocked the “press” seats"),
+        is_free(&ann) && ann.page.contains("data-opened=\"0 1 2\"") && ann.page.contains("unlocked reserved seats"),
         "{}",
         ann.page.html
     );

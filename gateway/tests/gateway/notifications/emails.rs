@@ -94,12 +94,14 @@ async fn ticket_email_uses_buyer_language_and_custom_template() {
     // The box office corrects the address, and the tickets go there.
     fixture.staff("DELETE", "/mails/tickets/de", Value::Null).await.expect(StatusCode::NO_CONTENT);
     let path = format!("/orders/{}", order.id);
-    fixture.staff("PATCH", &path, json!({"email": "joerg@example.org"})).await.expect(StatusCode::OK);
     fixture.world.advance(SECOND).await;
-    fixture.book(&order, "resend", Value::Null).await.expect(StatusCode::ACCEPTED);
+    fixture.staff("PATCH", &path, json!({"email": "joerg@example.org"})).await.expect(StatusCode::OK);
     let [notice, again] = fixture.expect_emails().await;
     assert_eq!([&notice.to, &again.to], ["de@example.org", "joerg@example.org"]);
     assert_contains_all(&again.subject, &["Ihre Tickets für Hamlet"]);
+    fixture.book(&order, "resend", Value::Null).await.expect(StatusCode::ACCEPTED);
+    let [resent] = fixture.expect_emails().await;
+    assert_eq!((&resent.to, &resent.subject), (&again.to, &again.subject));
     fixture.book(&fixture.order("B-2").await, "resend", Value::Null).await.expect_problem(409, "wrong_order_state");
 }
 
@@ -611,4 +613,21 @@ async fn organiser_pages_warn_while_email_waits_for_a_relay() {
     let [_] = fixture.expect_emails().await;
     fixture.world.advance(10 * SECOND).await;
     assert_eq!(warnings(&fixture).await, 0);
+}
+
+#[tokio::test(start_paused = true)]
+async fn calendar_entry_keeps_a_typed_end_across_a_change_of_clocks() {
+    let fixture = RelayFixture::without_relay().await;
+    fixture.set_venue_time_zone("Europe/Berlin").await;
+    let mut staff = crate::support::browser::signed_in(&fixture.world, ORGANISATION).await;
+    let about = format!("/organiser/showtimes/{}/about", fixture.showtime);
+    staff.open(&about).await;
+    let body = staff.fill(&format!("{about}/show#show"), &[("title", "Hamlet"), ("ends", "2026-12-25T05:00")]);
+    staff.send("POST", &format!("{about}/show"), body).await;
+    change(&fixture, &fixture.showtime, "move", json!({"startsAt": "2027-03-27T19:30:00+01:00"})).await;
+    fixture.world.advance(60 * SECOND).await;
+
+    let order = fixture.sold("A-1").await;
+    let entry = fixture.world.get(&format!("/orders/{}/calendar.ics", order.id)).token(&order.token).send().await;
+    assert_contains_all(body_text(&entry), &["DTSTART:20270327T183000Z", "DTEND:20270328T030000Z"]);
 }

@@ -61,9 +61,14 @@ fn every_staff_change_has_audit_log_action() {
     // Counter sales are recorded in the cash-up, and baskets and quotes change no order.
     let counter = ["counter-holds", "{hold}", "{showtime}", "counter-quotes", "counter-sales", "exchange-quotes"];
     // A site ends a room's session after each purchase, as often as it creates buyers.
+    // The refund settings store nothing.
     assert_eq!(
         ends,
-        ["buyers", "{ticket}", "payout", "payouts", "preview"].into_iter().chain(check_in).chain(counter).collect()
+        ["buyers", "{ticket}", "payout", "payouts", "preview", "refund-settings"]
+            .into_iter()
+            .chain(check_in)
+            .chain(counter)
+            .collect()
     );
 }
 

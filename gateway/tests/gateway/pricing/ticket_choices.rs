@@ -183,7 +183,7 @@ async fn thousand_simultaneous_orders_use_a_limited_code_exactly() {
     let mut venue = venue();
     let prices = json!({"Stalls": eur(5_000), "Circle": eur(2_500)});
     venue["areas"][0]["capacity"] = 1_000.into();
-    let sale = json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z"});
+    let sale = json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z", "limitByAddress": false});
     shop.showtime = shop.world.showtime_of(ORGANISATION, venue, sale, prices).await;
     offer_code(&shop, "FIRST25", json!({"percentOff": 20, "maxUses": 25})).await;
     let other = shop.world.another_gateway();

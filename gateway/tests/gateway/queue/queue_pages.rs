@@ -31,7 +31,8 @@ async fn buy(browser: &mut Browser<'_>, path: &str) {
     browser.open(path).await;
     browser.submit(&format!("{path}/hold"), &[("quantity", "1")]).await;
     let order = format!("/holds/{}/order", browser.open(&format!("{path}?pay=1")).await.hold());
-    let typed = [("name", "Ann Byrne"), ("email", "ann@example.org"), ("card", "tok_ok")];
+    let email = format!("{}@example.org", browser.page.hold());
+    let typed = [("name", "Ann Byrne"), ("email", &email), ("card", "tok_ok")];
     browser.submit(&order, &typed).await.expect(200, "paid");
 }
 

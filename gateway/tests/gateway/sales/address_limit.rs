@@ -28,7 +28,7 @@ async fn orders_of_one_address(world: &World, showtime: &str) -> usize {
         if response.status.is_success() {
             placed += 1;
         } else {
-            response.expect_problem(409, "address_limit");
+            response.expect_problem(422, "address_limit");
         }
     }
     placed
@@ -64,6 +64,7 @@ async fn copy_keeps_only_a_chosen_lack_of_the_limit() {
         let copy = world
             .ok(&staff, &format!("POST /showtimes/{original}/copy"), json!({"startsAt": ["2027-01-02T19:30:00Z"]}))
             .await;
+        let copy = world.ok(&staff, &format!("GET /showtimes/{}", text(&copy["showtimeId"])), Value::Null).await;
         assert_eq!(copy["sale"]["limitByAddress"], is_limited, "{copy}");
     }
 }

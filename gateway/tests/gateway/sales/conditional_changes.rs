@@ -18,7 +18,7 @@ async fn changes(world: &World) -> Vec<Change> {
     let starts = ["2026-12-26T19:30:00Z", "2026-12-27T19:30:00Z"].map(|at| json!({"startsAt": at}));
     vec![
         ("PATCH", sale.clone(), sale.clone(), [json!({"holdSeconds": 100}), json!({"holdSeconds": 200})]),
-        ("PATCH", sale.clone(), show.clone(), [json!({"limitByAddress": true}), json!({"accessibleOpensHours": 5})]),
+        ("PATCH", sale.clone(), show.clone(), [json!({"limitByAddress": false}), json!({"accessibleOpensHours": 5})]),
         ("PATCH", prices.clone(), prices, [100, 200].map(|price| json!({"prices": {"Stalls": eur(price)}}))),
         ("POST", format!("{show}/move"), show, starts),
         ("PATCH", venue.clone(), venue.clone(), [json!({"address": "1 Lane"}), json!({"address": "2 Lane"})]),

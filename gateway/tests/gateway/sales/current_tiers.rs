@@ -44,8 +44,8 @@ async fn send_twice(it: &Performance, path: &str, body: Value) -> Value {
 async fn order_without_choices_gets_the_tier_while_it_lasts() {
     let it = with_tier(3).await;
     let mut totals = Vec::new();
-    for numbers in [[1, 2], [3, 4], [5, 6]] {
-        let buyer = buyer(&it, json!({"seats": numbers.map(|it| format!("Stalls-A-{it}"))})).await;
+    for seats in [["A-1", "A-2"], ["A-3", "B-1"], ["B-2", "B-3"]] {
+        let buyer = buyer(&it, json!({"seats": seats.map(|it| format!("Stalls-{it}"))})).await;
         totals.push(order(&it, &buyer).await.expect(StatusCode::CREATED)["total"].take());
     }
     assert_eq!(totals, [eur(2_000), eur(6_000), eur(10_000)]);

@@ -477,10 +477,12 @@ async fn large_lists_are_paginated() {
         let second = second.expect(StatusCode::OK);
         assert_eq!([ids(&first), ids(&second)].concat(), ids(&all));
         assert_eq!(second["nextCursor"], Value::Null);
-        for ignored in ["?limit=0", "?limit=5000", "?limit=-1", "?limit=two"] {
-            assert_eq!(page(ignored).await.expect(StatusCode::OK), all, "{ignored}");
+        for whole in ["?limit=0", "?limit=5000"] {
+            assert_eq!(page(whole).await.expect(StatusCode::OK), all, "{whole}");
         }
-        page("?cursor=soon").await.expect_problem(400, "malformed_request");
+        for invalid in ["?limit=-1", "?limit=two", "?cursor=soon"] {
+            page(invalid).await.expect_problem(400, "malformed_request");
+        }
     }
 }
 

@@ -27,7 +27,7 @@ async fn unusual_date() -> (Performance, String) {
     let sale = json!({
         "method": "fifo", "opensAt": "2026-12-02T09:00:00Z", "closesAt": "2026-12-26T12:00:00Z",
         "maxSeatsPerBuyer": 9, "holdSeconds": 333, "admission": {"ratePerMinute": 77}, "preventOrphans": true,
-        "waitlist": true, "limitByAddress": true, "accessibleOpensHours": 7,
+        "waitlist": true, "limitByAddress": false, "accessibleOpensHours": 7,
     });
     let types = json!([{"name": "Child", "prices": {"Stalls": eur(900)}, "quota": 2, "tier": false}]);
     let windows = json!([{"from": "2026-12-26T18:00:00Z", "until": "2026-12-26T22:00:00Z", "categories": ["Stalls"]}]);

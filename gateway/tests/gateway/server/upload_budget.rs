@@ -20,7 +20,7 @@ async fn stalled(world: &World, token: &str, path: &str, len: Option<usize>) -> 
     if let Some(len) = len {
         request = request.header("content-length", len);
     }
-    let request = request.header("content-type", "multipart/form-data; boundary=x");
+    let request = request.header("content-type", "application/json");
     let response =
         world.router.clone().oneshot(request.body(Body::from_stream(first.chain(stream::pending()))).unwrap());
     let task = tokio::spawn(async move { response.await.unwrap().status() });

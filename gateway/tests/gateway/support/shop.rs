@@ -70,7 +70,11 @@ impl Shop {
     }
 
     pub async fn open(world: World, organisation: &'static str) -> Self {
-        let sale = json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z", "paymentSeconds": TIME_TO_PAY.as_secs()});
+        // All buyers of this shop have one address.
+        let sale = json!({
+            "method": "passthrough", "opensAt": "2026-11-20T09:00:00Z", "paymentSeconds": TIME_TO_PAY.as_secs(),
+            "limitByAddress": false,
+        });
         let prices = json!({"Stalls": eur(5_000), "Circle": eur(2_500)});
         let mut venue = venue();
         venue["areas"][0]["capacity"] = 50.into();

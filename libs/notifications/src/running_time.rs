@@ -7,10 +7,11 @@ use jiff::tz::TimeZone;
 use vestibule_engine::{Millis, Profile, Timestamp};
 
 /// The field of an event's profile that has the running time of its performances.
-pub(crate) const LENGTH_FIELD: &str = "lengthMinutes";
+pub const LENGTH_FIELD: &str = "lengthMinutes";
 /// The same on the venue's clock. An event has it if its end was typed, which then stays the same when the clocks change.
-pub(crate) const LOCAL_LENGTH_FIELD: &str = "localLengthMinutes";
-pub(crate) const LENGTH_MINUTES_MAX: u32 = 31 * 24 * 60;
+pub const LOCAL_LENGTH_FIELD: &str = "localLengthMinutes";
+/// The longest running time.
+pub const LENGTH_MINUTES_MAX: u32 = 31 * 24 * 60;
 /// No change of clocks is larger.
 const CLOCK_CHANGE_MINUTES_MAX: u32 = 120;
 /// Long enough for an evening whose organiser gave no end.
@@ -20,15 +21,16 @@ const NIGHT: Millis = Millis::from_secs(8 * 60 * 60);
 
 /// How long an event's performances last.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct RunningTime {
-    pub(crate) minutes: u32,
+pub struct RunningTime {
+    /// The elapsed time.
+    pub minutes: u32,
     /// See [`LOCAL_LENGTH_FIELD`].
-    pub(crate) local_minutes: Option<u32>,
+    pub local_minutes: Option<u32>,
 }
 
 impl RunningTime {
     /// The running time that an event's profile states.
-    pub(crate) fn stated(profile: &Profile) -> Option<Self> {
+    pub fn stated(profile: &Profile) -> Option<Self> {
         let number = |field| profile.get(field)?.parse::<u32>().ok().filter(|it| *it > 0);
         let minutes = number(LENGTH_FIELD)?;
         // An older gateway changes only the first field.
@@ -37,7 +39,7 @@ impl RunningTime {
     }
 
     /// The running time up to a typed end. `None` unless that is a valid end for this start.
-    pub(crate) fn between(start: Timestamp, end: Timestamp, zone: &TimeZone) -> Option<Self> {
+    pub fn between(start: Timestamp, end: Timestamp, zone: &TimeZone) -> Option<Self> {
         let valid = |minutes: i64| u32::try_from(minutes).ok().filter(|it| (1..=LENGTH_MINUTES_MAX).contains(it));
         let minutes = valid(i64::try_from(end.0.checked_sub(start.0)? / 60_000).ok()?)?;
         let on_the_clock = time_zones::local(end, zone)?.duration_since(time_zones::local(start, zone)?);
@@ -45,7 +47,7 @@ impl RunningTime {
     }
 
     /// The fields of a profile. Empty values remove them.
-    pub(crate) fn fields(running_time: Option<Self>) -> Profile {
+    pub fn fields(running_time: Option<Self>) -> Profile {
         let text = |minutes: Option<u32>| minutes.map(|it| it.to_string()).unwrap_or_default();
         Profile::from([
             (LENGTH_FIELD.to_owned(), text(running_time.map(|it| it.minutes))),
@@ -53,11 +55,13 @@ impl RunningTime {
         ])
     }
 
-    pub(crate) fn length(self) -> Millis {
+    /// The elapsed time, without regard to a change of clocks.
+    pub fn length(self) -> Millis {
         Millis::from_secs(u64::from(self.minutes) * 60)
     }
 
-    pub(crate) fn end(self, starts_at: Timestamp, zone: &TimeZone) -> Timestamp {
+    /// When a performance with this start ends.
+    pub fn end(self, starts_at: Timestamp, zone: &TimeZone) -> Timestamp {
         let on_the_clock = self.local_minutes.and_then(|minutes| {
             let end =
                 time_zones::local(starts_at, zone)?.checked_add(SignedDuration::from_mins(minutes.into())).ok()?;
@@ -67,11 +71,12 @@ impl RunningTime {
     }
 }
 
-pub(crate) fn end_of(starts_at: Timestamp, running_time: Option<RunningTime>, zone: &TimeZone) -> Timestamp {
+/// When a performance ends, even if its event states no running time.
+pub fn end_of(starts_at: Timestamp, running_time: Option<RunningTime>, zone: &TimeZone) -> Timestamp {
     running_time.map_or(starts_at + LENGTH_DEFAULT, |it| it.end(starts_at, zone))
 }
 
 /// The last day on which a performance takes place.
-pub(crate) fn last_day(starts_at: Timestamp, ends_at: Timestamp, zone: &TimeZone) -> Date {
+pub fn last_day(starts_at: Timestamp, ends_at: Timestamp, zone: &TimeZone) -> Date {
     time_zones::day(Timestamp(ends_at.0.saturating_sub(NIGHT.0)).max(starts_at), zone)
 }
