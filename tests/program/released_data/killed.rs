@@ -11,8 +11,8 @@ use std::net::SocketAddr;
 use std::path::Path;
 use std::time::Duration;
 use vestibule_engine::{
-    Directory, DirectoryAnswer, DirectoryQuery, GroupId, OrderId, Shard, ShardAnswer, ShardQuery, ShowtimeState,
-    StateMachine, Timestamp, codec,
+    Directory, DirectoryAnswer, DirectoryQuery, GroupId, OrderId, Shard, ShardAnswer, ShardQuery, ShowtimeRecord,
+    ShowtimeState, StateMachine, Timestamp, codec,
 };
 use vestibule_raft::checkpoint::Checkpoints;
 use vestibule_raft::data::DataDir;
@@ -101,8 +101,8 @@ impl Killed {
         }
     }
 
-    /// Shows that the kill interrupted the refund and the publication. Returns the number of dates that were scheduled.
-    fn check_work_was_unfinished(&self, world: &ReleasedCluster) -> usize {
+    /// Shows that the kill interrupted the refund and the publication. Returns the dates of its event.
+    fn check_work_was_unfinished(&self, world: &ReleasedCluster) -> Vec<ShowtimeRecord> {
         let (node, _) = &world.nodes[0];
         let killed_at = Timestamp(self.killed_at);
         let order: OrderId = self.refunded_order.parse().expect("an order's id");
@@ -110,14 +110,14 @@ impl Killed {
         let ShardAnswer::Order(Some(order)) = shard.query(&ShardQuery::Order(order)) else { panic!("no {order}") };
         assert_eq!(order.refunded.amount, 0, "the refund was finished before the kill");
 
-        let Some(event) = &self.published_event else { return 0 };
+        let Some(event) = &self.published_event else { return Vec::new() };
         let (directory, _) =
             world.runtime.block_on(replay_until::<Directory>(&node.log(GroupId::DIRECTORY), killed_at));
         let query = DirectoryQuery::Showtimes(event.parse().expect("an event's id"));
         let DirectoryAnswer::Showtimes(dates) = directory.query(&query) else { panic!("no {event}") };
         let is_unfinished = dates.iter().any(|date| date.state == ShowtimeState::Provisioning);
         assert!(is_unfinished, "the publication was finished before the kill");
-        dates.len()
+        dates
     }
 
     fn check_work_is_finished(&self, world: &ReleasedCluster, date_count: usize) {
@@ -132,13 +132,21 @@ impl Killed {
         let Some(event) = &self.published_event else { return };
         let dates = eventually("all dates are published", || {
             let dates = get(&format!("/events/{event}"))["showtimes"].as_array()?.clone();
-            dates.iter().all(|date| date["state"] == "active").then_some(dates)
+            (dates.len() == date_count && dates.iter().all(|date| date["state"] == "active")).then_some(dates)
         });
-        assert_eq!(dates.len(), date_count);
         for date in dates {
             let seats = get(&format!("/showtimes/{}/seats", date["showtimeId"].as_str().expect("an id")));
             assert_eq!(seats["states"]["Stalls-A-1"], "available");
         }
+    }
+
+    /// Before level 5 a publication stored no job, so the organiser, who got no answer, must publish the draft again.
+    fn publish_again(world: &ReleasedCluster, dates: &[ShowtimeRecord]) {
+        // The first new date has the draft's id.
+        let id = dates[1].showtime;
+        let head = format!("POST /api/v1/showtimes/{id}/publish HTTP/1.1\r\nAuthorization: Bearer {}", world.token);
+        let answer = request_when_available(world.http, &head, "");
+        assert!(answer.starts_with("HTTP/1.1 200"), "{answer}");
     }
 
     /// Scans each code once, and expects this result.
@@ -244,8 +252,11 @@ fn check_after_the_raise(release: Release, killed: &Killed) {
     let world = ReleasedCluster::start(&release.killed_data(root.path()), Start::at(killed.upgraded_at()));
     world.wait_for_raise();
     killed.check_answers(&world);
-    let date_count = killed.check_work_was_unfinished(&world);
-    killed.check_work_is_finished(&world, date_count);
+    let dates = killed.check_work_was_unfinished(&world);
+    if killed.published_event.is_some() && release.level() < 5 {
+        Killed::publish_again(&world, &dates);
+    }
+    killed.check_work_is_finished(&world, dates.len());
     for link in &killed.links {
         link.open(world.http).unwrap_or_else(|page| panic!("{link:?}: {page}"));
     }

@@ -100,6 +100,7 @@ async fn each_kind_of_difference_is_found() {
         Node.state is not known as "asleep"
         Order.note is not known
         OrderChange.email is never sent
+        OrderChange.keepCodes is never sent
         OrderInput.phone is never sent
         Receipt::place is not described
         WantedNode.state is not known as "asleep"

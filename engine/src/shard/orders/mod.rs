@@ -150,7 +150,7 @@ impl Shard {
 
     /// Ends a pending order with its hold and its deadline.
     pub(super) fn expire_order(&mut self, id: OrderId, events: &mut Events) {
-        let hold_id = self.order_mut(id).hold;
+        let hold_id = self.orders.get(id.counter()).expect("the caller found the order").hold;
         let hold = self.free_hold(hold_id);
         self.count_promo_use(id, false);
         self.set_shared_code_use(id, SharedCodeUse::GivenBack);

@@ -241,25 +241,25 @@ fn refund_stays_in_the_ledger_when_its_id_is_reused_in_another_currency() {
 #[test]
 fn transfer_after_the_entry_day_is_due_for_a_refund() {
     check(expect![[r#"
-        0s org raise 7 => done
-        0s org sale passthrough => created 1
-        0s org apply 1 day=100 => x
-        1s ann hold A1 => x
-        1s ann order h1 => x
-        101s org transfer o1 p1 5000 => x
-        101s org show counts => x
+        0s org raise 7               => done
+        0s org sale passthrough      => created 1
+        0s org apply 1 day=100       => applied except []
+        1s ann hold A1               => h1 of ann: A1, 5000 until 301s
+        1s ann order h1              => o1 pendingPayment until 601s: A1, 5000
+        101s org transfer o1 p1 5000 => o1 refundDue: A1, 5000, captured 5000, due 5000
+        101s org show counts         => front 0/0/0/8, back 8/0/0/0, floor 10/0/0/0
     "#]]);
 }
 
 #[test]
 fn late_payment_does_not_rebook_a_day_that_is_over() {
     check(expect![[r#"
-        0s org raise 7 => done
-        0s org sale passthrough => created 1
-        0s org apply 1 day=100 => x
-        1s ann hold A1 => x
-        1s ann order h1 => x
-        700s ann pay o1 p1 ok 5000 => x
+        0s org raise 7             => done
+        0s org sale passthrough    => created 1
+        0s org apply 1 day=100     => applied except []
+        1s ann hold A1             => h1 of ann: A1, 5000 until 301s
+        1s ann order h1            => o1 pendingPayment until 601s: A1, 5000
+        700s ann pay o1 p1 ok 5000 => o1 refundDue: A1, 5000, captured 5000, due 5000
     "#]]);
 }
 

@@ -163,6 +163,8 @@ async fn sold_out_pages_invite_once_the_organiser_enables_the_waitlist() {
         let order = fixture.order_of(json!({"best": {"quantity": quantity, "category": category}})).await;
         fixture.pay_by(&order, "pay", json!({"type": "card", "token": "tok_ok"})).await.expect(StatusCode::OK);
     }
+    // The public status is cached.
+    world.advance(2 * SECOND).await;
     let mut buyer = Browser::new(world);
     let form = format!("{page}/waitlist");
     assert!(!buyer.open(&page).await.expect(200, "sold_out").contains("waitlist"));

@@ -190,11 +190,6 @@ async fn tickets_stay_valid_after_rescheduling() {
     let mut ann = buyer(&other, &showtime, &["Stalls-A-1"]).await;
     let tickets = ann.path.clone();
     let link = ann.page.ticket_link();
-    let guest = world.guest().await;
-    let entries = format!("POST /showtimes/{showtime}/queue/entries");
-    let place = world.ok(&guest, &entries, Value::Null).await;
-    let old = world.ok(&guest, &format!("{entries}/{}/link", place["ticketId"].as_str().unwrap()), Value::Null).await;
-    let old = old["url"].as_str().unwrap().strip_prefix(ORIGIN).unwrap().to_owned();
 
     let kept = json!({"seats": ["Stalls-B-3"], "reason": "bank", "channel": "bank"});
     let path = format!("/showtimes/{showtime}");
@@ -234,11 +229,24 @@ async fn tickets_stay_valid_after_rescheduling() {
     world.jump(Duration::from_secs(70 * 24 * 3_600));
     Browser::new(&other).open(&link).await.expect(200, "paid");
     assert!(Browser::new(&other).open(&code).await.contains("unlocked by your code"));
-    let mut phone = Browser::new(&other);
-    phone.open(&old).await.expect(200, "place");
-    assert_eq!(phone.submit(&old, &[]).await.status, 200);
-    world.jump(Duration::from_secs(70 * 24 * 3_600));
-    assert_eq!(Browser::new(&other).open(&old).await.status, 410);
+}
+
+#[tokio::test(start_paused = true)]
+async fn link_to_a_queue_position_follows_a_postponement() {
+    let world = World::new().with_public_url(ORIGIN);
+    let showtime = world.open_sale("fifo").await;
+    let guest = world.guest().await;
+    let entries = format!("POST /showtimes/{showtime}/queue/entries");
+    let place = world.ok(&guest, &entries, Value::Null).await;
+    let link = world.ok(&guest, &format!("{entries}/{}/link", place["ticketId"].as_str().unwrap()), Value::Null).await;
+    let link = link["url"].as_str().unwrap().strip_prefix(ORIGIN).unwrap();
+    let later = json!({"startsAt": "2027-03-13T20:00:00Z"});
+    world.ok(&world.organizer().await, &format!("POST /showtimes/{showtime}/move"), later).await;
+
+    for status in [200, 410] {
+        world.jump(Duration::from_secs(70 * 24 * 3_600));
+        assert_eq!(Browser::new(&world).open(link).await.status, status);
+    }
 }
 
 #[tokio::test(start_paused = true)]
