@@ -211,6 +211,8 @@ pub struct Rules {
     pub ties_keys_to_members: bool,
     /// Replacing a sale ends its waitlist at once. Without this rule, it stays for ever if the queue has called nobody.
     pub ends_replaced_waitlists: bool,
+    /// A place without a chosen ticket type gets the current tier. Without this rule it has the full price.
+    pub applies_tiers: bool,
 }
 
 impl Rules {
@@ -304,6 +306,7 @@ impl Rules {
             counts_released_orders: is_seventh,
             ties_keys_to_members: is_seventh,
             ends_replaced_waitlists: is_seventh,
+            applies_tiers: is_seventh,
         }
     }
 

@@ -98,7 +98,7 @@ pub struct ExchangeQuoteInput {
     pub pass_ids: Vec<String>,
     /// A counter hold in the order's showtime.
     pub hold_id: String,
-    /// The types of the new tickets. Other places get the current tier, or else the full price.
+    /// The types of the new tickets. Other places keep the type of the ticket that they replace, if it is on sale.
     #[serde(default)]
     #[schema(max_items = 100)]
     pub tickets: Vec<TicketChoice>,
@@ -114,7 +114,7 @@ pub struct ExchangeInput {
     pub pass_ids: Vec<String>,
     /// A counter hold in the order's showtime.
     pub hold_id: String,
-    /// The types of the new tickets. Other places get the current tier, or else the full price.
+    /// The types of the new tickets. Other places keep the type of the ticket that they replace, if it is on sale.
     #[serde(default)]
     #[schema(max_items = 100)]
     pub tickets: Vec<TicketChoice>,

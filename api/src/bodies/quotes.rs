@@ -34,7 +34,7 @@ pub struct QuoteInput {
     /// A promo code. Case and spaces are ignored.
     #[schema(min_length = 1, max_length = 100)]
     pub promo_code: Option<String>,
-    /// Has no effect: tiers always apply.
+    /// Not needed: from cluster version 7, tiers always apply.
     #[serde(default)]
     pub apply_tiers: bool,
 }

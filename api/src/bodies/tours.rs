@@ -20,7 +20,7 @@ pub struct TourInput {
     /// The most seats that one person can hold and buy on all dates together. Each date's own limit applies as well.
     #[schema(minimum = 1, maximum = 10000)]
     pub max_seats_per_buyer: Option<u32>,
-    /// Whether that limit also applies to each email address. Default `true`.
+    /// Whether that limit also applies to each email address. New dates take over this choice. Default `true`.
     #[serde(default, deserialize_with = "crate::serde_helpers::some")]
     #[schema(nullable = false)]
     pub limit_by_address: Option<bool>,

@@ -105,7 +105,7 @@ pub struct Exchange {
     pub pass_ids: Vec<PassId>,
     /// The hold.
     pub hold_id: HoldId,
-    /// The types of the new tickets. Other places get the current tier, or else the full price.
+    /// The types of the new tickets. Other places keep the type of the ticket that they replace, if it is on sale.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub tickets: Vec<TicketChoice>,
     /// Why money is waived or paid out, for the audit log. A quote ignores it.
@@ -114,7 +114,7 @@ pub struct Exchange {
 }
 
 impl Exchange {
-    /// An exchange for tickets at the current price.
+    /// An exchange for tickets of the same types.
     pub fn new(pass_ids: Vec<PassId>, hold_id: HoldId) -> Self {
         Self { pass_ids, hold_id, tickets: Vec::new(), reason: None }
     }

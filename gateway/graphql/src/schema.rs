@@ -123,7 +123,7 @@ impl Query {
         hold_id: ID,
         tickets: Option<Vec<TicketChoice>>,
         promo_code: Option<String>,
-        #[graphql(default, desc = "Has no effect: tiers always apply.")] apply_tiers: bool,
+        #[graphql(default, desc = "Not needed: from cluster version 7, tiers always apply.")] apply_tiers: bool,
     ) -> Nullable<Quote> {
         let body = json!({"tickets": tickets, "promoCode": promo_code, "applyTiers": apply_tiers});
         send(ctx, Call::post("/holds/{}/quote", &[&hold_id]).body(body)).await

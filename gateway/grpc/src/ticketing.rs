@@ -142,8 +142,8 @@ impl Ticketing for Api {
 
     async fn quote_hold(&self, request: Request<proto::QuoteHoldRequest>) -> Reply<proto::QuoteHoldResponse> {
         let (caller, request) = self.split(request);
-        let proto::QuoteHoldRequest { hold_id, tickets, promo_code, apply_tiers: _ } = request;
-        let body = json!({"tickets": ticket_choices(&tickets), "promoCode": promo_code});
+        let proto::QuoteHoldRequest { hold_id, tickets, promo_code, apply_tiers } = request;
+        let body = json!({"tickets": ticket_choices(&tickets), "promoCode": promo_code, "applyTiers": apply_tiers});
         unary(&caller, Call::post("/holds/{}/quote", &[&hold_id]).body(body), messages::quote).await
     }
 

@@ -73,8 +73,6 @@ fn find_mistakes(parts: &Parts) -> Option<Vec<Mistake>> {
         }
         let detail = if !seen.insert(name.clone()) {
             format!("the parameter {name} is repeated")
-        } else if value.is_empty() {
-            return None;
         } else {
             let expected = parameter.map_or_else(|| expected_language(&value), |it| expected_instead(it, &value))?;
             format!("the parameter {name} is not valid: expected {expected}")

@@ -2,7 +2,6 @@
 
 use super::holds::{hold_body, hold_response, parse_seat_request};
 use super::orders::{order_body, order_response};
-use crate::cache::Showtime;
 use crate::common::error::no_such_hold;
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::{Body, Id, NoBody};
@@ -10,9 +9,8 @@ use crate::http::language::ReaderLanguage;
 use crate::http::problem::Problem;
 use crate::http::responses::{json, replayed};
 use crate::services::{
-    AppState, CounterHoldChange, CounterSale, ExchangeRequest, OrderWithShowtime, TieredAttempt, TieredSale,
-    find_order_of_hold, parse_pass_ids, quote_at_current_tiers, require_exchanged, rounded_for_cash,
-    rounded_for_cash_after, sell_at_current_tiers, ticket_types_by_line,
+    AppState, CounterHoldChange, CounterSale, ExchangeRequest, OrderWithShowtime, parse_pass_ids, rounded_for_cash,
+    rounded_for_cash_after, ticket_types_by_line,
 };
 use crate::tokens::Caller;
 use axum::extract::State;
@@ -79,11 +77,9 @@ pub(super) async fn quote(
     Body(input): Body<CounterQuoteInput>,
 ) -> Result<Response, Problem> {
     let (_, showtime) = app.ctx.get_own_showtime(caller, id).await?;
-    let chosen = ticket_types_by_line(&input.tickets, &showtime.layout)?;
-    let hold = parse_hold_id(&input.hold_id)?;
-    let quote =
-        |types| app.counter.quote(caller, id, hold, TicketSelection { types, promo_code: input.promo_code.clone() });
-    let quote = quote_at_current_tiers(&app.ctx, &showtime, hold, &chosen, quote).await?;
+    let types = ticket_types_by_line(&input.tickets, &showtime.layout)?;
+    let selection = TicketSelection { types, promo_code: input.promo_code };
+    let quote = app.counter.quote(caller, id, parse_hold_id(&input.hold_id)?, selection).await?;
     let mut body = QuoteBody::new(&quote, showtime.seating(&[]));
     body.cash_total = rounded_for_cash(quote.total).map(Into::into);
     json(StatusCode::OK, &body)
@@ -115,7 +111,8 @@ pub(super) async fn sell(
         name: input.name,
         language,
     };
-    complete_sale(&app, caller, &showtime, sale, &key).await
+    let written = app.counter.sell(caller, id, sale, &key).await?;
+    Ok(replayed(json(StatusCode::CREATED, &order_body(&app, &written.value).await?)?, written.replayed))
 }
 
 /// `POST /showtimes/{id}/complimentary-sales`. It is a route of its own because only these sales are audited.
@@ -137,30 +134,8 @@ pub(super) async fn give_complimentary(
         name: input.name,
         language,
     };
-    complete_sale(&app, caller, &showtime, sale, &key).await
-}
-
-async fn complete_sale(
-    app: &AppState,
-    caller: Caller,
-    showtime: &Arc<Showtime>,
-    sale: CounterSale,
-    key: &IdempotencyKey,
-) -> Result<Response, Problem> {
-    let send = |TieredAttempt { types, key, .. }| {
-        let mut sale = sale.clone();
-        sale.selection.types = types;
-        Box::pin(async move { app.counter.sell(caller, showtime.id(), sale, &key).await })
-    };
-    let (order, is_replayed) =
-        match sell_at_current_tiers(&app.ctx, showtime, sale.hold, &sale.selection.types, key, send).await? {
-            TieredSale::Sent(written) => (written.value, written.replayed),
-            TieredSale::Repeated => {
-                let id = find_order_of_hold(&app.ctx, sale.hold).await?;
-                (app.ctx.get_organisation_order(caller, id).await?.0, true)
-            }
-        };
-    Ok(replayed(json(StatusCode::CREATED, &order_body(app, &order).await?)?, is_replayed))
+    let written = app.counter.sell(caller, id, sale, &key).await?;
+    Ok(replayed(json(StatusCode::CREATED, &order_body(&app, &written.value).await?)?, written.replayed))
 }
 
 /// `POST /orders/{id}/void`
@@ -184,8 +159,7 @@ pub(super) async fn quote_exchange(
 ) -> Result<Response, Problem> {
     let (order, _) = app.ctx.get_organisation_order(caller, id).await?;
     let wanted = parse_exchange(&order, &input.pass_ids, &input.hold_id, &input.tickets)?;
-    let quote = |types| app.counter.quote_exchange(caller, &order, ExchangeRequest { types, ..wanted.clone() });
-    let quote = quote_at_current_tiers(&app.ctx, &order.showtime, wanted.hold, &wanted.types, quote).await?;
+    let quote = app.counter.quote_exchange(caller, &order, wanted).await?;
     let mut body = ExchangeQuoteBody::new(&quote, order.showtime.seating(&[]));
     let cash_before = app.counter.get_counter_account(id).await?.cash;
     body.cash_difference = rounded_for_cash_after(cash_before, quote.difference).map(Into::into);
@@ -204,19 +178,8 @@ pub(super) async fn exchange_seats(
     let wanted = parse_exchange(&order, &input.pass_ids, &input.hold_id, &input.tickets)?;
     let terms =
         (input.expected_difference.into(), input.settlement.into(), input.reason.as_deref().unwrap_or_default());
-    let counter = &app.counter;
-    let order = &order;
-    let send = |TieredAttempt { types, key, .. }| {
-        let wanted = ExchangeRequest { types, ..wanted.clone() };
-        Box::pin(async move { counter.exchange_seats(caller, order, wanted, terms, &key).await })
-    };
-    match sell_at_current_tiers(&app.ctx, &order.showtime, wanted.hold, &wanted.types, &key, send).await? {
-        TieredSale::Sent(written) => order_response(&app, &written.value, written.replayed).await,
-        TieredSale::Repeated => {
-            require_exchanged(&app.ctx, id, &wanted.line_ids).await?;
-            order_response(&app, &app.ctx.get_organisation_order(caller, id).await?.0, true).await
-        }
-    }
+    let written = app.counter.exchange_seats(caller, &order, wanted, terms, &key).await?;
+    order_response(&app, &written.value, written.replayed).await
 }
 
 fn parse_hold_id(text: &str) -> Result<HoldId, Problem> {

@@ -7,7 +7,7 @@ use crate::http::language::ReaderLanguage;
 use crate::http::problem::Problem;
 use crate::http::responses::{json, replayed};
 use crate::services::{
-    AppState, NewOrder, NextRefundStatus, OrderChoices, OrderWithShowtime, RefundSelection, WriteResult, current_lines,
+    AppState, NewOrder, NextRefundStatus, OrderWithShowtime, RefundSelection, WriteResult, current_lines,
 };
 use crate::tokens::Caller;
 use axum::extract::State;
@@ -37,21 +37,27 @@ pub(super) async fn create(
     key.required()?;
     let hold = input.hold_id.parse().map_err(|_| no_such_hold())?;
     let tickets = input.tickets.unwrap_or_default();
-    if input.expected_total.is_none() && (!tickets.is_empty() || input.promo_code.is_some()) {
-        let detail = "expectedTotal is required with tickets or promoCode: get it from POST /holds/{id}/quote";
-        return Err(Problem::malformed(detail).with("field", "expectedTotal"));
-    }
+    let priced = match input.expected_total {
+        Some(total) => {
+            let (selection, _showtime) =
+                Box::pin(app.checkout.resolve_selection(caller, hold, &tickets, input.promo_code)).await?;
+            Some((selection, total.into()))
+        }
+        None if tickets.is_empty() && input.promo_code.is_none() => None,
+        None => {
+            let detail = "expectedTotal is required with tickets or promoCode: get it from POST /holds/{id}/quote";
+            return Err(Problem::malformed(detail).with("field", "expectedTotal"));
+        }
+    };
     let order = NewOrder {
         email: &input.email,
         name: input.name.as_deref(),
         language,
         reference: input.external_reference.as_deref(),
-        priced: None,
+        priced: priced.as_ref(),
         consent: input.marketing_consent.as_deref(),
     };
-    let choices =
-        OrderChoices { tickets: &tickets, promo_code: input.promo_code, total: input.expected_total.map(Into::into) };
-    let written = Box::pin(app.checkout.place_order_with_choices(caller, hold, order, choices, &key)).await?;
+    let written = app.checkout.place_order(caller, hold, order, &key).await?;
     let mut data = ShopData::default();
     data.reference = input.external_reference;
     let body = ShopOrderBody::new(order_body(&app, &written.value).await?, written.value.order.user, data);
@@ -65,7 +71,15 @@ pub(super) async fn quote(
     caller: Caller,
     Body(input): Body<QuoteInput>,
 ) -> Result<Response, Problem> {
-    let (quote, showtime) = app.checkout.quote_choices(caller, id, &input.tickets, input.promo_code).await?;
+    let (mut selection, showtime) =
+        app.checkout.resolve_selection(caller, id, &input.tickets, input.promo_code).await?;
+    // From level 7 the engine applies the tiers itself.
+    if input.apply_tiers {
+        let hold = app.checkout.get_hold(caller, id).await?.hold;
+        let prices = showtime.price_places(&showtime.prices_now().await?, &hold.places, Some(id), &selection.types);
+        selection.types.extend(prices.into_iter().map(|(line_id, it)| (line_id, it.ticket_type)));
+    }
+    let quote = app.checkout.quote_hold(caller, id, selection).await?;
     json(StatusCode::OK, &QuoteBody::new(&quote, showtime.seating(&[])))
 }
 

@@ -192,9 +192,11 @@ pub(super) async fn add_date(
     Id(tour): Id<TourId>,
     caller: Caller,
     key: IdempotencyKey,
-    Body(input): Body<ShowtimeInput>,
+    Body(mut input): Body<ShowtimeInput>,
 ) -> HandlerResult {
-    own_tour(&app, caller, tour).await?;
+    let status = own_tour(&app, caller, tour).await?;
+    let limits_addresses = status.sale.tour.as_ref().map(|it| it.limit.counts_addresses);
+    input.sale.limit_by_address = input.sale.limit_by_address.or(limits_addresses);
     if input.draft {
         return Err(out_of_bounds("draft", "to draft a date, copy one of the tour's dates").into());
     }

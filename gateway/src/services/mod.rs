@@ -77,11 +77,7 @@ pub(crate) use checkout::holds::{
 pub(crate) use checkout::order_documents::OrderDocumentKind;
 pub(crate) use checkout::pass_keys::OrderPasses;
 pub(crate) use checkout::place_order::NewOrder;
-pub(crate) use checkout::quotes::OrderChoices;
 pub(crate) use context::buyer_state_cache::BuyerState;
-pub(crate) use context::current_tiers::{
-    TieredAttempt, TieredSale, find_order_of_hold, quote_at_current_tiers, require_exchanged, sell_at_current_tiers,
-};
 pub(crate) use context::jobs::{RoundPlan, TourPlan};
 pub(crate) use context::order_prices::current_lines;
 pub(crate) use context::orders::OrderWithShowtime;

@@ -16,6 +16,8 @@ pub(crate) struct Caller {
     pub(crate) staff: Option<Staff>,
     /// Whether the token came in a cookie, from one of our pages.
     pub(crate) by_cookie: bool,
+    /// Whether the request came through an order's current ticket link.
+    pub(crate) by_ticket_link: bool,
     /// The credential behind the token, which can be revoked before the token expires.
     pub(crate) via: AuthSource,
     /// The caller's permissions in their organisation.
@@ -63,7 +65,21 @@ pub(crate) enum Staff {
 impl Caller {
     /// A non-staff caller, authenticated only by a token signature.
     pub(crate) fn without_staff_role(user: UserId, grant: Grant, is_guest: bool) -> Self {
-        Self { user, grant, is_guest, staff: None, by_cookie: false, via: AuthSource::Token, scopes: Scopes::default() }
+        Self {
+            user,
+            grant,
+            is_guest,
+            staff: None,
+            by_cookie: false,
+            by_ticket_link: false,
+            via: AuthSource::Token,
+            scopes: Scopes::default(),
+        }
+    }
+
+    /// Whether the caller has only a link to a place in a queue or on a waitlist, which may have reached a stranger.
+    pub(crate) fn has_only_place_link(&self) -> bool {
+        matches!(self.grant, Grant::DeviceLink { .. }) && !self.by_ticket_link
     }
 
     /// Whether the caller has an account session or shop identity, which a sale's entry rules may require.

@@ -208,7 +208,7 @@ fn caller_from_claims(claims: &Claims, algorithm: KeyAlgorithm) -> Result<Caller
         Grant::Access { .. } => None,
         Grant::Ticket { .. } | Grant::Admission { .. } | Grant::DeviceLink { .. } => parse_staff(&claims.jti),
     };
-    Ok(Caller { user, grant, is_guest, staff, by_cookie: false, via, scopes })
+    Ok(Caller { user, grant, is_guest, staff, by_cookie: false, by_ticket_link: false, via, scopes })
 }
 
 /// The credential behind a token, or `None` if its claims are inconsistent.

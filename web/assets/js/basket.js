@@ -179,7 +179,7 @@ export class Basket {
   async withTierPrices(response) {
     const hold = response.body;
     if (!this.hasTiers || !response.ok || !hold.holdId) return response;
-    const quote = await change("POST", `/holds/${hold.holdId}/quote`, {});
+    const quote = await change("POST", `/holds/${hold.holdId}/quote`, { applyTiers: true });
     if (!quote.ok) return response;
     /** @type {{seat: string | null, area: string | null, price: Money}[]} */
     const tickets = quote.body.tickets;

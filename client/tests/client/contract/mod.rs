@@ -53,7 +53,7 @@ const EXCEPTIONS: &[(&str, &[&str])] = &[
         ],
     ),
     ("An offline conflict has the fields of a scan, but never a name.", &["ScanResult::lead_booker is not described"]),
-    ("It has no effect.", &["QuoteInput.applyTiers is never sent"]),
+    ("Tiers apply without it.", &["QuoteInput.applyTiers is never sent"]),
     ("With `draft` the body is a `DraftInput`, which `create_draft` sends.", &["ShowtimeInput.draft is never sent"]),
     (
         "These types are fixed, and for cards with a token, which are charged at once. `PaymentStage` reads both answers.",

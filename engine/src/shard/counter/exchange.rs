@@ -146,7 +146,10 @@ impl Shard {
             return Err(Refusal::HoldHasOrder);
         }
         self.require_not_withheld(order.showtime, &hold.places)?;
-        let selection = TicketSelection { types: args.types.clone(), promo_code: None };
+        let replaced = self.line_prices(order).into_iter().filter(|(line_id, _)| args.spots.contains(line_id));
+        let replaced = Vec::from_iter(replaced.map(|(_, price)| price.ticket_type));
+        let types = self.keep_replaced_types(hold, &args.types, &replaced);
+        let selection = TicketSelection { types, promo_code: None };
         let mut new = self.quote(args.hold, hold, &selection, PricedFor::Counter)?;
         if order.state != OrderState::Completed {
             return Err(Refusal::WrongOrderState { state: order.state });

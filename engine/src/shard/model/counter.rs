@@ -380,6 +380,10 @@ impl Model {
             return Err(Refusal::HoldHasOrder);
         }
         self.require_not_withheld(order.showtime, &hold.places)?;
+        let mut selection = selection;
+        let replaced =
+            self.lines(order).into_iter().filter(|it| args.spots.contains(&it.spot) && it.state != LineState::Void);
+        self.keep_types(args.hold, &mut selection, &Vec::from_iter(replaced));
         let mut new = self.quote(args.hold, &selection, true)?;
         if order.state != OrderState::Completed {
             return Err(Refusal::WrongOrderState { state: order.state });

@@ -151,7 +151,11 @@ impl Model {
 
     pub(super) fn order(&mut self, args: &PlaceOrder) -> Result<Outcome, Refusal> {
         self.check_order(args)?;
-        let id = self.insert_order(args, self.hold_view(args.hold).total)?;
+        let quote = self.quote(args.hold, &TicketSelection::default(), false)?;
+        let id = match quote.lines.iter().all(|it| it.ticket_type.0 == 0) {
+            true => self.insert_order(args, self.hold_view(args.hold).total)?,
+            false => self.order_as_quoted(args, &quote, &None)?,
+        };
         Ok(self.ordered(id))
     }
 

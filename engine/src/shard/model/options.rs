@@ -128,6 +128,49 @@ impl Model {
         }
     }
 
+    fn limits_of(&self, id: ShowtimeId, ticket_type: TicketTypeId) -> TypeLimits {
+        self.shows[&id].options.limits.iter().find(|it| it.0 == ticket_type).map(|it| it.1).unwrap_or_default()
+    }
+
+    /// The cheapest tier for a place of a hold whose other places have these types, or else the full price.
+    pub(super) fn current_tier(&self, hold: HoldId, line_id: LineId, others: &[TicketTypeId]) -> TicketTypeId {
+        let id = self.holds[&hold].showtime;
+        let show = &self.shows[&id];
+        let category = usize::from(show.category_of(line_id).0);
+        let mut best = (self.hold_prices[&hold][category].amount, TicketTypeId(0));
+        for (index, it) in self.pricing_options(id).types.iter().enumerate().filter(|_| self.level >= 7) {
+            let ticket_type = TicketTypeId(index as u8 + 1);
+            let limits = self.limits_of(id, ticket_type);
+            let choice = show.options.tiers.iter().find(|it| it.0 == index).map(|it| it.1);
+            let is_tier = choice.unwrap_or(limits != TypeLimits::default() && it.condition.is_empty());
+            let max = self.tickets_left(id, (ticket_type, limits), self.now).min(it.per_order_max.unwrap_or(u32::MAX));
+            let has_room = (others.iter().filter(|it| **it == ticket_type).count() as u32) < max;
+            let is_on_sale = is_tier && has_room && !it.is_retired && it.audience == TicketAudience::Anybody;
+            if let Some(price) = it.prices[category].filter(|&price| is_on_sale && price < show.prices[category].amount)
+            {
+                best = best.min((price, ticket_type));
+            }
+        }
+        best.1
+    }
+
+    /// Adds the types of the `old` lines to the selection of an exchange, where nothing is chosen and they are on sale.
+    pub(super) fn keep_types(&self, hold: HoldId, selection: &mut TicketSelection, old: &[OrderLine]) {
+        let id = self.holds[&hold].showtime;
+        for (line_id, line) in self.holds[&hold].places.line_ids().into_iter().zip(old).filter(|_| self.level >= 7) {
+            let wish = line.ticket_type;
+            let category = usize::from(self.shows[&id].category_of(line_id).0);
+            let has_price =
+                self.ticket_type(id, wish).is_some_and(|it| !it.is_retired && it.prices[category].is_some());
+            let left = self.tickets_left(id, (wish, self.limits_of(id, wish)), self.now) as usize;
+            let max = left + old.iter().filter(|it| it.ticket_type == wish).count();
+            let has_room = selection.types.iter().filter(|it| it.1 == wish).count() < max;
+            if (wish.0 == 0 || has_price) && has_room && selection.types.iter().all(|it| it.0 != line_id) {
+                selection.types.push((line_id, wish));
+            }
+        }
+    }
+
     /// The tickets of a type in a sale and in those that it has replaced, except for those that were `counted`.
     fn quota_used(&self, id: ShowtimeId, ticket_type: TicketTypeId, counted: &mut BTreeSet<(u64, u8)>) -> u32 {
         let Some(show) = self.shows.get(&id) else { return 0 };

@@ -251,8 +251,11 @@ impl Model {
         let effect = promo.as_ref().map(|it| it.effect);
         let show = &self.shows[&id];
         let mut lines = Vec::new();
+        let mut types = Vec::from_iter(chosen.types.iter().map(|it| it.1));
         for line_id in line_ids {
-            let ticket_type = chosen.types.iter().find(|it| it.0 == line_id).map_or(TicketTypeId(0), |it| it.1);
+            let named = chosen.types.iter().find(|it| it.0 == line_id).map(|it| it.1);
+            let ticket_type = named.unwrap_or_else(|| self.current_tier(hold, line_id, &types));
+            types.extend(named.is_none().then_some(ticket_type));
             let category = show.category_of(line_id);
             let mut price = (ticket_type.0 == 0).then(|| self.hold_prices[&hold][usize::from(category.0)].amount);
             if let Some(it) = self.ticket_type(id, ticket_type).filter(|it| !it.is_retired) {

@@ -65,14 +65,18 @@ impl Shard {
         Ok(())
     }
 
-    /// Whether a paid order for a coming performance was emailed to another address, and still has the same codes.
+    /// Whether a paid order for a coming performance was emailed to another address, and its codes were never replaced.
     pub(in crate::shard) fn has_codes_at_former_address(&self, order: &OrderView) -> bool {
         let Some(notes) = self.notes.get(order.order.counter()) else { return false };
         let paid = order.payments.iter().find(|it| !it.refund && it.outcome == PaymentOutcome::Succeeded);
         let paid_at = paid.map_or(order.placed_at, |payment| payment.at);
+        // The first link shows the codes, even if it was emailed before the payment.
+        let has_first_link = self.link_generation(order.order) == Ok(0);
         let was_misdirected = notes.iter().any(|note| match &note.change {
             OrderChanged::Readdressed { from } => {
-                note.at >= paid_at && from != ERASED_ADDRESS && !from.eq_ignore_ascii_case(&order.email)
+                (has_first_link || note.at >= paid_at)
+                    && from != ERASED_ADDRESS
+                    && !from.eq_ignore_ascii_case(&order.email)
             }
             _ => false,
         });

@@ -9,8 +9,13 @@ use crate::{Event, Money, OrderId, OrderState, OrderView, Outcome, PlaceOrder, R
 
 impl Shard {
     pub(crate) fn place_order(&mut self, args: &PlaceOrder, events: &mut Events) -> Result<Outcome, Refusal> {
-        let total = self.check_order(args)?.total;
+        let hold = self.check_order(args)?;
+        let quote = self.quote_at_tiers(args.hold, hold);
+        let total = quote.as_ref().map_or(hold.total, |quote| quote.total);
         let id = self.insert_order(args, total, events)?;
+        if let Some(quote) = quote {
+            self.store_quote(id, &quote);
+        }
         Ok(self.ordered(id))
     }
 

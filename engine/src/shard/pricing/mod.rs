@@ -4,6 +4,7 @@ mod former_types;
 mod promo_codes;
 mod quotas;
 mod quote;
+mod tiers;
 
 use super::Shard;
 use super::orders::place_named_order::check_name;

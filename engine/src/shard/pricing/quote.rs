@@ -8,7 +8,7 @@ use crate::{
     HoldId, LineId, Money, PricingRefusal, PromoEffect, PromoLimits, Quote, QuoteRequest, QuotedLine, Refusal,
     SEAT_WHEELCHAIR, SEATS_PER_HOLD_MAX, TicketAudience, TicketSelection, TicketType, TicketTypeId, allocate,
 };
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 /// Whose rules apply to a selection.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -96,7 +96,7 @@ impl Shard {
         let promo =
             selection.promo_code.as_deref().map(|code| self.usable_promo_code(hold.showtime, code)).transpose()?;
         let effect = promo.map(|promo| promo.effect);
-        let chosen: BTreeMap<LineId, TicketTypeId> = selection.types.iter().copied().collect();
+        let chosen = self.add_tiers(id, hold, &selection.types);
         let price_line = |&line_id: &LineId| {
             let category = showtime.category_of(line_id);
             let ticket_type = chosen.get(&line_id).copied().unwrap_or_default();

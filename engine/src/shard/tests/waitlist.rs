@@ -425,3 +425,15 @@ fn closed_sale_keeps_its_waitlist_until_the_show_starts() {
         101s ann waitlist 19                                        => w3 with 0 ahead
     "#]]);
 }
+
+#[test]
+fn replaced_sale_ends_its_waitlist_although_it_has_called_nobody() {
+    check(expect![[r#"
+        0s org raise 7                                              => done
+        0s org sale passthrough waitlist=yes perhold=20 perbuyer=20 => created 1
+        0s org start 100s v1                                        => done
+        1s fay waitlist 19                                          => w1 with 0 ahead
+        2s org apply 1 replace                                      => applied except []
+        2s org show events                                          => showtimes.created queue.opened waitlist.joined queue.closed waitlist.expired
+    "#]]);
+}

@@ -484,12 +484,12 @@ pub struct AreaPlaces {
 pub struct QuoteHoldRequest {
     #[prost(string, tag = "1")]
     pub hold_id: ::prost::alloc::string::String,
-    /// The ticket types. Places that are not named have the full price.
+    /// The ticket types. Other places get the current tier, or else the full price.
     #[prost(message, repeated, tag = "2")]
     pub tickets: ::prost::alloc::vec::Vec<TicketChoice>,
     #[prost(string, optional, tag = "3")]
     pub promo_code: ::core::option::Option<::prost::alloc::string::String>,
-    /// Gives the places that are not named the cheapest tier.
+    /// Not needed: from cluster version 7, tiers always apply.
     #[prost(bool, tag = "4")]
     pub apply_tiers: bool,
 }
@@ -543,7 +543,7 @@ pub struct PlaceOrderRequest {
     /// The shop's own identifier of the order.
     #[prost(string, optional, tag = "4")]
     pub external_reference: ::core::option::Option<::prost::alloc::string::String>,
-    /// The ticket types. Places that are not named have the full price.
+    /// The ticket types. Other places get the current tier, or else the full price.
     #[prost(message, repeated, tag = "5")]
     pub tickets: ::prost::alloc::vec::Vec<TicketChoice>,
     #[prost(string, optional, tag = "6")]
@@ -564,7 +564,7 @@ pub struct TicketChoice {
     pub area: ::core::option::Option<::prost::alloc::string::String>,
     #[prost(uint32, optional, tag = "3")]
     pub quantity: ::core::option::Option<u32>,
-    /// The type's number. 0 is the full price.
+    /// The type's number. 0 chooses none, which gives the current tier, or else the full price.
     #[prost(uint32, tag = "4")]
     pub ticket_type: u32,
 }
@@ -1133,6 +1133,7 @@ pub mod ticketing_server {
         missing_docs,
         clippy::wildcard_imports,
         clippy::let_unit_value,
+        clippy::double_must_use,
     )]
     use tonic::codegen::*;
     /// Generated trait containing gRPC methods that should be implemented for use with TicketingServer.

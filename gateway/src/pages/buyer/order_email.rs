@@ -2,6 +2,7 @@
 
 use super::orders::{OrderAccess, order_page, order_path};
 use crate::http::extract::Id;
+use crate::http::links::short_link;
 use crate::http::problem::Problem;
 use crate::pages::shared::form::Form;
 use crate::pages::shared::retry::with_retry;
@@ -17,7 +18,12 @@ pub(crate) async fn correct(Id(id): Id<OrderId>, mut visit: Visit, form: Form) -
     let email = form.text("email");
     let problem = match with_retry(|| app.checkout.correct_email(caller, id, email, &form.key)).await {
         Ok(index) => {
-            return visit.redirect(&format!("{}?corrected=1", order_path(id)), Some((id.group(), index)), None);
+            // The correction has ended this browser's link, so it continues with the new one.
+            let path = match caller.has_only_place_link() {
+                true => short_link(&with_retry(|| app.checkout.current_ticket_link_code(id)).await?),
+                false => order_path(id),
+            };
+            return visit.redirect(&format!("{path}?corrected=1"), Some((id.group(), index)), None);
         }
         Err(problem) => problem,
     };

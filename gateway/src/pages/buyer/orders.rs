@@ -1,6 +1,7 @@
 //! The buyer's order page, in all its states.
 
 use super::checkout::{add_payment_methods, form_level_notice, pay_form};
+use super::saved_links::SavedLinks;
 use super::{order_payment, tour};
 use crate::cache::{CachedEvent, Showtime};
 use crate::http::extract::{Id, Query};
@@ -18,11 +19,13 @@ use crate::pages::shared::visit::{Confirmation, FrameSettings, Visit, error_noti
 use crate::services::{OrderPasses, OrderWithShowtime, refundable_amount};
 use axum::response::Response;
 use futures::future::BoxFuture;
-use http::StatusCode;
+use http::{HeaderMap, StatusCode};
+use vestibule_api::Code;
 use vestibule_engine::{
     Money, OrderId, OrderLines, OrderState as State, OrderView, PaymentId, PaymentOutcome, SEAT_COMPANION,
     SEAT_WHEELCHAIR, Timestamp,
 };
+use vestibule_notifications::links::order_of_code;
 use vestibule_notifications::passes::OrderPass;
 use vestibule_web::Page;
 use vestibule_web::views::{
@@ -83,10 +86,23 @@ impl Visit {
 }
 
 /// `GET /orders/{order}`
-pub(crate) async fn show_order(Id(id): Id<OrderId>, mut visit: Visit, query: Query) -> Result<Response, Problem> {
+pub(crate) async fn show_order(
+    Id(id): Id<OrderId>,
+    mut visit: Visit,
+    headers: HeaderMap,
+    query: Query,
+) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let caller = visit.require_caller()?;
-    let here = with_retry(|| app.checkout.get_order(caller, id)).await?;
+    let here = match with_retry(|| app.checkout.get_order(caller, id)).await {
+        // A browser that came through a link to its queue position may have the order's new link.
+        Err(problem) if problem.code() == Code::LinkOver => {
+            let saved = SavedLinks::read(&visit, &headers);
+            let code = saved.codes().into_iter().find(|code| order_of_code(code) == Some(id)).ok_or(problem)?;
+            return visit.redirect(&short_link(code), None, None);
+        }
+        found => found?,
+    };
     if let Some(payment) = visit.unknown_payment_for(id)
         && here.order.state == State::PendingPayment
         && !is_known(&here.order, payment)

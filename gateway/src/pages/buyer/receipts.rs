@@ -38,7 +38,7 @@ pub(crate) async fn request_as_buyer(
     visit.path = order_path(id);
     match save(&mut visit, &order, order.user, &form).await? {
         Some(index) => redirect(visit, id, index),
-        None => Box::pin(show_order(Id(id), visit, query)).await.map(rejected),
+        None => Box::pin(show_order(Id(id), visit, http::HeaderMap::new(), query)).await.map(rejected),
     }
 }
 

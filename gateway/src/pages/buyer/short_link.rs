@@ -16,6 +16,7 @@ use crate::pages::shared::pass_rows::confirmation;
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::visit::Visit;
 use crate::services::OrderDocumentKind;
+use crate::tokens::Caller;
 use axum::extract::Path;
 use axum::response::Response;
 use http::{HeaderMap, StatusCode};
@@ -47,6 +48,7 @@ pub(crate) async fn open(
     visit.order_link = Some(short_link(&code));
     let (here, passes) = with_retry(|| app.checkout.with_passes((*bought).clone())).await?;
     visit.details.ticket.gift = query.text("gift").is_some();
+    visit.details.ticket.renewed = query.text("renewed").is_some();
     visit.details.ticket.passes.done = confirmation(&query);
     let paying = OrderAccess::during_payment(&query)
         .filter(|_| here.order.state == vestibule_engine::OrderState::PendingPayment);
@@ -82,13 +84,15 @@ pub(crate) async fn renew(Id(id): Id<OrderId>, visit: Visit, form: Form) -> Resu
     let app = visit.app.clone();
     let caller = visit.require_caller()?;
     let written = with_retry(|| app.checkout.renew_ticket_link(caller, id, !form.has("keep"), &form.key)).await?;
-    visit.redirect(&format!("{}?renewed=1#link", order_path(id)), Some((id.group(), written.index)), None)
+    let path = if caller.has_only_place_link() { short_link(&written.value) } else { order_path(id) };
+    visit.redirect(&format!("{path}?renewed=1#link"), Some((id.group(), written.index)), None)
 }
 
 /// Lets this one request act for the buyer of a link's order.
 async fn act_for_buyer(visit: &mut Visit, code: &str) -> Result<Id<OrderId>, Problem> {
     let (bought, code) = with_retry(|| visit.app.checkout.open_ticket_link(code)).await?;
-    visit.caller = Some(visit.app.queue.link_caller(bought.order.user, bought.order.showtime, 0));
+    let buyer = visit.app.queue.link_caller(bought.order.user, bought.order.showtime, 0);
+    visit.caller = Some(Caller { by_ticket_link: true, ..buyer });
     visit.order_link = Some(short_link(&code));
     Ok(Id(bought.order.order))
 }

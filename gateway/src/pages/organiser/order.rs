@@ -405,6 +405,7 @@ pub(super) fn render_order(
             omit_exchanged_seats(&mut history, &lines, &showtime.layout);
             visit.details.pay.priced = extras.shows_pro_forma.then(|| priced_order(&showtime.layout, &order, &lines));
         }
+        visit.details.organiser.order.keeps_readdressed_tickets = !app.ctx.level.supports(Feature::Reissue).await?;
         visit.details.organiser.order.sale.shows_pro_forma = extras.shows_pro_forma;
         // The link shows the entry codes, so reading it is audited.
         if extras.shows_ticket_link {

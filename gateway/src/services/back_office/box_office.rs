@@ -2,6 +2,7 @@
 
 use super::service::BackOfficeService;
 use crate::cache::Layout;
+use crate::common::cluster_level::Feature;
 use crate::common::error::ServiceError;
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation;
@@ -286,7 +287,9 @@ impl BackOfficeService {
         let changed = match (email, name.clone()) {
             (Some(email), name) => {
                 let mut options = Vec::from_iter(name.map(CorrectionOption::Name));
-                options.extend(keeps_codes.then_some(CorrectionOption::KeepCodes));
+                if keeps_codes && self.ctx.level.supports(Feature::Reissue).await? {
+                    options.push(CorrectionOption::KeepCodes);
+                }
                 let correction = CorrectEmail::new(id, email, options);
                 self.ctx.correct_email(caller, &before.order, correction, key).await?
             }

@@ -7,7 +7,7 @@ mod order_email;
 pub(super) mod orders;
 pub(super) mod pass_keys;
 pub(super) mod place_order;
-pub(super) mod quotes;
+mod quotes;
 mod return_urls;
 mod service;
 mod ticket_links;

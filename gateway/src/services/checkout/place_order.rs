@@ -29,7 +29,7 @@ pub(crate) struct NewOrder<'a> {
     pub(crate) language: Language,
     /// A shop's own reference.
     pub(crate) reference: Option<&'a str>,
-    /// The ticket types and promo code, with the total that the buyer saw. Without them, the order costs the full price.
+    /// The ticket types and promo code, with the total that the buyer saw. Without them, the order gets the current tier.
     pub(crate) priced: Option<&'a (TicketSelection, Money)>,
     /// The text of the marketing consent that the buyer gave.
     pub(crate) consent: Option<&'a str>,

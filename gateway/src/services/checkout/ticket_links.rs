@@ -21,7 +21,8 @@ impl CheckoutService {
         self.current_ticket_link_code(loaded.order.order).await
     }
 
-    async fn current_ticket_link_code(&self, id: OrderId) -> Result<String, ServiceError> {
+    /// Access to the order must already have been checked.
+    pub(crate) async fn current_ticket_link_code(&self, id: OrderId) -> Result<String, ServiceError> {
         let generation = self.ctx.cluster.link_generation(id).await?.ok_or_else(no_such_order)?;
         Ok(self.ctx.link_key().await?.code(id, generation))
     }

@@ -2,7 +2,6 @@
 
 pub(super) mod buyer_state_cache;
 pub(super) mod calendar;
-pub(super) mod current_tiers;
 pub(super) mod documents;
 mod due_groups;
 mod groups_cache;

@@ -76,7 +76,14 @@ impl Context {
         let user = caller.buyer()?;
         let bought = self.find_order(id).await?;
         let is_theirs = bought.order.user == user && caller.covers_showtime(bought.order.showtime);
-        if is_theirs { Ok(bought) } else { Err(no_such_order()) }
+        if !is_theirs {
+            return Err(no_such_order());
+        }
+        // Replacing an order's link ends every earlier link to it.
+        if caller.has_only_place_link() && self.cluster.link_generation(id).await? != Some(0) {
+            return Err(ServiceError::LinkReplaced);
+        }
+        Ok(bought)
     }
 
     /// An order of the caller's organisation, with its refunded seats and standing places.
@@ -142,7 +149,7 @@ impl Context {
         };
         match send(key.clone(), ShardCommand::CorrectEmail(correction.clone())).await {
             // Below level 5, and for a retry of a request from there, each part is a command of its own.
-            Err(CallError::Upgrading) if !correction.options.contains(&CorrectionOption::KeepCodes) => {}
+            Err(CallError::Upgrading) => {}
             Ok(applied) if applied.result == Err(Refusal::RequestIdReused) => {}
             applied => return applied?.into_write_result(None, extract_order),
         }

@@ -14,14 +14,6 @@ const HOLDINGS_MAX: usize = 200;
 const PAGE_LEN: u32 = 1_000;
 const PAGES_MAX: usize = 100;
 
-pub(super) async fn list_orders_of_user(
-    ctx: &Context,
-    group: GroupId,
-    user: UserId,
-) -> Result<Vec<OrderView>, ServiceError> {
-    complete_orders(ctx, group, user, ctx.cluster.holdings(group, user).await?.orders).await
-}
-
 /// Adds the orders that the limits kept out of a buyer's holdings in one group.
 pub(in crate::services) async fn complete_orders(
     ctx: &Context,

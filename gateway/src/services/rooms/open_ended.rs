@@ -20,6 +20,8 @@ use vestibule_engine::{
 
 const INTERVAL: Duration = Duration::from_secs(60 * 60);
 const RETRY_INTERVAL: Duration = Duration::from_secs(10);
+/// A queue that is still closed this long before its run ends stays closed.
+const CLOSED_NOTICE: Millis = Millis::from_secs(2 * 24 * 60 * 60);
 /// A run with this many queue tickets is replaced even while visitors are on the site, to free its memory.
 const TICKETS_MAX: u64 = 5_000_000;
 
@@ -63,6 +65,13 @@ impl RoomService {
         if !room.is_open_ended() {
             return Ok(());
         }
+        // A closed queue cannot be extended. Its organiser can reopen it until shortly before its end.
+        if room.state == Some(QueueState::Closed) && self.ctx.clock.now() < record.ends_at() {
+            if record.ends_at() < self.ctx.clock.now() + CLOSED_NOTICE {
+                self.store_open_ended((record.organisation, record.room), record.version, false).await?;
+            }
+            return Ok(());
+        }
         if self.is_due_for_next_run(&room).await? { self.start_next_run(&room).await } else { self.extend(&room).await }
     }
 
@@ -89,7 +98,7 @@ impl RoomService {
 
     async fn is_due_for_next_run(&self, room: &Room) -> Result<bool, ServiceError> {
         let now = self.ctx.clock.now();
-        // No gateway ran for weeks, an old backup was restored, or the organiser closed the queue.
+        // No gateway ran for weeks, or an old backup was restored.
         if room.record.ends_at() <= now {
             return Ok(true);
         }
@@ -125,10 +134,6 @@ impl RoomService {
     async fn extend(&self, room: &Room) -> Result<(), ServiceError> {
         let before = &room.record;
         let Some(end) = extended_end(&before.sale, self.ctx.clock.now()) else { return Ok(()) };
-        // A closed queue cannot be changed.
-        if room.state == Some(QueueState::Closed) {
-            return Ok(());
-        }
         let sale = Sale { closes_at: Some(end), ..room.sale.clone() };
         self.provision_run(&RoomRecord { sale: sale.clone(), ..before.clone() }).await?;
         let patch = SalePatch { closes_at: Some(Some(end)), ..SalePatch::default() };

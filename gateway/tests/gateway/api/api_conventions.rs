@@ -42,6 +42,8 @@ async fn staff_request_with_an_ineffective_query_parameter_is_refused() {
         ("/venues?limit=ten".to_owned(), "limit is not valid: expected a whole number"),
         ("/api-keys?suspended=yes".to_owned(), "suspended is not valid: expected true or false"),
         ("/ledger?format=pdf".to_owned(), "format is not valid: expected one of json, csv, xlsx"),
+        ("/api-keys?suspended".to_owned(), "suspended is not valid: expected true or false"),
+        ("/orders?state=".to_owned(), "state is not valid"),
         ("/ledger?lang=xx".to_owned(), "lang is not valid"),
         (format!("{guests}?limit=1&cursor=nonsense"), "cursor is not valid"),
     ] {

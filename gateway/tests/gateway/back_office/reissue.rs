@@ -1,10 +1,12 @@
 //! After a corrected address or a reset, earlier emails are worthless.
 
-use crate::support::browser::signed_in;
+use crate::support::World;
+use crate::support::browser::{Browser, signed_in};
 use crate::support::notifications::{RelayFixture, link_in};
-use crate::support::shop::{ORGANISATION, Order, SITE, lines, text};
+use crate::support::shop::{MINUTE, ORGANISATION, Order, SITE, lines, text};
 use http::StatusCode;
 use serde_json::{Value, json};
+use vestibule_engine::LEVEL_MAX;
 
 const RIGHT_ADDRESS: &str = "anna@example.org";
 
@@ -102,4 +104,67 @@ async fn kept_codes_stay_valid_and_their_order_is_listed_until_a_reissue() {
 
     it.book(&order, "reissue", Value::Null).await.expect(StatusCode::OK);
     assert_eq!(it.orders_with_old_codes().await, [""; 0]);
+}
+
+/// An unpaid order, and a browser that has come through the link to its buyer's queue position.
+async fn order_with_place_link(world: &World) -> (String, Browser<'_>) {
+    let showtime = world.open_sale("fifo").await;
+    let (guest, ticket, admission) = world.admitted(&showtime).await;
+    let link = world.ok(&guest, &format!("POST /showtimes/{showtime}/queue/entries/{ticket}/link"), Value::Null).await;
+    let hold =
+        world.ok(&admission, &format!("POST /showtimes/{showtime}/holds"), json!({"seats": ["Stalls-A-1"]})).await;
+    let order = world.ok(&guest, "POST /orders", json!({"holdId": hold["holdId"], "email": "ann@example.org"})).await;
+    let path = format!("/orders/{}", text(&order["orderId"]));
+    let link = link_in(link["url"].as_str().unwrap());
+    let mut browser = Browser::new(world);
+    browser.open(link).await;
+    browser.submit(link, &[]).await;
+    assert_eq!(browser.open(&path).await.status, 200);
+    (path, browser)
+}
+
+#[tokio::test(start_paused = true)]
+async fn new_address_also_closes_the_order_to_a_link_from_the_queue() {
+    let world = World::new().with_public_url(SITE);
+    let (order, mut stranger) = order_with_place_link(&world).await;
+    world.ok(&world.organizer().await, &format!("PATCH {order}"), json!({"email": RIGHT_ADDRESS})).await;
+    assert_eq!(stranger.open(&order).await.status, 410);
+    assert!(!stranger.open("/tickets").await.contains("/t/"));
+    assert_eq!(stranger.send("POST", &format!("{order}/link"), "key=1".to_owned()).await.status, 410);
+}
+
+#[tokio::test(start_paused = true)]
+async fn buyer_who_came_through_a_link_from_the_queue_can_correct_the_address_and_pay() {
+    let world = World::new().with_public_url(SITE);
+    let (order, mut phone) = order_with_place_link(&world).await;
+    phone.submit(&format!("{order}/email"), &[("email", RIGHT_ADDRESS)]).await;
+    assert!(phone.open(&order).await.contains(RIGHT_ADDRESS), "{}", phone.page.html);
+    let pay = format!("{}/pay", phone.path);
+    phone.submit(&pay, &[("card", "tok_ok")]).await.expect(200, "paid");
+}
+
+#[tokio::test(start_paused = true)]
+async fn page_promises_no_new_codes_before_the_upgrade_is_finalised() {
+    let it = RelayFixture::without_relay_in(&World::at_level(6)).await;
+    let order = it.sold("A-1").await;
+    let path = format!("/organiser/orders/{}", order.id);
+    let mut staff = signed_in(&it.world, ORGANISATION).await;
+    assert!(!staff.open(&path).await.contains("A new address gets new tickets"));
+    it.staff("PATCH", &format!("/orders/{}", order.id), json!({"email": RIGHT_ADDRESS, "keepCodes": true}))
+        .await
+        .expect(StatusCode::OK);
+    it.world.cluster.raise_to(LEVEL_MAX);
+    it.world.advance(MINUTE).await;
+    assert!(staff.open(&path).await.contains("A new address gets new tickets"));
+    assert_eq!(it.orders_with_old_codes().await, [order.id.as_str()]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn order_that_kept_its_link_through_a_correction_before_payment_is_listed() {
+    let it = RelayFixture::without_relay_in(&World::at_level(6)).await;
+    let order = it.order("A-1").await;
+    it.staff("PATCH", &format!("/orders/{}", order.id), json!({"email": RIGHT_ADDRESS})).await.expect(StatusCode::OK);
+    it.world.advance(MINUTE).await;
+    it.pay_by(&order, "pay", json!({"type": "card", "token": "tok_ok"})).await.expect(StatusCode::OK);
+    assert_eq!(it.orders_with_old_codes().await, [order.id.as_str()]);
 }

@@ -248,7 +248,10 @@ async fn buyers_who_are_asked_for_a_proof_of_work_do_not_prolong_the_throttle() 
     }
     for _ in 0..60 {
         let page = submit(CODE).await;
-        assert_contains_all(&String::from_utf8_lossy(&page.body), &["we need to check your browser", CODE]);
+        assert_contains_all(
+            &String::from_utf8_lossy(&page.body),
+            &["we need to check your browser", CODE, "/account/sign-in?"],
+        );
     }
     sale.world.advance(MINUTE / 20).await;
     assert_eq!(submit(CODE).await.status, 303);

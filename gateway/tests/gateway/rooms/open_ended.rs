@@ -114,3 +114,14 @@ async fn admins_hear_once_of_a_room_that_had_ended_by_default() {
     let [email] = fixture.expect_emails().await;
     assert_contains_all(&email.text, &["no longer protects your site", &site.id]);
 }
+
+#[tokio::test(start_paused = true)]
+async fn room_that_its_organiser_closed_does_not_reopen() {
+    let site = GuardedSite::new(json!({})).await;
+    site.world
+        .ok(&site.world.organizer().await, &format!("POST /showtimes/{}/queue/close", site.run), Value::Null)
+        .await;
+    pass_days(&site, 35).await;
+    let room = room(&site).await;
+    assert_eq!((&room["showtimeId"], &room["openEnded"]), (&json!(site.run), &json!(false)));
+}

@@ -77,3 +77,18 @@ async fn tour_limits_addresses_by_default() {
         it.ok("POST /tours", json!({"eventId": it.body["eventId"], "maxSeatsPerBuyer": 4, "rounds": rounds})).await;
     assert_eq!(tour["limitByAddress"], true);
 }
+
+#[tokio::test(start_paused = true)]
+async fn date_takes_over_the_choice_of_its_tour() {
+    for is_limited in [true, false] {
+        let it = Performance::open(World::new()).await;
+        let rounds = json!([{"sale": {"method": "fifo", "opensAt": OPEN_NOW}}]);
+        let tour = json!({"eventId": it.body["eventId"], "limitByAddress": is_limited, "rounds": rounds});
+        let tour = text(&it.ok("POST /tours", tour).await["tourId"]);
+        let mut date = it.body.clone();
+        date["startsAt"] = "2026-12-26T19:30:00Z".into();
+        date["sale"] = json!({});
+        let date = text(&it.ok(&format!("POST /tours/{tour}/showtimes"), date).await["showtimeId"]);
+        assert_eq!(it.get(&format!("/showtimes/{date}")).await["sale"]["limitByAddress"], is_limited);
+    }
+}

@@ -106,3 +106,27 @@ async fn counter_sale_and_exchange_get_the_tier() {
     exchange["settlement"] = json!("cash");
     send_twice(&it, &format!("/orders/{id}/exchanges"), exchange).await;
 }
+
+#[tokio::test(start_paused = true)]
+async fn key_of_an_order_at_a_tier_cannot_be_reused() {
+    let it = with_tier(3).await;
+    let (guest, mut body) = buyer(&it, seat(1)).await;
+    order(&it, &(guest.clone(), body.clone())).await.expect(StatusCode::CREATED);
+    body["email"] = json!("other@example.org");
+    order(&it, &(guest, body)).await.expect_problem(422, "idempotency_key_reused");
+}
+
+#[tokio::test(start_paused = true)]
+async fn exchanged_ticket_keeps_its_type_whatever_the_current_tier() {
+    // The tier is sold out in the first case, and on sale in the second.
+    for (ticket_type, total) in [(1, 1_000), (0, 5_000)] {
+        let it = with_tier(1).await;
+        let hold = it.ok("POST ~/counter-holds", seat(1)).await["holdId"].take();
+        let tickets = json!([{"seat": "Stalls-A-1", "ticketType": ticket_type}]);
+        let sale = json!({"holdId": hold, "tickets": tickets, "expectedTotal": eur(total), "method": "cash"});
+        let id = text(&it.ok("POST ~/counter-sales", sale).await["orderId"]);
+        let pass = it.get(&format!("/orders/{id}/passes")).await["items"][0]["passId"].take();
+        let exchange = json!({"holdId": it.ok("POST ~/counter-holds", seat(2)).await["holdId"], "passIds": [pass]});
+        assert_eq!(it.ok(&format!("POST /orders/{id}/exchange-quotes"), exchange).await["difference"], eur(0));
+    }
+}

@@ -194,6 +194,8 @@ pub struct OrderDetails {
     pub can_exchange: bool,
     /// Whether the order is a counter sale that can still be voided.
     pub can_void: bool,
+    /// Whether the cluster is still too old to replace the tickets when the address changes.
+    pub keeps_readdressed_tickets: bool,
     /// Whether the tickets were just sent again.
     pub is_resent: bool,
     /// Whether a new email address was refused because it has too many tickets.
