@@ -78,11 +78,11 @@ def issue_links(sale: Sale, purchases: list[Purchase], mail: SmtpReceiver) -> li
     links = []
     if sale.has("/orders/{order}/link"):
         url = organiser.call("POST /orders/{order}/link", bob.order_id)["url"]
-        links.append(Link("order", local_path(url), bob.email, form={}))
+        links.append(Link("order", local_path(url), "row A, seat 2", form={}))
     if sale.has("/mails"):
-        links.append(Link("order", mail.link(ann.email, "/t/"), ann.email))
+        links.append(Link("order", mail.link(ann.email, "/t/"), "row A, seat 1"))
         url = organiser.call("POST /orders/{order}/short-link", cy.order_id)["url"]
-        links.append(Link("order", local_path(url), cy.email))
+        links.append(Link("order", local_path(url), "row A, seat 3"))
 
         organiser.call("POST /invitations", body={"email": "door@example.org", "role": "door"})
         links.append(Link("invitation", mail.link("door@example.org", "/invitations/"), "door@example.org"))

@@ -47,6 +47,8 @@ pub(crate) async fn open(
     SavedLinks::add(&mut visit, &headers, &code)?;
     visit.order_link = Some(short_link(&code));
     let (here, passes) = with_retry(|| app.checkout.with_passes((*bought).clone())).await?;
+    visit.details.ticket.is_on_buyers_device = visit.caller.is_some_and(|caller| caller.user == here.order.user);
+    visit.details.pay.email_form.is_saved = query.text("corrected").is_some();
     visit.details.ticket.gift = query.text("gift").is_some();
     visit.details.ticket.renewed = query.text("renewed").is_some();
     visit.details.ticket.passes.done = confirmation(&query);
@@ -91,6 +93,7 @@ pub(crate) async fn renew(Id(id): Id<OrderId>, visit: Visit, form: Form) -> Resu
 /// Lets this one request act for the buyer of a link's order.
 async fn act_for_buyer(visit: &mut Visit, code: &str) -> Result<Id<OrderId>, Problem> {
     let (bought, code) = with_retry(|| visit.app.checkout.open_ticket_link(code)).await?;
+    visit.details.ticket.is_on_buyers_device = visit.caller.is_some_and(|caller| caller.user == bought.order.user);
     let buyer = visit.app.queue.link_caller(bought.order.user, bought.order.showtime, 0);
     visit.caller = Some(Caller { by_ticket_link: true, ..buyer });
     visit.order_link = Some(short_link(&code));

@@ -87,7 +87,7 @@ impl RoomService {
                 self.ctx.read_setting(organisation, SETTING, Consistency::Linearizable).await?;
             for (name, value) in NAMES.into_iter().zip(values).filter_map(|(name, value)| Some((name, value?))) {
                 let known = stored.entry(id.0).or_default().entry(name.to_owned()).or_default();
-                if known.0 < version {
+                if known.0 <= version {
                     *known = (version, value);
                 }
             }

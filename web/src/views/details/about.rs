@@ -139,6 +139,8 @@ pub struct TicketDetails {
     pub link: Option<(String, String)>,
     /// Whether the page was opened through the short link. If so, the page cannot replace the link.
     pub by_link: bool,
+    /// Whether this browser belongs to the order's buyer. Only then does the short link show the payment form.
+    pub is_on_buyers_device: bool,
     /// Whether the link was replaced just now.
     pub renewed: bool,
     /// The human-readable order number.
