@@ -1,6 +1,6 @@
 # syntax=docker/dockerfile:1
 
-FROM rust:1.95-slim-bookworm AS build
+FROM rust:1.100-slim-bookworm AS build
 WORKDIR /src
 COPY . .
 # For `--version`: pass `--build-arg VESTIBULE_COMMIT=$(git rev-parse --short=8 HEAD)`.

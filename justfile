@@ -44,7 +44,7 @@ nightly-engine: && (fuzz "60")
 
 [private]
 nightly-upgrades:
-    cargo test --locked --no-fail-fast --features full --test program --test chaos -- --ignored compatibility:: upgrade::
+    cargo test --locked --no-fail-fast --features full --test program -- --ignored compatibility::
 
 [private]
 nightly-chaos: chaos

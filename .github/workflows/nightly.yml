@@ -22,7 +22,7 @@ jobs:
   sweep:
     runs-on: ubuntu-24.04
     timeout-minutes: 240
-    container: rust:1.95.0-bookworm
+    container: rust:1.100.1-bookworm
     steps:
       - uses: actions/checkout@v6
         with:

@@ -37,7 +37,7 @@ jobs:
     runs-on: ${{ matrix.runner }}
     timeout-minutes: 90
     # The binary runs on this Debian's C library and on newer ones.
-    container: rust:1.95.0-bookworm
+    container: rust:1.100.1-bookworm
     env:
       ARCHITECTURE: ${{ matrix.architecture }}
     steps:

@@ -19,7 +19,7 @@ jobs:
     timeout-minutes: 330
     container:
       # benches/guard/baseline.txt is valid for exactly this compiler.
-      image: rust:1.95.0-bookworm
+      image: rust:1.100.1-bookworm
       # The tests mount file systems and create network namespaces.
       options: --privileged --init --shm-size 2g
       volumes:
@@ -50,7 +50,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v6
         with:
-          node-version: 22
+          node-version: 26
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none

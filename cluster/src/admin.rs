@@ -32,9 +32,9 @@ use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::{Instant, sleep};
 use vestibule_engine::{
-    Directory, DirectoryAnswer, DirectoryCommand, DirectoryQuery, Envelope, GroupId, GroupPlan, Level, NodeNumber,
-    NodeRecord, NodeState, Outcome, PlacementRecord, PlanGroups, Refusal, RegisterNode, RequestId, RetireNode,
-    SetNodeState, SetPlacement,
+    Directory, DirectoryAnswer, DirectoryCommand, DirectoryQuery, Envelope, GroupId, GroupPlan, LEVEL_SERVED_MIN,
+    Level, NodeNumber, NodeRecord, NodeState, Outcome, PlacementRecord, PlanGroups, Refusal, RegisterNode, RequestId,
+    RetireNode, SetNodeState, SetPlacement,
 };
 use vestibule_proto::v1;
 
@@ -261,7 +261,7 @@ impl Admin {
                  or start it with `--advertise {address}`"
             )));
         }
-        let level = self.level().await;
+        let level = self.level().await.max(LEVEL_SERVED_MIN);
         let program_level = status.level_max.max(1);
         if program_level < level {
             return Err(AdminError::Failed(format!(
@@ -372,20 +372,15 @@ impl Admin {
 
     /// The current and the planned number of groups, and the groups reserved for high-demand sales.
     pub async fn group_plan(&self) -> Result<GroupPlan, AdminError> {
-        match self.query_directory(DirectoryQuery::GroupPlan, TIMEOUT).await {
-            Ok(DirectoryAnswer::GroupPlan(plan)) => Ok(plan),
-            Ok(other) => Err(unexpected(&other)),
-            Err(AdminError::NotRead(QueryError::Malformed(_))) => Err(not_upgraded_error()),
-            Err(error) => Err(error),
+        match self.query_directory(DirectoryQuery::GroupPlan, TIMEOUT).await? {
+            DirectoryAnswer::GroupPlan(plan) => Ok(plan),
+            other => Err(unexpected(&other)),
         }
     }
 
     /// Sets the total number of shard groups. New groups get showtimes once the controller has formed them.
     pub async fn grow(&self, count: u32) -> Result<(), AdminError> {
-        match self.propose_to_directory(DirectoryCommand::PlanGroups(PlanGroups { count })).await {
-            Err(AdminError::NotProposed(ProposeError::Malformed(_))) => Err(not_upgraded_error()),
-            reported => reported.map(drop),
-        }
+        self.propose_to_directory(DirectoryCommand::PlanGroups(PlanGroups { count })).await.map(drop)
     }
 
     /// Transfers the leadership of a group to a node. Returns once that node leads.
@@ -401,12 +396,6 @@ impl Admin {
         };
         self.cluster.hand_over(address, group, to, TIMEOUT).await.map_err(AdminError::Failed)
     }
-}
-
-fn not_upgraded_error() -> AdminError {
-    let why = "the cluster is not at level 3 yet: upgrade all nodes and gateways first. `vestibule ctl status` \
-     lists the outdated ones";
-    AdminError::Failed(why.to_owned())
 }
 
 fn unexpected(answer: &DirectoryAnswer) -> AdminError {

@@ -5,7 +5,7 @@
 //! first fetches its [`Inheritance`].
 
 use crate::admin::AdminError;
-use crate::{Cluster, Consistency, QueryError};
+use crate::{Cluster, Consistency};
 use std::sync::Arc;
 use std::time::Duration;
 use vestibule_engine::{
@@ -75,8 +75,7 @@ async fn query_origins(
     let query = DirectoryQuery::Succession(showtime);
     match cluster.query::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable, timeout).await {
         Ok((DirectoryAnswer::Succession { replaced, original, .. }, _)) => Ok((replaced, original)),
-        // If the node is too old for the query, the cluster's level does not support replacement.
-        Ok(_) | Err(QueryError::Malformed(_)) => Ok((Vec::new(), None)),
+        Ok(_) => Err(AdminError::Failed("unexpected answer to the query for replaced sales".to_owned())),
         Err(error) => Err(error.into()),
     }
 }

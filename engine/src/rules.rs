@@ -9,8 +9,8 @@
 //! touches no showtime, and later levels must not either. A queue's own copy of [`Rules`] therefore stops at level 3:
 //! read newer rules from the group's state.
 //!
-//! [`LEVEL_MIN`] stays at 1, because the data of every release must keep opening. Checkpoints, backups and nodes below
-//! it would be refused.
+//! [`LEVEL_MIN`] stays at 1, because the data of every release must keep opening. Checkpoints and backups below it
+//! would be refused. Outside the engine, nothing knows the rules below [`LEVEL_SERVED_MIN`].
 
 /// The version number of a set of rules. A group follows one level; a binary supports all levels up to its own.
 pub type Level = u32;
@@ -18,7 +18,10 @@ pub type Level = u32;
 /// The newest level that this binary supports.
 pub const LEVEL_MAX: Level = 7;
 
-/// The oldest level that this binary supports.
+/// The oldest level at which a group takes requests, and the oldest program that this one works with.
+pub const LEVEL_SERVED_MIN: Level = 6;
+
+/// The oldest level whose data this binary opens, and whose logs it replays.
 pub const LEVEL_MIN: Level = 1;
 
 /// Rejects a level that this binary no longer supports, because replaying its log would produce a different state.
@@ -33,8 +36,6 @@ pub fn check_not_outdated(level: Level) -> Result<(), String> {
 }
 
 /// The differences between levels: one field for each changed rule.
-///
-/// This list grows with each rules level, so a pattern or a struct literal needs `..`. Released fields stay.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Rules {
     /// A buyer who gave up a ticket, missed the call or has bought gets a new ticket by joining again. Without this
@@ -102,9 +103,6 @@ pub struct Rules {
     pub keeps_order_notes: bool,
     /// While a queue is stalled because no public seat is free, channel seats can be held without a queue ticket.
     pub codes_pass_full_lines: bool,
-    /// Gateways sign guest cookies with Ed25519. Without this rule they use RSA, the only algorithm that older gateways
-    /// accept.
-    pub signs_cookies_with_ed25519: bool,
     /// A late payment is refunded if its order was cancelled or its sale has closed. Without this rule it buys the
     /// seats if they are still free.
     pub ends_are_final: bool,
@@ -133,8 +131,6 @@ pub struct Rules {
     pub counts_message_recipients: bool,
     /// The limit per email address also applies when the address of an unpaid order changes.
     pub limits_changed_addresses: bool,
-    /// A change that needs several commands is stored as a [`Job`](crate::Job).
-    pub stores_jobs: bool,
     /// A sale that is reopened after its closing time closes when the show starts.
     pub reopens_until_start: bool,
     /// Presence, head counts and conflicts follow the times of the scans, and not the order in which they were synced.
@@ -165,8 +161,6 @@ pub struct Rules {
     pub counts_scanners_apart: bool,
     /// A change of an event's profile is reported as an update of the event.
     pub reports_event_profiles: bool,
-    /// [`RefundOnce`](crate::RefundOnce) exists, and every gateway sends it for the organisations that want it.
-    pub refuses_duplicate_refunds: bool,
     /// In new sales, the spellings of one Gmail address are one person: see
     /// [`AddressKey::of_inbox`](crate::AddressKey::of_inbox).
     pub folds_gmail_dots: bool,
@@ -254,7 +248,6 @@ impl Rules {
             counts_choices: is_third,
             keeps_order_notes: is_third,
             codes_pass_full_lines: is_third,
-            signs_cookies_with_ed25519: is_third,
             ends_are_final: is_third,
             leaves_groups_free: is_third,
             parks_refunds: is_fourth,
@@ -268,7 +261,6 @@ impl Rules {
             emails_unpaid_transfers: is_fourth,
             counts_message_recipients: is_fourth,
             limits_changed_addresses: is_fourth,
-            stores_jobs: is_fifth,
             reopens_until_start: is_fifth,
             orders_scans_by_time: is_fifth,
             blocks_occupied_seats: is_fifth,
@@ -284,7 +276,6 @@ impl Rules {
             corrects_plans: is_fifth,
             counts_scanners_apart: is_fifth,
             reports_event_profiles: is_fifth,
-            refuses_duplicate_refunds: is_sixth,
             folds_gmail_dots: is_sixth,
             places_leavers_at_once: is_sixth,
             withholds_ended_days: is_sixth,

@@ -18,7 +18,7 @@ use crate::tally::Tally;
 use file::{FRAME_MAGIC, FRAMES_START, FileState, SECTOR_LEN};
 use futures::future::BoxFuture;
 use rand_chacha::ChaCha8Rng;
-use rand_chacha::rand_core::{RngCore, SeedableRng};
+use rand_chacha::rand_core::{Rng, SeedableRng};
 use std::collections::BTreeMap;
 use std::io;
 use std::ops::Range;

@@ -21,7 +21,7 @@ use std::rc::Rc;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::Notify;
-use vestibule_engine::{LEVEL_MAX, Level};
+use vestibule_engine::{LEVEL_MAX, LEVEL_SERVED_MIN, Level};
 use vestibule_raft::node::enrolment::Applicant;
 use vestibule_raft::node::{Node, NodeConfig, NodeOptions, NodeSeams, StartError, Timing};
 use vestibule_raft::types::NodeId;
@@ -132,7 +132,7 @@ impl Machine {
         let store = SimStore::of_machine(dice.number(), power.clone(), tally.clone());
         let standing = if id <= options.nodes { Standing::Member } else { Standing::Spare };
         let is_old = id <= options.nodes || Dice::new(options.seed, &format!("version of {id}")).percent(50);
-        let installed = options.upgrade.as_ref().filter(|_| is_old).map_or(LEVEL_MAX, |upgrade| upgrade.from);
+        let installed = if is_old && options.upgrade.is_some() { LEVEL_SERVED_MIN } else { LEVEL_MAX };
         let clock = SimClock::new(trace.clone());
         Self {
             id,

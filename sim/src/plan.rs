@@ -18,8 +18,7 @@ pub(crate) fn clerks_of_seed(seed: u64) -> usize {
     *Dice::new(seed, "number of clerks").pick(&[0, 1, 1, 2, 2])
 }
 
-/// The adapter through which gateways take payments. One seed in twelve uses each real one. Those seeds have no upgrade,
-/// because older levels have no hosted payments.
+/// The adapter through which gateways take payments. One seed in twelve uses each real one.
 pub(crate) fn adapter_of_seed(seed: u64) -> Option<Service> {
     match seed % 12 {
         3 => Some(Service::Stripe),
@@ -28,7 +27,7 @@ pub(crate) fn adapter_of_seed(seed: u64) -> Option<Service> {
     }
 }
 
-/// The number of buyers who use the pages. One seed in four has some, and none of those has an upgrade.
+/// The number of buyers who use the pages. One seed in four has some.
 pub(crate) fn browsers_of_seed(seed: u64) -> usize {
     if matches!(seed % 12, 2 | 3 | 6) { 2 } else { 0 }
 }

@@ -9,7 +9,7 @@ use crate::power::{Edge, End, Fuse, Pass, Power};
 use crate::tally::Tally;
 use futures::future::BoxFuture;
 use rand_chacha::ChaCha8Rng;
-use rand_chacha::rand_core::{RngCore, SeedableRng};
+use rand_chacha::rand_core::{Rng, SeedableRng};
 use std::collections::BTreeMap;
 use std::io;
 use std::ops::Bound;

@@ -12,7 +12,7 @@ use crate::player::CommandResult;
 use crate::trace::Trace;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
-use vestibule_engine::{GroupId, LEVEL_MAX, Outcome, ShardCommand, ShowtimeId, TicketState, UserId};
+use vestibule_engine::{GroupId, LEVEL_MAX, LEVEL_SERVED_MIN, Outcome, ShardCommand, ShowtimeId, TicketState, UserId};
 use vestibule_raft::types::NodeId;
 
 /// How often to check whether a node has caught up.
@@ -33,8 +33,6 @@ pub struct Upgrades {
     stop_requested: BTreeMap<NodeId, u64>,
     /// The latest term in which each group had a leader.
     leader_terms: BTreeMap<GroupId, u64>,
-    /// Users who have joined a queue.
-    joined: BTreeSet<(ShowtimeId, UserId)>,
     counts: BTreeMap<&'static str, u64>,
 }
 
@@ -50,7 +48,6 @@ impl Upgrades {
             turn: Default::default(),
             stop_requested: Default::default(),
             leader_terms: Default::default(),
-            joined: Default::default(),
             counts: Default::default(),
         }
     }
@@ -77,7 +74,7 @@ impl Upgrades {
         let (old, new): (Vec<NodeId>, Vec<NodeId>) = plant.members().into_iter().partition(is_old);
         let holding = plant.holding_back();
         let (from, to) = if !is_last_call && !holding.is_empty() && !new.is_empty() && self.dice.percent(options.back) {
-            (new, options.from)
+            (new, LEVEL_SERVED_MIN)
         } else {
             // Upgrade the last old node listed in the directory after all others. Its upgrade raises the groups' level
             // at once, even if other nodes are still joining.
@@ -107,7 +104,9 @@ impl Upgrades {
 
     /// Updates the upgrade counters.
     pub fn observe(&mut self, observation: &Observation, plant: &Plant) {
-        let Some(options) = self.options.clone() else { return };
+        if self.options.is_none() {
+            return;
+        }
         let runs_old = |node: &NodeId| plant.machines[node].running.get() < LEVEL_MAX;
         let is_mixed = observation.nodes.keys().any(runs_old) && !observation.nodes.keys().all(runs_old);
         for (node, group, view) in observation
@@ -125,26 +124,11 @@ impl Upgrades {
         for reported in
             observation.played.iter().flat_map(|played| &played.commands).filter(|reported| !reported.reply.replayed)
         {
-            self.count_command(reported, &options);
-        }
-    }
-
-    fn count_command(&mut self, reported: &CommandResult, options: &Upgrade) {
-        let (Ask::Shard(command), Ok(outcome)) = (&reported.ask, &reported.reply.result) else { return };
-        match (&**command, outcome) {
-            (ShardCommand::RaiseLevel(request), _) if request.to > options.from && !self.is_last_call => {
-                self.count("raised-in-sale")
+            let Ask::Shard(command) = &reported.ask else { continue };
+            let is_raise = matches!(&**command, ShardCommand::RaiseLevel(it) if it.to > LEVEL_SERVED_MIN);
+            if is_raise && reported.reply.result.is_ok() && !self.is_last_call {
+                self.count("raised-in-sale");
             }
-            (ShardCommand::JoinQueue(request), Outcome::Queued { ticket, joined }) => {
-                let is_first = self.joined.insert((request.showtime, request.user));
-                let is_over = matches!(ticket.state, TicketState::Done | TicketState::Left | TicketState::Expired);
-                if *joined && !is_first {
-                    self.count("new-ticket");
-                } else if !joined && is_over {
-                    self.count("dead-ticket");
-                }
-            }
-            _ => {}
         }
     }
 
@@ -153,7 +137,7 @@ impl Upgrades {
     }
 
     /// Counts of upgrades, rollbacks, leaders per version in the mixed cluster, and groups whose level was raised
-    /// during the sale. Also counts how often a user who rejoined a queue got a new ticket or their old one.
+    /// during the sale.
     pub fn counts(&self) -> BTreeMap<&'static str, u64> {
         self.counts.clone()
     }

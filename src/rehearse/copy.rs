@@ -11,8 +11,7 @@ use vestibule_cluster::seams::{Clock, IdSource, SystemClock, SystemIds};
 use vestibule_cluster::succession::Inheritance;
 use vestibule_cluster::{Cluster, Consistency};
 use vestibule_engine::{
-    ChangeTour, CountAddresses, Directory, DirectoryAnswer, DirectoryQuery, Envelope, Gate, GroupId, GroupRecord,
-    Level, Method, Millis, NewRound, OpenQueue, OrganisationId, PurgeShowtime, PutRehearsal, Refusal, RequestId, Sale,
+    ChangeTour, CountAddresses, Directory, DirectoryAnswer, DirectoryQuery, Envelope, Gate, GroupId, GroupRecord, Method, Millis, NewRound, OpenQueue, OrganisationId, PurgeShowtime, PutRehearsal, Refusal, RequestId, Sale,
     Shard, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, Timestamp, TourChange, TourId, TourLimit,
 };
 
@@ -21,12 +20,8 @@ const TIMEOUT: Duration = Duration::from_secs(10);
 const LEASE: Millis = Millis::from_secs(30);
 /// A rehearsal needs `--force` if the opening of a real sale is this close.
 const OPENING_DISTANCE_MIN: Millis = Millis::from_secs(30 * 60);
-/// The first level with rehearsals. Gateways and relays of lower levels would take a copy for a real showtime.
-const LEVEL_MIN: Level = 4;
 /// A rehearsal also needs `--force` while this many people wait in a real queue that is open.
 const BUSY_QUEUE_LEN: u64 = 100;
-/// The first level whose nodes list such queues.
-const BUSY_QUEUES_LEVEL: Level = 5;
 const PURGE_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// The copy of a showtime.
@@ -218,11 +213,7 @@ async fn read_directory(cluster: &dyn Cluster, query: DirectoryQuery) -> anyhow:
 /// Refuses a cluster that cannot hold a rehearsal.
 fn check_groups(overview: &Overview) -> anyhow::Result<()> {
     for (group, led) in overview.led() {
-        let status = led.with_context(|| format!("{group} has no leader: see `vestibule ctl status`"))?.status;
-        ensure!(
-            status.level >= LEVEL_MIN,
-            "{group} is not at level {LEVEL_MIN} yet: finish the upgrade first. `vestibule ctl status` shows what is missing"
-        );
+        ensure!(led.is_some(), "{group} has no leader: see `vestibule ctl status`");
     }
     Ok(())
 }
@@ -255,9 +246,7 @@ pub(super) async fn danger_to_real_sales(
 async fn find_busy_queue(cluster: &dyn Cluster, overview: &Overview, now: Timestamp) -> Option<ShowtimeId> {
     let query = ShardQuery::BusyQueues(BUSY_QUEUE_LEN, Timestamp(now.0.saturating_sub(OPENING_DISTANCE_MIN.0)));
     let mut groups = overview.led();
-    groups.retain(|group, led| {
-        *group != GroupId::DIRECTORY && led.is_some_and(|it| it.status.level >= BUSY_QUEUES_LEVEL)
-    });
+    groups.retain(|group, led| *group != GroupId::DIRECTORY && led.is_some());
     let reads = Vec::from_iter(
         groups.into_keys().map(|group| cluster.query::<Shard>(group, &query, Consistency::AppliedMin(0), TIMEOUT)),
     );

@@ -7,7 +7,7 @@ use crate::{DESKTOP, HOLD_TIMER, PHONE, pay, sale_url, wait_for_tickets};
 use aws_lc_rs::signature::{ED25519, UnparsedPublicKey};
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
-use mail_parser::{MessageParser, MimeHeaders};
+use mail_parser::MessageParser;
 use serde_json::Value;
 use std::collections::BTreeSet;
 use std::process::Command;

@@ -1,36 +1,20 @@
-//! Scales out a cluster created by the second release, which could not add groups, and removes all its original nodes
-//! during a sale.
+//! Scales out a cluster, and removes all its original nodes during a sale.
 
 use crate::buyers::Crowd;
 use crate::membership::{remove, run_ctl, voter_group_count};
-use crate::support::{Cluster, Origin, PROGRAM, eventually, group_of, released, run_serially};
-use crate::upgrade::wait_for_level;
+use crate::support::{Cluster, Origin, PROGRAM, eventually, group_of, run_serially};
 use std::path::Path;
 use std::time::Duration;
 
 #[test]
 fn cluster_scales_out_during_a_sale() {
     let _turn = run_serially();
-    let root = tempfile::tempdir().expect("a temporary directory");
-    let Some(program) = released::SECOND.program(root.path()) else { return };
-    let mut cluster = Cluster::start_with_groups(&program, 3, 2, 2);
+    let mut cluster = Cluster::start_with_groups(Path::new(PROGRAM), 3, 2, 2);
     let token = cluster.token();
     let first = cluster.sell_arena(&token, 15_000);
     let crowd = Crowd::start(&cluster, &first);
     crowd.take_longest_wait();
     let mut gaps: Vec<(&str, Duration)> = Vec::new();
-
-    let refused = cluster.ctl(&["groups", "12"]).output().expect("the binary runs");
-    assert!(String::from_utf8_lossy(&refused.stderr).contains("upgrade all nodes"), "{refused:?}");
-    cluster.use_program(Path::new(PROGRAM));
-    for id in 1..=3 {
-        cluster.stop_node(id);
-        cluster.start_node(id);
-        cluster.wait_until_caught_up(id);
-    }
-    (1..=2).for_each(|number| cluster.restart_gateway(number));
-    wait_for_level(&cluster);
-    gaps.push(("upgrade", crowd.take_longest_wait()));
 
     // The baseline is the longest of three failovers, because election times vary.
     let killed = (0..3).map(|_| {

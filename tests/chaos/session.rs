@@ -1,13 +1,15 @@
 //! A session with a single node, without leader redirects or retries.
 
+use std::collections::VecDeque;
 use std::time::Duration;
 use tokio::runtime::Runtime;
 use tokio::sync::mpsc;
 use tokio_stream::wrappers::ReceiverStream;
 use tonic::Streaming;
+use vestibule_cluster::wire::pack_requests;
 use vestibule_engine::{Envelope, LEVEL_MAX, ShardCommand, ShardQuery, codec};
 use vestibule_proto::v1;
-use vestibule_proto::v1::access_client::AccessClient;
+use vestibule_proto::v1::batch_access_client::BatchAccessClient;
 use vestibule_proto::v1::query::Consistency;
 
 /// How long a node may take to accept a session, or to answer.
@@ -17,8 +19,10 @@ const SESSION_LEN_MAX: usize = 256;
 
 pub(crate) struct Session {
     runtime: Runtime,
-    requests: mpsc::Sender<v1::Request>,
-    answers: Streaming<v1::Response>,
+    requests: mpsc::Sender<v1::RequestBatch>,
+    answers: Streaming<v1::ResponseBatch>,
+    /// The rest of the last batch.
+    received: VecDeque<v1::Response>,
     sent: u64,
 }
 
@@ -30,20 +34,26 @@ impl Session {
         let (requests, outgoing) = mpsc::channel(SESSION_LEN_MAX);
         let url = format!("http://{address}");
         let opened = async {
-            let mut client = AccessClient::connect(url).await.expect("the node can be reached");
+            let mut client = BatchAccessClient::connect(url).await.expect("the node can be reached");
             let mut session = tonic::Request::new(ReceiverStream::new(outgoing));
             session.metadata_mut().insert("vestibule-level-max", LEVEL_MAX.into());
             client.session(session).await.expect("the node takes the session").into_inner()
         };
         let answers = runtime.block_on(async { tokio::time::timeout(TIMEOUT, opened).await });
-        Self { answers: answers.expect("the node answers in time"), runtime, requests, sent: 0 }
+        Self {
+            answers: answers.expect("the node answers in time"),
+            received: VecDeque::new(),
+            runtime,
+            requests,
+            sent: 0,
+        }
     }
 
     fn send(&mut self, group: u64, body: v1::request::Body) {
         self.sent += 1;
         let group = group.try_into().expect("the group number fits in a group id");
         let request = v1::Request { id: self.sent, group, patience_ms: 2_000, body: Some(body), ..Default::default() };
-        self.requests.try_send(request).expect("there is room for what a test asks");
+        self.requests.try_send(pack_requests(&[request])).expect("there is room for what a test asks");
     }
 
     /// Sends a linearizable query, which only the leader may answer.
@@ -61,8 +71,11 @@ impl Session {
 
     /// The next answer or refusal to any request; `None` if the node sends nothing more.
     pub(crate) fn next(&mut self) -> Option<Result<Vec<u8>, v1::Failure>> {
-        let message = self.runtime.block_on(async { tokio::time::timeout(TIMEOUT, self.answers.message()).await });
-        match message.ok()?.ok()??.body? {
+        if self.received.is_empty() {
+            let message = self.runtime.block_on(async { tokio::time::timeout(TIMEOUT, self.answers.message()).await });
+            self.received.extend(message.ok()?.ok()??.responses);
+        }
+        match self.received.pop_front()?.body? {
             v1::response::Body::Answer(answer) => Some(Ok(answer.into())),
             v1::response::Body::Failure(failure) => Some(Err(failure)),
         }

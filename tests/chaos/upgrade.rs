@@ -1,4 +1,4 @@
-//! Rolling upgrades from each released version to the binary under test, during a sale.
+//! Upgrades to the binary under test: rolling ones from the last release during a sale, and one with a stop.
 
 use crate::buyers::Crowd;
 use crate::support::{
@@ -27,19 +27,9 @@ enum ClusterProcess {
 
 #[test]
 fn rolling_upgrade_from_the_last_release() {
-    upgrade_from(released::LAST);
-}
-
-#[test]
-#[ignore = "takes minutes for each release: just nightly"]
-fn nightly_rolling_upgrades_from_older_releases() {
-    released::OLDER.iter().copied().for_each(upgrade_from);
-}
-
-fn upgrade_from(release: released::Release) {
     let _turn = run_serially();
     let root = tempfile::tempdir().expect("a temporary directory");
-    let Some(program) = release.program(root.path()) else { return };
+    let Some(program) = released::LAST.program(root.path()) else { return };
     // Across the rounds, each node is upgraded first once and last once. The last node is the only one on the old
     // version.
     for round in 0..repetitions(1, 3) {
@@ -85,6 +75,39 @@ fn held_upgrade_can_be_rolled_back_until_it_is_finalised() {
     assert!(cluster.try_ctl(&["status"]).1.contains("a process at 127.0.0.1 is refused"));
     let log = std::fs::read_to_string(cluster.node_log(1)).expect("the node's log");
     assert!(log.contains("refusing a process of an older release"), "{log}");
+}
+
+#[test]
+fn older_cluster_survives_a_new_node_and_is_upgraded_with_a_stop() {
+    let _turn = run_serially();
+    let root = tempfile::tempdir().expect("a temporary directory");
+    let Some(old) = released::FIFTH.program(root.path()) else { return };
+    let mut cluster = Cluster::start_version(&old, 3, 1, &[]);
+    wait_for_level(&cluster);
+    let token = cluster.token();
+    let showtime = cluster.sell_arena(&token, 8_000);
+    let crowd = Crowd::start(&cluster, &showtime);
+    crowd.wait_for_responses(20);
+
+    cluster.stop_node(1);
+    cluster.use_program(Path::new(PROGRAM));
+    let says = cluster.start_expecting_failure(1);
+    assert!(says.contains("stop every node, gateway and relay"), "{says}");
+    cluster.use_program(&old);
+    cluster.start_node(1);
+    cluster.wait_until_caught_up(1);
+    crowd.wait_for_responses(20);
+
+    // Neither a hold nor a node that stays dead delays the sale.
+    cluster.kill_gateways();
+    (1..=3).for_each(|id| cluster.kill_node(id));
+    cluster.use_program(Path::new(PROGRAM));
+    (1..=2).for_each(|id| cluster.start_node_with(id, &["--hold-cluster-version"]));
+    cluster.start_gateways();
+    crowd.wait_for_responses(20);
+    cluster.start_node(3);
+    cluster.wait_until_caught_up(3);
+    crowd.finish().check(&cluster);
 }
 
 #[test]
@@ -227,9 +250,8 @@ fn transfer_leadership(cluster: &Cluster, id: usize, group: &str) {
     });
 }
 
-/// Waits until all groups are at the highest level that every node supports. A node that reports no level supports
-/// level 1 only.
-pub(crate) fn wait_for_level(cluster: &Cluster) {
+/// Waits until all groups are at the highest level that every node supports.
+fn wait_for_level(cluster: &Cluster) {
     let level = |of: &Value, name: &str| of[name].as_u64().unwrap_or(1);
     eventually("every group is on the highest level", || {
         let status = cluster.status();

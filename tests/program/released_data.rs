@@ -5,7 +5,7 @@ mod killed;
 
 use crate::support::released::{FIFTH, FIRST, FOURTH, Release, SECOND, SIXTH, THIRD};
 use crate::support::{Cluster, TIMEOUT, eventually, hex, http_request, vestibule};
-use serde_json::Value;
+use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
 use std::net::SocketAddr;
@@ -17,7 +17,9 @@ use tokio::runtime::Runtime;
 use tokio_stream::wrappers::TcpListenerStream;
 use tonic::transport::Channel;
 use vestibule_cluster::GrpcCluster;
-use vestibule_engine::{Directory, Envelope, GroupId, LEVEL_MAX, Level, Shard, StateMachine, Timestamp, codec};
+use vestibule_engine::{
+    Directory, Envelope, GroupId, LEVEL_MAX, LEVEL_SERVED_MIN, Level, Shard, StateMachine, Timestamp, codec,
+};
 use vestibule_gateway::{Gateway, GatewayConfig, serve};
 use vestibule_payments::Accounts;
 use vestibule_raft::data::DataDir;
@@ -62,11 +64,13 @@ struct Start {
     cluster: &'static str,
     at: Timestamp,
     holds_level: bool,
+    /// A node that does not start.
+    dead_node: Option<u64>,
 }
 
 impl Start {
     fn at(at: Timestamp) -> Self {
-        Self { cluster: CLUSTER, at, holds_level: false }
+        Self { cluster: CLUSTER, at, holds_level: false, dead_node: None }
     }
 }
 
@@ -82,45 +86,62 @@ struct ReleasedCluster {
     token: String,
 }
 
-impl ReleasedCluster {
-    fn start(data: &Path, start: Start) -> Self {
-        let runtime = tokio::runtime::Builder::new_multi_thread().enable_all().build().expect("a runtime");
+/// The nodes of a [`ReleasedCluster`].
+struct Nodes {
+    running: Vec<(Node, DataDir)>,
+    /// The number of shards.
+    groups: u32,
+    cluster: Arc<GrpcCluster>,
+    clock: Arc<RecordingDayClock>,
+}
+
+impl Nodes {
+    async fn start(data: &Path, start: &Start) -> Self {
         let clock = Arc::new(RecordingDayClock { since: Instant::now(), at: start.at });
         let demo = std::fs::read(data.join("demo.json")).expect("the demo wrote down its nodes");
         let demo: Value = serde_json::from_slice(&demo).expect("JSON");
         let peers: BTreeMap<u64, String> = serde_json::from_value(demo["nodes"].clone()).expect("addresses by number");
         let groups = serde_json::from_value(demo["groups"].clone()).expect("a number");
-        let (nodes, http, token) = runtime.block_on(async {
-            let mut moved = RemappingConnector::default();
-            let mut listeners = BTreeMap::new();
-            for (id, address) in &peers {
-                let listener = TcpListener::bind("127.0.0.1:0").await.expect("loopback has free ports");
-                moved.0.insert(address.clone(), listener.local_addr().expect("the listener is bound"));
-                listeners.insert(*id, listener);
-            }
-            let connector = Arc::new(moved);
-            let mut nodes = Vec::new();
-            for (id, listener) in listeners {
-                let directory = DataDir::open(&data.join(format!("node{id}")), start.cluster, id, &SystemIds);
-                let directory = directory.expect("the data is this node's");
-                let seams = NodeSeams {
-                    clock: clock.clone(),
-                    connector: connector.clone(),
-                    spawner: Arc::new(ThreadSpawner),
-                    disk: directory.wal_disk().expect("the log is there"),
-                    store: directory.checkpoint_store().expect("sled opens"),
-                    owner: directory.owner(),
-                };
-                let config = NodeConfig::new(id, start.cluster, peers.clone(), groups);
-                // No older client is connected, so the groups need not wait before raising their level.
-                let version = Version { client_memory: Duration::ZERO, ..Version::default() };
-                let mut options = NodeOptions::default();
-                options.version = version;
-                options.hold_cluster_version = start.holds_level;
-                let node = Node::start_with(options, config, seams, TcpListenerStream::new(listener)).await;
-                nodes.push((node.expect("the node starts on what was released"), directory));
-            }
-            let cluster = GrpcCluster::new(peers.into_values().collect(), connector);
+        let mut moved = RemappingConnector::default();
+        let mut listeners = BTreeMap::new();
+        for (id, address) in peers.iter().filter(|(id, _)| start.dead_node != Some(**id)) {
+            let listener = TcpListener::bind("127.0.0.1:0").await.expect("loopback has free ports");
+            moved.0.insert(address.clone(), listener.local_addr().expect("the listener is bound"));
+            listeners.insert(*id, listener);
+        }
+        let connector = Arc::new(moved);
+        let start_node = async |(id, listener): (u64, TcpListener)| {
+            let directory = DataDir::open(&data.join(format!("node{id}")), start.cluster, id, &SystemIds);
+            let directory = directory.expect("the data is this node's");
+            let seams = NodeSeams {
+                clock: clock.clone(),
+                connector: connector.clone(),
+                spawner: Arc::new(ThreadSpawner),
+                disk: directory.wal_disk().expect("the log is there"),
+                store: directory.checkpoint_store().expect("sled opens"),
+                owner: directory.owner(),
+            };
+            let config = NodeConfig::new(id, start.cluster, peers.clone(), groups);
+            // No older client is connected, so the groups need not wait before raising their level.
+            let version = Version { client_memory: Duration::ZERO, ..Version::default() };
+            let options = NodeOptions { version, hold_cluster_version: start.holds_level, ..NodeOptions::default() };
+            let node = Node::start_with(options, config, seams, TcpListenerStream::new(listener)).await;
+            (node.expect("the node starts on what was released"), directory)
+        };
+        let running = futures::future::join_all(listeners.into_iter().map(start_node)).await;
+        Self { running, groups, cluster: GrpcCluster::new(peers.into_values().collect(), connector), clock }
+    }
+}
+
+fn new_runtime() -> Runtime {
+    tokio::runtime::Builder::new_multi_thread().enable_all().build().expect("a runtime")
+}
+
+impl ReleasedCluster {
+    fn start(data: &Path, start: Start) -> Self {
+        let runtime = new_runtime();
+        let Nodes { running: nodes, groups, cluster, clock } = runtime.block_on(Nodes::start(data, &start));
+        let (http, token) = runtime.block_on(async {
             let gateway = Gateway::new(GatewayConfig::default(), cluster, clock, Arc::new(SystemIds));
             let gateway = gateway.with_sandbox(Accounts::default()).expect("the default timeouts suit the sandbox");
             let listener = TcpListener::bind("127.0.0.1:0").await.expect("loopback has free ports");
@@ -134,10 +155,42 @@ impl ReleasedCluster {
                     }
                 }
             });
-            let token = token.await.expect("the cluster gives out a token");
-            (nodes, http, token)
+            (http, token.await.expect("the cluster gives out a token"))
         });
         Self { runtime, nodes, groups, http, token }
+    }
+
+    /// Stops all nodes without a handover as soon as one has raised the directory, which comes before the shards.
+    fn crash_during_the_raise(data: &Path, start: &Start) {
+        new_runtime().block_on(async {
+            let nodes = Nodes::start(data, start).await.running;
+            let mut progress = nodes[0].0.state(GroupId::DIRECTORY).expect("every node has the directory").watch();
+            let raised = tokio::time::timeout(TIMEOUT, progress.wait_for(|it| it.level >= LEVEL_SERVED_MIN)).await;
+            assert!(raised.is_ok_and(|it| it.is_ok()), "the directory is not raised");
+            for stopped in futures::future::join_all(nodes.iter().map(|(node, _)| node.kill())).await {
+                stopped.expect("the node closes its files");
+            }
+        });
+    }
+
+    /// Sells a ticket at the counter, which needs no place in the queue.
+    fn check_sells(&self, showtime: &str) {
+        let post = |path: &str, body: Value| {
+            let head = format!(
+                "POST /api/v1{path} HTTP/1.1\r\nAuthorization: Bearer {}\r\nContent-Type: application/json\r\nIdempotency-Key: {}",
+                self.token,
+                path.len()
+            );
+            let answer = eventually("the cluster answers", || {
+                Some(http_request(self.http, &head, &body.to_string())).filter(|it| !it.starts_with("HTTP/1.1 503"))
+            });
+            assert!(answer.starts_with("HTTP/1.1 201"), "{answer}");
+            serde_json::from_str::<Value>(answer.split_once("\r\n\r\n").expect("a body").1).expect("JSON")
+        };
+        let hold = post(&format!("/showtimes/{showtime}/counter-holds"), json!({"best": {"quantity": 1}}));
+        let sale = json!({"holdId": hold["holdId"], "method": "cash", "expectedTotal": hold["total"]});
+        let order = post(&format!("/showtimes/{showtime}/counter-sales"), sale);
+        assert_eq!(order["state"], "completed", "{order}");
     }
 
     fn is_at_level(&self, level: Level) -> bool {

@@ -198,13 +198,14 @@ async fn certificates_determine_identity_and_permissions() {
             ..v1::Request::default()
         };
         async move {
-            let sent = futures::stream::iter([request]).chain(futures::stream::pending());
-            let mut answers = AccessClient::new(channel)
+            let sent = futures::stream::iter([vestibule_cluster::wire::pack_requests(&[request])])
+                .chain(futures::stream::pending());
+            let mut answers = v1::batch_access_client::BatchAccessClient::new(channel)
                 .session(vestibule_cluster::wire::with_level(sent))
                 .await
                 .expect("a session")
                 .into_inner();
-            answers.message().await.expect("an answer").expect("an answer")
+            answers.message().await.expect("an answer").expect("an answer").responses.remove(0)
         }
     };
     let kind = |response: &v1::Response| match &response.body {

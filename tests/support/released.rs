@@ -32,8 +32,6 @@ pub(crate) const FIFTH: Release = Release("bab4449");
 pub(crate) const SIXTH: Release = Release("3fdb85d");
 pub(crate) const ALL: [Release; 6] = [FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH];
 pub(crate) const LAST: Release = ALL[ALL.len() - 1];
-/// The releases before the last, whose programs run only in `just nightly`.
-pub(crate) const OLDER: &[Release] = ALL.split_at(ALL.len() - 1).0;
 
 /// The first two releases store each response in its own file. This lists the files with their API paths. `SHOWTIME`
 /// stands for an id.

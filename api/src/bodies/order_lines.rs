@@ -73,24 +73,22 @@ pub struct OrderPassBody {
 }
 
 impl OrderPassBody {
-    /// Adds the order line to a pass. There is no line while the cluster is being upgraded.
-    pub fn new(pass: PassBody, line: Option<&OrderLine>, sent: Option<&PassTransfer>) -> Self {
+    /// Adds the order line to a pass.
+    pub fn new(pass: PassBody, line: &OrderLine, sent: Option<&PassTransfer>) -> Self {
         let PassBody { pass_id, showtime_id, order_id, code, seat, area, holder, generation, state } = pass;
-        let line_state = match line.map(|line| line.state) {
-            Some(vestibule_engine::LineState::Unpaid) => LineState::Unpaid,
-            Some(vestibule_engine::LineState::Valid) => LineState::Valid,
-            Some(vestibule_engine::LineState::RefundedButKept) => LineState::RefundedButKept,
-            None if code.is_some() => LineState::Valid,
-            Some(vestibule_engine::LineState::Void) | None => LineState::Void,
+        let line_state = match line.state {
+            vestibule_engine::LineState::Unpaid => LineState::Unpaid,
+            vestibule_engine::LineState::Valid => LineState::Valid,
+            vestibule_engine::LineState::RefundedButKept => LineState::RefundedButKept,
+            vestibule_engine::LineState::Void => LineState::Void,
         };
-        let refusal =
-            line.map_or(Some(Code::Upgrading), |line| line.return_refusal.map(|refusal| Code::of(&refusal.into())));
+        let refusal = line.return_refusal.map(|refusal| Code::of(&refusal.into()));
         Self {
             price: seat.as_ref().or(area.as_ref()).and_then(|place| place.price.clone()),
-            ticket_type: line.map_or(0, |line| line.ticket_type.0),
-            ticket_type_name: line.map(|line| line.type_name.clone()).filter(|name| !name.is_empty()),
-            condition: line.map(|line| line.condition.clone()).filter(|condition| !condition.is_empty()),
-            used: line.is_some_and(|line| line.is_used),
+            ticket_type: line.ticket_type.0,
+            ticket_type_name: Some(line.type_name.clone()).filter(|name| !name.is_empty()),
+            condition: Some(line.condition.clone()).filter(|condition| !condition.is_empty()),
+            used: line.is_used,
             transferred: sent.is_some(),
             transfer: sent.map(PassTransferBody::new),
             code_available_at: None,

@@ -104,7 +104,15 @@ impl<'a> SeatMapBody<'a> {
         };
         let mut row = |row: &'a SeatRow| MapRow {
             name: &row.name,
-            seats: row.seats.iter().filter_map(|it| Some(on_map(it)).filter(|_| !it.is_removed())).collect(),
+            seats: row
+                .seats
+                .iter()
+                .filter_map(|it| {
+                    // A removed seat keeps its id.
+                    let seat = on_map(it);
+                    (!it.is_removed()).then_some(seat)
+                })
+                .collect(),
         };
         let sections = map.sections.iter();
         Self {

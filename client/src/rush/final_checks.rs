@@ -143,7 +143,7 @@ async fn fetch_final_snapshot<C: Connector>(rush: &LoadTest<C>) -> Result<FinalS
     let status = rush.client.queue_status(showtime).await?;
     let answer = stock::parse(&all)?;
     let sequence = answer.sequence;
-    let counts = Some(answer.counts).filter(|_| !answer.has_areas());
+    let counts = (!answer.has_areas()).then_some(answer.counts);
     let states = answer.states.into_iter().map(|(label, state)| (label.into_owned(), state)).collect();
     let followed = {
         let stock = rush.seat_cache();

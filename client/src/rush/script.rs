@@ -1,7 +1,7 @@
 //! The seeded behaviour of a simulated buyer.
 
 use rand_chacha::ChaCha8Rng;
-use rand_chacha::rand_core::{RngCore, SeedableRng};
+use rand_chacha::rand_core::{Rng, SeedableRng};
 
 /// The most seats that a buyer wants.
 const PARTY_MAX: u32 = 4;

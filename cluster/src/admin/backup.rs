@@ -1,7 +1,7 @@
 //! The time of the last successful backup, whether continuous backup is expected, and the sales that a restore has paused.
 
 use super::{Admin, AdminError, TIMEOUT, unexpected};
-use crate::cluster::{Cluster, Consistency, ProposeError, QueryError};
+use crate::cluster::{Cluster, Consistency};
 use futures::{StreamExt, TryStreamExt};
 use std::time::Duration;
 use vestibule_engine::{
@@ -19,8 +19,7 @@ impl Admin {
                 .await
             {
                 Ok((ShardAnswer::Showtimes(paused), _)) => Ok(paused),
-                // Nodes of an older release pause no sales.
-                Ok(_) | Err(QueryError::Malformed(_)) => Ok(Vec::new()),
+                Ok(_) => Err(AdminError::Failed("unexpected answer to the query for paused sales".to_owned())),
                 Err(error) => Err(AdminError::from(error)),
             }
         };
@@ -47,23 +46,13 @@ impl Admin {
 
     /// Records that the backup which began at `begun_at` was stored and verified.
     pub async fn record_backup(&self, begun_at: Timestamp) -> Result<(), AdminError> {
-        match self.propose_to_directory(DirectoryCommand::RecordBackup(RecordBackup { begun_at })).await {
-            Err(AdminError::NotProposed(ProposeError::Malformed(_))) => {
-                Err(AdminError::Failed("the cluster is not at level 4 yet".to_owned()))
-            }
-            reported => reported.map(drop),
-        }
+        self.propose_to_directory(DirectoryCommand::RecordBackup(RecordBackup { begun_at })).await.map(drop)
     }
 
     /// Sets whether `ctl status` expects continuous backup to run.
     pub async fn expect_continuous_backup(&self, is_expected: bool) -> Result<(), AdminError> {
         let command = DirectoryCommand::ExpectContinuousBackup(ExpectContinuousBackup::new(is_expected));
-        match self.propose_to_directory(command).await {
-            Err(AdminError::NotProposed(ProposeError::Malformed(_))) => {
-                Err(AdminError::Failed("the cluster is not at level 6 yet".to_owned()))
-            }
-            proposed => proposed.map(drop),
-        }
+        self.propose_to_directory(command).await.map(drop)
     }
 
     /// Whether continuous backup is expected to run. This wakes no quiescent group, and may lag.
@@ -73,8 +62,6 @@ impl Admin {
         match cluster.query::<Directory>(GroupId::DIRECTORY, &query, Consistency::AppliedMin(0), TIMEOUT).await {
             Ok((DirectoryAnswer::ExpectsContinuousBackup(is_expected), _)) => Ok(is_expected),
             Ok((other, _)) => Err(unexpected(&other)),
-            // Nodes of an older release expect none.
-            Err(QueryError::Malformed(_)) => Ok(false),
             Err(error) => Err(error.into()),
         }
     }
@@ -95,12 +82,9 @@ impl Admin {
 
     /// When the last successful backup of this cluster began, if one is recorded.
     pub async fn last_backup(&self) -> Result<Option<Timestamp>, AdminError> {
-        match self.query_directory(DirectoryQuery::LastBackup, TIMEOUT).await {
-            Ok(DirectoryAnswer::LastBackup(at)) => Ok(at),
-            Ok(other) => Err(unexpected(&other)),
-            // Nodes of an older release record no backups.
-            Err(AdminError::NotRead(QueryError::Malformed(_))) => Ok(None),
-            Err(error) => Err(error),
+        match self.query_directory(DirectoryQuery::LastBackup, TIMEOUT).await? {
+            DirectoryAnswer::LastBackup(at) => Ok(at),
+            other => Err(unexpected(&other)),
         }
     }
 }

@@ -1,7 +1,6 @@
 //! Explicit initialisation of a cluster, and the admission of named nodes.
 
 use super::{Admin, AdminError, STATUS_TIMEOUT, TIMEOUT, unexpected};
-use crate::cluster::{ProposeError, QueryError};
 use crate::ids::NodeId;
 use futures::future::join_all;
 use std::collections::{BTreeMap, BTreeSet};
@@ -60,12 +59,9 @@ impl Admin {
 
     /// The names of nodes, including removed ones.
     pub async fn node_names(&self) -> Result<BTreeMap<NodeId, String>, AdminError> {
-        match self.query_directory(DirectoryQuery::NodeNames, TIMEOUT).await {
-            Ok(DirectoryAnswer::NodeNames(names)) => Ok(names.into_iter().map(|(node, name)| (node.0, name)).collect()),
-            Ok(other) => Err(unexpected(&other)),
-            // Nodes of an older release have no names.
-            Err(AdminError::NotRead(QueryError::Malformed(_))) => Ok(BTreeMap::new()),
-            Err(error) => Err(error),
+        match self.query_directory(DirectoryQuery::NodeNames, TIMEOUT).await? {
+            DirectoryAnswer::NodeNames(names) => Ok(names.into_iter().map(|(node, name)| (node.0, name)).collect()),
+            other => Err(unexpected(&other)),
         }
     }
 
@@ -124,12 +120,7 @@ impl Admin {
         let id = known.chain(nodes.into_keys()).max().unwrap_or_default().saturating_add(1);
         let request =
             RegisterNamedNode { node: NodeNumber(id), name: name.into(), address: address.into(), incarnation };
-        match self.propose_to_directory(DirectoryCommand::RegisterNamedNode(request)).await {
-            Err(AdminError::NotProposed(ProposeError::Malformed(_))) => {
-                failed("named nodes can join once the cluster is at level 4: see `vestibule ctl status`".to_owned())
-            }
-            reported => reported.map(|_| id),
-        }
+        self.propose_to_directory(DirectoryCommand::RegisterNamedNode(request)).await.map(|_| id)
     }
 }
 

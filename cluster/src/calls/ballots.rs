@@ -12,10 +12,8 @@ impl ClusterCalls {
         if !ticket.showtime.is_round() {
             return Ok(None);
         }
-        match self.query_without_fallback(ticket.showtime.group(), ShardQuery::BallotEntry(ticket)).await? {
-            ShardAnswer::BallotEntry(entry) => Ok(entry),
-            other => Err(CallError::Bug(format!("unexpected response to the query for an entry: {other:?}"))),
-        }
+        let answer = self.read_shard(ticket.showtime.group(), ShardQuery::BallotEntry(ticket)).await?;
+        expect_answer!(answer, ShardAnswer::BallotEntry(entry) => entry)
     }
 
     /// Reports what became of a winner's invitation, so that their turn can expire. Any other ticket is ignored.

@@ -67,7 +67,8 @@ impl From<QueryError> for CallError {
     fn from(error: QueryError) -> Self {
         match error {
             QueryError::Unavailable(_) => Self::Unavailable(Unanswered { why: error.to_string(), silent_for: None }),
-            QueryError::Malformed(what) => Self::Bug(what),
+            // A node of the previous release does not know this release's queries.
+            QueryError::Malformed(_) => Self::Upgrading,
         }
     }
 }

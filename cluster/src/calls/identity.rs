@@ -1,5 +1,4 @@
-//! Commands and queries about accounts, teams and keys. If a node of an older version answers a query, the error is
-//! [`CallError::Upgrading`].
+//! Commands and queries about accounts, teams and keys.
 
 use super::error::CallError;
 use super::sender::ClusterCalls;
@@ -7,10 +6,9 @@ use crate::Consistency;
 use std::collections::BTreeMap;
 use std::sync::atomic::Ordering;
 use vestibule_engine::{
-    Account, AddressKey, AddressRecord, Directory, DirectoryAnswer, DirectoryCommand, DirectoryQuery, GroupId,
-    IdentityAnswer, IdentityCommand, IdentityQuery, KeyOwner, OrganisationId, Outcome, RequestId, Shard, ShardAnswer,
-    ShardCommand, ShardQuery, StaffAnswer, StaffCommand, StaffQuery, Team, Timestamp, UserId, canonical_email,
-    email_spellings,
+    Account, AddressKey, AddressRecord, DirectoryAnswer, DirectoryCommand, DirectoryQuery, GroupId, IdentityAnswer,
+    IdentityCommand, IdentityQuery, KeyOwner, OrganisationId, Outcome, RequestId, ShardAnswer, ShardCommand,
+    ShardQuery, StaffAnswer, StaffCommand, StaffQuery, Team, Timestamp, UserId, canonical_email, email_spellings,
 };
 
 impl ClusterCalls {
@@ -36,21 +34,14 @@ impl ClusterCalls {
         query: IdentityQuery,
         consistency: Consistency,
     ) -> Result<IdentityAnswer, CallError> {
-        match self.query_if_supported::<Shard>(group, &ShardQuery::People(query), consistency).await? {
-            Some(ShardAnswer::People(answer)) => Ok(answer),
-            _ => Err(CallError::Upgrading),
-        }
+        let answer = self.read_shard_at(group, ShardQuery::People(query), consistency).await?;
+        expect_answer!(answer, ShardAnswer::People(answer) => answer)
     }
 
     /// Sends an identity or key query to the directory.
     pub async fn ask_staff(&self, query: StaffQuery, consistency: Consistency) -> Result<StaffAnswer, CallError> {
-        match self
-            .query_if_supported::<Directory>(GroupId::DIRECTORY, &DirectoryQuery::Staff(query), consistency)
-            .await?
-        {
-            Some(DirectoryAnswer::Staff(answer)) => Ok(answer),
-            _ => Err(CallError::Upgrading),
-        }
+        let answer = self.ask_directory(&DirectoryQuery::Staff(query), consistency).await?;
+        expect_answer!(answer, DirectoryAnswer::Staff(answer) => answer)
     }
 
     /// The number of groups that store accounts; 0 before the first account. It never changes afterwards.
@@ -67,19 +58,15 @@ impl ClusterCalls {
     /// Reads an account. The caller must have checked that the account's home group exists.
     pub async fn account(&self, user: UserId, consistency: Consistency) -> Result<Option<Box<Account>>, CallError> {
         let Some(home) = user.home() else { return Ok(None) };
-        match self.ask_people(home, IdentityQuery::Account(user), consistency).await? {
-            IdentityAnswer::Account(account) => Ok(account),
-            _ => Ok(None),
-        }
+        let answer = self.ask_people(home, IdentityQuery::Account(user), consistency).await?;
+        expect_answer!(answer, IdentityAnswer::Account(account) => account)
     }
 
     /// The record of an email address (linearizable read).
     pub async fn address(&self, key: AddressKey) -> Result<AddressRecord, CallError> {
         let groups @ 1.. = self.account_groups().await? else { return Ok(AddressRecord::default()) };
-        match self.ask_people(key.home(groups), IdentityQuery::Address(key), Consistency::Linearizable).await? {
-            IdentityAnswer::Address(record) => Ok(record),
-            _ => Ok(AddressRecord::default()),
-        }
+        let answer = self.ask_people(key.home(groups), IdentityQuery::Address(key), Consistency::Linearizable).await?;
+        expect_answer!(answer, IdentityAnswer::Address(record) => record)
     }
 
     /// The spelling of an email address from which its [`AddressKey`] is derived. This is the canonical form, unless a
@@ -116,25 +103,19 @@ impl ClusterCalls {
 
     /// An organisation's team (linearizable read).
     pub async fn team(&self, organisation: OrganisationId) -> Result<Box<Team>, CallError> {
-        match self.ask_staff(StaffQuery::Team(organisation), Consistency::Linearizable).await? {
-            StaffAnswer::Team(team) => Ok(team),
-            _ => Ok(Box::default()),
-        }
+        let answer = self.ask_staff(StaffQuery::Team(organisation), Consistency::Linearizable).await?;
+        expect_answer!(answer, StaffAnswer::Team(team) => team)
     }
 
     /// The owners of an organisation's API keys, by key id (linearizable read).
     pub async fn key_owners(&self, organisation: OrganisationId) -> Result<BTreeMap<u64, KeyOwner>, CallError> {
-        match self.ask_staff(StaffQuery::KeyOwners(organisation), Consistency::Linearizable).await? {
-            StaffAnswer::KeyOwners(owners) => Ok(owners),
-            _ => Err(CallError::Bug("unexpected response to the query for the owners of keys".to_owned())),
-        }
+        let answer = self.ask_staff(StaffQuery::KeyOwners(organisation), Consistency::Linearizable).await?;
+        expect_answer!(answer, StaffAnswer::KeyOwners(owners) => owners)
     }
 
     /// The organisations whose admins must be asked to review their keys. Any replica may answer.
     pub async fn key_reviews(&self) -> Result<Vec<(OrganisationId, Timestamp)>, CallError> {
-        match self.ask_staff(StaffQuery::KeyReviews, Consistency::AppliedMin(0)).await? {
-            StaffAnswer::KeyReviews(reviews) => Ok(reviews),
-            _ => Err(CallError::Bug("unexpected response to the query for reviews of keys".to_owned())),
-        }
+        let answer = self.ask_staff(StaffQuery::KeyReviews, Consistency::AppliedMin(0)).await?;
+        expect_answer!(answer, StaffAnswer::KeyReviews(reviews) => reviews)
     }
 }

@@ -1,14 +1,13 @@
-//! Queries about the outbox and notification recipients. Unless documented otherwise, they fail with
-//! [`CallError::Upgrading`] if the node is too old.
+//! Queries about the outbox and notification recipients.
 
 use super::error::CallError;
 use super::sender::ClusterCalls;
 use crate::Consistency;
 use std::collections::BTreeMap;
 use vestibule_engine::{
-    Addressee, Contact, DeliveryAttempt, Directory, DirectoryAnswer, DirectoryQuery, GroupId, HolderMessage, Lane,
-    LaneFilter, LaneView, OrderId, OrganisationId, ParkedView, Reachable, Setting, Shard, ShardAnswer, ShardQuery,
-    ShowtimeId, SinksView, StaffAnswer, StaffQuery, Starts, Suppression, TicketId, TicketView, Timestamp, UserId,
+    Addressee, Contact, DeliveryAttempt, DirectoryAnswer, DirectoryQuery, GroupId, HolderMessage, Lane, LaneFilter,
+    LaneView, OrderId, OrganisationId, ParkedView, Reachable, Setting, ShardAnswer, ShardQuery, ShowtimeId, SinksView,
+    StaffAnswer, StaffQuery, Starts, Suppression, TicketId, TicketView, Timestamp, UserId,
 };
 
 impl ClusterCalls {
@@ -19,108 +18,86 @@ impl ClusterCalls {
         only: Option<&str>,
         consistency: Consistency,
     ) -> Result<SinksView, CallError> {
-        match self.query_if_supported::<Shard>(group, &ShardQuery::Sinks(only.map(str::to_owned)), consistency).await? {
-            Some(ShardAnswer::Sinks(view)) => Ok(view),
-            _ => Err(CallError::Upgrading),
-        }
+        let answer = self.read_shard_at(group, ShardQuery::Sinks(only.map(str::to_owned)), consistency).await?;
+        expect_answer!(answer, ShardAnswer::Sinks(view) => view)
     }
 
     /// The dead-lettered lanes (linearizable read).
     pub async fn lanes(&self, group: GroupId, filter: LaneFilter) -> Result<Vec<LaneView>, CallError> {
-        match self.query_without_fallback(group, ShardQuery::Lanes(filter)).await? {
-            ShardAnswer::Lanes(lanes) => Ok(lanes),
-            _ => Err(CallError::Upgrading),
-        }
+        let answer = self.read_shard(group, ShardQuery::Lanes(filter)).await?;
+        expect_answer!(answer, ShardAnswer::Lanes(lanes) => lanes)
     }
 
     /// The first messages of a dead-lettered lane (linearizable read).
     pub async fn parked(&self, group: GroupId, sink: &str, lane: Lane, limit: u32) -> Result<ParkedView, CallError> {
-        match self.query_without_fallback(group, ShardQuery::Parked { sink: sink.to_owned(), lane, limit }).await? {
-            ShardAnswer::Parked(view) => Ok(view),
-            _ => Err(CallError::Upgrading),
-        }
+        let answer = self.read_shard(group, ShardQuery::Parked { sink: sink.to_owned(), lane, limit }).await?;
+        expect_answer!(answer, ShardAnswer::Parked(view) => view)
     }
 
     /// A receiver's delivery attempts in one group, oldest first, from any replica.
     pub async fn tries(&self, group: GroupId, sink: &str, receiver: u64) -> Result<Vec<DeliveryAttempt>, CallError> {
-        let query = ShardQuery::Tries { sink: sink.to_owned(), receiver };
-        match self.query_if_supported::<Shard>(group, &query, Consistency::AppliedMin(0)).await? {
-            Some(ShardAnswer::Tries(tries)) => Ok(tries),
-            _ => Err(CallError::Upgrading),
-        }
+        let answer = self
+            .read_shard_at(group, ShardQuery::Tries { sink: sink.to_owned(), receiver }, Consistency::AppliedMin(0))
+            .await?;
+        expect_answer!(answer, ShardAnswer::Tries(attempts) => attempts)
     }
 
     /// The buyers in this range of queue positions who left contact details (linearizable read).
     pub async fn reachable(&self, showtime: ShowtimeId, from: u64, to: u64) -> Result<Reachable, CallError> {
-        match self.query_without_fallback(showtime.group(), ShardQuery::Reachable { showtime, from, to }).await? {
-            ShardAnswer::Reachable(found) => Ok(found),
-            _ => Err(CallError::Upgrading),
-        }
+        let answer = self.read_shard(showtime.group(), ShardQuery::Reachable { showtime, from, to }).await?;
+        expect_answer!(answer, ShardAnswer::Reachable(found) => found)
     }
 
-    /// A queue ticket with its buyer's contact details. Older nodes store no contact details.
+    /// A queue ticket with its buyer's contact details.
     pub async fn contact(
         &self,
         TicketId { showtime, number }: TicketId,
         consistency: Consistency,
     ) -> Result<Option<Box<(TicketView, Contact)>>, CallError> {
-        let query = ShardQuery::Contact { showtime, number };
-        let answer = self.query_if_supported::<Shard>(showtime.group(), &query, consistency).await?;
-        Ok(if let Some(ShardAnswer::Contact(found)) = answer { found } else { None })
+        let answer =
+            self.read_shard_at(showtime.group(), ShardQuery::Contact { showtime, number }, consistency).await?;
+        expect_answer!(answer, ShardAnswer::Contact(found) => found)
     }
 
     /// An order with the data needed to email its buyer (linearizable read).
     pub async fn addressee(&self, order: OrderId) -> Result<Option<Box<Addressee>>, CallError> {
-        match self.query_without_fallback(order.group(), ShardQuery::Addressee(order)).await? {
-            ShardAnswer::Addressee(found) => Ok(found),
-            _ => Err(CallError::Upgrading),
-        }
+        let answer = self.read_shard(order.group(), ShardQuery::Addressee(order)).await?;
+        expect_answer!(answer, ShardAnswer::Addressee(found) => found)
     }
 
     /// The messages to a showtime's ticket holders, oldest first (linearizable read).
     pub async fn messages(&self, showtime: ShowtimeId) -> Result<Vec<HolderMessage>, CallError> {
-        match self.query_without_fallback(showtime.group(), ShardQuery::Messages(showtime)).await? {
-            ShardAnswer::Messages(messages) => Ok(messages),
-            _ => Err(CallError::Upgrading),
-        }
+        let answer = self.read_shard(showtime.group(), ShardQuery::Messages(showtime)).await?;
+        expect_answer!(answer, ShardAnswer::Messages(messages) => messages)
     }
 
-    /// The number of recipients of each of those messages. Empty if the node is too old for the query.
+    /// The number of recipients of each of those messages.
     pub async fn message_recipients(&self, showtime: ShowtimeId) -> Result<Vec<Option<u64>>, CallError> {
-        let query = ShardQuery::MessageRecipients(showtime);
-        let answer = self.query_if_supported::<Shard>(showtime.group(), &query, Consistency::Linearizable).await?;
-        Ok(if let Some(ShardAnswer::MessageRecipients(counts)) = answer { counts } else { Vec::new() })
+        let answer = self.read_shard(showtime.group(), ShardQuery::MessageRecipients(showtime)).await?;
+        expect_answer!(answer, ShardAnswer::MessageRecipients(counts) => counts)
     }
 
-    /// An organisation's settings by name (linearizable read). Older nodes store no settings.
+    /// An organisation's settings by name (linearizable read).
     pub async fn settings(&self, organisation: OrganisationId) -> Result<BTreeMap<String, Setting>, CallError> {
-        let query = DirectoryQuery::Settings(organisation);
-        let answer =
-            self.query_if_supported::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable).await?;
-        Ok(if let Some(DirectoryAnswer::Settings(settings)) = answer { settings } else { BTreeMap::new() })
+        let answer = self.ask_directory(&DirectoryQuery::Settings(organisation), Consistency::Linearizable).await?;
+        expect_answer!(answer, DirectoryAnswer::Settings(settings) => settings)
     }
 
     /// The contact of a buyer who is queued, or was on a cancelled showtime's waitlist.
     pub async fn buyer_contact(&self, id: ShowtimeId, user: UserId) -> Result<Option<Contact>, CallError> {
-        let answer = self
-            .query_if_supported::<Shard>(id.group(), &ShardQuery::BuyerContact(id, user), Consistency::Linearizable)
-            .await?;
-        Ok(if let Some(ShardAnswer::BuyerContact(Some(contact))) = answer { Some(*contact) } else { None })
+        let answer = self.read_shard(id.group(), ShardQuery::BuyerContact(id, user)).await?;
+        expect_answer!(answer, ShardAnswer::BuyerContact(contact) => contact.map(|it| *it))
     }
 
-    /// Whether the suppression list has this entry. Older nodes have no such list.
+    /// Whether the suppression list has this entry.
     pub async fn is_suppressed(&self, entry: Suppression, consistency: Consistency) -> Result<bool, CallError> {
-        let query = DirectoryQuery::Staff(StaffQuery::IsSuppressed(entry));
-        let answer = self.query_if_supported::<Directory>(GroupId::DIRECTORY, &query, consistency).await?;
-        Ok(matches!(answer, Some(DirectoryAnswer::Staff(StaffAnswer::IsSuppressed(true)))))
+        let answer = self.ask_staff(StaffQuery::IsSuppressed(entry), consistency).await?;
+        expect_answer!(answer, StaffAnswer::IsSuppressed(is_suppressed) => is_suppressed)
     }
 
     /// A page of the showtimes that begin at this time or later, from any replica.
     pub async fn starts(&self, from: Timestamp, after: Option<ShowtimeId>) -> Result<Starts, CallError> {
-        let query = DirectoryQuery::Starts { from, after };
-        match self.query_if_supported::<Directory>(GroupId::DIRECTORY, &query, Consistency::AppliedMin(0)).await? {
-            Some(DirectoryAnswer::Starts(starts)) => Ok(starts),
-            _ => Err(CallError::Upgrading),
-        }
+        let answer = self.ask_directory(&DirectoryQuery::Starts { from, after }, Consistency::AppliedMin(0)).await?;
+        expect_answer!(answer, DirectoryAnswer::Starts(starts) => starts)
     }
 }

@@ -1,4 +1,4 @@
-//! Queries about order lines and returns. They fail with [`CallError::Upgrading`] if the node is too old.
+//! Queries about order lines and returns.
 
 use super::error::CallError;
 use super::sender::ClusterCalls;
@@ -8,35 +8,20 @@ use vestibule_engine::{OrderId, OrderLines, ReturnTerms, ShardAnswer, ShardQuery
 impl ClusterCalls {
     /// An order's lines and pass transfers, with what its showtime's terms allow (linearizable read).
     pub async fn order_lines(&self, order: OrderId) -> Result<Option<Box<OrderLines>>, CallError> {
-        match self.query_without_fallback(order.group(), ShardQuery::OrderPasses(order)).await {
-            Ok(ShardAnswer::OrderPasses(lines, rules)) => Ok(lines.map(|mut lines| {
-                lines.rules = rules;
-                lines
-            })),
-            Ok(other) => Err(CallError::Bug(format!("unexpected response to the query for passes: {other:?}"))),
-            // A group with a node that lacks the query cannot have stored any terms.
-            Err(CallError::Upgrading) => self.order_lines_without_rules(order).await,
-            Err(error) => Err(error),
+        let answer = self.read_shard(order.group(), ShardQuery::OrderPasses(order)).await?;
+        let (mut lines, rules) = expect_answer!(answer, ShardAnswer::OrderPasses(lines, rules) => (lines, rules))?;
+        if let Some(lines) = &mut lines {
+            lines.rules = rules;
         }
+        Ok(lines)
     }
 
-    async fn order_lines_without_rules(&self, order: OrderId) -> Result<Option<Box<OrderLines>>, CallError> {
-        match self.query_without_fallback(order.group(), ShardQuery::OrderLines(order)).await? {
-            ShardAnswer::OrderLines(lines) => Ok(lines),
-            _ => Err(CallError::Upgrading),
-        }
-    }
-
-    /// A showtime's orders that have had a pass transfer. Empty if the node is too old to have any.
+    /// A showtime's orders that have had a pass transfer.
     pub async fn orders_with_transfers(&self, showtime: ShowtimeId) -> Result<BTreeSet<OrderId>, CallError> {
         let mut orders = BTreeSet::new();
         let mut from = 0;
         loop {
-            let page = match self.pass_page(showtime, from).await {
-                Ok(Some(page)) => page,
-                Ok(None) | Err(CallError::Upgrading) => return Ok(orders),
-                Err(error) => return Err(error),
-            };
+            let Some(page) = self.pass_page(showtime, from).await? else { return Ok(orders) };
             orders.extend(page.passes.iter().filter(|pass| pass.generation > 1).map(|pass| pass.order));
             let Some(next) = page.next.filter(|next| *next > from) else { return Ok(orders) };
             from = next;
@@ -45,9 +30,7 @@ impl ClusterCalls {
 
     /// A showtime's return terms, if returns are allowed (linearizable read).
     pub async fn return_terms(&self, showtime: ShowtimeId) -> Result<Option<ReturnTerms>, CallError> {
-        match self.query_without_fallback(showtime.group(), ShardQuery::ReturnTerms(showtime)).await? {
-            ShardAnswer::ReturnTerms(terms) => Ok(terms),
-            _ => Err(CallError::Upgrading),
-        }
+        let answer = self.read_shard(showtime.group(), ShardQuery::ReturnTerms(showtime)).await?;
+        expect_answer!(answer, ShardAnswer::ReturnTerms(terms) => terms)
     }
 }

@@ -1,4 +1,4 @@
-//! Queries about a restore from a backup. A node of an older version has restored nothing that they could report.
+//! Queries about a restore from a backup.
 
 use super::error::CallError;
 use super::sender::ClusterCalls;
@@ -8,28 +8,19 @@ use vestibule_engine::{OrganisationId, RestoreStatus, StaffAnswer, StaffQuery, U
 impl ClusterCalls {
     /// The latest restore, which says whether refunds and email are paused. `None` if the cluster was not restored.
     pub async fn restore_status(&self, consistency: Consistency) -> Result<Option<RestoreStatus>, CallError> {
-        match self.ask_staff(StaffQuery::Restore, consistency).await {
-            Ok(StaffAnswer::Restore(status)) => Ok(status),
-            Ok(_) | Err(CallError::Upgrading) => Ok(None),
-            Err(error) => Err(error),
-        }
+        let answer = self.ask_staff(StaffQuery::Restore, consistency).await?;
+        expect_answer!(answer, StaffAnswer::Restore(status) => status)
     }
 
     /// The ids of an organisation's suspended API keys (linearizable read).
     pub async fn suspended_keys(&self, organisation: OrganisationId) -> Result<Vec<u64>, CallError> {
-        match self.ask_staff(StaffQuery::SuspendedKeys(organisation), Consistency::Linearizable).await {
-            Ok(StaffAnswer::SuspendedKeys(keys)) => Ok(keys),
-            Ok(_) | Err(CallError::Upgrading) => Ok(Vec::new()),
-            Err(error) => Err(error),
-        }
+        let answer = self.ask_staff(StaffQuery::SuspendedKeys(organisation), Consistency::Linearizable).await?;
+        expect_answer!(answer, StaffAnswer::SuspendedKeys(keys) => keys)
     }
 
     /// Up to 200 of an organisation's unresolved unmatched payments (linearizable read).
     pub async fn unmatched_payments(&self, organisation: OrganisationId) -> Result<Vec<UnmatchedPayment>, CallError> {
-        match self.ask_staff(StaffQuery::UnmatchedPayments(organisation), Consistency::Linearizable).await {
-            Ok(StaffAnswer::UnmatchedPayments(payments)) => Ok(payments),
-            Ok(_) | Err(CallError::Upgrading) => Ok(Vec::new()),
-            Err(error) => Err(error),
-        }
+        let answer = self.ask_staff(StaffQuery::UnmatchedPayments(organisation), Consistency::Linearizable).await?;
+        expect_answer!(answer, StaffAnswer::UnmatchedPayments(payments) => payments)
     }
 }

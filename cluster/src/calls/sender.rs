@@ -13,12 +13,9 @@ use std::sync::atomic::{AtomicU32, AtomicU64, Ordering};
 use std::time::Duration;
 use tokio::time::Instant;
 use vestibule_engine::{
-    Directory, DirectoryAnswer, DirectoryCommand, DirectoryQuery, Envelope, EventRecord, GroupId, Outcome, Refusal,
-    RequestId, Sequence, Shard, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, StateMachine,
+    Directory, DirectoryAnswer, DirectoryCommand, DirectoryQuery, Envelope, EventRecord, GroupId, LEVEL_SERVED_MIN,
+    Outcome, Refusal, RequestId, Sequence, Shard, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, StateMachine,
 };
-
-/// The result of a query that was sent to its group.
-type QueryResult<M> = Result<(<M as StateMachine>::Answer, Position), QueryError>;
 
 /// Typed calls to a cluster. Cheap to clone.
 #[derive(Clone)]
@@ -165,7 +162,7 @@ impl ClusterCalls {
     }
 
     /// Adds the connection errors if no node is reachable, since they explain more than a timeout.
-    pub(super) fn with_connection_errors(&self, mut error: CallError) -> CallError {
+    fn with_connection_errors(&self, mut error: CallError) -> CallError {
         if let CallError::NoLeader(unanswered) | CallError::Unavailable(unanswered) = &mut error
             && let Some(why) = self.isolation()
         {
@@ -205,7 +202,9 @@ impl ClusterCalls {
                         _ => self.breaker.record_response(key, 0),
                     }
                     Err(match error {
-                        ProposeError::Malformed(_) if M::needs(&envelope.command).group > 1 => CallError::Upgrading,
+                        ProposeError::Malformed(_) if M::needs(&envelope.command).group > LEVEL_SERVED_MIN => {
+                            CallError::Upgrading
+                        }
                         error => self.with_connection_errors(CallError::of_command(group, error)),
                     })
                 }
@@ -225,6 +224,20 @@ impl ClusterCalls {
         self.query_group::<Shard>(group, query, consistency).await
     }
 
+    /// A shard group's answer to a linearizable read.
+    pub(super) async fn read_shard(&self, group: GroupId, query: ShardQuery) -> Result<ShardAnswer, CallError> {
+        self.read_shard_at(group, query, Consistency::Linearizable).await
+    }
+
+    pub(super) async fn read_shard_at(
+        &self,
+        group: GroupId,
+        query: ShardQuery,
+        consistency: Consistency,
+    ) -> Result<ShardAnswer, CallError> {
+        Ok(self.query_group::<Shard>(group, &query, consistency).await?.0)
+    }
+
     /// Queries the directory.
     pub async fn ask_directory(
         &self,
@@ -234,22 +247,13 @@ impl ClusterCalls {
         Ok(self.query_group::<Directory>(GroupId::DIRECTORY, query, consistency).await?.0)
     }
 
-    async fn query_group<M: StateMachine<Query: Sync>>(
-        &self,
-        group: GroupId,
-        query: &M::Query,
-        consistency: Consistency,
-    ) -> Result<(M::Answer, Position), CallError> {
-        self.query::<M>(group, query, consistency).await?.map_err(|error| self.with_connection_errors(error.into()))
-    }
-
     /// Sends a query. Fails fast while the circuit breaker is open.
-    pub(super) fn query<'a, M: StateMachine<Query: Sync>>(
+    fn query_group<'a, M: StateMachine<Query: Sync>>(
         &'a self,
         group: GroupId,
         query: &'a M::Query,
         consistency: Consistency,
-    ) -> BoxFuture<'a, Result<QueryResult<M>, CallError>> {
+    ) -> BoxFuture<'a, Result<(M::Answer, Position), CallError>> {
         Box::pin(async move {
             let barrier = self.barriers.as_ref().and_then(|all| all.lock().get(&group).copied());
             let consistency = match (consistency, barrier) {
@@ -281,22 +285,8 @@ impl ClusterCalls {
                 }
                 Err(QueryError::Unavailable(_)) => {}
             }
-            Ok(answer)
+            answer.map_err(|error| self.with_connection_errors(error.into()))
         })
-    }
-
-    /// Sends a query that older nodes do not support. Returns `None` if such a node responds.
-    pub(super) async fn query_if_supported<M: StateMachine<Query: Sync>>(
-        &self,
-        group: GroupId,
-        query: &M::Query,
-        consistency: Consistency,
-    ) -> Result<Option<M::Answer>, CallError> {
-        match self.query::<M>(group, query, consistency).await? {
-            Ok((answer, _)) => Ok(Some(answer)),
-            Err(QueryError::Malformed(_)) => Ok(None),
-            Err(error) => Err(self.with_connection_errors(error.into())),
-        }
     }
 
     /// Ends the sales that a new showtime replaces, and returns what it inherits from them.

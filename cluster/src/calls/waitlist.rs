@@ -1,26 +1,22 @@
-//! Queries about waitlists. A node that is too old for a query has no entries that the query could find.
+//! Queries about waitlists.
 
 use super::error::CallError;
 use super::sender::ClusterCalls;
-use crate::{Consistency, QueryError};
+use crate::Consistency;
 use vestibule_engine::{
-    AddressRecords, ExactAddress, GroupId, IdentityAnswer, IdentityQuery, OfferId, Shard, ShardAnswer, ShardQuery,
-    ShowtimeId, UserId, WaitlistEntry, WaitlistOffers, WaitlistStatus,
+    AddressRecords, ExactAddress, GroupId, OfferId, ShardAnswer, ShardQuery, ShowtimeId, UserId, WaitlistEntry,
+    WaitlistOffers, WaitlistStatus,
 };
 
 impl ClusterCalls {
-    /// A waitlist's settings and demand. `None` if the showtime does not exist. Fails with [`CallError::Upgrading`] if
-    /// the node is too old.
+    /// A waitlist's settings and demand. `None` if the showtime does not exist.
     pub async fn waitlist_status(
         &self,
         showtime: ShowtimeId,
         consistency: Consistency,
     ) -> Result<Option<WaitlistStatus>, CallError> {
-        let query = ShardQuery::WaitlistStatus(showtime);
-        match self.query_if_supported::<Shard>(showtime.group(), &query, consistency).await? {
-            Some(ShardAnswer::WaitlistStatus(status)) => Ok(status),
-            _ => Err(CallError::Upgrading),
-        }
+        let answer = self.read_shard_at(showtime.group(), ShardQuery::WaitlistStatus(showtime), consistency).await?;
+        expect_answer!(answer, ShardAnswer::WaitlistStatus(status) => status)
     }
 
     /// An entry that waits or has an offer, with the log index at which it was read (linearizable read).
@@ -44,18 +40,14 @@ impl ClusterCalls {
         query: ShardQuery,
         consistency: Consistency,
     ) -> Result<Option<(WaitlistEntry, u64)>, CallError> {
-        match self.query::<Shard>(group, &query, consistency).await? {
-            Ok((ShardAnswer::WaitlistEntry(Some(entry)), position)) => Ok(Some((*entry, position.index))),
-            Ok(_) | Err(QueryError::Malformed(_)) => Ok(None),
-            Err(error) => Err(self.with_connection_errors(error.into())),
-        }
+        let (answer, position) = self.ask_shard(group, &query, consistency).await?;
+        expect_answer!(answer, ShardAnswer::WaitlistEntry(entry) => entry.map(|entry| (*entry, position.index)))
     }
 
     /// One page of a group's standing offers (linearizable read).
     pub async fn waitlist_offers(&self, group: GroupId, after: Option<OfferId>) -> Result<WaitlistOffers, CallError> {
-        let query = ShardQuery::WaitlistOffers(after);
-        let answer = self.query_if_supported::<Shard>(group, &query, Consistency::Linearizable).await?;
-        Ok(if let Some(ShardAnswer::WaitlistOffers(offers)) = answer { offers } else { WaitlistOffers::default() })
+        let answer = self.read_shard(group, ShardQuery::WaitlistOffers(after)).await?;
+        expect_answer!(answer, ShardAnswer::WaitlistOffers(offers) => offers)
     }
 
     /// The orders, waitlist entries and received transfers of an email address in one group.
@@ -65,18 +57,7 @@ impl ClusterCalls {
         address: ExactAddress,
         consistency: Consistency,
     ) -> Result<AddressRecords, CallError> {
-        let query = ShardQuery::AddressRecords(address);
-        if let Some(ShardAnswer::AddressRecords(records)) =
-            self.query_if_supported::<Shard>(group, &query, consistency).await?
-        {
-            return Ok(records);
-        }
-        let mut records = AddressRecords::default();
-        match self.ask_people(group, IdentityQuery::Orders(address), consistency).await {
-            Ok(IdentityAnswer::Orders(orders)) => records.orders = orders,
-            Ok(_) | Err(CallError::Upgrading) => {}
-            Err(error) => return Err(error),
-        }
-        Ok(records)
+        let answer = self.read_shard_at(group, ShardQuery::AddressRecords(address), consistency).await?;
+        expect_answer!(answer, ShardAnswer::AddressRecords(records) => records)
     }
 }

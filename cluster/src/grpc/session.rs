@@ -10,10 +10,9 @@ use std::time::Duration;
 use tokio::sync::{mpsc, oneshot};
 use tokio::time::Instant;
 use tokio_stream::wrappers::ReceiverStream;
+use tonic::Status;
 use tonic::transport::Channel;
-use tonic::{Code, Status};
 use vestibule_proto::v1;
-use vestibule_proto::v1::access_client::AccessClient;
 use vestibule_proto::v1::batch_access_client::BatchAccessClient;
 
 /// The maximum number of queued requests per session, and of requests in flight.
@@ -97,22 +96,14 @@ struct Streams {
     responses: BoxStream<'static, Result<Vec<v1::Response>, Status>>,
 }
 
-/// Opens a batch session, or a plain one if the node is too old for that.
 async fn open(channel: Channel) -> Result<Streams, Status> {
     let (requests, batches) = mpsc::channel(1);
-    let mut client = BatchAccessClient::new(channel.clone())
+    let mut client = BatchAccessClient::new(channel)
         .max_decoding_message_size(MESSAGE_LEN_MAX)
         .max_encoding_message_size(MESSAGE_LEN_MAX);
-    match client.session(with_level(ReceiverStream::new(batches).map(|batch: Vec<_>| pack_requests(&batch)))).await {
-        Err(status) if status.code() == Code::Unimplemented => {}
-        opened => return Ok(Streams { requests, responses: opened?.into_inner().map_ok(|it| it.responses).boxed() }),
-    }
-    let (requests, batches) = mpsc::channel(1);
-    let mut client = AccessClient::new(channel)
-        .max_decoding_message_size(MESSAGE_LEN_MAX)
-        .max_encoding_message_size(MESSAGE_LEN_MAX);
-    let opened = client.session(with_level(ReceiverStream::new(batches).flat_map(futures::stream::iter))).await?;
-    Ok(Streams { requests, responses: opened.into_inner().map_ok(|response| vec![response]).boxed() })
+    let packed = ReceiverStream::new(batches).map(|batch: Vec<_>| pack_requests(&batch));
+    let responses = client.session(with_level(packed)).await?.into_inner();
+    Ok(Streams { requests, responses: responses.map_ok(|it| it.responses).boxed() })
 }
 
 /// The state of a session. Its methods return `None` once no handle is left.

@@ -10,6 +10,7 @@ use vestibule_engine::{
     StateMachine, Timestamp, UserId,
 };
 use vestibule_proto::v1::access_server::{Access, AccessServer};
+use vestibule_proto::v1::batch_access_server::{BatchAccess, BatchAccessServer};
 
 /// A fake node that serves only the directory.
 #[derive(Clone)]
@@ -47,8 +48,10 @@ impl FakeNode {
         })));
         let listener = TcpListener::bind("127.0.0.1:0").await.expect("loopback has free ports");
         let address = listener.local_addr().expect("the listener is bound").to_string();
-        let service = AccessServer::new(actor.clone());
-        tokio::spawn(Server::builder().add_service(service).serve_with_incoming(TcpListenerStream::new(listener)));
+        let server = Server::builder()
+            .add_service(AccessServer::new(actor.clone()))
+            .add_service(BatchAccessServer::new(actor.clone()));
+        tokio::spawn(server.serve_with_incoming(TcpListenerStream::new(listener)));
         (actor, address)
     }
 
@@ -107,19 +110,28 @@ impl FakeState {
 }
 
 #[tonic::async_trait]
-impl Access for FakeNode {
-    type SessionStream = BoxStream<'static, Result<v1::Response, Status>>;
-    type WatchStream = BoxStream<'static, Result<v1::WatchItem, Status>>;
-    type BackupStream = BoxStream<'static, Result<v1::SnapshotChunk, Status>>;
+impl BatchAccess for FakeNode {
+    type SessionStream = BoxStream<'static, Result<v1::ResponseBatch, Status>>;
 
-    async fn session(&self, request: Request<Streaming<v1::Request>>) -> Result<Response<Self::SessionStream>, Status> {
+    async fn session(
+        &self,
+        request: Request<Streaming<v1::RequestBatch>>,
+    ) -> Result<Response<Self::SessionStream>, Status> {
         let actor = self.clone();
-        let answers = request.into_inner().filter_map(move |request| {
-            let answer = request.ok().and_then(|request| actor.state().serve(request));
-            async { answer }
+        let batches =
+            request.into_inner().map(|batch| batch.and_then(crate::wire::unpack_requests).unwrap_or_default());
+        let answers = batches.flat_map(futures::stream::iter).filter_map(move |request| {
+            let answer = actor.state().serve(request);
+            async { Some(answer?.map(|response| v1::ResponseBatch { responses: vec![response] })) }
         });
         Ok(Response::new(answers.boxed()))
     }
+}
+
+#[tonic::async_trait]
+impl Access for FakeNode {
+    type WatchStream = BoxStream<'static, Result<v1::WatchItem, Status>>;
+    type BackupStream = BoxStream<'static, Result<v1::SnapshotChunk, Status>>;
 
     async fn watch(&self, _request: Request<v1::WatchRequest>) -> Result<Response<Self::WatchStream>, Status> {
         Err(Status::unimplemented("not served by this stand-in"))

@@ -6,7 +6,7 @@ use smallvec::SmallVec;
 
 /// A list of seats. Up to four need no allocation, and most buyers take no more. That matters because the list is
 /// copied into every event, reply and row of a purchase.
-pub type SeatList = SmallVec<[SeatId; 4]>;
+pub type SeatList = SmallVec<SeatId, 4>;
 
 /// A [`SeatList`] is encoded like any other list. It is decoded through a `Vec`, which does not trust the length
 /// prefix.
@@ -20,7 +20,7 @@ mod seat_list {
     }
 
     pub(super) fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<SeatList, D::Error> {
-        Vec::<SeatId>::deserialize(deserializer).map(SeatList::from_vec)
+        Vec::<SeatId>::deserialize(deserializer).map(SeatList::from)
     }
 }
 
@@ -38,7 +38,7 @@ pub struct Places {
 /// event, reply and row of a purchase has a copy.
 impl Clone for Places {
     fn clone(&self) -> Self {
-        Self { seats: SeatList::from_slice(&self.seats), areas: self.areas.clone() }
+        Self { seats: SeatList::from(&self.seats[..]), areas: self.areas.clone() }
     }
 }
 

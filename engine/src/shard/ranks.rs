@@ -14,7 +14,7 @@ pub(crate) struct Ranks {
 
 /// The length of the range that the Fenwick tree entry at this 1-based position covers.
 fn lowest_bit(position: usize) -> usize {
-    position & position.wrapping_neg()
+    position.isolate_lowest_one()
 }
 
 impl Ranks {

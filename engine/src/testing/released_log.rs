@@ -6,7 +6,7 @@
 
 use super::golden::{hex, unhex};
 use crate::bounds::Bounds;
-use crate::{Directory, Envelope, GroupId, Reply, Shard, StateMachine, Timestamp, codec};
+use crate::{Directory, Envelope, GroupId, LEVEL_SERVED_MIN, Reply, Rules, Shard, StateMachine, Timestamp, codec};
 use sha2::{Digest, Sha256};
 use std::fmt::Debug;
 
@@ -49,4 +49,23 @@ fn directory_applies_logs_as_the_releases_did() {
     let new = |bounds| Directory::with_bounds(GroupId::DIRECTORY, bounds);
     replay(include_bytes!("../../tests/fixtures/directory-log-v5.zlib"), new);
     replay(include_bytes!("../../tests/fixtures/directory-log-v6.zlib"), new);
+}
+
+/// The recorded logs do not reach every old rule: some affect only queries, restores or very large inputs.
+#[test]
+fn released_levels_keep_their_rules() {
+    let rules_at = |level| {
+        let printed = format!("{:#?}", Rules::at(level));
+        Vec::from_iter(printed.lines().filter_map(|line| Some(line.trim().strip_suffix(": true,")?.to_owned())))
+    };
+    let mut text = String::new();
+    for level in 1..=LEVEL_SERVED_MIN {
+        let before = rules_at(level - 1);
+        assert!(before.iter().all(|rule| rules_at(level).contains(rule)), "level {level} drops a rule");
+        text.extend(
+            rules_at(level).iter().filter(|rule| !before.contains(rule)).map(|rule| format!("{level} {rule}\n")),
+        );
+    }
+    assert_eq!(rules_at(0), [""; 0]);
+    assert_eq!(text, include_str!("../../tests/fixtures/rules.txt"));
 }

@@ -1,7 +1,7 @@
 //! A seeded random number generator for randomised tests of both state machines.
 
 use rand_chacha::ChaCha8Rng;
-use rand_chacha::rand_core::{RngCore, SeedableRng};
+use rand_chacha::rand_core::{Rng, SeedableRng};
 
 pub(crate) struct SeededRng(ChaCha8Rng);
 

@@ -26,6 +26,11 @@ pub(crate) fn check(expect: Expect, mut run: impl FnMut(&str) -> String) {
     expect.assert_eq(&transcript);
 }
 
+/// Whether a transcript raises the level itself. It then begins at level 1, and all others at the newest level.
+pub(crate) fn tests_an_upgrade(expect: &Expect) -> bool {
+    expect.data().lines().any(|line| line.split_whitespace().take(3).any(|word| word == "raise"))
+}
+
 /// Extracts the command and answer of each transcript line from test source files.
 pub(crate) fn lines(files: &[&'static str]) -> Vec<(&'static str, &'static str)> {
     let lines = files.iter().flat_map(|file| file.lines());

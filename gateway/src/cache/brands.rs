@@ -31,7 +31,7 @@ pub(super) async fn load_brand(
     let mut brand = Brand::default();
     brand.name = Some(name.to_owned()).filter(|name| !name.is_empty());
     brand.logo = profile.and_then(logo_name).map(|logo| logo.path(organisation, "small"));
-    // Older nodes have no settings.
+    // If the query fails, the pages have the default colour.
     if let Ok(DirectoryAnswer::Settings(settings)) =
         cluster.ask_directory(&DirectoryQuery::Settings(organisation), consistency).await
     {

@@ -37,8 +37,6 @@ const TTL: Duration = Duration::from_millis(250);
 const WAIT_MAX: Duration = Duration::from_millis(250);
 /// The backoff after a failed directory query.
 const BACKOFF: Duration = Duration::from_secs(1);
-/// The backoff after reaching an older node that does not support catalogue queries.
-const UPGRADE_BACKOFF: Duration = Duration::from_secs(10);
 /// The size limit of the copy, in bytes. A larger catalogue is searched by the directory.
 const SIZE_MAX: usize = 256 << 20;
 /// The backoff after the size limit was exceeded.
@@ -488,14 +486,10 @@ impl Inner {
 
     /// Queries any replica that has applied `index`. `Ok(None)` means that the changes are no longer available.
     async fn fetch_page(&self, query: &DirectoryQuery, index: u64) -> Result<Option<Box<CataloguePart>>, Duration> {
-        match self.cluster.catalogue(query, index).await {
-            Ok(Some(part)) => Ok(part),
-            Ok(None) => Err(UPGRADE_BACKOFF),
-            Err(error) => {
-                tracing::debug!(code = %ServiceError::from(error).code(), "the catalogue cannot be read");
-                Err(BACKOFF)
-            }
-        }
+        self.cluster.catalogue(query, index).await.map_err(|error| {
+            tracing::debug!(code = %ServiceError::from(error).code(), "the catalogue cannot be read");
+            BACKOFF
+        })
     }
 }
 

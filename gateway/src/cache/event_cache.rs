@@ -179,8 +179,7 @@ async fn load_entry(
     let mut found = BTreeMap::new();
     for &venue in venues.iter().take(ZONES_MAX) {
         let query = DirectoryQuery::VenueDetails(venue);
-        // Older nodes support neither this query nor time zones.
-        if let Ok(DirectoryAnswer::VenueDetails(Some(details))) = cluster.ask_directory(&query, consistency).await {
+        if let DirectoryAnswer::VenueDetails(Some(details)) = cluster.ask_directory(&query, consistency).await? {
             found.insert(venue, *details);
         }
     }

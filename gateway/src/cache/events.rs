@@ -78,8 +78,7 @@ impl GroupEvents {
 
     /// Reads the history id from any replica.
     pub(super) async fn fetch_history(&self) -> Option<u64> {
-        let answer = self.cluster.history(self.group, Consistency::AppliedMin(0)).await.ok()?;
-        let history = answer.map_or(0, |(history, _)| history);
+        let (history, _) = self.cluster.history(self.group, Consistency::AppliedMin(0)).await.ok()?;
         *self.history.lock() = Some((history, Instant::now()));
         Some(history)
     }
@@ -113,9 +112,9 @@ impl GroupEvents {
             head.asked_at = Some(Instant::now());
             head.is_unanswered = true;
         }
-        if let Ok(answer) = self.cluster.history(self.group, Consistency::Linearizable).await {
+        if let Ok((_, last)) = self.cluster.history(self.group, Consistency::Linearizable).await {
             let mut head = self.head.lock();
-            head.last = answer.map_or(head.last, |(_, last)| last);
+            head.last = last;
             head.is_unanswered = false;
         }
     }

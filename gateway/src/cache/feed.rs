@@ -97,8 +97,7 @@ struct SnapshotResult {
 
 /// The last event of the group, according to its leader.
 struct LeaderPosition {
-    /// `None` if the leader runs an older version that does not know histories.
-    history: Option<u64>,
+    history: u64,
     last: Sequence,
 }
 
@@ -190,7 +189,7 @@ impl Task {
             tokio::select! {
                 _ = silent.tick() => self.check(&checks),
                 Some(LeaderPosition { history, last }) = checked.recv() => {
-                    if history.is_some_and(|history| history != self.history) {
+                    if history != self.history {
                         // The group was restored from a backup, or got its first history number: sequences of the old
                         // history mean nothing in the new one.
                         self.next = None;
@@ -276,17 +275,8 @@ impl Task {
         let Ok(permit) = checks.clone().try_reserve_owned() else { return };
         let cluster = self.cluster.clone();
         tokio::spawn(async move {
-            let group = showtime.group();
-            match cluster.history(group, Consistency::Linearizable).await {
-                Ok(Some((history, last))) => drop(permit.send(LeaderPosition { history: Some(history), last })),
-                Ok(None) => {
-                    let query = ShardQuery::Showtime(showtime.id());
-                    let answer = cluster.ask_shard(group, &query, Consistency::Linearizable).await;
-                    if let Ok((ShardAnswer::Showtime(Some(view)), _)) = answer {
-                        permit.send(LeaderPosition { history: None, last: view.sequence });
-                    }
-                }
-                Err(_) => {}
+            if let Ok((history, last)) = cluster.history(showtime.group(), Consistency::Linearizable).await {
+                permit.send(LeaderPosition { history, last });
             }
         });
     }

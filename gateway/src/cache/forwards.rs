@@ -12,7 +12,7 @@ use std::num::NonZeroUsize;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::Instant;
-use vestibule_cluster::{CallError, ClusterCalls, Consistency};
+use vestibule_cluster::{ClusterCalls, Consistency};
 use vestibule_engine::{DirectoryAnswer, DirectoryQuery, GroupId, ShowtimeId, ShowtimeRecord, ShowtimeState};
 
 const CAPACITY: usize = 50_000;
@@ -114,10 +114,10 @@ impl ForwardCache {
     }
 
     async fn read(&self, id: ShowtimeId, consistency: Consistency) -> Result<Option<ShowtimeId>, ServiceError> {
-        let successor = match self.cluster.ask_directory(&DirectoryQuery::Succession(id), consistency).await {
-            Ok(DirectoryAnswer::Succession { successor, .. }) => successor,
-            Ok(_) | Err(CallError::Upgrading) => None,
-            Err(error) => return Err(error.into()),
+        let DirectoryAnswer::Succession { successor, .. } =
+            self.cluster.ask_directory(&DirectoryQuery::Succession(id), consistency).await?
+        else {
+            return Err(ServiceError::internal("unexpected response to the query for a successor"));
         };
         if let Some(successor) = successor
             && let Some(record) = self.cluster.showtime_record(successor).await?

@@ -5,7 +5,7 @@
 
 use super::effects::{self, Effects};
 use std::fmt::Display;
-use vestibule_cluster::{CallError, ClusterCalls};
+use vestibule_cluster::ClusterCalls;
 use vestibule_engine::{Currency, Money, OrderView, Timestamp};
 
 const PREFIX: char = '@';
@@ -135,10 +135,7 @@ pub(crate) async fn refund(cluster: &ClusterCalls, before: &OrderView, after: &O
     if more <= 0 {
         return;
     }
-    let own = match cluster.refund_reaching(after.order, returned(after)).await {
-        Err(CallError::Upgrading) => Some(Money { amount: more, currency: after.total.currency }),
-        found => found.ok().flatten(),
-    };
+    let own = cluster.refund_reaching(after.order, returned(after)).await.ok().flatten();
     if let Some(own) = own.filter(|own| own.amount > 0) {
         amount("refund", own);
     }

@@ -89,7 +89,7 @@ fn describe_operation(document: &OpenApi, path: &str, method: &str, operation: &
                 problems.extend(own.map(problem));
             }
             None => {
-                let of_json = response.content.get("application/json");
+                let of_json = response.content.get("application/json").and_then(inline);
                 let others = response.content.keys().filter(|media| *media != "application/json");
                 answers.push(ApiAnswer {
                     status: status.clone(),
@@ -100,7 +100,8 @@ fn describe_operation(document: &OpenApi, path: &str, method: &str, operation: &
             }
         }
     }
-    let body = operation.request_body.iter().flat_map(|body| &body.content);
+    let body =
+        operation.request_body.iter().filter_map(inline).flat_map(|body| body.content.values()).filter_map(inline);
     ApiCall {
         name: operation_title(&id),
         id,
@@ -109,12 +110,23 @@ fn describe_operation(document: &OpenApi, path: &str, method: &str, operation: &
         summary: operation.summary.clone().unwrap_or_default(),
         about: operation.description.clone().unwrap_or_default(),
         who: extension("x-who").unwrap_or_default().to_lowercase(),
-        parameters: operation.parameters.iter().flatten().map(|one| parameter(document, one)).collect(),
-        bodies: body.flat_map(|(_, content)| bodies(document, content)).collect(),
+        parameters: operation
+            .parameters
+            .iter()
+            .flatten()
+            .filter_map(inline)
+            .map(|one| parameter(document, one))
+            .collect(),
+        bodies: body.flat_map(|content| bodies(document, content)).collect(),
         answers,
         problems,
         example: curl_example(path, method, operation),
     }
+}
+
+/// The document refers only to schemas, and has everything else inline.
+const fn inline<T>(item: &RefOr<T>) -> Option<&T> {
+    if let RefOr::T(item) = item { Some(item) } else { None }
 }
 
 /// Turns an operation id into a title: `holdSeats` becomes "Hold seats".
@@ -140,7 +152,7 @@ fn curl_example(path: &str, method: &str, operation: &Operation) -> String {
     if operation.security.as_ref().is_some_and(|schemes| !schemes.is_empty()) {
         headers.push_str(" \\\n  -H \"Authorization: Bearer $TOKEN\"");
     }
-    for parameter in operation.parameters.iter().flatten() {
+    for parameter in operation.parameters.iter().flatten().filter_map(inline) {
         if let Some(RefOr::T(Schema::Object(schema))) = &parameter.schema
             && let Some(example) = schema.examples.first()
         {
@@ -152,7 +164,13 @@ fn curl_example(path: &str, method: &str, operation: &Operation) -> String {
         }
     }
     let method = if method == "GET" { String::new() } else { format!(" -X {method}") };
-    let body = operation.request_body.iter().flat_map(|body| body.content.values()).next();
+    let body = operation
+        .request_body
+        .iter()
+        .filter_map(inline)
+        .flat_map(|body| body.content.values())
+        .filter_map(inline)
+        .next();
     let body = match body.map(|content| &content.example) {
         None => String::new(),
         Some(Some(example)) => format!(" \\\n  --json '{example}'"),

@@ -177,7 +177,7 @@ pub(super) fn pass_body(
     let seating = showtime.seating(terms.prices_of(order.hold));
     let named = |id: &str, category: CategoryId| {
         let listed = SeatBody::new(id, category, seating);
-        let price = line.as_ref().map(|line| line.price.into()).or(listed.price).filter(|_| received.is_none());
+        let price = received.is_none().then(|| line.price.into());
         SeatBody { price, ..listed }
     };
     let (seat, area) = match pass.spot {
@@ -202,7 +202,7 @@ pub(super) fn pass_body(
             .to_owned(),
         generation: pass.generation,
     };
-    let mut body = OrderPassBody::new(body, line.as_ref(), sent.as_ref());
+    let mut body = OrderPassBody::new(body, &line, sent.as_ref());
     body.code_available_at = code_available_at.map(Time);
     body
 }

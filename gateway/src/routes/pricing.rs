@@ -2,7 +2,6 @@
 
 use super::showtimes::with_timetable_warnings;
 use crate::cache::Showtime;
-use crate::common::cluster_level::Feature;
 use crate::common::error::out_of_bounds;
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::{Body, Id};
@@ -84,7 +83,6 @@ pub(super) async fn set_types(
     let is_replayed = match app.pricing.set_ticket_types(caller, id, &key, input.version, &specs).await {
         Err(error) if error.is_not_found() => {
             let mut draft = app.sales.get_own_draft(caller, id).await?;
-            app.ctx.level.require(Feature::Pricing).await?;
             draft.version = input.version;
             draft.outline.ticket_types = specs;
             let layout = app.sales.draft_layout(&draft.outline).await?;

@@ -130,10 +130,9 @@ impl JobService {
 
     /// The oldest page of unfinished erasures.
     async fn pending_erasures(&self, consistency: Consistency) -> Result<Vec<(Timestamp, Erasure)>, CallError> {
-        match self.ctx.cluster.ask_staff(StaffQuery::Erasures(None, true), consistency).await {
-            Ok(StaffAnswer::Erasures(page)) => Ok(page),
-            Ok(_) | Err(CallError::Upgrading) => Ok(Vec::new()),
-            Err(error) => Err(error),
+        match self.ctx.cluster.ask_staff(StaffQuery::Erasures(None, true), consistency).await? {
+            StaffAnswer::Erasures(page) => Ok(page),
+            _ => Err(CallError::Bug("unexpected response to the query for erasures".to_owned())),
         }
     }
 
@@ -266,7 +265,7 @@ impl JobService {
         }
     }
 
-    /// Finishes what was begun below level 5, forever.
+    /// Finishes what a release without jobs has left in the settings, forever.
     async fn search_settings(&self) {
         let mut unchecked = Vec::new();
         loop {

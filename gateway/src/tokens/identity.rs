@@ -4,7 +4,6 @@ use super::caller::{AuthSource, Caller, Grant};
 use super::claims::SIGNED_IN;
 use super::issuer::Tokens;
 use super::key_ring::{generate_keys, generate_operator_key, sign_as_operator};
-use crate::common::cluster_level::Feature;
 use crate::common::error::ServiceError;
 use aws_lc_rs::constant_time::verify_slices_are_equal;
 use aws_lc_rs::hmac;
@@ -12,7 +11,7 @@ use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use serde::{Serialize, de::DeserializeOwned};
 use std::sync::Arc;
-use vestibule_cluster::{CallError, Consistency};
+use vestibule_cluster::Consistency;
 use vestibule_engine::{
     Millis, RequestId, Role, StaffAnswer, StaffCommand, StaffQuery, Timestamp, TokenKey, TurnKeys, UserId, codec,
     fingerprint,
@@ -66,11 +65,8 @@ impl Tokens {
     ) -> Result<String, ServiceError> {
         self.ring().await?;
         let claims = self.access_claims(ttl_secs, user, Role::Admin, None);
-        match self.operator_key().await {
-            Ok(key) => self.pool.run(move || sign_as_operator(&key, &claims)).await?.map_err(ServiceError::internal),
-            Err(ServiceError::Cluster(CallError::Upgrading)) => self.sign_access(claims).await,
-            Err(error) => Err(error),
-        }
+        let key = self.operator_key().await?;
+        self.pool.run(move || sign_as_operator(&key, &claims)).await?.map_err(ServiceError::internal)
     }
 
     /// Returns the private operator key, creating it if needed.
@@ -82,7 +78,6 @@ impl Tokens {
         if let Some(key) = read().await? {
             return Ok(key);
         }
-        self.level.require(Feature::OperatorKey).await?;
         let now = self.clock.now();
         let (private, public) =
             self.pool.run(move || generate_operator_key(now)).await?.map_err(ServiceError::internal)?;

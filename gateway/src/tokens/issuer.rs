@@ -4,7 +4,7 @@ use super::caller::{Caller, Grant};
 use super::channel_codes::CodeScope;
 use super::claims::{ACCESS, ADMISSION, Claims, GUEST, PLACE, TICKET, jti_prefix};
 use super::cookies::GUEST_COOKIE;
-use super::key_ring::{KeyRing, generate_keys, initial_key_set};
+use super::key_ring::{KeyRing, generate_keys};
 use super::verified_cache::Keys;
 use super::verify::{LIFE_SECS_MAX, TOKEN_LEN_MAX, Verified, validate_claims, verify};
 use crate::common::blocking::BlockingPool;
@@ -20,9 +20,9 @@ use std::time::Duration;
 use tokio::time::Instant;
 use vestibule_api::hex::hex;
 use vestibule_cluster::seams::{Clock, IdSource};
-use vestibule_cluster::{CallError, ClusterCalls, Consistency};
+use vestibule_cluster::{ClusterCalls, Consistency};
 use vestibule_engine::{
-    DirectoryAnswer, DirectoryCommand, DirectoryQuery, GroupId, KeyAlgorithm, KeySet, OrganisationId, Outcome,
+    DirectoryCommand, GroupId, KeyAlgorithm, KeySet, OrganisationId, Outcome,
     PutTokenKeys, RequestId, Role, ShowtimeId, StaffAnswer, StaffCommand, StaffQuery, TicketId, TicketNumber,
     Timestamp, UserId,
 };
@@ -145,15 +145,9 @@ impl Tokens {
     }
 
     pub(super) async fn fetch_key_set(&self, consistency: Consistency) -> Result<KeySet, ServiceError> {
-        match self.cluster.ask_staff(StaffQuery::Keys, consistency).await {
-            Ok(StaffAnswer::Keys(set)) => Ok(*set),
-            Ok(_) | Err(CallError::Upgrading) => {
-                match self.cluster.ask_directory(&DirectoryQuery::TokenKeys, consistency).await? {
-                    DirectoryAnswer::TokenKeys { keys, .. } => Ok(initial_key_set(keys)),
-                    _ => Ok(KeySet::default()),
-                }
-            }
-            Err(error) => Err(error.into()),
+        match self.cluster.ask_staff(StaffQuery::Keys, consistency).await? {
+            StaffAnswer::Keys(set) => Ok(*set),
+            _ => Err(ServiceError::internal("unexpected response to the query for the keys")),
         }
     }
 
@@ -173,11 +167,10 @@ impl Tokens {
         if set.keys.is_empty() {
             self.install(&mut set).await?;
         }
-        // Levels never decrease, so the previous token format is safe if this query fails.
+        // This keeps the known level recent. If the query fails, the next reload repeats it.
         let _ = self.level.refresh().await;
         let unlisted_address = self.address.read().clone().filter(|address| !set.issuers.contains(address));
         if let Some(address) = unlisted_address
-            && self.level.is_known_to_support(Feature::TokenIssuers)
             && set.issuers.len() < ISSUERS_MAX
             && self.cluster.staff(RequestId(self.ids.draw()), StaffCommand::NoteIssuer(address.clone())).await.is_ok()
         {
@@ -292,17 +285,11 @@ impl Tokens {
     pub(crate) async fn guest_cookie(self: &Arc<Self>, ttl_secs: u64, user: UserId) -> Result<String, ServiceError> {
         let ring = self.ring().await?;
         let now = self.now_secs();
-        if self.level.is_known_to_support(Feature::HmacCookies)
-            && let Some(value) = ring.sign_guest(user, now, now.saturating_add(ttl_secs))
-        {
+        if let Some(value) = ring.sign_guest(user, now, now.saturating_add(ttl_secs)) {
             return Ok(value);
         }
         let claims = self.access_claims(ttl_secs, user, Role::Guest, None);
-        if self.level.is_known_to_support(Feature::Ed25519Cookies) {
-            self.sign_ed25519(&ring, &claims)
-        } else {
-            self.sign_access(claims).await
-        }
+        self.sign_ed25519(&ring, &claims)
     }
 
     /// Signs with Ed25519, and caches the token because the next request usually presents it.

@@ -56,12 +56,6 @@ pub(super) fn sign_as_operator(key: &TokenKey, claims: &Claims) -> Result<String
     SigningKey::new(pair, key, "RS256").sign(claims)
 }
 
-/// Builds a key set that has never been rotated.
-pub(super) fn initial_key_set(keys: Vec<TokenKey>) -> KeySet {
-    let mut set = KeySet::default();
-    set.keys = keys;
-    set
-}
 
 fn rsa_jwk(modulus: &[u8], exponent: &[u8]) -> Value {
     json!({"kty": "RSA", "alg": "RS256", "n": BASE64_URL_SAFE_NO_PAD.encode(modulus), "e": BASE64_URL_SAFE_NO_PAD.encode(exponent)})

@@ -93,14 +93,6 @@ async fn invalid_terms_change_nothing() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn terms_wait_for_the_upgrade() {
-    let shop = Shop::open(World::at_level(3), ORGANISATION).await;
-    shop.staff("POST", "/tax", terms("19")).await.expect_problem(503, "upgrading");
-    assert_eq!(shop.read("/tax").await["terms"], Value::Null);
-    assert_eq!(shop.read("/ledger").await["taxes"], json!([]));
-}
-
-#[tokio::test(start_paused = true)]
 async fn settings_page_validates_and_saves() {
     let fixture = RelayFixture::open().await;
     let mut staff = signed_in(&fixture.world, ORGANISATION).await;

@@ -5,7 +5,7 @@ use krilla::geom::{PathBuilder, Point, Rect, Size, Transform};
 use krilla::image::Image;
 use krilla::paint::{Fill, Stroke, StrokeDash};
 use krilla::surface::Surface;
-use krilla::tagging::{ArtifactType, ContentTag, SpanTag, Tag, TagGroup, TagKind};
+use krilla::tagging::{Artifact, ArtifactType, ContentTag, SpanTag, Tag, TagGroup, TagKind};
 
 use crate::colour::BORDER_GREY;
 use crate::qr_code::Code;
@@ -70,7 +70,7 @@ impl<'a> Canvas<'a> {
     /// Draws a decorative image at this size.
     pub(crate) fn image(&mut self, image: &Image, (x, y): (f32, f32), (width, height): (f32, f32)) {
         let Some(size) = Size::from_wh(width, height) else { return };
-        self.surface.start_tagged(ContentTag::Artifact(ArtifactType::Other));
+        self.surface.start_tagged(ContentTag::Artifact(Artifact::with_kind(ArtifactType::Other)));
         self.surface.push_transform(&Transform::from_translate(x, y));
         self.surface.draw_image(image.clone(), size);
         self.surface.pop();
@@ -106,7 +106,7 @@ impl<'a> Canvas<'a> {
     }
 
     fn decorate(&mut self, path: PathBuilder) {
-        self.surface.start_tagged(ContentTag::Artifact(ArtifactType::Other));
+        self.surface.start_tagged(ContentTag::Artifact(Artifact::with_kind(ArtifactType::Other)));
         self.draw(path);
         self.surface.end_tagged();
     }

@@ -1,6 +1,6 @@
 //! The PDF as a whole: pages, outline, tags and metadata.
 
-use krilla::configure::{Configuration, Validator};
+use krilla::configure::{Accessibility, ConfigurationBuilder};
 use krilla::destination::XyzDestination;
 use krilla::error::KrillaResult;
 use krilla::geom::Point;
@@ -36,7 +36,10 @@ pub fn pdf_with_images(content: &TicketDocument, images: &TicketImages) -> Resul
 }
 
 fn write(content: &TicketDocument, images: &TicketImages, codes: &[Code], fonts: Fonts) -> KrillaResult<Vec<u8>> {
-    let configuration = Configuration::new_with_validator(Validator::UA1);
+    let configuration = ConfigurationBuilder::new()
+        .with_accessibility_validator(Accessibility::UA1)
+        .finish()
+        .expect("PDF/UA-1 has a PDF version");
     let mut document = Document::new_with(SerializeSettings { configuration, ..SerializeSettings::default() });
     let layout = Layout::new(content, images, fonts);
     let language = language(&content.language);

@@ -11,7 +11,7 @@
 //! number                   1/2
 //! ```
 
-use krilla::configure::{Configuration, Validator};
+use krilla::configure::{Accessibility, ConfigurationBuilder};
 use krilla::destination::XyzDestination;
 use krilla::error::KrillaResult;
 use krilla::geom::Point;
@@ -86,7 +86,10 @@ pub fn receipts_pdf(receipts: &[Receipt], language_tag: &str, made_at_millis: u6
 }
 
 fn write(receipts: &[Receipt], language_tag: &str, made_at_millis: u64, fonts: Fonts) -> KrillaResult<Vec<u8>> {
-    let configuration = Configuration::new_with_validator(Validator::UA1);
+    let configuration = ConfigurationBuilder::new()
+        .with_accessibility_validator(Accessibility::UA1)
+        .finish()
+        .expect("PDF/UA-1 has a PDF version");
     let mut document = Document::new_with(SerializeSettings { configuration, ..SerializeSettings::default() });
     let language = language(language_tag);
     let mut tags = TagTree::new().with_lang(Some(language.clone()));

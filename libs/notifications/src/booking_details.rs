@@ -9,7 +9,7 @@ use crate::{seats, time_zones};
 use jiff::tz::{TimeZone, TimeZoneDatabase};
 use std::sync::Arc;
 use vestibule_documents::isolate;
-use vestibule_engine::{BoughtView, CategoryId, Money, OrderLines, OrderView, PassRules, Picture, Places, Timestamp};
+use vestibule_engine::{CategoryId, Money, OrderLines, OrderView, PassRules, Picture, Places, Timestamp};
 use vestibule_web::views::{self, Moment, SeatKind};
 use vestibule_web::{Language, Words};
 
@@ -192,7 +192,6 @@ pub(crate) fn place_names(places: &Places, seating: &ShowtimeSeats, words: Words
 /// Returns an order's valid tickets, sorted as on the order page.
 pub(crate) fn tickets(
     mut passes: Vec<OrderPass>,
-    bought: &BoughtView,
     seating: &ShowtimeSeats,
     info: &ShowtimeInfo,
     language: Language,
@@ -206,8 +205,6 @@ pub(crate) fn tickets(
         let kind = seat_of(&pass).and_then(|seat| seats::kind_of(map, index, seat));
         let mark = kind
             .map(|kind| words.word(if kind == SeatKind::Wheelchair { "pass-wheelchair" } else { "pass-companion" }));
-        let list_price = info.terms.prices_of(bought.order.hold).get(usize::from(category.0));
-        let price = line.as_ref().map(|line| &line.price).or(list_price);
         let text = |text: &String| (!text.is_empty()).then(|| isolate(text.clone()));
         let local = |at: Timestamp| Moment { millis: at.0 as i64, zone: info.schedule.venue.time_zone.clone() };
         let periods: Vec<_> =
@@ -218,9 +215,9 @@ pub(crate) fn tickets(
             validity: info.options.windows_of(category).next().map(|first| (first.from, periods.join("; "))),
             valid_until: info.options.windows_of(category).last().map(|it| it.until),
             accessibility_label: mark,
-            type_name: line.as_ref().and_then(|line| text(&line.type_name)),
-            condition: line.as_ref().and_then(|line| text(&line.condition)),
-            price: price.map(|price| words.money_column(&money_view(*price))),
+            type_name: text(&line.type_name),
+            condition: text(&line.condition),
+            price: Some(words.money_column(&money_view(line.price))),
             code: pass.code,
         })
     };

@@ -8,7 +8,7 @@ use crate::email::{Email, EmailReason};
 use crate::email_template::{EmailKind, EmailTemplate};
 use crate::error::ComposeError;
 use crate::links::order_number;
-use crate::passes::lines_if_supported;
+use crate::passes::order_lines;
 use crate::reader::CachedReader;
 use crate::webhook_endpoint::{DisabledReason, endpoint_name};
 use std::sync::Arc;
@@ -107,10 +107,11 @@ impl Composer {
         let seating = reader.showtime_seats(order.showtime).await?;
         let info = reader.showtime_info(order.showtime).await?;
         let keys = reader.keys().await?;
-        let lines = lines_if_supported(self.cluster(), order.order).await?;
-        let categories = lines.iter().flat_map(|all| &all.lines).filter(|it| !it.is_exchanged).map(|it| it.category);
+        let lines = order_lines(self.cluster(), order.order).await?;
+        let categories = lines.lines.iter().filter(|it| !it.is_exchanged).map(|it| it.category);
         let show = Show::new(&info, format!("{}@{}", order.order, self.host())).for_places(&info, categories);
-        let passes = if show.is_canceled { Vec::new() } else { keys.0.of_buyer(bought, lines.as_ref())? };
+        let passes =
+            if show.is_canceled { Vec::new() } else { keys.0.of_lines(&lines, vestibule_engine::PassHolder::Buyer)? };
         let has_sent_tickets = passes.iter().any(|it| it.is_valid() && it.sent.is_some());
         let had_tickets = order.state == OrderState::Completed || bought.refunded != Default::default();
         Ok(BookingDetails {
@@ -120,13 +121,11 @@ impl Composer {
             show,
             name: bought.name.clone(),
             number: Some(order_number(order.order)),
-            paid: had_tickets.then(|| money_view(booking_details::order_price(order, lines.as_ref()))),
-            tickets: booking_details::tickets(passes, bought, &seating, &info, language),
+            paid: had_tickets.then(|| money_view(booking_details::order_price(order, Some(&lines)))),
+            tickets: booking_details::tickets(passes, &seating, &info, language),
             has_sent_tickets,
-            pass_rules: lines.as_ref().map(|all| all.rules).unwrap_or_default(),
-            adjustments: lines
-                .map(|all| booking_details::Adjustments::new(order, &all, &seating, vestibule_web::Words::of(language)))
-                .unwrap_or_default(),
+            pass_rules: lines.rules,
+            adjustments: booking_details::Adjustments::new(order, &lines, &seating, vestibule_web::Words::of(language)),
             link: self.url(&format!("/t/{}?lang={}", keys.1.code(order.order, link), language.code())),
         })
     }

@@ -7,7 +7,7 @@ use crate::email_template::EmailTemplate;
 use crate::error::ComposeError;
 use crate::notice::{Notice, PendingTransfer, Repayment, RepaymentRoute};
 use crate::organisation::bank_details;
-use crate::passes::{RETURN_REASON, lines_if_supported};
+use crate::passes::{RETURN_REASON, order_lines};
 use crate::reader::ShowtimeSeats;
 use vestibule_engine::{
     Addressee, BY_CASH, BY_TERMINAL, BY_TRANSFER, CounterEntryKind, Event, EventRecord, Money, News, OrderChanged,
@@ -71,7 +71,7 @@ impl Composer {
 
     /// Whether a refund was paid out as part of a void or an exchange.
     async fn settles_void_or_exchange(&self, order: &OrderView, refund: PaymentId) -> Result<bool, ComposeError> {
-        let Some(lines) = lines_if_supported(self.cluster(), order.order).await? else { return Ok(false) };
+        let lines = order_lines(self.cluster(), order.order).await?;
         let kind = lines.counter.entries.iter().find(|entry| entry.payment == refund).map(|entry| entry.kind);
         Ok(matches!(kind, Some(CounterEntryKind::Void | CounterEntryKind::Exchange)))
     }

@@ -8,7 +8,7 @@ use crate::error::ComposeError;
 use crate::links::{order_number, received_pass_path};
 use crate::notice::Notice;
 use vestibule_engine::{
-    Addressee, BoughtView, ERASED_ADDRESS, Event, LineState, News, OrderId, OrderLines, PassHolder, PassTransfer,
+    Addressee, ERASED_ADDRESS, Event, LineState, News, OrderId, OrderLines, PassHolder, PassTransfer,
     PassTransferState, canonical_email,
 };
 use vestibule_web::Language;
@@ -50,7 +50,6 @@ impl Composer {
     /// Loads the booking details for the recipient of a transfer: one ticket at most, and no name or price.
     pub async fn recipient_facts(
         &self,
-        bought: &BoughtView,
         lines: &OrderLines,
         transfer: &PassTransfer,
         language: Language,
@@ -74,7 +73,7 @@ impl Composer {
             name: None,
             number: Some(order_number(order)),
             paid: None,
-            tickets: booking_details::tickets(passes, bought, &seating, &info, language),
+            tickets: booking_details::tickets(passes, &seating, &info, language),
             has_sent_tickets: false,
             pass_rules: lines.rules,
             adjustments: Default::default(),
@@ -91,11 +90,11 @@ impl Composer {
         event: &Event,
     ) -> Result<Option<Email>, ComposeError> {
         let Some(facts) = self.transfer_facts(order, number).await? else { return Ok(None) };
-        let TransferFacts { buyer, lines, transfer } = &facts;
+        let TransferFacts { lines, transfer, .. } = &facts;
         if transfer.email == ERASED_ADDRESS {
             return Ok(None);
         }
-        let booking = self.recipient_facts(&buyer.bought, lines, transfer, language_of(transfer.language)).await?;
+        let booking = self.recipient_facts(lines, transfer, language_of(transfer.language)).await?;
         let reason = match *event {
             Event::RecipientInformed { news, .. }
                 if self.has_opted_out(news, lines.showtime, &transfer.email).await? =>
@@ -119,9 +118,7 @@ impl Composer {
         let Some(facts) = self.transfer_facts(order, number).await? else { return Ok(None) };
         let TransferFacts { buyer, lines, transfer } = &facts;
         let (booking, to) = match facts.sender() {
-            Some(own) => {
-                (self.recipient_facts(&buyer.bought, lines, own, language_of(own.language)).await?, &own.email)
-            }
+            Some(own) => (self.recipient_facts(lines, own, language_of(own.language)).await?, &own.email),
             None => {
                 (self.facts(&buyer.bought, buyer.link, language_of(buyer.language)).await?, &buyer.bought.order.email)
             }

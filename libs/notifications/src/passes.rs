@@ -76,8 +76,8 @@ pub struct OrderPass {
     /// The ticket number: the order number and the line's position, such as `1-0042-2`. Refunds and transfers do not
     /// change it.
     pub number: String,
-    /// Its order line; `None` while the cluster is being upgraded.
-    pub line: Option<OrderLine>,
+    /// Its order line.
+    pub line: OrderLine,
     /// The viewer's pending or accepted transfer of the pass.
     pub sent: Option<PassTransfer>,
     /// Whether the viewer holds the pass, but gets its code only shortly before the start.
@@ -94,18 +94,14 @@ impl OrderPass {
 
     /// Whether the pass admits somebody, who need not be the viewer.
     pub fn is_valid(&self) -> bool {
-        self.line.as_ref().map_or(self.pass.code.is_some(), |line| line.state.is_valid())
+        self.line.state.is_valid()
     }
 }
 
-/// Returns an order's lines, or `None` while the cluster is being upgraded and no pass can have been transferred.
-pub async fn lines_if_supported(cluster: &ClusterCalls, order: OrderId) -> Result<Option<OrderLines>, CallError> {
-    match cluster.order_lines(order).await {
-        Ok(Some(lines)) => Ok(Some(*lines)),
-        Ok(None) => Err(CallError::Refused { refusal: vestibule_engine::Refusal::NoSuchOrder, replayed: false }),
-        Err(CallError::Upgrading) => Ok(None),
-        Err(error) => Err(error),
-    }
+/// Returns an order's lines, and fails if there is no such order.
+pub async fn order_lines(cluster: &ClusterCalls, order: OrderId) -> Result<OrderLines, CallError> {
+    let missing = CallError::Refused { refusal: vestibule_engine::Refusal::NoSuchOrder, replayed: false };
+    Ok(*cluster.order_lines(order).await?.ok_or(missing)?)
 }
 
 /// The private pass keys of the cluster.
@@ -165,30 +161,12 @@ impl PassKeys {
             let sent = sent.filter(|it| it.state != PassTransferState::Cancelled).cloned();
             let code_available_at = if is_withheld { all.rules.codes_at() } else { None };
             let number = ticket_number(all.order, position);
-            Ok(OrderPass { pass, number, line: Some(line.clone()), sent, is_withheld, code_available_at })
+            Ok(OrderPass { pass, number, line: line.clone(), sent, is_withheld, code_available_at })
         };
         let mut passes =
             all.lines.iter().zip(1..).filter(is_visible).map(pass).collect::<Result<Vec<_>, ComposeError>>()?;
         passes.sort_by_key(|pass| !pass.is_valid());
         Ok(passes)
-    }
-
-    /// Returns the buyer's passes. `lines` is the result of [`lines_if_supported`].
-    pub fn of_buyer(&self, bought: &BoughtView, lines: Option<&OrderLines>) -> Result<Vec<OrderPass>, ComposeError> {
-        match lines {
-            Some(lines) => self.of_lines(lines, PassHolder::Buyer),
-            None => {
-                let numbered = |(pass, position)| OrderPass {
-                    pass,
-                    number: ticket_number(bought.order.order, position),
-                    line: None,
-                    sent: None,
-                    is_withheld: false,
-                    code_available_at: None,
-                };
-                Ok(self.of_order(bought)?.into_iter().zip(1..).map(numbered).collect())
-            }
-        }
     }
 
     /// Derives an order's passes from its places: the valid ones if it is paid, then void ones for refunded places. This

@@ -187,8 +187,8 @@ impl CachedReader {
             let DirectoryAnswer::Showtime(Some(record)) = answer else { return Err(missing(id)) };
             let answer = self.cluster.ask_directory(&DirectoryQuery::Event(record.event), Linearizable).await?;
             let DirectoryAnswer::Event(Some(entry)) = answer else { return Err(missing(record.event)) };
-            let schedule = *self.cluster.showtime_schedule(id, Linearizable).await?.ok_or(CallError::Upgrading)?;
-            let terms = *self.cluster.showtime_terms(id, Linearizable).await?.ok_or(CallError::Upgrading)?;
+            let schedule = *self.cluster.showtime_schedule(id, Linearizable).await?.ok_or_else(|| missing(id))?;
+            let terms = *self.cluster.showtime_terms(id, Linearizable).await?.ok_or_else(|| missing(id))?;
             let wanted = [ProfileOf::Event(record.event), ProfileOf::Venue(record.venue)];
             let mut profiles = self.cluster.profiles(wanted.to_vec(), Linearizable).await?;
             let [event, venue] = wanted.map(|of| profiles.remove(&of).unwrap_or_default());

@@ -67,13 +67,11 @@ impl Composer {
         self.is_listed(Suppression::Bounced(ExactAddress::of(email))).await
     }
 
-    /// Records or clears a hard bounce. Does nothing until the cluster is upgraded.
+    /// Records or clears a hard bounce.
     pub async fn set_hard_bounced(&self, email: &str, has_bounced: bool) -> Result<(), ComposeError> {
         let command = StaffCommand::SetSuppressed(Suppression::Bounced(ExactAddress::of(email)), has_bounced);
-        match self.cluster().staff(self.request(), command).await {
-            Ok(_) | Err(CallError::Upgrading) => Ok(()),
-            Err(error) => Err(error.into()),
-        }
+        self.cluster().staff(self.request(), command).await?;
+        Ok(())
     }
 
     /// The tag that identifies an email in a bounce. `None` if the key is unavailable.

@@ -8,7 +8,7 @@ use csv::{ReaderBuilder, StringRecord};
 use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
 
 /// Candidate delimiters, most likely first.
-const DELIMITERS: [u8; 4] = [b';', b',', b'\t', b'|'];
+const DELIMITERS: [u8; 4] = *b";,\t|";
 /// A longer cell indicates an unbalanced quotation mark.
 const CELL_LEN_MAX: usize = 10_000;
 /// The reader keeps all cells of a line, and needs up to 16 bytes for each.

@@ -1267,11 +1267,9 @@ pub struct Request {
     #[prost(uint32, tag = "3")]
     pub patience_ms: u32,
     /// The gateway's request id, if any, for correlating logs. In a sampled trace, a space and a W3C `traceparent` follow.
-    /// Nodes of level 3 and below ignore the whole field then.
     #[prost(string, tag = "6")]
     pub request_id: ::prost::alloc::string::String,
     /// Asks the node to forward the request if another node leads the group. For callers that cannot reach the leader.
-    /// Level 2 nodes ignore this field and answer NOT_LEADER.
     #[prost(bool, tag = "7")]
     pub forward: bool,
     /// Set by the node that forwards a request. A request is forwarded at most once.
@@ -1537,7 +1535,7 @@ pub struct StatusResponse {
     pub memory_limit_bytes: u64,
     #[prost(enumeration = "MemoryState", tag = "42")]
     pub memory: i32,
-    /// The node's time, in milliseconds since the Unix epoch; 0 from level 2 nodes.
+    /// The node's time, in milliseconds since the Unix epoch.
     #[prost(uint64, tag = "50")]
     pub now: u64,
     /// The nodes to which this node recently forwarded requests, because callers could not reach them.
@@ -1755,32 +1753,6 @@ pub mod access_client {
             self.inner = self.inner.max_encoding_message_size(limit);
             self
         }
-        /// Multiplexes all of a gateway's requests to a node on one stream. Responses carry their request's id and arrive
-        /// in any order.
-        pub async fn session(
-            &mut self,
-            request: impl tonic::IntoStreamingRequest<Message = super::Request>,
-        ) -> std::result::Result<
-            tonic::Response<tonic::codec::Streaming<super::Response>>,
-            tonic::Status,
-        > {
-            self.inner
-                .ready()
-                .await
-                .map_err(|e| {
-                    tonic::Status::unknown(
-                        format!("Service was not ready: {}", e.into()),
-                    )
-                })?;
-            let codec = tonic_prost::ProstCodec::default();
-            let path = http::uri::PathAndQuery::from_static(
-                "/vestibule.v1.Access/Session",
-            );
-            let mut req = request.into_streaming_request();
-            req.extensions_mut()
-                .insert(GrpcMethod::new("vestibule.v1.Access", "Session"));
-            self.inner.streaming(req, path, codec).await
-        }
         /// Streams a group's events in order, starting at a sequence number. The stream does not end.
         pub async fn watch(
             &mut self,
@@ -1893,18 +1865,6 @@ pub mod access_server {
     /// Generated trait containing gRPC methods that should be implemented for use with AccessServer.
     #[async_trait]
     pub trait Access: std::marker::Send + std::marker::Sync + 'static {
-        /// Server streaming response type for the Session method.
-        type SessionStream: tonic::codegen::tokio_stream::Stream<
-                Item = std::result::Result<super::Response, tonic::Status>,
-            >
-            + std::marker::Send
-            + 'static;
-        /// Multiplexes all of a gateway's requests to a node on one stream. Responses carry their request's id and arrive
-        /// in any order.
-        async fn session(
-            &self,
-            request: tonic::Request<tonic::Streaming<super::Request>>,
-        ) -> std::result::Result<tonic::Response<Self::SessionStream>, tonic::Status>;
         /// Server streaming response type for the Watch method.
         type WatchStream: tonic::codegen::tokio_stream::Stream<
                 Item = std::result::Result<super::WatchItem, tonic::Status>,
@@ -2017,50 +1977,6 @@ pub mod access_server {
         }
         fn call(&mut self, req: http::Request<B>) -> Self::Future {
             match req.uri().path() {
-                "/vestibule.v1.Access/Session" => {
-                    #[allow(non_camel_case_types)]
-                    struct SessionSvc<T: Access>(pub Arc<T>);
-                    impl<T: Access> tonic::server::StreamingService<super::Request>
-                    for SessionSvc<T> {
-                        type Response = super::Response;
-                        type ResponseStream = T::SessionStream;
-                        type Future = BoxFuture<
-                            tonic::Response<Self::ResponseStream>,
-                            tonic::Status,
-                        >;
-                        fn call(
-                            &mut self,
-                            request: tonic::Request<tonic::Streaming<super::Request>>,
-                        ) -> Self::Future {
-                            let inner = Arc::clone(&self.0);
-                            let fut = async move {
-                                <T as Access>::session(&inner, request).await
-                            };
-                            Box::pin(fut)
-                        }
-                    }
-                    let accept_compression_encodings = self.accept_compression_encodings;
-                    let send_compression_encodings = self.send_compression_encodings;
-                    let max_decoding_message_size = self.max_decoding_message_size;
-                    let max_encoding_message_size = self.max_encoding_message_size;
-                    let inner = self.inner.clone();
-                    let fut = async move {
-                        let method = SessionSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
-                        let mut grpc = tonic::server::Grpc::new(codec)
-                            .apply_compression_config(
-                                accept_compression_encodings,
-                                send_compression_encodings,
-                            )
-                            .apply_max_message_size_config(
-                                max_decoding_message_size,
-                                max_encoding_message_size,
-                            );
-                        let res = grpc.streaming(method, req).await;
-                        Ok(res)
-                    };
-                    Box::pin(fut)
-                }
                 "/vestibule.v1.Access/Watch" => {
                     #[allow(non_camel_case_types)]
                     struct WatchSvc<T: Access>(pub Arc<T>);
@@ -2291,7 +2207,6 @@ pub mod batch_access_client {
     )]
     use tonic::codegen::*;
     use tonic::codegen::http::Uri;
-    /// Nodes of level 3 and below answer UNIMPLEMENTED. Callers then use `Access.Session`.
     #[derive(Debug, Clone)]
     pub struct BatchAccessClient<T> {
         inner: tonic::client::Grpc<T>,
@@ -2372,7 +2287,8 @@ pub mod batch_access_client {
             self.inner = self.inner.max_encoding_message_size(limit);
             self
         }
-        /// Like `Access.Session`, with all requests or responses that are ready at the same time in one message.
+        /// Multiplexes all of a gateway's requests to a node on one stream. A message has all requests or responses that are
+        /// ready at the same time. Responses carry their request's id and arrive in any order.
         pub async fn session(
             &mut self,
             request: impl tonic::IntoStreamingRequest<Message = super::RequestBatch>,
@@ -2419,13 +2335,13 @@ pub mod batch_access_server {
             >
             + std::marker::Send
             + 'static;
-        /// Like `Access.Session`, with all requests or responses that are ready at the same time in one message.
+        /// Multiplexes all of a gateway's requests to a node on one stream. A message has all requests or responses that are
+        /// ready at the same time. Responses carry their request's id and arrive in any order.
         async fn session(
             &self,
             request: tonic::Request<tonic::Streaming<super::RequestBatch>>,
         ) -> std::result::Result<tonic::Response<Self::SessionStream>, tonic::Status>;
     }
-    /// Nodes of level 3 and below answer UNIMPLEMENTED. Callers then use `Access.Session`.
     #[derive(Debug)]
     pub struct BatchAccessServer<T> {
         inner: Arc<T>,

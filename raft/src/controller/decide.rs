@@ -14,7 +14,7 @@ use super::view::{LeaderView, ObservedGroup, View};
 use crate::types::NodeId;
 use std::collections::BTreeSet;
 use vestibule_cluster::placement::{self, Voters};
-use vestibule_engine::{GroupId, Level, NodeState};
+use vestibule_engine::{GroupId, LEVEL_SERVED_MIN, Level, NodeState};
 use vestibule_proto::v1;
 
 /// The maximum number of groups that may change their members at the same time.
@@ -390,18 +390,27 @@ fn plan_node_removals(view: &View, decision: &mut Decision) {
 
 /// Raises groups to the newest level that all nodes and clients support. The directory goes first, because nodes that
 /// join later must support its level.
+///
+/// Nothing sells below [`LEVEL_SERVED_MIN`], so that raise waits for no hold, no client and no silent node.
 fn plan_level_upgrades(view: &View, decision: &mut Decision) {
     let led = |group: GroupId| view.groups.get(&group).and_then(|group| group.leader_view.as_ref());
     let directory = led(GroupId::DIRECTORY).map_or(1, |directory| directory.level);
+    if directory < LEVEL_SERVED_MIN
+        && let Some((node, _)) = view.nodes.iter().find(|(_, node)| node.is_outdated)
+    {
+        decision.obstacles.push(format!("node {node} runs a release that is too old for a rolling upgrade: stop it"));
+        return;
+    }
+    let supported = view.level_max().unwrap_or_default().max(LEVEL_SERVED_MIN);
     for &group in view.groups.keys() {
-        let to = match view.level_max() {
+        let to = match group {
+            GroupId::DIRECTORY => supported,
+            _ if directory < LEVEL_SERVED_MIN => continue,
             // Every node, even one that is unreachable now, has shown that it supports the directory's level.
             _ if view.is_planned(group) => directory,
-            Some(level_max) if group == GroupId::DIRECTORY => level_max,
-            Some(level_max) => level_max.min(directory),
-            None => continue,
+            _ => supported.min(directory),
         };
-        if let Some(led) = led(group).filter(|led| led.level < to || led.level > 1 && !led.has_history) {
+        if let Some(led) = led(group).filter(|led| led.level < to || !led.has_history) {
             decision.steps.push(Step::Raise { group, to: to.max(led.level) });
         }
     }

@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 use vestibule_cluster::node_health::HealthReports;
 use vestibule_cluster::placement::Zones;
-use vestibule_engine::{GroupId, GroupPlan, Level, NodeState, Timestamp};
+use vestibule_engine::{GroupId, GroupPlan, LEVEL_SERVED_MIN, Level, NodeState, Timestamp};
 use vestibule_proto::v1;
 
 /// A node as the controller sees it.
@@ -35,6 +35,8 @@ pub(crate) struct ObservedNode {
     pub(crate) is_memory_spent: bool,
     /// The newest level that its program and all its clients support.
     pub(crate) level_max: Level,
+    /// Whether the node responded, with a program that is too old for this one.
+    pub(crate) is_outdated: bool,
 }
 
 /// A group's membership, as its leader reports it.
@@ -131,6 +133,7 @@ impl View {
                 is_memory_spent: report.is_some_and(is_memory_spent),
                 is_disk_full: report.is_some_and(|report| report.disk_full),
                 level_max: report.map_or(1, level_max),
+                is_outdated: report.is_some_and(|report| report.level_max < LEVEL_SERVED_MIN),
                 is_healthy: report.is_some_and(can_lead),
             };
             (record.node.0, seen)

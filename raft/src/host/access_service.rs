@@ -5,7 +5,7 @@ use crate::checkpoint::Reading;
 use crate::group::{Group, Groups};
 use crate::host::clients::Clients;
 use crate::host::memory_watch::MemoryWatch;
-use crate::host::session::{RequestBatches, ResponseBatch, STALENESS_MAX, Sessions, outdated_client_error};
+use crate::host::session::{ResponseBatch, STALENESS_MAX, Sessions, outdated_client_error};
 use crate::host::steps;
 use crate::instruments::Instruments;
 use crate::peers::Peers;
@@ -37,10 +37,6 @@ use vestibule_proto::v1;
 use vestibule_proto::v1::access_server::Access;
 use vestibule_proto::v1::batch_access_server::BatchAccess;
 
-/// The first level whose programs have batch sessions. The simulator emulates older programs.
-const BATCH_LEVEL: Level = 4;
-/// How many requests of a plain session are accepted at once.
-const READY_REQUESTS_MAX: usize = 256;
 /// The maximum number of events in one message of a watch.
 const EVENTS_MAX: usize = 512;
 /// How long the reader of a watch may block before it is disconnected.
@@ -94,26 +90,15 @@ impl BatchAccess for AccessService {
         &self,
         request: Request<Streaming<v1::RequestBatch>>,
     ) -> Result<Response<Self::SessionStream>, Status> {
-        if self.program_level < BATCH_LEVEL {
-            return Err(Status::unimplemented("this version has no batch sessions"));
-        }
-        let batches = self.open_session(request, |inbound| inbound.map(|batch| unpack_requests(batch?)).boxed())?;
+        let batches = self.open_session(request)?;
         Ok(Response::new(batches.map_ok(|responses| v1::ResponseBatch { responses }).boxed()))
     }
 }
 
 #[tonic::async_trait]
 impl Access for AccessService {
-    type SessionStream = BoxStream<'static, Result<v1::Response, Status>>;
     type WatchStream = BoxStream<'static, Result<v1::WatchItem, Status>>;
     type BackupStream = BoxStream<'static, Result<v1::SnapshotChunk, Status>>;
-
-    async fn session(&self, request: Request<Streaming<v1::Request>>) -> Result<Response<Self::SessionStream>, Status> {
-        let batches = self.open_session(request, |inbound| {
-            inbound.try_ready_chunks(READY_REQUESTS_MAX).map_err(|error| error.1).boxed()
-        })?;
-        Ok(Response::new(batches.map_ok(|batch| futures::stream::iter(batch).map(Ok)).try_flatten().boxed()))
-    }
 
     async fn watch(&self, request: Request<v1::WatchRequest>) -> Result<Response<Self::WatchStream>, Status> {
         let reader_level = level_of(&request);
@@ -246,7 +231,7 @@ impl Access for AccessService {
             log_sync_micros: self.wal.stats().sync_mean_nanos / 1_000,
             level_max: self.program_level,
             version: crate::version::reported_version().to_owned(),
-            // Controllers of every release raise the cluster only to a level that all clients support.
+            // Controllers raise the cluster only to a level that all clients support.
             clients_level: self.clients.level().into_iter().chain(held).min().unwrap_or_default(),
             disk_free_bytes,
             disk_size_bytes,
@@ -283,18 +268,17 @@ impl Access for AccessService {
 }
 
 impl AccessService {
-    fn open_session<T>(
+    fn open_session(
         &self,
-        request: Request<T>,
-        into_batches: fn(T) -> RequestBatches,
+        request: Request<Streaming<v1::RequestBatch>>,
     ) -> Result<ReceiverStream<ResponseBatch>, Status> {
         let level = level_of(&request);
         let may_change_cluster = self.guard.may_change_cluster(&request);
-        if level < self.directory_level() {
+        if outdated_client_error(level, self.directory_level()).is_some() {
             self.admit(&request)?;
         }
         let (responses, outbound) = mpsc::channel(1);
-        let requests = into_batches(request.into_inner());
+        let requests = request.into_inner().map(|batch| unpack_requests(batch?)).boxed();
         let served = self.sessions.serve(level, may_change_cluster, requests, responses);
         let connected = self.clients.connect(level);
         let stop = self.stop.clone();

@@ -11,6 +11,7 @@ use crate::peers::convert;
 use crate::peers::metadata::{
     CLUSTER_KEY, FROM_ADDRESS_KEY, FROM_INCARNATION_KEY, FROM_KEY, RESTORE_KEY, TO_INCARNATION_KEY, TO_KEY,
 };
+use crate::peers::release_check::outdated_node_error;
 use crate::peers::rollback::RolledBack;
 use crate::peers::roster::permanent_rejection;
 use crate::peers::snapshot;
@@ -23,7 +24,7 @@ use tokio::time::Instant;
 use tonic::{Request, Response, Status, Streaming};
 use vestibule_cluster::node_health::NodeHealth;
 use vestibule_cluster::wire::level_of;
-use vestibule_engine::{GroupId, Level};
+use vestibule_engine::{GroupId, LEVEL_SERVED_MIN, Level};
 use vestibule_proto::v1;
 use vestibule_proto::v1::consensus_server::Consensus;
 
@@ -92,9 +93,11 @@ impl ConsensusService {
     fn check_level_support(&self, from: NodeId, program_level: Level) -> Result<(), Status> {
         let directory = self.replicas.groups.get(GroupId::DIRECTORY);
         let level = directory.map_or(1, |directory| directory.state.progress().level);
-        let outdated =
-            |reason| permanent_rejection(Expulsion::Outdated, format!("the program of node {from} {reason}"));
-        vestibule_engine::check_not_outdated(program_level).map_err(outdated)?;
+        if program_level < LEVEL_SERVED_MIN && level < LEVEL_SERVED_MIN {
+            // The caller's cluster may be healthy, so this node is the one that stops.
+            self.replicas.shared.fail.send_replace(Some(outdated_node_error(from)));
+            return Err(Status::unavailable("this node runs a release that is too new for the cluster, and stops"));
+        }
         if program_level >= level {
             return Ok(());
         }

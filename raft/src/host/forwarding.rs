@@ -15,12 +15,9 @@ use std::time::Duration;
 use tokio::sync::Semaphore;
 use tokio::time::Instant;
 use vestibule_cluster::grpc::{Session, SessionError};
-use vestibule_engine::Level;
 use vestibule_proto::v1;
 use vestibule_proto::v1::failure::Kind;
 
-/// The first level that supports forwarding.
-const FORWARDING_LEVEL: Level = 3;
 /// The maximum number of concurrently forwarded requests. Further callers try another node.
 const IN_FLIGHT_MAX: usize = 4_096;
 /// The leader gives up this much earlier than this node, so that its answer arrives in time.
@@ -32,7 +29,6 @@ const RECENT_WINDOW: Duration = Duration::from_secs(10);
 
 /// Forwards requests from this node to group leaders.
 pub(crate) struct Forwarding {
-    program_level: Level,
     peers: Arc<Peers>,
     instruments: Arc<Instruments>,
     in_flight: Semaphore,
@@ -46,9 +42,9 @@ struct Link {
 }
 
 impl Forwarding {
-    pub(crate) fn new(program_level: Level, peers: Arc<Peers>, instruments: Arc<Instruments>) -> Self {
+    pub(crate) fn new(peers: Arc<Peers>, instruments: Arc<Instruments>) -> Self {
         let under_way = Semaphore::new(IN_FLIGHT_MAX);
-        Self { program_level, peers, instruments, in_flight: under_way, links: Mutex::default() }
+        Self { peers, instruments, in_flight: under_way, links: Mutex::default() }
     }
 
     fn links(&self) -> MutexGuard<'_, BTreeMap<NodeId, Link>> {
@@ -74,11 +70,7 @@ impl Forwarding {
         sender: v1::Sender,
     ) -> Option<v1::Response> {
         let (leader, address) = group.leader()?;
-        if self.program_level < FORWARDING_LEVEL
-            || leader == group.node
-            || address.is_empty()
-            || self.peers.health.has_better_forwarder(leader)
-        {
+        if leader == group.node || address.is_empty() || self.peers.health.has_better_forwarder(leader) {
             return None;
         }
         let _place = self.in_flight.try_acquire().ok()?;

@@ -75,7 +75,7 @@ impl Heartbeats {
         let mut clock = interval(self.interval);
         clock.set_missed_tick_behavior(MissedTickBehavior::Delay);
         let mut received = BTreeMap::new();
-        for round in 0_u64.. {
+        for round in 0..=u64::MAX {
             clock.tick().await;
             let now = Instant::now();
             self.groups.all().iter().for_each(|group| group.update_timer(now));

@@ -27,6 +27,7 @@ use crate::host::memory_watch::MemoryWatch;
 use crate::host::transitions::Transitions;
 use crate::host::vote_recovery::VoteRecovery;
 use crate::peers::Peers;
+use crate::peers::release_check::check_releases;
 use crate::state::GroupState;
 use crate::stop::{Stop, supervise};
 use crate::types::{LogId, NodeId, to_log_id, to_position};
@@ -37,7 +38,7 @@ use std::io;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
-use vestibule_engine::{GroupId, Level};
+use vestibule_engine::{GroupId, LEVEL_SERVED_MIN, Level};
 
 /// How long a group without a usable checkpoint waits before it asks the other nodes again.
 const FETCH_INTERVAL: Duration = Duration::from_millis(500);
@@ -71,12 +72,16 @@ pub(crate) struct Replicas {
 }
 
 impl Replicas {
-    /// Starts the directory, and then every group that is placed here or has data here.
-    pub(crate) async fn start_all(&self) -> Result<(), StartError> {
+    /// Starts the directory, and then every group that is placed here or has data here. `seeds` are the addresses
+    /// through which this node joins.
+    pub(crate) async fn start_all(&self, seeds: &[String]) -> Result<(), StartError> {
         let directory = self.open_state(GroupId::DIRECTORY).await?;
         let desired = read_desired_placement(&directory);
         self.shared.roster.set_names(read_node_names(&directory));
         self.shared.roster.update(&desired.nodes);
+        if directory.progress().level < LEVEL_SERVED_MIN {
+            self.check_running_releases(seeds).await?;
+        }
         self.start_with(directory).await?;
         let here = desired.placements.keys().copied().filter(|group| desired.is_placed_on(*group, self.shared.node));
         let groups: BTreeSet<GroupId> = here.chain(self.wal.groups()).collect();
@@ -96,6 +101,18 @@ impl Replicas {
             self.finish_removal(&state).await;
         }
         Ok(())
+    }
+
+    /// Fails, before this node votes or registers, if it meets a running cluster that is too old.
+    async fn check_running_releases(&self, seeds: &[String]) -> Result<(), StartError> {
+        let mut addresses = seeds.to_vec();
+        // The founders of a new cluster do not wait for each other.
+        if self.wal.group(GroupId::DIRECTORY).last().is_some() {
+            let others = self.shared.roster.members().into_iter().filter(|(node, _)| *node != self.shared.node);
+            addresses.extend(others.map(|(_, known)| known.address));
+        }
+        // Not an error in the settings, so that a supervisor tries again, and succeeds once the old nodes have stopped.
+        check_releases(&self.peers, &addresses).await.map_err(|reason| io::Error::other(reason).into())
     }
 
     /// Deletes the checkpoint that an interrupted removal has left, if there is one. The group must not be running, and

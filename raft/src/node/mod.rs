@@ -209,7 +209,7 @@ impl Node {
         let begun = async {
             // For rollback detection, the log must be ahead of every copy of it before this node contacts a peer.
             replicas.wal.write_empty_frame().await?;
-            replicas.start_all().await
+            replicas.start_all(&config.join).await
         };
         if let Err(error) = begun.await {
             // The caller may now repair the files, so nothing may write to them any more.
@@ -478,11 +478,7 @@ fn serve(
         command_len_max: replicas.wal.entry_len_max() - 64,
         groups: replicas.groups.clone(),
         peers: replicas.peers.clone(),
-        forwarding: Forwarding::new(
-            replicas.program_level,
-            replicas.peers.clone(),
-            replicas.shared.instruments.clone(),
-        ),
+        forwarding: Forwarding::new(replicas.peers.clone(), replicas.shared.instruments.clone()),
         instruments: replicas.shared.instruments.clone(),
         clock: replicas.shared.clock.clone(),
         clock_watch: replicas.shared.clock_watch.clone(),

@@ -10,16 +10,14 @@ use std::time::Duration;
 use tonic::Code;
 use vestibule_cluster::{Cluster, GrpcCluster};
 use vestibule_engine::{
-    Directory, DirectoryCommand, Envelope, GroupId, NodeNumber, NodeState, Refusal, RegisterNamedNode, RegisterNode,
-    Reply,
+    Directory, DirectoryCommand, Envelope, GroupId, LEVEL_SERVED_MIN, NodeNumber, NodeState, Refusal,
+    RegisterNamedNode, RegisterNode, Reply,
 };
 
 /// How long the directory may take to register this node before the next attempt.
 const REGISTER_TIMEOUT: Duration = Duration::from_secs(5);
 /// How often a named node checks that it still holds its name.
 const NAME_INTERVAL: Duration = Duration::from_millis(500);
-/// The first level with node names.
-const NAMES_LEVEL: u32 = 4;
 
 /// Registers this node with the directory, with its address and the incarnation of its data, unless it is registered
 /// already. A node that knows no others waits to be added.
@@ -94,7 +92,7 @@ pub(super) async fn keep_name(
         tokio::time::sleep(NAME_INTERVAL).await;
         let members = roster.members();
         let state = members.get(&id).and_then(|own| own.state);
-        let directory = groups.get(GroupId::DIRECTORY).ok().filter(|it| it.state.progress().level >= NAMES_LEVEL);
+        let directory = groups.get(GroupId::DIRECTORY).ok().filter(|it| it.state.progress().level >= LEVEL_SERVED_MIN);
         let Some(directory) = directory.filter(|_| state.is_some()) else { continue };
         is_named = is_named || read_node_names(&directory.state).contains_key(&id);
         drop(directory);

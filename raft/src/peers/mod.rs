@@ -11,6 +11,7 @@ pub(crate) mod convert;
 pub(crate) mod guard;
 pub(crate) mod health;
 pub(crate) mod metadata;
+pub(crate) mod release_check;
 pub(crate) mod rollback;
 pub(crate) mod roster;
 pub(crate) mod snapshot;
@@ -235,11 +236,21 @@ impl Peers {
     /// The status of a node and its groups.
     pub(crate) async fn status(self: &Arc<Self>, node: NodeId) -> Option<v1::StatusResponse> {
         let address = self.roster.address(node)?;
-        let mut client = AccessClient::new(self.channel(node, &address, ConnectionKind::Bulk).ok()?);
+        let status = self.request_status(self.channel(node, &address, ConnectionKind::Bulk).ok()?).await?;
+        // Another node may be listening at that address by now.
+        (status.node == node).then_some(status)
+    }
+
+    /// The status of whichever node of this cluster listens at an address.
+    async fn status_at(&self, address: &str) -> Option<v1::StatusResponse> {
+        self.request_status(self.connector.channel(address).ok()?).await
+    }
+
+    async fn request_status(&self, channel: Channel) -> Option<v1::StatusResponse> {
+        let mut client = AccessClient::new(channel);
         let asked = client.status(with_level(v1::StatusRequest {}));
         let status = tokio::time::timeout(STATUS_TIMEOUT, asked).await.ok()?.ok()?.into_inner();
-        // Another node, or another cluster, may be listening at that address by now.
-        (status.node == node && self.cluster == status.cluster).then_some(status)
+        (self.cluster == status.cluster).then_some(status)
     }
 
     /// Asks a node to take one of the controller's steps for a group.

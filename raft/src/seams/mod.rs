@@ -144,11 +144,6 @@ pub trait CheckpointStore: Send + Sync + 'static {
     /// corruption. Afterwards, versions that support only lower levels reject the whole data directory instead of
     /// trying to repair it.
     fn shut_out_below(&self, _level: Level) -> io::Result<()> {
-        self.shut_out_first_level()
-    }
-    /// Downgrade protection for level 2 only. Called only by the default implementation of
-    /// [`CheckpointStore::shut_out_below`].
-    fn shut_out_first_level(&self) -> io::Result<()> {
         Ok(())
     }
 }

@@ -57,11 +57,11 @@ fn decode(owner: Owner, slot: &[u8]) -> Result<(u64, PeerPositions), BadStamp> {
     let count = u64::from_le_bytes(count.try_into().expect("a slice of eight bytes"));
     let count = usize::try_from(count).ok().filter(|count| *count <= NODES_MAX).ok_or(BadStamp::Damaged)?;
     let words = stamp::decode_words(MAGIC, owner, slot, HEAD_WORDS + NODE_WORDS * count)?;
-    let sighting = |of: &[u64]| {
+    let sighting = |of: &[u64; NODE_WORDS]| {
         let incarnation = u128::from(of[1]) | u128::from(of[2]) << 64;
         (of[0], PeerPosition { incarnation, run: of[3], frames: of[4] })
     };
-    Ok((words[0], words[HEAD_WORDS..].chunks_exact(NODE_WORDS).map(sighting).collect()))
+    Ok((words[0], words[HEAD_WORDS..].as_chunks().0.iter().map(sighting).collect()))
 }
 
 /// Returns the newest valid slot with its generation, and the errors of any invalid slots.

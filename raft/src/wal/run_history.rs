@@ -51,7 +51,7 @@ impl RunHistory {
 
     /// The inverse of [`Self::words`].
     pub(crate) fn from_words(words: &[u64]) -> Self {
-        Self(words.chunks_exact(2).map(|run| Run { id: run[0], frames_at_startup: run[1] }).collect())
+        Self(words.as_chunks().0.iter().map(|&[id, frames_at_startup]| Run { id, frames_at_startup }).collect())
     }
 
     pub(super) fn encode(&self, owner: Owner, generation: u64) -> Vec<u8> {

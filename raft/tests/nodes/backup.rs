@@ -8,8 +8,8 @@ use tokio::net::TcpListener;
 use tokio_stream::wrappers::TcpListenerStream;
 use vestibule_cluster::{Cluster, ClusterCalls, Consistency, GrpcCluster, Position};
 use vestibule_engine::{
-    CreateOrganisation, Directory, DirectoryAnswer, DirectoryCommand, DirectoryQuery, Envelope, GroupId, RegisterSink,
-    RequestId, Shard, ShardCommand, Timestamp, UserId,
+    CreateOrganisation, Directory, DirectoryAnswer, DirectoryCommand, DirectoryQuery, Envelope, GroupId,
+    LEVEL_SERVED_MIN, RegisterSink, RequestId, Shard, ShardCommand, Timestamp, UserId,
 };
 use vestibule_raft::data::DataDir;
 use vestibule_raft::data::backup::{self, BackupHead, BackupWriter, GroupHead, Verified};
@@ -68,8 +68,12 @@ impl TestCluster {
         let data = open(root, self.name, id);
         let listener = TcpListener::bind(&self.addresses[&id]).await.expect("the port is free");
         let config = config(self.name, id, &self.addresses);
-        // At level 1 nothing changes the state by itself, so it can be compared with the backup.
-        let version = if self.name == "old" { Version { level: 1, ..Version::default() } } else { Version::default() };
+        // This program raises its groups only once, so their state can be compared with the backup.
+        let version = if self.name == "old" {
+            Version { level: LEVEL_SERVED_MIN, ..Version::default() }
+        } else {
+            Version::default()
+        };
         let started = Node::start_as(version, config, seams(&data), TcpListenerStream::new(listener)).await;
         self.running.insert(id, (started.expect("the node starts"), data));
     }
@@ -203,11 +207,14 @@ async fn restored_cluster_matches_backup() {
 
     let mut new = TestCluster::prepare("new").await;
     restore(root.path(), &file, &verified, &new).await;
-    // Started nodes raise their level, so compare before. The directory differs, because a restore secures it.
+    // Started nodes raise their level, so compare before. A restore begins a new history, which changes every digest.
     let shard_digests = |backup: &Verified| backup.groups[1..].iter().map(|it| it.end.digest).collect::<Vec<_>>();
-    for id in 1..=3 {
+    let shard_rows = |backup: &Verified| backup.groups[1..].iter().map(|it| it.end.row_count).collect::<Vec<_>>();
+    let first = read_stopped_node(&root.path().join("new-1"), &verified.head).await;
+    assert!(shard_rows(&first).into_iter().zip(shard_rows(&verified)).all(|(restored, taken)| restored >= taken));
+    for id in 2..=3 {
         let stored = read_stopped_node(&root.path().join(format!("new-{id}")), &verified.head).await;
-        assert_eq!(shard_digests(&stored), shard_digests(&verified), "node {id}");
+        assert_eq!(shard_digests(&stored), shard_digests(&first), "node {id}");
     }
     for id in 1..=3 {
         new.start(root.path(), id).await;
@@ -216,6 +223,8 @@ async fn restored_cluster_matches_backup() {
     let calls = ClusterCalls::new(new.cluster.clone(), Arc::new(()), TIMEOUT, TIMEOUT);
     for group in (1..=GROUPS).map(GroupId) {
         eventually("all nodes agree on the restored shard", async || new.agreed_digest(group)).await;
+        let sinks = calls.sinks(group, None, Consistency::Linearizable).await.expect("an answer comes").sinks;
+        assert_eq!(Vec::from_iter(sinks.into_iter().map(|it| it.sink)), [format!("ledger of {group}")]);
     }
     let status = calls.restore_status(Consistency::Linearizable).await.expect("an answer comes");
     assert!(status.is_some_and(|it| it.are_refunds_paused && it.is_email_paused), "{status:?}");

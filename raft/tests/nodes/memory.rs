@@ -2,17 +2,14 @@
 
 use crate::support::{TIMEOUT, TestCluster, eventually, metric_value};
 use std::sync::atomic::Ordering;
-use std::time::{Duration, Instant};
+use std::time::Instant;
 use vestibule_cluster::{Cluster, Consistency, GrpcCluster, ProposeError};
 use vestibule_engine::{
     CreateEvent, CreateOrganisation, CreateVenue, Currency, Directory, DirectoryAnswer, DirectoryCommand,
     DirectoryQuery, Envelope, EventDetails, EventId, GroupId, JoinQueue, Method, Money, OpenQueue, OrganisationId,
-    Outcome, Refusal, Reply, RequestId, Sale, ScheduleShowtime, Shard, ShardCommand, ShowtimeId, ShowtimeRecord,
-    ShowtimeState, Timestamp, UserId, VenueId, codec, plan,
+    Outcome, Reply, RequestId, Sale, ScheduleShowtime, Shard, ShardCommand, ShowtimeId, ShowtimeRecord, ShowtimeState,
+    Timestamp, UserId, VenueId, plan,
 };
-use vestibule_proto::v1;
-use vestibule_proto::v1::access_client::AccessClient;
-use vestibule_raft::seams::{Connector, TcpConnector};
 
 const BY: UserId = UserId(7);
 
@@ -174,32 +171,5 @@ async fn low_memory_node_blocks_growth_but_not_sales() {
     });
     assert!(late.await.result.is_ok());
     assert!(join(&cluster, showtime, 1_000).await.is_ok());
-    world.stop_all().await;
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn older_gateway_gets_compatible_refusal() {
-    let world = TestCluster::with_level(1, 2).await;
-    schedule(&world.client()).await;
-    world.memories[&1].0.store(85, Ordering::SeqCst);
-    let envelope = Envelope { request: None, command: venue() };
-    let ask = v1::Request {
-        group: GroupId::DIRECTORY.0,
-        patience_ms: 5_000,
-        body: Some(v1::request::Body::Propose(codec::encode(&envelope).into())),
-        ..v1::Request::default()
-    };
-    let mut request = tonic::Request::new(tokio_stream::iter([ask]));
-    request.metadata_mut().insert("vestibule-level-max", 2.into());
-    let mut client = AccessClient::new(TcpConnector.channel(&world.addresses[&1]).expect("an address"));
-    let mut answers = client.session(request).await.expect("a session").into_inner();
-    let answer =
-        tokio::time::timeout(Duration::from_secs(30), answers.message()).await.expect("the answer arrives in time");
-    let Some(v1::response::Body::Answer(reply)) = answer.expect("an answer").expect("an answer").body else {
-        panic!("it would repeat the command");
-    };
-    let reply: Reply = codec::decode(&reply).expect("a reply");
-    let refused = reply.result.expect_err("the command is refused");
-    assert!(matches!(refused, Refusal::AtCapacity { .. }) && refused.to_string().contains("memory"), "{refused}");
     world.stop_all().await;
 }

@@ -1,13 +1,13 @@
 //! Batch sessions: one response for each request, deadlines, and the fallback for older nodes.
 
-use crate::support::{TIMEOUT, TestCluster, create_organisation, eventually};
+use crate::support::{TIMEOUT, TestCluster, eventually};
 use futures::TryStreamExt;
 use std::collections::BTreeSet;
 use std::sync::atomic::Ordering;
 use tonic::{Code, Status, Streaming};
 use vestibule_cluster::seams::{Connector, TcpConnector};
 use vestibule_cluster::wire::{pack_requests, with_level};
-use vestibule_engine::{Envelope, GroupId, ShardCommand, ShardQuery, codec};
+use vestibule_engine::{Envelope, ShardCommand, ShardQuery, codec};
 use vestibule_proto::v1;
 use vestibule_proto::v1::batch_access_client::BatchAccessClient;
 use vestibule_proto::v1::failure::Kind;
@@ -89,14 +89,5 @@ async fn session_limits_its_batches_and_its_requests_in_flight() {
     let first = batches.message().await.expect("the session is open").expect("a batch").responses;
     assert_eq!(Vec::from_iter(first.iter().map(|it| (it.id, failure_of(it)))), [(16_384, Some(Kind::Overloaded))]);
     drop(batches);
-    world.stop_all().await;
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn client_falls_back_to_a_plain_session_with_an_older_node() {
-    let world = TestCluster::with_level(1, 3).await;
-    assert!(create_organisation(&*world.client(), 1).await.result.is_ok());
-    world.leader(GroupId(1)).await;
-    assert_eq!(exchange(&world, vec![tick(0)]).await.map_err(|status| status.code()), Err(Code::Unimplemented));
     world.stop_all().await;
 }

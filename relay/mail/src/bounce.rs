@@ -7,7 +7,7 @@ use crate::address;
 use crate::header::one_line;
 use crate::mail::{TAG_HEADER, is_tag};
 use crate::send_error::REASON_CHARS_MAX;
-use mail_parser::{Message, MessageParser, MimeHeaders};
+use mail_parser::{Message, MessageParser};
 
 /// The maximum number of MIME parts parsed. Anyone can write to the mailbox, and deeply nested messages would overflow
 /// the stack.
@@ -92,10 +92,10 @@ fn first_parts(raw: &[u8]) -> &[u8] {
 
 /// Returns the machine-readable part of a report, with its fields unfolded.
 fn delivery_status(message: &Message<'_>) -> Option<String> {
-    let part = message.parts.iter().find(|part| {
+    let part = message.root().parts().find(|part| {
         part.is_content_type("message", "delivery-status") || part.is_content_type("message", "global-delivery-status")
     })?;
-    Some(String::from_utf8_lossy(part.contents()).replace("\r\n", "\n").replace("\n ", " ").replace("\n\t", " "))
+    Some(String::from_utf8_lossy(&part.decoded()).replace("\r\n", "\n").replace("\n ", " ").replace("\n\t", " "))
 }
 
 /// Each recipient has a paragraph. Some values start with their type, as in `rfc822; ann@mail.example`.
@@ -111,7 +111,8 @@ fn from_status(status: &str) -> Option<Failure> {
 }
 
 fn from_exim(message: &Message<'_>) -> Option<Failure> {
-    let address = message.header_raw("X-Failed-Recipients")?.split(',').next()?.trim();
+    let recipients = String::from_utf8_lossy(message.headers().get("X-Failed-Recipients")?.raw_value());
+    let address = recipients.split(',').next()?.trim();
     let why = message.body_text(0).map(|text| paragraph_after(&text, address));
     Some(Failure { address: Some(address.to_owned()), why })
 }
@@ -127,13 +128,15 @@ fn from_qmail(message: &Message<'_>) -> Option<Failure> {
 }
 
 fn quoted_tag(message: &Message<'_>) -> Option<String> {
-    message.parts.iter().find_map(|part| tag(field(&String::from_utf8_lossy(part.contents()), TAG_HEADER)?))
+    message.root().parts().find_map(|part| tag(field(&String::from_utf8_lossy(&part.decoded()), TAG_HEADER)?))
 }
 
 fn recipient_tag(message: &Message<'_>) -> Option<String> {
     let names = ["To", "X-Original-To", "Delivered-To", "Envelope-To"];
-    let mut recipients = message.headers_raw().filter(|(name, _)| names.iter().any(|it| it.eq_ignore_ascii_case(name)));
-    recipients.find_map(|(_, value)| tag(value.rsplit_once('@')?.0.rsplit_once('+')?.1))
+    let mut recipients =
+        message.headers().iter().filter(|header| names.iter().any(|it| it.eq_ignore_ascii_case(header.raw_name())));
+    recipients
+        .find_map(|header| tag(String::from_utf8_lossy(header.raw_value()).rsplit_once('@')?.0.rsplit_once('+')?.1))
 }
 
 /// Some servers change the case of an address.

@@ -3,8 +3,8 @@
 //! mail-builder is unsafe for such input. It passes through line breaks in a subject, which adds a header, and
 //! quotation marks in a non-ASCII name, which adds a recipient.
 
+use base64::prelude::{BASE64_STANDARD, Engine};
 use lettre::Address;
-use mail_builder::encoders::base64::base64_encode;
 
 /// These limits keep a header line below 998 bytes, even if every character has to be escaped.
 const SUBJECT_CHARS_MAX: usize = 300;
@@ -63,8 +63,7 @@ fn is_plain(text: &str) -> bool {
 fn encoded_words(mut text: &str) -> String {
     let mut words = Vec::new();
     while let Some((word, rest)) = (1..=WORD_LEN_MAX).rev().find_map(|len| text.split_at_checked(len)) {
-        let encoded = base64_encode(word.as_bytes()).unwrap_or_default();
-        words.push(format!("=?utf-8?B?{}?=", String::from_utf8_lossy(&encoded)));
+        words.push(format!("=?utf-8?B?{}?=", BASE64_STANDARD.encode(word)));
         text = rest;
     }
     words.join("\r\n ")

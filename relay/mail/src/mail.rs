@@ -9,8 +9,8 @@
 //! `mixed` and `related` are omitted if they would have only one child.
 
 use crate::{address, header};
+use base64::prelude::{BASE64_STANDARD, Engine};
 use lettre::Address;
-use mail_builder::encoders::base64::base64_encode_mime;
 use mail_builder::headers::content_type::ContentType;
 use mail_builder::headers::date::Date;
 use mail_builder::headers::raw::Raw;
@@ -114,7 +114,7 @@ impl Mail {
         put("Auto-Submitted", "auto-generated")?;
         put("Content-Language", &self.language)?;
         put("MIME-Version", "1.0")?;
-        self.body(&message_id)?.write_part(&mut out)?;
+        self.body(&message_id).write_part(&mut out);
         Ok(out)
     }
 
@@ -136,7 +136,7 @@ impl Mail {
         rules.into_iter().try_for_each(|(holds, problem)| if holds { Ok(()) } else { Err(problem) })
     }
 
-    fn body(&self, message_id: &str) -> io::Result<MimePart<'static>> {
+    fn body(&self, message_id: &str) -> MimePart<'static> {
         let mut markup = clean_lines(&self.html);
         let mut pictures = Vec::new();
         for part in &self.inline {
@@ -145,7 +145,7 @@ impl Mail {
             for end in ['"', '\'', ')', '>', ' '] {
                 markup = markup.replace(&format!("cid:{name}{end}"), &format!("cid:{id}{end}"));
             }
-            pictures.push(part.to_mime("inline")?.header("Content-ID", Raw::new(format!("<{id}>"))));
+            pictures.push(part.to_mime("inline").header("Content-ID", Raw::new(format!("<{id}>"))));
         }
         let mut html = MimePart::new("text/html", markup);
         if !pictures.is_empty() {
@@ -157,22 +157,21 @@ impl Mail {
         if !self.attachments.is_empty() {
             body = MimePart::new("multipart/mixed", vec![body]);
             for part in &self.attachments {
-                body.add_part(part.to_mime("attachment")?);
+                body.add_part(part.to_mime("attachment"));
             }
         }
-        Ok(body)
+        body
     }
 }
 
 impl Part {
     /// Always uses base64. By default, mail-builder sends `text/*` files unencoded, including control characters.
-    fn to_mime(&self, disposition: &str) -> io::Result<MimePart<'static>> {
-        let mut encoded = Vec::new();
-        base64_encode_mime(&self.bytes, &mut encoded, false)?;
+    fn to_mime(&self, disposition: &str) -> MimePart<'static> {
+        // 57 bytes make a line of 76 characters.
+        let encoded =
+            Vec::from_iter(self.bytes.chunks(57).flat_map(|line| (BASE64_STANDARD.encode(line) + "\r\n").into_bytes()));
         let disposition = Raw::new(format!("{disposition}; {}", header::filename(&self.name)));
-        Ok(MimePart::new(self.media_type, encoded)
-            .header("Content-Disposition", disposition)
-            .transfer_encoding("base64"))
+        MimePart::new(self.media_type, encoded).header("Content-Disposition", disposition).transfer_encoding("base64")
     }
 }
 

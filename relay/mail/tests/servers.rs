@@ -2,7 +2,7 @@
 #![cfg(test)]
 
 use futures::FutureExt;
-use mail_parser::{MessageParser, MimeHeaders};
+use mail_parser::MessageParser;
 use parking_lot::Mutex;
 use std::time::Duration;
 use tempfile::NamedTempFile;
@@ -84,15 +84,15 @@ async fn email_arrives_intact() {
     assert_eq!(message.from().unwrap().first().unwrap().name(), Some(&*mail.from_name));
     assert_eq!(message.to().unwrap().first().unwrap().name(), mail.to_name.as_deref());
     assert_eq!(message.reply_to().unwrap().first().unwrap().address(), Some("kasse@xn--bhne-0ra.example"));
-    assert_eq!(message.header_raw("Auto-Submitted").unwrap().trim(), "auto-generated");
+    assert_eq!(message.headers().get("Auto-Submitted").unwrap().raw_value().trim_ascii(), b"auto-generated");
     assert_eq!(message.body_text(0).unwrap().replace("\r\n", "\n"), mail.text);
     assert_eq!(message.body_html(0).unwrap(), "<img src=\"cid:code.png.order.1@venue.example\">");
     let [picture, file] = message.attachments().collect::<Vec<_>>()[..] else { panic!("two parts were sent") };
     assert_eq!(
-        (picture.content_id(), picture.contents()),
+        (picture.content_id(), &*picture.decoded()),
         (Some("code.png.order.1@venue.example"), &*mail.inline[0].bytes)
     );
-    assert_eq!((file.attachment_name(), file.contents()), (Some("Flöte 1.ics"), &*mail.attachments[0].bytes));
+    assert_eq!((file.attachment_name(), &*file.decoded()), (Some("Flöte 1.ics"), &*mail.attachments[0].bytes));
 }
 
 #[tokio::test]
@@ -116,7 +116,7 @@ async fn user_input_cannot_inject_headers_or_recipients() {
         let message = MessageParser::default().parse(&got.raw).unwrap();
         assert_eq!(message.headers().len(), 10, "{text:?}");
         assert!(!message.subject().unwrap_or_default().contains(char::is_control));
-        let recipients: Vec<_> = message.to().unwrap().iter().map(|to| to.address()).collect();
+        let recipients: Vec<_> = message.to().unwrap().mailboxes().map(|to| to.address()).collect();
         assert_eq!(recipients, [Some("ann@mail.example")], "{text:?}");
 
         let refused = smtp.send(&Mail { id: text.to_owned(), ..mail.clone() }).await;

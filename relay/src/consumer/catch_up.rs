@@ -30,7 +30,7 @@ pub(super) async fn catch_up(target: &GroupSink, gap: Gap, out: &Sender<ReadBatc
     let request =
         async |query| Ok::<_, CallError>(cluster.ask_shard(group, &query, Consistency::Linearizable).await?.0);
     let ShardAnswer::Showtimes(showtimes) = request(ShardQuery::Showtimes).await? else {
-        return Err(CallError::Upgrading);
+        return Err(CallError::Bug("unexpected response to the query for showtimes".to_owned()));
     };
     for id in showtimes {
         let ShardAnswer::Showtime(Some(view)) = request(ShardQuery::Showtime(id)).await? else { continue };

@@ -37,7 +37,7 @@ pub(crate) async fn serve_sink(target: GroupSink) {
             Err(error) => Err(error),
         };
         if let Err(error) = &result {
-            if !is_logged && *error != CallError::Upgrading && begun.elapsed() >= STARTUP_GRACE {
+            if !is_logged && begun.elapsed() >= STARTUP_GRACE {
                 is_logged = true;
                 tracing::warn!(
                     event = "sink_unavailable",

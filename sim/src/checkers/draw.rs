@@ -2,7 +2,7 @@
 //! root covers all entrants, and the seed derives from both. Positions form a permutation, and every entrant's receipt
 //! verifies. A queue never opens before its draw, and gateways show the same draw as the log.
 //!
-//! From level 2, a draw that uses public randomness publishes its entrants and root before the randomness is known.
+//! A draw that uses public randomness publishes its entrants and root before the randomness is known.
 //! Values published by the log or a gateway never change.
 
 use super::{Checker, Observation};
@@ -93,8 +93,6 @@ struct QueueDraw {
     method: Method,
     commitment: Hash,
     joined: Vec<UserId>,
-    /// Whether the log has to publish the entrants before the randomness is known.
-    must_publish_entrants: bool,
     /// The entrants that the log published before the randomness was known.
     fixed: Option<Entrants>,
     /// The entrants as first published, by the log or by a gateway.
@@ -127,7 +125,6 @@ impl QueueDraw {
 #[derive(Default)]
 pub struct Draw {
     lines: BTreeMap<ShowtimeId, QueueDraw>,
-    levels: BTreeMap<GroupId, Level>,
 }
 
 impl Draw {
@@ -138,10 +135,6 @@ impl Draw {
                 && !reported.reply.replayed
                 && reported.reply.result.is_ok()
             {
-                if let ShardCommand::RaiseLevel(request) = &**command {
-                    let level = self.levels.entry(played.group).or_default();
-                    *level = request.to.max(*level);
-                }
                 let (showtime, method) = match &**command {
                     ShardCommand::CreateShowtime(request) => (request.showtime, Some(request.sale.method)),
                     ShardCommand::UpdateSale(request) => (request.showtime, request.patch.method),
@@ -160,10 +153,7 @@ impl Draw {
         let Some(showtime) = record.showtime else { return Ok(()) };
         let line = self.lines.entry(showtime).or_default();
         match &record.event {
-            Event::ShowtimeCreated { commitment, .. } => {
-                line.commitment = *commitment;
-                line.must_publish_entrants = self.levels.get(&showtime.group()).is_some_and(|level| *level >= 2);
-            }
+            Event::ShowtimeCreated { commitment, .. } => line.commitment = *commitment,
             Event::QueueJoined { user, .. } => line.joined.push(*user),
             Event::EntrantsFixed(entrants) => {
                 let joined = line.joined.len() as u64;
@@ -233,7 +223,7 @@ fn check_bundle(line: &mut QueueDraw, bundle: &DrawBundle) -> Result<(), String>
     if bundle.beacon.is_none() && count != joined {
         return Err(format!("the entrant count is {count}, but {joined} users had joined"));
     }
-    if bundle.beacon.is_some() && line.must_publish_entrants && line.fixed.is_none() {
+    if bundle.beacon.is_some() && line.fixed.is_none() {
         return Err("the beacon value was known before the entrants were published".to_owned());
     }
     line.check_entrants(Entrants { count, merkle_root: bundle.merkle_root })?;
@@ -252,7 +242,7 @@ fn check_bundle(line: &mut QueueDraw, bundle: &DrawBundle) -> Result<(), String>
 }
 
 fn check_proof(line: &QueueDraw, number: u64, proof: &Inclusion) -> Result<(), String> {
-    // At level 1, a proof can be shown before the entrants are published.
+    // A draw without public randomness publishes no entrants beforehand.
     let Some(Entrants { count, merkle_root }) = line.entrants else { return Ok(()) };
     if number > count {
         return Err(format!("ticket {number} was not in the draw"));
@@ -367,7 +357,7 @@ mod tests {
         let opens_at = Some(Timestamp(1_000_000));
         let mut stage = Stage::new(Sale { method: Method::Draw, prequeue_at, opens_at, beacon, ..Sale::default() });
         let showtime = stage.showtime();
-        let raise = ShardCommand::RaiseLevel(RaiseLevel { to: 2, history: 1 });
+        let raise = ShardCommand::RaiseLevel(RaiseLevel { to: vestibule_engine::LEVEL_MAX, history: 1 });
         let mut observations = vec![stage.run(raise), stage.create(), stage.tick(1)];
         let join = |user| ShardCommand::JoinQueue(JoinQueue { showtime, user: UserId(user) });
         observations.extend((1..=11).map(|user| stage.run(join(user))));

@@ -13,9 +13,6 @@ use vestibule_engine::{
     ShardCommand, ShardQuery, ShowtimeId, Timestamp, UserId,
 };
 
-/// From this level, a late payment does not revive a cancelled order.
-const ENDS_ARE_FINAL: Level = 3;
-
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Seat {
     Free,
@@ -74,7 +71,7 @@ enum Stage {
 struct Order {
     user: UserId,
     stage: Stage,
-    /// Whether the order was cancelled at a level where cancellation is final.
+    /// Whether the order was cancelled, which is final.
     is_final: bool,
 }
 
@@ -85,7 +82,6 @@ pub struct Inventory {
     holds: BTreeMap<HoldId, Hold>,
     orders: BTreeMap<OrderId, Order>,
     now: BTreeMap<GroupId, Timestamp>,
-    levels: BTreeMap<GroupId, Level>,
     /// The order of the exchange that is being applied, and the places of the hold that it has released.
     exchange: Option<(OrderId, Places)>,
 }
@@ -135,7 +131,7 @@ impl Inventory {
         let group = played.group;
         played.due.iter().try_for_each(|record| self.event(group, record, None))?;
         for reported in &played.commands {
-            self.begin(group, reported);
+            self.begin(reported);
             reported.events.iter().try_for_each(|record| self.event(group, record, Some(reported)))?;
         }
         let now = self.now.entry(played.group).or_default();
@@ -150,7 +146,7 @@ impl Inventory {
     }
 
     /// Records the changes that a command makes before its events.
-    pub(super) fn begin(&mut self, group: GroupId, reported: &CommandResult) {
+    pub(super) fn begin(&mut self, reported: &CommandResult) {
         for (showtime, change) in super::applied_changes(reported) {
             if let (vestibule_engine::ShowtimeChange::SeatMap(_, _, map), Some(venue)) =
                 (change, self.venues.get_mut(&showtime))
@@ -170,17 +166,8 @@ impl Inventory {
                 self.venues
                     .insert(request.showtime, Venue { seats, removed: 0, areas: areas.collect(), is_cancelled: false });
             }
-            ShardCommand::RaiseLevel(request) if reported.reply.result.is_ok() => {
-                let level = self.levels.entry(group).or_default();
-                *level = request.to.max(*level);
-            }
             _ => {}
         }
-    }
-
-    /// The rules that a group follows.
-    pub(super) fn level(&self, group: GroupId) -> Level {
-        self.levels.get(&group).copied().unwrap_or(1)
     }
 
     /// The number of free seats and standing places in a showtime.
@@ -317,8 +304,7 @@ impl Inventory {
             }
             Event::HoldExpired { hold, places } => {
                 let held = self.end_hold(*hold, places)?;
-                check_end(self.level(hold.group()), held.expires_at, record.at)
-                    .map_err(|what| format!("{hold}: {what}"))?;
+                check_end(held.expires_at, record.at).map_err(|what| format!("{hold}: {what}"))?;
                 self.free(*hold, &held)?;
             }
             Event::OrderPlaced { order, user, places, pay_by, .. } => {
@@ -358,8 +344,7 @@ impl Inventory {
                 if matches!(record.event, Event::OrderCanceled { .. }) {
                     owned(*user)?;
                 }
-                let is_final =
-                    matches!(record.event, Event::OrderCanceled { .. }) && self.level(order.group()) >= ENDS_ARE_FINAL;
+                let is_final = matches!(record.event, Event::OrderCanceled { .. });
                 let known = self.orders.get_mut(order).ok_or("the order was never placed")?;
                 if !matches!(known.stage, Stage::Pending(_)) || known.user != *user {
                     return Err(format!(

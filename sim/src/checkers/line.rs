@@ -1,9 +1,8 @@
 //! Queue invariants, recomputed from the log's events. The cursor never moves back or skips a buyer. Admissions never
 //! exceed the rate over any interval, or the concurrency limit. Tickets make only valid state transitions, shopping
-//! requires a ticket, and no user has two at once. Rejoining after a ticket has ended issues a new one only from level
-//! 2.
+//! requires a ticket, and no user has two at once. Rejoining after a ticket has ended issues a new one.
 //!
-//! From level 3, a buyer who missed the call keeps their position by rejoining, and is called first. No buyer is called
+//! A buyer who missed the call keeps their position by rejoining, and is called first. No buyer is called
 //! while nothing is free, and an outage never ends a turn. See [`room`] for idle buyers, [`tours`] for rounds,
 //! and [`ballots`].
 
@@ -27,9 +26,6 @@ use vestibule_engine::{
     Event, EventRecord, GroupId, HoldId, Level, Method, Outcome, Places, QueueState, Refusal, Sale, ShardAnswer,
     ShardCommand, ShardQuery, ShowtimeId, TicketId, TicketNumber, TicketState, Timestamp, UserId,
 };
-
-/// From this level, a missed call keeps its position, idle buyers use no capacity, and a sold-out queue pauses.
-const LEVEL_OF_PRESENCE: Level = 3;
 
 struct Ticket {
     user: UserId,
@@ -124,7 +120,7 @@ impl QueueModel {
     }
 
     /// Applies a call of the next queue positions.
-    fn admit(&mut self, at: Timestamp, from: u64, to: u64, claim_by: Timestamp, level: Level) -> Result<(), String> {
+    fn admit(&mut self, at: Timestamp, from: u64, to: u64, claim_by: Timestamp) -> Result<(), String> {
         if from != self.cursor + 1 || to < from || to > self.tickets.len() as u64 {
             return Err(format!("positions {from} to {to} are not a valid range to admit at cursor {}", self.cursor));
         }
@@ -147,7 +143,7 @@ impl QueueModel {
                 return Err(format!("ticket {number} was admitted in state {state}"));
             }
         }
-        self.call(at, &called, claim_by, level)
+        self.call(at, &called, claim_by)
     }
 
     /// The tickets waiting to be called again, ordered by position.
@@ -160,30 +156,18 @@ impl QueueModel {
     }
 
     /// Buyers who missed a call are called again.
-    fn recall(
-        &mut self,
-        at: Timestamp,
-        tickets: &[TicketNumber],
-        claim_by: Timestamp,
-        level: Level,
-    ) -> Result<(), String> {
+    fn recall(&mut self, at: Timestamp, tickets: &[TicketNumber], claim_by: Timestamp) -> Result<(), String> {
         let back: Vec<TicketNumber> = self.returned().into_iter().map(|(_, number)| number).collect();
         if tickets.is_empty() || !back.starts_with(tickets) {
             return Err(format!(
                 "tickets {tickets:?} were readmitted, but the tickets awaiting readmission were {back:?}"
             ));
         }
-        self.call(at, tickets, claim_by, level)
+        self.call(at, tickets, claim_by)
     }
 
     /// Checks that the admission rate allows calling these tickets now.
-    fn call(
-        &mut self,
-        at: Timestamp,
-        tickets: &[TicketNumber],
-        claim_by: Timestamp,
-        level: Level,
-    ) -> Result<(), String> {
+    fn call(&mut self, at: Timestamp, tickets: &[TicketNumber], claim_by: Timestamp) -> Result<(), String> {
         if self.state != QueueState::Open {
             return Err(format!("a buyer was admitted while the queue was {}", self.state));
         }
@@ -192,7 +176,7 @@ impl QueueModel {
             ticket.state = TicketState::Called;
             ticket.until = claim_by;
             ticket.is_back = false;
-            ticket.record_activity(at, level >= LEVEL_OF_PRESENCE);
+            ticket.record_activity(at);
         }
         self.stalled_since = None;
         self.accrue_allowance(at);
@@ -231,7 +215,7 @@ impl QueueModel {
         }
     }
 
-    fn event(&mut self, record: &EventRecord, level: Level) -> Result<(), String> {
+    fn event(&mut self, record: &EventRecord) -> Result<(), String> {
         let at = record.at;
         match &record.event {
             Event::PrequeueStarted => self.wait(QueueState::Prequeue),
@@ -255,10 +239,10 @@ impl QueueModel {
                     return Err(format!("ticket {ticket} is out of sequence after ticket {}", self.tickets.len()));
                 }
                 if let Some(other) = self.tickets.iter().rfind(|other| other.user == *user) {
-                    if level < 2 || !is_over(other.state) {
+                    if !is_over(other.state) {
                         return Err(format!("{user} got a second ticket while the first ticket was {}", other.state));
                     }
-                    if level >= LEVEL_OF_PRESENCE && other.has_missed {
+                    if other.has_missed {
                         return Err(format!("{user} rejoined after a missed admission and lost their queue position"));
                     }
                 }
@@ -304,12 +288,12 @@ impl QueueModel {
                 }
                 extended.until = *expires_at;
             }
-            Event::QueueRecalled { tickets, claim_by } => self.recall(at, tickets, *claim_by, level)?,
-            Event::QueueAdmitted { from, to, claim_by } => self.admit(at, *from, *to, *claim_by, level)?,
+            Event::QueueRecalled { tickets, claim_by } => self.recall(at, tickets, *claim_by)?,
+            Event::QueueAdmitted { from, to, claim_by } => self.admit(at, *from, *to, *claim_by)?,
             Event::AdmissionClaimed { ticket, expires_at } => {
                 let claimed = self.step(*ticket, &[TicketState::Called], TicketState::Shopping)?;
                 let claim_by = std::mem::replace(&mut claimed.until, *expires_at);
-                claimed.record_activity(at, level >= LEVEL_OF_PRESENCE);
+                claimed.record_activity(at);
                 if at >= claim_by {
                     return Err(format!("ticket {ticket} was claimed at {at:?}, but the deadline was {claim_by:?}"));
                 }
@@ -328,13 +312,12 @@ impl QueueModel {
                 for number in missed {
                     let ticket = self.step(TicketNumber(number), &[TicketState::Called], TicketState::Expired)?;
                     ticket.has_missed = true;
-                    check_end(level, ticket.until, at)
-                        .map_err(|what| format!("the admission of ticket {number}: {what}"))?;
+                    check_end(ticket.until, at).map_err(|what| format!("the admission of ticket {number}: {what}"))?;
                 }
             }
             Event::AdmissionExpired { ticket } => {
                 let over = self.step(*ticket, &[TicketState::Shopping], TicketState::Expired)?;
-                check_end(level, over.until, at).map_err(|what| format!("the session of ticket {ticket}: {what}"))?;
+                check_end(over.until, at).map_err(|what| format!("the session of ticket {ticket}: {what}"))?;
             }
             Event::AdmissionDone { ticket } => {
                 self.step(*ticket, &[TicketState::Shopping], TicketState::Done)?;
@@ -370,10 +353,9 @@ impl Lines {
         tickets.filter(|ticket| ticket.showtime == showtime).map(|ticket| ticket.number).collect()
     }
 
-    /// The free seats that limit admission. `None` if admission ignores availability.
-    fn free(&self, showtime: ShowtimeId) -> Option<u64> {
-        (self.stock.level(showtime.group()) >= LEVEL_OF_PRESENCE)
-            .then(|| Self::sales_of(showtime, &self.dates_on_sale).map(|sale| self.stock.free_places(sale)).sum())
+    /// The free seats that limit admission.
+    fn free(&self, showtime: ShowtimeId) -> u64 {
+        Self::sales_of(showtime, &self.dates_on_sale).map(|sale| self.stock.free_places(sale)).sum()
     }
 
     fn entry(&mut self, played: &Played) -> Result<(), String> {
@@ -385,7 +367,7 @@ impl Lines {
             self.report(now, reported);
             self.note_invitation(now, reported);
             self.command(group, reported)?;
-            self.answer(played, reported)?;
+            self.answer(reported)?;
         }
         if played.at.is_none() {
             return Ok(());
@@ -413,11 +395,11 @@ impl Lines {
     }
 
     /// Checks results that appear in a reply but not in any event.
-    fn answer(&mut self, played: &Played, reported: &CommandResult) -> Result<(), String> {
+    fn answer(&mut self, reported: &CommandResult) -> Result<(), String> {
         let (Ask::Shard(command), false) = (&reported.ask, reported.reply.replayed) else { return Ok(()) };
         match (&**command, &reported.reply.result) {
             (ShardCommand::JoinQueue(request), Ok(Outcome::Queued { ticket, joined: false }))
-                if is_over(ticket.state) && self.stock.level(played.group) >= 2 =>
+                if is_over(ticket.state) =>
             {
                 return Err(format!(
                     "{} rejoined, but got the old ticket {} in state {}",
@@ -448,13 +430,12 @@ impl Lines {
             }
         }
         let Some(showtime) = record.showtime else { return Ok(()) };
-        let level = self.stock.level(group);
         self.track_tour(showtime, record, reported)?;
         let free = self.free(showtime);
         let is_call = matches!(record.event, Event::QueueAdmitted { .. } | Event::QueueRecalled { .. });
         let holders = if is_call { self.holders(showtime) } else { BTreeSet::new() };
         let Some(line) = self.lines.get_mut(&showtime) else { return Ok(()) };
-        let taken = line.event(record, level).and_then(|()| line.check_ballot(record, free.unwrap_or_default()));
+        let taken = line.event(record).and_then(|()| line.check_ballot(record, free));
         if is_call {
             self.moments.extend(line.moments_of(&record.event));
         }
@@ -463,7 +444,7 @@ impl Lines {
     }
 
     fn command(&mut self, group: GroupId, reported: &CommandResult) -> Result<(), String> {
-        self.stock.begin(group, reported);
+        self.stock.begin(reported);
         let Ask::Shard(command) = &reported.ask else { return Ok(()) };
         for record in &reported.events {
             match (&**command, &record.event) {
@@ -579,7 +560,7 @@ impl Checker for Lines {
                         return Err(said(format!("ticket {number} is missing")));
                     };
                     let place = view.place.unwrap_or_else(|| line.place(number));
-                    let is_closed = line.state == QueueState::Closed && self.stock.level(showtime.group()) >= 2;
+                    let is_closed = line.state == QueueState::Closed;
                     let state = match ticket.state {
                         TicketState::Called if !line.has_stopped_turns(showtime) => TicketState::Called,
                         TicketState::Prequeue | TicketState::Waiting | TicketState::Called if is_closed => {

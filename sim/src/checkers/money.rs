@@ -5,7 +5,7 @@
 //!
 //! Ticket types, discounts and exchanges are priced by [`PriceList`], and every stored line must have that price.
 
-use super::exchange_rule::{ExchangeRule, REPRICING_LEVEL};
+use super::exchange_rule::ExchangeRule;
 use super::price_list::{Line, Lines, PriceList, spread, total_of};
 use super::replica::Replica;
 use super::{Checker, Observation, accepted_command, ordered_hold, taken_back};
@@ -50,10 +50,6 @@ struct Order {
 pub struct MoneyAtRest {
     prices: PriceList,
     called_off: BTreeSet<ShowtimeId>,
-    /// The groups that have reached [`REPRICING_LEVEL`].
-    repricing: BTreeSet<GroupId>,
-    /// The groups in which a later exchange keeps a waiver.
-    carrying_waivers: BTreeSet<GroupId>,
     orders: BTreeMap<OrderId, Order>,
     payments: BTreeSet<(OrderId, PaymentId)>,
     /// Refunds that were recorded as done: the amount, and whether it bounced since.
@@ -94,20 +90,14 @@ impl MoneyAtRest {
         let selection = TicketSelection { types: request.exchange.types.clone(), promo_code: None };
         let mut new = self.prices.quote(request.exchange.hold, &places, &selection, true)?.lines;
         let listed = total_of(&new);
-        let inherited = old.values().map(|line| line.discount).sum::<i64>();
         let order = self.order(id)?;
-        let reprices = self.repricing.contains(&id.group());
-        match reprices {
-            true => order.rule.apply(&self.prices, order.showtime, &old, &mut new),
-            false => spread(&mut new, inherited.min(listed)),
-        }
+        order.rule.apply(&old, &mut new);
         let quoted = new.clone();
-        let carries = self.carrying_waivers.contains(&id.group());
         let paid = total_of(&old);
         let unwaived: i64 = old.iter().map(|(id, line)| *order.unwaived.get(id).unwrap_or(&line.price)).sum();
         // The part of a price change that a waiver has already covered moves no money.
         let covered = total_of(&new).clamp(paid.min(unwaived), paid.max(unwaived)) - paid;
-        if carries && covered != 0 {
+        if covered != 0 {
             let discount = listed - total_of(&new) + covered;
             spread(&mut new, discount);
         }
@@ -124,14 +114,10 @@ impl MoneyAtRest {
         account.sold += change;
         account.spared += change - difference.amount;
         self.orders.entry(id).and_modify(|order| {
-            let shares = if reprices { &quoted } else { &new }.values().map(|line| line.discount);
+            let shares = quoted.values().map(|line| line.discount);
             order.rule.shares.retain(|line, _| !old.contains_key(line));
             order.rule.shares.extend(added.iter().copied().zip(shares));
-            for ((&id, quoted), sold) in added.iter().zip(quoted.values()).zip(new.values()) {
-                // An older group knows only the waived surcharges, from the discounts.
-                let waived = if reprices { (sold.discount - quoted.discount).max(0) } else { 0 };
-                order.unwaived.insert(id, if carries { quoted.price } else { sold.price + waived });
-            }
+            order.unwaived.extend(added.iter().copied().zip(quoted.values().map(|line| line.price)));
             order.lines.extend(added.iter().copied().zip(new.into_values()));
         });
         Ok(())
@@ -184,14 +170,7 @@ impl MoneyAtRest {
         Ok(order.accounts.entry(currency).or_default())
     }
 
-    fn command(&mut self, group: GroupId, reported: &CommandResult) -> Result<(), String> {
-        if matches!(accepted_command(reported), Some(ShardCommand::RaiseLevel(it)) if it.to >= REPRICING_LEVEL) {
-            self.repricing.insert(group);
-        }
-        if matches!(accepted_command(reported), Some(ShardCommand::RaiseLevel(it)) if Rules::at(it.to).carries_waivers)
-        {
-            self.carrying_waivers.insert(group);
-        }
+    fn command(&mut self, reported: &CommandResult) -> Result<(), String> {
         self.prices.begin(reported);
         for record in &reported.events {
             let showtime = record.showtime.unwrap_or_default();
@@ -228,7 +207,6 @@ impl MoneyAtRest {
                 let rule = ExchangeRule {
                     is_complimentary: matches!(payment, Some(CounterPayment::Complimentary { .. })),
                     promo,
-                    is_old: !self.repricing.contains(&order.group()),
                     shares: lines.iter().map(|(id, line)| (*id, line.discount)).collect(),
                 };
                 let fresh = Order {
@@ -316,7 +294,7 @@ impl MoneyAtRest {
             let booked = self.event(record.showtime.unwrap_or_default(), &record.event, None);
             booked.map_err(|what| format!("event {}: {what}", record.sequence))?;
         }
-        played.commands.iter().try_for_each(|reported| self.command(played.group, reported))?;
+        played.commands.iter().try_for_each(|reported| self.command(reported))?;
         for (id, order) in self.orders.iter().filter(|(id, _)| id.group() == played.group) {
             for (currency, account) in &order.accounts {
                 let Account { captured, due, refunded, sold, spared } = *account;

@@ -6,8 +6,6 @@ use vestibule_engine::{Event, EventRecord, GroupId, Level, Millis, ShowtimeId, T
 /// A leader processes a deadline within this time. A later expiry implies that a new leader processed it after an
 /// outage.
 const LATE_MAX: Millis = Millis(5_000);
-/// From this level, buyers' deadlines are extended after an outage.
-const LEVEL: Level = 3;
 
 /// A shift of deadlines recorded in the log.
 #[derive(Debug, Clone, Copy)]
@@ -45,11 +43,11 @@ impl DeadlineShift {
 }
 
 /// Fails if an expiry came before its deadline, or so late that the deadline must have passed during an outage.
-pub(super) fn check_end(level: Level, until: Timestamp, at: Timestamp) -> Result<(), String> {
+pub(super) fn check_end(until: Timestamp, at: Timestamp) -> Result<(), String> {
     if at < until {
         return Err(format!("the expiry at {at:?} came before the deadline {until:?}"));
     }
-    if level >= LEVEL && at.0 - until.0 >= LATE_MAX.0 {
+    if at.0 - until.0 >= LATE_MAX.0 {
         return Err(format!(
             "the deadline {until:?} was not extended for a leader outage, causing an expiry at {at:?}"
         ));
@@ -63,11 +61,10 @@ mod tests {
 
     #[test]
     fn detects_expiry_during_outage() {
-        let check = |level, at| check_end(level, Timestamp(10_000), Timestamp(at));
-        check(3, 10_000).expect("expiry at the deadline is allowed");
-        check(3, 14_999).expect("expiry just after an election is allowed");
-        check(3, 9_999).expect_err("expiry before the deadline must fail");
-        check(3, 15_000).expect_err("an outage must not cause an expiry");
-        check(2, 15_000).expect("level 2 allows expiry during an outage");
+        let check = |at| check_end(Timestamp(10_000), Timestamp(at));
+        check(10_000).expect("expiry at the deadline is allowed");
+        check(14_999).expect("expiry just after an election is allowed");
+        check(9_999).expect_err("expiry before the deadline must fail");
+        check(15_000).expect_err("an outage must not cause an expiry");
     }
 }

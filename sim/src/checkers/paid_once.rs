@@ -1,5 +1,5 @@
-//! No buyer is charged twice for one order, despite repeated clicks and faults. Orders placed at level 1 are exempt,
-//! because its rules allowed double charges. A charge of the wrong amount is refunded, so the buyer may pay again.
+//! No buyer is charged twice for one order, despite repeated clicks and faults.
+//! A charge of the wrong amount is refunded, so the buyer may pay again.
 
 use super::{Checker, Observation};
 use crate::history::Ask;
@@ -7,15 +7,10 @@ use crate::visits::{self, Charged};
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{Event as Fact, GroupId, Money, OrderId, PaymentId, PaymentOutcome, ShardCommand};
 
-/// From this level on an order is charged by one payment at a time.
-const LEVEL: u32 = 2;
-
 /// Checks that no buyer is charged twice for one order.
 #[derive(Default)]
 pub struct PaidOnce {
-    /// Groups at [`LEVEL`] or above.
-    raised: BTreeSet<GroupId>,
-    /// Orders placed in those groups, each with its price and the payment that charged it.
+    /// Each order, with its price and the payment that charged it.
     orders: BTreeMap<OrderId, (Money, Option<PaymentId>)>,
 }
 
@@ -45,17 +40,8 @@ impl Checker for PaidOnce {
     fn observe(&mut self, observation: &Observation) -> Result<(), String> {
         for played in &observation.played {
             for reported in &played.commands {
-                if let Ask::Shard(command) = &reported.ask
-                    && let ShardCommand::RaiseLevel(request) = &**command
-                    && request.to >= LEVEL
-                    && reported.reply.result.is_ok()
-                {
-                    self.raised.insert(played.group);
-                }
                 for record in &reported.events {
-                    if let Fact::OrderPlaced { order, total, .. } = &record.event
-                        && self.raised.contains(&played.group)
-                    {
+                    if let Fact::OrderPlaced { order, total, .. } = &record.event {
                         self.orders.insert(*order, (*total, None));
                     }
                 }
@@ -86,12 +72,9 @@ mod tests {
         Observation { visits: payments.iter().map(charge).collect(), ..Observation::default() }
     }
 
-    fn check(is_raised: bool, payments: &[(u64, PaymentOutcome)]) -> Result<(), String> {
+    fn check(payments: &[(u64, PaymentOutcome)]) -> Result<(), String> {
         let mut stage = Stage::without_queue();
         let mut observations = vec![stage.open()];
-        if is_raised {
-            observations.push(stage.run(ShardCommand::RaiseLevel(RaiseLevel { to: 2, history: 1 })));
-        }
         observations.extend([stage.hold(ANN, &[SeatId(4)]), stage.place(ANN, 1), charged(&stage, payments)]);
         PaidOnce::default().observe(&joined(observations))
     }
@@ -100,8 +83,7 @@ mod tests {
     fn a_second_charge_is_noticed() {
         let ok = PaymentOutcome::Succeeded;
         let no = PaymentOutcome::Failed;
-        check(true, &[(1, no), (2, ok), (2, ok)]).expect("a declined charge and a retry are not a double charge");
-        check(true, &[(1, ok), (2, ok)]).expect_err("a double charge must fail");
-        check(false, &[(1, ok), (2, ok)]).expect("level 1 allows a double charge");
+        check(&[(1, no), (2, ok), (2, ok)]).expect("a declined charge and a retry are not a double charge");
+        check(&[(1, ok), (2, ok)]).expect_err("a double charge must fail");
     }
 }

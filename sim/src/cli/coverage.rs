@@ -77,8 +77,7 @@ const WEBHOOKS: &[&str] = &[
 ];
 
 /// Upgrade events that must occur at least once. See `Upgrades::counts`.
-const UPGRADES: &[&str] =
-    &["back", "dead-ticket", "forward", "led-by-new", "led-by-old", "new-ticket", "raised-in-sale"];
+const UPGRADES: &[&str] = &["back", "forward", "led-by-new", "led-by-old", "raised-in-sale"];
 
 /// Relay events that must occur at least once. See `Relays::counts`.
 const RELAYS: &[&str] = &["crashed-after-sending", "parked", "repeated", "retried", "taken-over"];

@@ -1,7 +1,7 @@
 //! The contents of a simulated file: in the page cache, on the platter, and the writes in between.
 
 use rand_chacha::ChaCha8Rng;
-use rand_chacha::rand_core::RngCore;
+use rand_chacha::rand_core::Rng;
 use std::collections::BTreeMap;
 
 /// Bytes that reach the platter together or not at all.

@@ -21,7 +21,7 @@ use mix::Mix;
 use std::collections::BTreeMap;
 use std::fmt;
 use std::time::Duration;
-use vestibule_engine::{GroupId, LEVEL_MAX, Level, Millis, SetLimits};
+use vestibule_engine::{GroupId, LEVEL_MAX, LEVEL_SERVED_MIN, Millis, SetLimits};
 use vestibule_raft::node::{Bounds, NodeConfig};
 use web::WebOptions;
 
@@ -105,8 +105,6 @@ impl Tuning {
 /// Options for a rolling upgrade during the sale.
 #[derive(Debug, Clone)]
 pub struct Upgrade {
-    /// The newest level that the nodes' initial version supports.
-    pub from: Level,
     /// The maximum interval between restarts.
     pub gap_max: Duration,
     /// Percentage of restarts that roll back to the older version, provided another node still runs it.
@@ -121,7 +119,6 @@ const UPGRADE_EVERY: u64 = 3;
 impl Upgrade {
     fn draw(dice: &mut Dice) -> Self {
         Self {
-            from: dice.within(1..=u64::from(LEVEL_MAX) - 1) as Level,
             gap_max: dice.millis(100..=2_000),
             back: *dice.pick(&[0, 20, 40]),
             client_memory: dice.millis(100..=2_000),
@@ -452,10 +449,10 @@ impl fmt::Display for Options {
                 millis(event_age_min)
             )?;
         }
-        if let Some(Upgrade { from, gap_max, back, client_memory }) = &self.upgrade {
+        if let Some(Upgrade { gap_max, back, client_memory }) = &self.upgrade {
             writeln!(
                 f,
-                "  upgrade: from level {from} to {LEVEL_MAX}, a node at a time, up to {gap_max:?} apart, {back} % \
+                "  upgrade: from level {LEVEL_SERVED_MIN} to {LEVEL_MAX}, a node at a time, up to {gap_max:?} apart, {back} % \
                  back; clients count for {client_memory:?}"
             )?;
         }

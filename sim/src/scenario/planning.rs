@@ -43,9 +43,6 @@ impl Script {
             return Err("only the staff sell a `tour`: remove `staff = no`".to_owned());
         }
         let options = &mut plan.options;
-        if options.upgrade.is_some() && (plan.adapter.is_some() || plan.browsers > 0) {
-            return Err("older levels support neither `adapter` nor `browsers`: add `upgrade = no`".to_owned());
-        }
         match self.last_time() {
             Some(last) if !self.settings.contains_key("sale") => {
                 let faults = self.steps.iter().filter(|step| step.sentence.meaning.is_fault());
@@ -242,7 +239,6 @@ mod tests {
             ("at 1 s: node 1 and node 2 are partitioned from node 2", "named twice"),
             ("at 1 s: expect node 1 and node 2 are down", "only faults and actions accept a list"),
             ("at 1 s: node 1 is paused for 11 s", "at most 10 s"),
-            ("like = seed 1\nadapter = stripe", "add `upgrade = no`"),
             ("at 1 s: operator buys 1 seat", "is taken"),
             ("in the end: expect node 1 leads g1", "all nodes lose power"),
             ("at 1 s: expect a node is down", "name one machine"),

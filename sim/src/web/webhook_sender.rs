@@ -1,8 +1,7 @@
 //! Simulated provider webhooks. Webhooks for hosted payments reach gateways over HTTP late, twice, out of order, forged
 //! or never. Once sent, a webhook is retried until a gateway accepts it.
 //!
-//! A token charge has no reference for a webhook to name. Its outcome goes directly to the cluster, because a group at
-//! level 1 does not track pending charges.
+//! A token charge has no reference for a webhook to name. Its outcome goes directly to the cluster.
 
 use super::browser::Browser;
 use super::provider::{ACCOUNT, ProviderOptions, SIGNATURE, signed};

@@ -30,7 +30,7 @@ const CODES: [(&str, PromoEffect); 4] = [
 pub(crate) async fn manage_prices(client: Client, shop: Shop, dice: Dice) {
     let catalogue = shop.await_catalogue().await;
     let mut treasurer = Treasurer { client, dice, categories: catalogue.seat_map.categories.len() };
-    // A restarted treasurer repeats the setup, unless it was complete. During an upgrade, it waits for level 4.
+    // A restarted treasurer repeats the setup, unless it was complete.
     while !shop.has_ticket_types() && shop.stage() < Stage::Closing {
         match treasurer.set_up(&catalogue.showtimes, shop.needs_receipts).await {
             Some(()) => shop.note_has_ticket_types(),

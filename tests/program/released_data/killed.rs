@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 use std::net::SocketAddr;
 use std::path::Path;
 use std::time::Duration;
-use vestibule_engine::{
+use vestibule_engine::{LEVEL_SERVED_MIN, 
     Directory, DirectoryAnswer, DirectoryQuery, GroupId, OrderId, Shard, ShardAnswer, ShardQuery, ShowtimeRecord,
     ShowtimeState, StateMachine, Timestamp, codec,
 };
@@ -238,13 +238,14 @@ impl Link {
     }
 }
 
-/// Starts the current version on the data, but keeps the release's level.
-fn check_before_the_raise(release: Release, killed: &Killed) {
+/// Starts the current version on the data, and holds the cluster version.
+fn check_with_a_hold(release: Release, killed: &Killed) {
     let root = tempfile::tempdir().expect("a temporary directory");
     let start = Start { holds_level: true, ..Start::at(Timestamp(killed.killed_at + 1_000)) };
     let world = ReleasedCluster::start(&release.killed_data(root.path()), start);
     killed.check_answers(&world);
-    assert!(world.is_at_level(release.level()));
+    eventually("all groups can sell", || world.is_at_level(LEVEL_SERVED_MIN).then_some(()));
+    killed.check_answers(&world);
 }
 
 fn check_after_the_raise(release: Release, killed: &Killed) {
@@ -263,6 +264,17 @@ fn check_after_the_raise(release: Release, killed: &Killed) {
     killed.check_scans(&world, &killed.codes, "valid");
     killed.check_scans(&world, &killed.last_codes, "valid");
     check_replay(&world, &ctl(&["verify-backup"], &root.path().join("backup")));
+}
+
+/// Kills all nodes once the directory has been raised, and starts only two of them again.
+fn check_after_a_crash_during_the_raise(release: Release, killed: &Killed) {
+    let root = tempfile::tempdir().expect("a temporary directory");
+    let data = release.killed_data(root.path());
+    ReleasedCluster::crash_during_the_raise(&data, &Start::at(killed.upgraded_at()));
+    let at = Timestamp(killed.upgraded_at().0 + DOWNTIME_MILLIS);
+    let world = ReleasedCluster::start(&data, Start { dead_node: Some(3), ..Start::at(at) });
+    killed.check_scans(&world, &killed.last_codes, "valid");
+    world.check_sells(&killed.showtime);
 }
 
 /// Restores the backup that the release took before the last order.
@@ -292,8 +304,9 @@ fn check(release: Release) {
     let killed = Killed::of(release);
     let root = tempfile::tempdir().expect("a temporary directory");
     killed.check_checkpoints_lack_last_order(&release.killed_data(root.path()));
-    check_before_the_raise(release, &killed);
+    check_with_a_hold(release, &killed);
     check_after_the_raise(release, &killed);
+    check_after_a_crash_during_the_raise(release, &killed);
     if release != released::FIRST {
         check_after_a_restore(release, &killed);
     }

@@ -25,9 +25,8 @@ pub(super) fn add_all(samples: &mut Vec<Sample>, language: Language) {
     };
     let row = |is_today, left| CounterPerformance { show: show(), is_today, left };
     let rows = vec![row(true, Some(112)), row(false, Some(0)), row(false, None)];
-    add("performances", CounterPage::Performances { rows, is_upgrading: false });
-    add("no-performances", CounterPage::Performances { rows: Vec::new(), is_upgrading: false });
-    add("upgrading", CounterPage::Performances { rows: Vec::new(), is_upgrading: true });
+    add("performances", CounterPage::Performances { rows });
+    add("no-performances", CounterPage::Performances { rows: Vec::new() });
 
     let mut add = |name: &str, form: CounterForm| add(name, CounterPage::Sale(Box::new(form)));
     add("empty", form());

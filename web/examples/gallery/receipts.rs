@@ -40,16 +40,13 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     let mut saved = forms(&values, &[]);
     saved.saved = saved.values.clone();
     saved.done = Some("tax".to_owned());
-    for (name, forms, is_supported, behind_count) in [
-        ("tax", saved.clone(), true, 0),
-        ("tax-behind", saved, true, 21),
-        ("tax-wrong", forms(&values, &wrong), true, 0),
-        ("tax-upgrading", Forms::default(), false, 0),
-    ] {
+    for (name, forms, behind_count) in
+        [("tax", saved.clone(), 0), ("tax-behind", saved, 21), ("tax-wrong", forms(&values, &wrong), 0)]
+    {
         let behind = (behind_count > 0).then(|| ("The Tempest".to_owned(), moment(SATURDAY))).into_iter().collect();
         let sample = copy_sample(samples, "settings-seller", &format!("settings-{name}"));
         sample.frame.path = "/organiser/settings/tax".to_owned();
-        sample.page = Page::Settings(SettingsPage::Tax { forms, is_supported, behind, behind_count });
+        sample.page = Page::Settings(SettingsPage::Tax { forms, behind, behind_count });
     }
 
     let billing = ["Acme Ltd", "2 Mill Lane", "Cork"].map(str::to_owned);

@@ -107,7 +107,7 @@ fn add_confirmations(samples: &mut Vec<Sample>) {
     let dates = vec![(id.clone(), moment(SATURDAY)), ("showtime_22".to_owned(), moment(SATURDAY + DAY))];
     let sample = copy_sample(samples, "office-change-move", "office-confirm");
     sample.frame.path = format!("/organiser/showtimes/{id}/change");
-    sample.details.performance = Some(PerformanceNav { show: show(), is_canceled: false, has_pricing: true, dates });
+    sample.details.performance = Some(PerformanceNav { show: show(), is_canceled: false, dates });
     sample.details.organiser.change.fields = vec![("why".to_owned(), "The singer is ill.".to_owned())];
     add_variant(samples, "office-confirm", "move").organiser.change.new_start = Some(moment(SATURDAY + 7 * DAY));
     let details = add_variant(samples, "office-confirm-move", "by-email");

@@ -4,7 +4,6 @@
 
 settings-tax = Steuern
 tax-terms = Verkäufer und Steuersatz
-tax-upgrading = Die Steuereinstellungen sind verfügbar, sobald das System-Upgrade abgeschlossen ist.
 tax-behind = { $count ->
     [one] Ein Termin hat diese Einstellungen möglicherweise noch nicht.
    *[other] { $count } Termine haben diese Einstellungen möglicherweise noch nicht.

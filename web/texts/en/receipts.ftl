@@ -4,7 +4,6 @@
 
 settings-tax = Tax
 tax-terms = Seller and VAT rate
-tax-upgrading = Tax settings will be available once the system upgrade is complete.
 tax-behind = { $count ->
     [one] One performance may not have these settings yet.
    *[other] { $count } performances may not have these settings yet.

@@ -17,7 +17,7 @@ impl Model {
     }
 
     fn move_showtime(&mut self, args: &MoveShowtime) -> Result<Outcome, Refusal> {
-        check_text_len(self.level, "reason", &args.reason, 0, 200)?;
+        check_text_len("reason", &args.reason, 0, 200)?;
         let at = self.showtimes.iter().position(|record| record.showtime == args.showtime);
         let at = at.ok_or(Refusal::NoSuchShowtime)?;
         let before = self.showtimes[at].clone();
@@ -49,7 +49,7 @@ impl Model {
     }
 
     fn move_showtime_from(&mut self, args: &MoveShowtimeFrom) -> Result<Outcome, Refusal> {
-        check_text_len(self.level, "reason", &args.to.reason, 0, 200)?;
+        check_text_len("reason", &args.to.reason, 0, 200)?;
         if let Some(record) = self.showtimes.iter().find(|record| record.showtime == args.to.showtime) {
             check_version(args.expected_start_secs, record.starts_at.0 / 1_000)?;
         }
@@ -65,8 +65,8 @@ impl Model {
 
     fn amend_venue(&mut self, args: &AmendVenue) -> Result<Outcome, Refusal> {
         let AmendVenue { by, venue, expected_digest, name, city, time_zone, texts } = args.clone();
-        name.iter().try_for_each(|text| check_text_len(self.level, "name", text, 1, 200))?;
-        city.iter().try_for_each(|text| check_text_len(self.level, "city", text, 0, 200))?;
+        name.iter().try_for_each(|text| check_text_len("name", text, 1, 200))?;
+        city.iter().try_for_each(|text| check_text_len("city", text, 0, 200))?;
         time_zone.iter().try_for_each(|text| check_len("timeZone", text, 1, 64))?;
         self.check_profile_texts(&texts)?;
         check_version(expected_digest, self.venue_digest(venue).ok_or(Refusal::NoSuchVenue)?)?;
@@ -82,7 +82,7 @@ impl Model {
     fn check_profile_texts(&self, texts: &Profile) -> Result<(), Refusal> {
         texts.iter().try_for_each(|(name, text)| {
             check_len("texts", name, 1, 40)?;
-            check_text_len(self.level, name, text, 0, 1_000)
+            check_text_len(name, text, 0, 1_000)
         })
     }
 
@@ -101,7 +101,7 @@ impl Model {
             self.profile_changes.pop();
             return Err(Refusal::AtCapacity { what: "texts of a profile".into() });
         }
-        if let (ProfileOf::Event(event), 5..) = (args.of, self.level) {
+        if let ProfileOf::Event(event) = args.of {
             self.emit(Event::EventUpdated { event });
         }
         Ok(Outcome::Done)

@@ -19,20 +19,20 @@ fn check_map(map: &SeatMap, level: Level) -> Result<(), Refusal> {
 }
 
 /// Refuses details of an event that are out of bounds.
-pub(super) fn check_details(level: Level, details: &EventDetails) -> Result<(), Refusal> {
+pub(super) fn check_details(details: &EventDetails) -> Result<(), Refusal> {
     let EventDetails { title, description, category, city, performers } = details;
-    check_text_len(level, "title", title, 1, 300)?;
-    check_text_len(level, "description", description, 0, 20_000)?;
-    check_text_len(level, "category", category, 0, 100)?;
-    check_text_len(level, "city", city, 0, 200)?;
-    check_performers(level, performers)
+    check_text_len("title", title, 1, 300)?;
+    check_text_len("description", description, 0, 20_000)?;
+    check_text_len("category", category, 0, 100)?;
+    check_text_len("city", city, 0, 200)?;
+    check_performers(performers)
 }
 
-fn check_performers(level: Level, performers: &[String]) -> Result<(), Refusal> {
+fn check_performers(performers: &[String]) -> Result<(), Refusal> {
     if performers.len() > 100 {
         return Err(bounds("performers", "more than 100"));
     }
-    performers.iter().try_for_each(|performer| check_text_len(level, "performers", performer, 1, 200))
+    performers.iter().try_for_each(|performer| check_text_len("performers", performer, 1, 200))
 }
 
 pub(super) fn check_each_price(prices: &[Money]) -> Result<(), Refusal> {
@@ -96,9 +96,9 @@ impl Model {
     }
 
     pub(super) fn create_venue(&mut self, args: &CreateVenue) -> Result<Outcome, Refusal> {
-        check_text_len(self.level, "name", &args.name, 1, 200)?;
-        check_text_len(self.level, "city", &args.city, 0, 200)?;
-        check_text_len(self.level, "country", &args.country, 0, 200)?;
+        check_text_len("name", &args.name, 1, 200)?;
+        check_text_len("city", &args.city, 0, 200)?;
+        check_text_len("country", &args.country, 0, 200)?;
         check_map(&args.map, self.level)?;
         self.organisation(args.organisation)?;
         check_capacity("venues", self.venues.len(), self.bounds.venues_max)?;
@@ -119,9 +119,9 @@ impl Model {
     }
 
     pub(super) fn update_venue(&mut self, args: &UpdateVenue) -> Result<Outcome, Refusal> {
-        args.name.iter().try_for_each(|text| check_text_len(self.level, "name", text, 1, 200))?;
-        args.city.iter().try_for_each(|text| check_text_len(self.level, "city", text, 0, 200))?;
-        args.country.iter().try_for_each(|text| check_text_len(self.level, "country", text, 0, 200))?;
+        args.name.iter().try_for_each(|text| check_text_len("name", text, 1, 200))?;
+        args.city.iter().try_for_each(|text| check_text_len("city", text, 0, 200))?;
+        args.country.iter().try_for_each(|text| check_text_len("country", text, 0, 200))?;
         args.map.as_ref().map_or(Ok(()), |map| check_map(map, self.level))?;
         let ModelVenue { record: old, mut maps, time_zone } =
             self.venues.get(index_of(args.venue.0)).ok_or(Refusal::NoSuchVenue)?.clone();
@@ -158,7 +158,7 @@ impl Model {
     }
 
     pub(super) fn create_event(&mut self, args: &CreateEvent) -> Result<Outcome, Refusal> {
-        check_details(self.level, &args.details)?;
+        check_details(&args.details)?;
         self.organisation(args.organisation)?;
         check_capacity("events", self.events.len(), self.bounds.events_max)?;
         self.last_event_number += 1;
@@ -171,11 +171,11 @@ impl Model {
     }
 
     pub(super) fn update_event(&mut self, args: &UpdateEvent) -> Result<Outcome, Refusal> {
-        args.title.iter().try_for_each(|text| check_text_len(self.level, "title", text, 1, 300))?;
-        args.description.iter().try_for_each(|text| check_text_len(self.level, "description", text, 0, 20_000))?;
-        args.category.iter().try_for_each(|text| check_text_len(self.level, "category", text, 0, 100))?;
-        args.city.iter().try_for_each(|text| check_text_len(self.level, "city", text, 0, 200))?;
-        args.performers.as_ref().map_or(Ok(()), |performers| check_performers(self.level, performers))?;
+        args.title.iter().try_for_each(|text| check_text_len("title", text, 1, 300))?;
+        args.description.iter().try_for_each(|text| check_text_len("description", text, 0, 20_000))?;
+        args.category.iter().try_for_each(|text| check_text_len("category", text, 0, 100))?;
+        args.city.iter().try_for_each(|text| check_text_len("city", text, 0, 200))?;
+        args.performers.as_ref().map_or(Ok(()), |performers| check_performers(performers))?;
         let old = self.events.get(&args.event).ok_or(Refusal::NoSuchEvent)?.clone();
         check_version(args.expected_version, old.version)?;
         let mut new = old.clone();

@@ -66,7 +66,7 @@ impl Model {
         }
         check_each_price(&args.prices)?;
         if let Some(details) = &args.event {
-            check_details(self.level, details)?;
+            check_details(details)?;
         }
         let draft = self.drafts.iter().find(|draft| draft.showtime == args.draft).cloned();
         let draft = draft.ok_or(Refusal::NoSuchShowtime)?;

@@ -142,10 +142,10 @@ fn check_len(field: &str, text: &str, min: usize, max: usize) -> Result<(), Refu
     Ok(())
 }
 
-fn check_text_len(level: Level, field: &str, text: &str, min: usize, max: usize) -> Result<(), Refusal> {
-    let (len, unit) = if level < 3 { (text.len(), "bytes") } else { (text.chars().count(), "characters") };
+fn check_text_len(field: &str, text: &str, min: usize, max: usize) -> Result<(), Refusal> {
+    let len = text.chars().count();
     if len < min || len > max {
-        return Err(bounds(field, format!("{len} {unit} are not between {min} and {max}")));
+        return Err(bounds(field, format!("{len} characters are not between {min} and {max}")));
     }
     Ok(())
 }

@@ -76,7 +76,7 @@ impl Model {
         let ids = self.showtimes.iter().map(|it| it.showtime).chain(self.drafts.iter().map(|it| it.showtime));
         let has_room = ids.filter(|it| it.group() == id.group()).count() + count <= self.bounds.group_showtimes_max;
         let is_dedicated = self.group_plan().kept.get(&id.group()).is_some_and(|it| it.showtime == id);
-        (self.level >= 6 && has_room && (is_dedicated || !overlaps.is_hot)).then_some((id.group(), overlaps.is_hot))
+        (has_room && (is_dedicated || !overlaps.is_hot)).then_some((id.group(), overlaps.is_hot))
     }
 
     pub(super) fn schedule_overlapping(

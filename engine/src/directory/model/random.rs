@@ -286,7 +286,8 @@ impl CommandGenerator {
         if seed >= STAFF_SEEDS.start {
             kinds.extend(vec![staff[0].clone(); 60]);
         }
-        let mut planned = Vec::new();
+        // The model knows no older rules.
+        let mut planned = vec![DirectoryCommand::RaiseLevel(RaiseLevel { to: LEVEL_SERVED_MIN, history: 1 })];
         if is_long {
             // More events and requests than the limits allow, and a sink that stops acknowledging.
             let limits = SetLimits { events_max: Some(1_000), requests_max: Some(1_000), ..SetLimits::default() };

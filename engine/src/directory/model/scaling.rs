@@ -121,7 +121,7 @@ impl Model {
         if self.showtimes.len() + self.drafts.len() + count > self.bounds.showtimes_max {
             return Err(Refusal::AtCapacity { what: "showtimes".into() });
         }
-        let free = if self.level < 3 { 0 } else { self.groups / self.bounds.groups_per_free };
+        let free = self.groups / self.bounds.groups_per_free;
         let mut chosen: Vec<GroupChoice> = Vec::new();
         while chosen.len() < count + draft.iter().len() {
             let mut usual = self.groups_with_capacity(draft, &chosen);

@@ -10,7 +10,7 @@ impl Model {
         let DirectoryCommand::PutSetting(args) = command else { return Ok(None) };
         check_len("name", &args.name, 1, 40)?;
         args.value.iter().try_for_each(|value| check_len("value", &value.0, 1, 16_384))?;
-        if args.organisation != OrganisationId::SITE || self.level < 6 {
+        if args.organisation != OrganisationId::SITE {
             self.organisation(args.organisation)?;
         }
         let version_in = |all: &BTreeMap<String, Setting>| all.get(&args.name).map_or(0, |setting| setting.version);

@@ -6,7 +6,6 @@ use expect_test::expect;
 #[test]
 fn rescheduling_requires_a_free_venue() {
     check(expect![[r#"
-        0s raise 3                                       => done
         0s found Opera                                   => org1
         0s groups 1                                      => done
         0s build org1                                    => venue1 map 1
@@ -28,7 +27,6 @@ fn rescheduling_requires_a_free_venue() {
 #[test]
 fn profile_is_bounded_and_deleted_with_its_event() {
     check(expect![[r#"
-        0s raise 3                     => done
         0s found Opera                 => org1
         0s announce org1 title=Aida    => event1 v1
         0s tell org2 text=a            => refused: there is no such organisation
@@ -45,7 +43,6 @@ fn profile_is_bounded_and_deleted_with_its_event() {
 #[test]
 fn conditional_changes_require_the_state_that_was_read() {
     check(expect![[r#"
-        0s raise 4                                       => done
         0s found Opera                                   => org1
         0s groups 1                                      => done
         0s build org1                                    => venue1 map 1

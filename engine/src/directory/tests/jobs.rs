@@ -6,7 +6,6 @@ use expect_test::expect;
 #[test]
 fn job_is_stored_only_if_its_first_command_succeeds() {
     check(expect![[r#"
-        0s raise 5                => done
         0s found Opera            => org1
         1s begin org1 a version=9 => refused: version mismatch: the current version is 0, not 9
         1s show jobs org1         => none
@@ -21,7 +20,6 @@ fn job_is_stored_only_if_its_first_command_succeeds() {
 #[test]
 fn organisation_has_one_exclusive_job() {
     check(expect![[r#"
-        0s raise 5                    => done
         0s found Opera                => org1
         0s found Circus               => org2
         1s begin org1 a exclusive=yes => v1000
@@ -35,7 +33,6 @@ fn organisation_has_one_exclusive_job() {
 #[test]
 fn jobs_are_bounded() {
     check_bounds(expect![[r#"
-        0s raise 5                  => done
         0s found Opera              => org1
         1s begin org2 a             => refused: there is no such organisation
         1s begin org1 a big=x*32769 => refused: payload is out of bounds: 32769 bytes are not between 1 and 32768

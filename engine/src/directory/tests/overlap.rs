@@ -38,7 +38,6 @@ fn overlap_or_replacement_must_be_declared() {
     check(expect![[r#"
         0s found Opera                                                                                 => org1
         0s groups 2                                                                                    => done
-        0s raise 3                                                                                     => done
         0s build org1                                                                                  => venue1 map 1
         0s announce org1 title=Aida                                                                    => event1 v1
         0s schedule event1 venue1 price=1 starts=100000s                                               => g1/1 of event1 in venue1 as of 1, secret 1, provisioning v1

@@ -6,7 +6,6 @@ use expect_test::expect;
 #[test]
 fn room_keeps_its_id_across_runs_and_secrets() {
     check_bounds(expect![[r#"
-        0s raise 4                                 => done
         0s found Opera                             => org1
         0s found Circus                            => org2
         0s room create org1 r1                     => refused: no group is available to host the showtime
@@ -35,7 +34,6 @@ fn room_keeps_its_id_across_runs_and_secrets() {
 #[test]
 fn rooms_are_limited_per_organisation_and_in_total() {
     check_bounds(expect![[r#"
-        0s raise 4                       => done
         0s found Opera                   => org1
         0s found Circus                  => org2
         0s groups 1                      => done

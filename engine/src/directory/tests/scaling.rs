@@ -31,7 +31,6 @@ fn planned_group_is_placed_but_unused_until_activated() {
 fn hot_showtime_reserves_a_spare_group() {
     // Small bounds leave a quarter of the groups free.
     check_bounds(expect![[r#"
-        0s raise 3                                                => done
         0s found Opera                                            => org1
         0s groups 8                                               => done
         0s build org1                                             => venue1 map 1

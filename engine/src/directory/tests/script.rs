@@ -322,6 +322,14 @@ impl World {
         Self { directory, stored: BTreeMap::new(), seen: 0 }
     }
 
+    fn for_transcript(expect: &Expect, bounds: Bounds) -> Self {
+        let mut world = Self::with_bounds(bounds);
+        if !crate::testing::transcript::tests_an_upgrade(expect) {
+            world.apply(0, None, DirectoryCommand::RaiseLevel(RaiseLevel { to: LEVEL_MAX, history: 7 }));
+        }
+        world
+    }
+
     fn apply(&mut self, at: u64, request: Option<RequestId>, command: DirectoryCommand) -> String {
         let reply = self.directory.apply(Timestamp(at), &[Envelope { request, command }]).remove(0);
         let text = match &reply.result {
@@ -458,7 +466,8 @@ impl World {
 /// bounds and the small bounds must give the same answers.
 #[track_caller]
 pub(super) fn check(expect: Expect) {
-    let [mut world, mut small] = [Bounds::PRODUCTION, Bounds::SMALL].map(World::with_bounds);
+    let [mut world, mut small] =
+        [Bounds::PRODUCTION, Bounds::SMALL].map(|bounds| World::for_transcript(&expect, bounds));
     crate::testing::transcript::check(expect, |left| {
         let answer = world.run(left);
         assert_eq!(small.run(left), answer, "small bounds give another answer to {left}");
@@ -469,6 +478,6 @@ pub(super) fn check(expect: Expect) {
 /// Like `check`, for a transcript that reaches the small bounds.
 #[track_caller]
 pub(super) fn check_bounds(expect: Expect) {
-    let mut world = World::with_bounds(Bounds::SMALL);
+    let mut world = World::for_transcript(&expect, Bounds::SMALL);
     crate::testing::transcript::check(expect, |left| world.run(left));
 }

@@ -6,7 +6,6 @@ use expect_test::expect;
 #[test]
 fn setting_is_versioned_until_removed() {
     check(expect![[r#"
-        0s raise 3                             => done
         0s found Opera                         => org1
         0s set org2 sender to=Opera            => refused: there is no such organisation
         0s set org1 x*41 to=Opera              => refused: name is out of bounds: 41 bytes are not between 1 and 40
@@ -24,7 +23,6 @@ fn setting_is_versioned_until_removed() {
 #[test]
 fn settings_are_limited_in_count_and_bytes() {
     check(expect![[r#"
-        0s raise 3                          => done
         0s found Opera                      => org1
         0s found Circus                     => org2
         0s repeat 64 set org1 s{} to=a      => v1
@@ -41,7 +39,6 @@ fn settings_are_limited_in_count_and_bytes() {
 #[test]
 fn start_times_are_paginated_and_omit_past_or_inactive_showtimes() {
     check_bounds(expect![[r#"
-        0s raise 3                                                 => done
         0s found Opera                                             => org1
         0s groups 1                                                => done
         0s build org1                                              => venue1 map 1

@@ -6,7 +6,6 @@ use expect_test::expect;
 #[test]
 fn team_needs_an_organisation_and_accounts_stay_in_the_first_groups() {
     check(expect![[r#"
-        0s raise 3             => done
         0s staff fix           => refused: no group is available to host the showtime
         0s groups 2            => done
         0s staff fix           => v2

@@ -8,7 +8,6 @@ fn dates_stay_in_the_group_of_their_tour() {
     check(expect![[r#"
         0s found Opera                                                         => org1
         0s groups 2                                                            => done
-        0s raise 6                                                             => done
         0s build org1                                                          => venue1 map 1
         0s announce org1 title=Aida                                            => event1 v1
         0s announce org1 title=Tosca                                           => event2 v1

@@ -105,19 +105,6 @@ impl crate::AmendSale {
 }
 
 impl CreateOrder {
-    /// Whether commands of earlier levels can store every option: [`Self::placement`], followed by the language and
-    /// the payment of a free order. If not, a gateway refuses the order until the cluster is upgraded.
-    pub fn has_older_form(&self) -> bool {
-        self.options.iter().all(|option| match option {
-            OrderOption::Name(_)
-            | OrderOption::Reference(_)
-            | OrderOption::Priced(..)
-            | OrderOption::Language(_)
-            | OrderOption::CompleteIfFree(_) => true,
-            OrderOption::MarketingConsent(_) => false,
-        })
-    }
-
     /// The command of an earlier level that places the same order, without its language and payment. A retry is
     /// recognised by that command, so that it also replays across an upgrade.
     pub fn placement(&self) -> ShardCommand {

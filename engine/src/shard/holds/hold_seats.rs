@@ -171,7 +171,7 @@ impl Showtime {
                 if let Some(&seat) = seats.iter().find(|&&seat| !self.seats.contains(seat)) {
                     return Err(Refusal::NoSuchSeat(seat));
                 }
-                let mut seats = SeatList::from_slice(seats);
+                let mut seats = SeatList::from(&seats[..]);
                 seats.sort_unstable();
                 seats.dedup();
                 Ok(Places { seats, areas: Vec::new() })

@@ -136,7 +136,7 @@ impl Model {
 
     pub(super) fn set_shared_code(&mut self, id: ShowtimeId, code: &Option<SharedCode>) -> Result<Outcome, Refusal> {
         if let Some(code) = code {
-            check_text_len(self.level, "code", &code.text, 1, 40)?;
+            check_text_len("code", &code.text, 1, 40)?;
             if code.orders_max == Some(0) {
                 return Err(bounds("maxOrders", "it is 0"));
             }

@@ -64,15 +64,7 @@ impl Model {
     }
 
     fn record_write_off(&mut self, order: OrderId, amount: i64) {
-        if self.level >= 6 {
-            return self.books.write_offs.push(WriteOff { order, at: self.now, amount });
-        }
-        let payments = self.transactions(order).into_iter().filter(|it| it.kind == TransactionKind::Payment);
-        let at = payments.filter_map(|it| it.returned_at).min().expect("only a recall leaves a shortfall");
-        match self.books.write_offs.iter_mut().find(|it| it.order == order) {
-            Some(earlier) => earlier.amount += amount,
-            None => self.books.write_offs.push(WriteOff { order, at, amount }),
-        }
+        self.books.write_offs.push(WriteOff { order, at: self.now, amount });
     }
 
     pub(crate) fn write_offs(&self, order: OrderId) -> Vec<WriteOff> {
@@ -187,8 +179,6 @@ impl Model {
     pub(super) fn tell_recipients(&mut self, order: &OrderView, event: impl Fn(u32) -> Event) {
         let transfers: Vec<u32> =
             self.live_line_ids(order).into_iter().flat_map(|it| self.recipients(order.order, it)).collect();
-        if self.level >= 5 {
-            transfers.into_iter().for_each(|transfer| self.emit_for(order.showtime, event(transfer)));
-        }
+        transfers.into_iter().for_each(|transfer| self.emit_for(order.showtime, event(transfer)));
     }
 }

@@ -32,7 +32,7 @@ impl Model {
     }
 
     fn cancel_showtime(&mut self, args: &CancelShowtime) -> Result<Outcome, Refusal> {
-        check_text_len(self.level, "reason", &args.reason, 1, 200)?;
+        check_text_len("reason", &args.reason, 1, 200)?;
         let id = args.showtime;
         let now = self.now;
         if id.is_rehearsal() {

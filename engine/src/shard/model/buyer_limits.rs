@@ -5,11 +5,11 @@ use super::{Model, count_places};
 use crate::*;
 
 impl ModelShowtime {
-    /// An email address in lower case, without its `+tag`, and in new sales or from level 7 without Gmail's dots.
-    fn normalise_email(&self, email: &str, level: Level) -> String {
+    /// An email address in lower case, without its `+tag`, and without Gmail's dots.
+    fn normalise_email(&self, email: &str) -> String {
         let email = email.to_ascii_lowercase();
         let (name, domain) = email.split_at(email.rfind('@').expect("an address has an at sign"));
-        let is_gmail = (self.created_at_level >= 6 || level >= 7) && matches!(domain, "@gmail.com" | "@googlemail.com");
+        let is_gmail = matches!(domain, "@gmail.com" | "@googlemail.com");
         let name: String = name.chars().filter(|&it| !is_gmail || it != '.').collect();
         let end = name.find('+').filter(|end| *end > 0).unwrap_or(name.len());
         format!("{}{}", &name[..end], if is_gmail { "@gmail.com" } else { domain })
@@ -75,9 +75,6 @@ impl Model {
     pub(super) fn continues_for_hold(&mut self, id: ShowtimeId, number: u64) -> bool {
         let holds = self.holds_of_ticket(id, TicketNumber(number));
         let holds = holds.into_iter().map(|(_, hold)| hold).filter(|hold| hold.order.is_none());
-        if self.level < 3 {
-            return false;
-        }
         let Some(until) = holds.map(|hold| hold.expires_at).max() else { return false };
         let before = self.shows[&id].tickets[number as usize - 1].extended;
         self.extend_session_to(id, number, until);
@@ -103,9 +100,7 @@ impl Model {
         let show = &self.shows[&id];
         let orders = self.orders.iter().filter(|order| {
             let counts = matches!(order.state, OrderState::PendingPayment | OrderState::Completed);
-            order.showtime == id
-                && counts
-                && show.normalise_email(&order.email, self.level) == show.normalise_email(email, self.level)
+            order.showtime == id && counts && show.normalise_email(&order.email) == show.normalise_email(email)
         });
         orders.map(|order| count_places(&order.places)).sum()
     }
@@ -119,7 +114,7 @@ impl Model {
         places: &Places,
     ) -> Result<(), Refusal> {
         let show = &self.shows[&id];
-        if show.normalise_email(from, self.level) == show.normalise_email(to, self.level) {
+        if show.normalise_email(from) == show.normalise_email(to) {
             Ok(())
         } else {
             self.check_email_limit(id, to, places)

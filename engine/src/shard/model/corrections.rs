@@ -50,7 +50,7 @@ impl Model {
         }
         restored.retain(|&seat| !self.is_taken(id, seat));
         let show = self.show_mut(id);
-        show.layout = Layout::new(&map, true);
+        show.layout = Layout::new(&map);
         show.seat_map = Arc::new(map);
         show.unblock_seats(&restored);
         show.pending_removals.extend(removed);

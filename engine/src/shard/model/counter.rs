@@ -120,7 +120,7 @@ impl Model {
     fn sell_at_counter(&mut self, args: &SellAtCounter) -> Result<Outcome, Refusal> {
         check_customer(args.customer)?;
         check_selection(&args.selection)?;
-        args.name.iter().try_for_each(|name| check_buyer(self.level, name))?;
+        args.name.iter().try_for_each(|name| check_buyer(name))?;
         let method = match &args.payment {
             CounterPayment::Now(tender) => CounterMethod::Tender(*tender),
             CounterPayment::Invoice { pay_by } if (1..=90 * 24 * 60 * MINUTE).contains(&(*pay_by - self.now).0) => {
@@ -128,7 +128,7 @@ impl Model {
             }
             CounterPayment::Invoice { .. } => return Err(bounds("payBy", "it is not within the next 90 days")),
             CounterPayment::Complimentary { reason } => {
-                check_text_len(self.level, "reason", reason, 1, 200)?;
+                check_text_len("reason", reason, 1, 200)?;
                 CounterMethod::Complimentary
             }
         };
@@ -267,7 +267,7 @@ impl Model {
     /// `None` unless the order's last entry is the payment of a reservation.
     fn voidable_payment(&self, order: &OrderView) -> Option<Result<CounterEntry, Refusal>> {
         let paid = self.entries_of(order.order).pop()?;
-        if self.level < 6 || paid.kind != CounterEntryKind::Sale || paid.tickets != 0 {
+        if paid.kind != CounterEntryKind::Sale || paid.tickets != 0 {
             return None;
         }
         let check = || {
@@ -405,15 +405,10 @@ impl Model {
             return Err(CounterRefusal::SeatRefundedBefore.into());
         }
         self.check_quotas(order.showtime, &new, &old)?;
-        let total = (new.total.amount - old.iter().map(|it| it.discount.amount).sum::<i64>()).max(0);
-        if self.level >= 5 {
-            self.reprice(order, &old, &others, &mut new);
-        } else {
-            set_total(&mut new, total);
-        }
+        self.reprice(order, &old, &others, &mut new);
         let unwaived = new.lines.clone();
         let carried = self.total_after_waivers(order.order, &old, new.total.amount);
-        if self.level >= 6 && carried != new.total.amount {
+        if carried != new.total.amount {
             set_total(&mut new, carried);
         }
         let total = new.total.amount;
@@ -486,16 +481,10 @@ impl Model {
                 self.pay_out(id, payment, amount, tender, "").unwrap();
             }
         }
-        if self.level >= 6 {
-            self.books.unwaived_prices.extend(added.iter().zip(&unwaived).map(|(&it, line)| ((id, it), line.price)));
-        }
-        if self.level >= 5 {
-            self.books.promo_shares.extend(added.iter().map(|&it| (id, it)).zip(shares));
-            self.books.sold_types.retain(|key, _| key.0 != id || !added.contains(&key.1));
-            self.issue_receipt(id, (documented + difference.amount).max(0), &added);
-        } else if credited == 0 || !self.receipts_of(id).is_empty() {
-            self.issue_receipt(id, credited + difference.amount, &added);
-        }
+        self.books.unwaived_prices.extend(added.iter().zip(&unwaived).map(|(&it, line)| ((id, it), line.price)));
+        self.books.promo_shares.extend(added.iter().map(|&it| (id, it)).zip(shares));
+        self.books.sold_types.retain(|key, _| key.0 != id || !added.contains(&key.1));
+        self.issue_receipt(id, (documented + difference.amount).max(0), &added);
         self.counter.entries.push(CounterEntry { tickets: added.len() as i32 - voided.len() as i32, ..entry });
         let voided = voided.into_iter().collect();
         self.emit_for(showtime, Event::SeatsExchanged { order: id, voided, added, difference });

@@ -27,7 +27,7 @@ impl Model {
 
     pub(super) fn require_not_withheld(&self, id: ShowtimeId, places: &Places) -> Result<(), Refusal> {
         let is_ahead = |line| self.is_valid_in(id, line, |it| self.now < it.until);
-        if self.level >= 6 && !places.line_ids().into_iter().all(is_ahead) {
+        if !places.line_ids().into_iter().all(is_ahead) {
             return Err(bounds("holdId", "the last entry day of one of its places has ended"));
         }
         Ok(())

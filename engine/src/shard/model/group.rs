@@ -1,7 +1,6 @@
 //! Model of group-wide state: idempotency records, sinks, limits and retained events.
 
 use super::Model;
-use super::layout::Layout;
 use super::validation::{bounds, check_len};
 use crate::*;
 
@@ -165,32 +164,7 @@ impl Model {
         if args.history == 0 {
             return Err(bounds("history", "0 is no name"));
         }
-        let is_raised = self.level < 2 && args.to >= 2;
-        let migrates = self.level < args.to.min(3);
-        if migrates {
-            for show in self.shows.values_mut() {
-                if is_raised {
-                    show.skips_leavers = true;
-                    show.layout = Layout::new(&show.seat_map, true);
-                }
-                if show.counted_since.is_some() {
-                    show.restart_measurement(self.now);
-                }
-            }
-        }
-        if self.level < 6 && args.to >= 6 {
-            for show in self.shows.values_mut() {
-                if show.options.windows.iter().any(|it| it.until > self.now) {
-                    show.options.ended_days.checked_at = Some(self.now);
-                }
-            }
-        }
         self.level = self.level.max(args.to);
-        if migrates {
-            for order in self.orders.iter().map(|order| order.order).collect::<Vec<_>>() {
-                self.plan_refund(order, None);
-            }
-        }
         if self.history == 0 {
             self.history = args.history;
         }

@@ -359,7 +359,7 @@ impl Model {
     pub(super) fn codes_bypass_queue(&self, id: ShowtimeId) -> bool {
         let show = &self.shows[&id];
         let is_full = || self.category_counts(id).iter().all(|counts| counts.available == 0);
-        self.level >= 3 && show.had_public_sale && show.state == QueueState::Open && is_full()
+        show.had_public_sale && show.state == QueueState::Open && is_full()
     }
 
     /// Checks that the buyer may hold seats now, and returns the queue ticket to use.
@@ -563,7 +563,7 @@ impl Model {
     /// Removes a hold and records its buyer.
     pub(super) fn end_hold(&mut self, id: HoldId) -> ModelHold {
         let hold = self.holds.remove(&id).unwrap();
-        if self.level >= 2 && !hold.showtime.is_rehearsal() {
+        if !hold.showtime.is_rehearsal() {
             self.past_holders.insert(id, Holder { showtime: hold.showtime, user: hold.user });
         }
         hold
@@ -607,7 +607,7 @@ impl Model {
     /// Blocks seats, and returns those that are already taken. With `all`, any taken seat causes a refusal.
     pub(super) fn block(&mut self, args: &BlockSeats, all: bool) -> Result<Vec<SeatId>, Refusal> {
         let mut seats = distinct(&args.seats)?;
-        check_text_len(self.level, "reason", &args.reason, 1, 200)?;
+        check_text_len("reason", &args.reason, 1, 200)?;
         if let Some(channel) = &args.channel {
             check_len("channel", channel, 1, 100)?;
         }
@@ -645,9 +645,6 @@ impl Model {
         if !seats.is_empty() {
             let places = Places { seats: seats.into(), areas: Vec::new() };
             self.emit_for(args.showtime, Event::SeatsReleased { places, reason: "unblocked".into() });
-        }
-        if self.level < 3 {
-            return Ok(Outcome::Done);
         }
         let blocks =
             blocks.into_iter().map(|ModelBlock { seats, channel, reason }| BlockView { reason, channel, seats });

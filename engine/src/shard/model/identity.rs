@@ -145,7 +145,7 @@ impl Model {
         }
         self.permanent_show(id)?;
         let id = self.code_owner(id);
-        if self.gate(id).codes as usize + codes.len() > if self.level >= 6 { 2_000_000 } else { 200_000 } {
+        if self.gate(id).codes as usize + codes.len() > 2_000_000 {
             return Err(limit_refusal("invitation codes"));
         }
         let before = self.people.claims.len();
@@ -204,7 +204,7 @@ impl Model {
             if gate.admits == SaleAudience::Invited && before.is_none() && !is_shared {
                 return Err(Denial::NoSuchCode.into());
             }
-            let may_move = self.level >= 6 && gate.admits == SaleAudience::Invited;
+            let may_move = gate.admits == SaleAudience::Invited;
             if other.is_some_and(|other| !may_move || self.code_use(id, other).is_in_use()) {
                 return Err(Denial::Used.into());
             }
@@ -300,7 +300,7 @@ impl Model {
         let notes = self.people.notes.entry(order).or_default();
         let is_repeated =
             matches!(change, OrderChanged::Bounced { .. }) && notes.last().is_some_and(|it| it.change == change);
-        if self.level >= 3 && !is_repeated {
+        if !is_repeated {
             notes.push(OrderNote { at: self.now, change });
         }
         if notes.len() > 20 {
@@ -310,7 +310,7 @@ impl Model {
 
     pub(super) fn free_text_to_store(&self, order: OrderId, text: &str) -> String {
         let is_erased = self.orders.iter().any(|it| it.order == order && it.email == ERASED_ADDRESS);
-        if is_erased && self.level >= 4 { String::new() } else { text.to_owned() }
+        if is_erased { String::new() } else { text.to_owned() }
     }
 
     pub(super) fn notes_of(&self, order: OrderId) -> &[OrderNote] {
@@ -364,9 +364,7 @@ impl Model {
             self.receipts.invoices.remove(&order);
         }
         self.people.notes.entry(order).or_default().retain(|note| matches!(note.change, OrderChanged::Refunded { .. }));
-        if self.level >= 4 {
-            self.erase_free_text(order, Timestamp(u64::MAX));
-        }
+        self.erase_free_text(order, Timestamp(u64::MAX));
         self.show_mut(showtime).notifications.contacts.remove(&user);
         for round in self.tour_of(showtime).map(|tour| self.rounds(tour)).unwrap_or_default() {
             self.show_mut(round).notifications.contacts.remove(&user);
@@ -377,13 +375,8 @@ impl Model {
         let is_meant = |model: &Self, index: usize| {
             let order = &model.orders[index];
             let is_of_organisation = model.shows[&order.showtime].created.organisation == organisation;
-            let is_named = match model.level {
-                ..4 => order.email != ERASED_ADDRESS && ExactAddress::of_spelling(&order.email) == address,
-                _ => {
-                    has_address(order, address)
-                        || model.notes_of(order.order).iter().any(|it| names_address(it, address))
-                }
-            };
+            let is_named =
+                has_address(order, address) || model.notes_of(order.order).iter().any(|it| names_address(it, address));
             is_of_organisation && is_named && order.placed_at <= until
         };
         let all = 0..self.orders.len();
@@ -405,7 +398,7 @@ impl Model {
         });
         let entries = self.erase_entries(organisation, address, until);
         let mut contacts = 0;
-        for id in if self.level >= 4 { theirs } else { Vec::new() } {
+        for id in theirs {
             let notifications = &mut self.show_mut(id).notifications;
             let all = &mut notifications.contacts;
             let times = &notifications.contact_times;
@@ -451,7 +444,7 @@ impl Model {
                 || self.shop_data.contains_key(&order.order)
                 || self.counter.reasons.contains_key(&order.order)
                 || self.has_unused_billing_address(order.order)
-                || self.level >= 4 && self.has_free_text(order.order);
+                || self.has_free_text(order.order);
             let is_anonymous = order.user.is_counter_customer() && order.email == ERASED_ADDRESS;
             let waits = if is_anonymous { order.state == OrderState::PendingPayment } else { is_open(order) };
             if is_personal && !waits && (is_unpaid || what == ErasureLevel::All) {

@@ -124,7 +124,7 @@ impl Model {
                 OrderOption::Language(code) => language = Some(*code),
                 OrderOption::CompleteIfFree(id) => payment = Some(*id),
                 OrderOption::MarketingConsent(text) => {
-                    check_text_len(self.level, "marketingConsent", text, 1, 1_000)?;
+                    check_text_len("marketingConsent", text, 1, 1_000)?;
                     consent = Some(text.clone());
                 }
                 // The placement has these.

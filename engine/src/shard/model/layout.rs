@@ -1,6 +1,6 @@
 //! Model of seat adjacency. Best-available seats and orphan seats are found by exhaustive search.
 
-use crate::neighbours::{PlacedSeat, as_listed, by_position};
+use crate::neighbours::{PlacedSeat, by_position};
 use crate::*;
 
 /// The immutable attributes of a seat.
@@ -46,13 +46,13 @@ pub(super) struct BestRequest {
 }
 
 impl Layout {
-    /// With `seats_by_place`, adjacency follows the seats' coordinates; otherwise it follows their order in the plan.
-    pub(super) fn new(map: &SeatMap, seats_by_place: bool) -> Self {
+    /// Adjacency follows the seats' coordinates.
+    pub(super) fn new(map: &SeatMap) -> Self {
         let mut standing: Vec<(u32, SeatAttributes)> = Vec::new();
         let mut row = 0;
         for (listed, section) in map.sections.iter().zip(0..) {
             let rows: Vec<RowOfSeats<'_>> = map.rows().filter(|row| std::ptr::eq(row.section, listed)).collect();
-            for placed in if seats_by_place { by_position(listed) } else { as_listed(listed) } {
+            for placed in by_position(listed) {
                 let listed = &rows[placed.row];
                 for PlacedSeat { index: number, has_aisle } in placed.seats {
                     let seat = &listed.row.seats[number];

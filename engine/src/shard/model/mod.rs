@@ -106,7 +106,7 @@ pub struct Model {
     renewed_links: Vec<OrderId>,
     /// The latest picture command for each event.
     pub(crate) pictures: Vec<PutPicture>,
-    /// Buyers of holds that have ended since level 2.
+    /// Buyers of holds that have ended.
     pub(crate) past_holders: BTreeMap<HoldId, Holder>,
     /// Places that buyers keep although they were refunded: the seats, and the number of places in each area.
     pub(crate) kept_after_refund: BTreeMap<OrderId, (BTreeSet<SeatId>, BTreeMap<AreaId, u32>)>,
@@ -336,7 +336,7 @@ impl Model {
             if show.state == QueueState::Scheduled {
                 dues.extend(show.sale.prequeue_at.map(|at| (at, ModelTimer::Prequeue(id))));
             }
-            dues.extend(show.early_draw_at(self.level).map(|at| (at, ModelTimer::Lots(id))));
+            dues.extend(show.early_draw_at().map(|at| (at, ModelTimer::Lots(id))));
             if show.is_before_opening() && !show.awaits_beacon {
                 dues.extend(show.sale.opens_at.map(|at| (at, ModelTimer::Opening(id))));
             }

@@ -127,7 +127,6 @@ impl Model {
                 let is_final = sent.is_some_and(|it| is_last || !it.reference.is_empty());
                 if let (Outcome::Ordered { order: view }, PaymentOutcome::Failed) = (&outcome, args.outcome)
                     && is_final
-                    && self.level >= 4
                 {
                     self.emit_for(view.showtime, Event::RefundNeedsAttention { order, refund, amount });
                 }
@@ -203,7 +202,7 @@ impl Model {
         }
         let nothing = Money { amount: 0, currency: show.created.prices[0].currency };
         let mut pay_by = self.now + show.sale.payment_ttl;
-        if self.level >= 5 && self.entries.iter().any(|it| it.hold == Some(args.hold)) {
+        if self.entries.iter().any(|it| it.hold == Some(args.hold)) {
             pay_by = pay_by.max(hold.expires_at);
         }
         let order = OrderView {
@@ -244,7 +243,7 @@ impl Model {
         check_address(&args.email)?;
         let index = self.order_index(args.order)?;
         let OrderView { showtime, state, user, email, places, .. } = &self.orders[index];
-        if self.level >= 4 && *state == OrderState::PendingPayment && !user.is_counter_customer() {
+        if *state == OrderState::PendingPayment && !user.is_counter_customer() {
             self.check_email_change(*showtime, email, &args.email, places)?;
         }
         let from = std::mem::replace(&mut self.orders[index].email, args.email.clone());
@@ -253,16 +252,14 @@ impl Model {
         }
         if from != args.email {
             self.note_change(args.order, OrderChanged::Readdressed { from });
-            if self.level >= 4 {
-                self.emit_for(self.orders[index].showtime, Event::BuyerChanged { order: args.order });
-            }
+            self.emit_for(self.orders[index].showtime, Event::BuyerChanged { order: args.order });
         }
         Ok(Outcome::Ordered { order: Box::new(self.orders[index].clone()) })
     }
 
     pub(super) fn place_named_order(&mut self, args: &PlaceNamedOrder) -> Result<Outcome, Refusal> {
         check_address(&args.order.email)?;
-        check_buyer(self.level, &args.name)?;
+        check_buyer(&args.name)?;
         let outcome = self.order(&args.order)?;
         let order = self.orders.last().unwrap().order;
         self.names.insert(order, args.name.clone());
@@ -270,14 +267,12 @@ impl Model {
     }
 
     pub(super) fn rename(&mut self, args: &RenameOrder) -> Result<Outcome, Refusal> {
-        check_buyer(self.level, &args.name)?;
+        check_buyer(&args.name)?;
         let order = self.orders[self.order_index(args.order)?].clone();
         let from = self.names.insert(args.order, args.name.clone());
         if from.as_ref() != Some(&args.name) {
             self.note_change(args.order, OrderChanged::Renamed { from });
-            if self.level >= 4 {
-                self.emit_for(order.showtime, Event::BuyerChanged { order: args.order });
-            }
+            self.emit_for(order.showtime, Event::BuyerChanged { order: args.order });
         }
         Ok(Outcome::Ordered { order: Box::new(order) })
     }
@@ -356,9 +351,7 @@ impl Model {
             state => return Err(Refusal::WrongOrderState { state }),
         }
         let hold = self.drop_order_hold(args.order);
-        if self.level >= 3 {
-            self.payment_history.entry(args.order).or_default().was_canceled = true;
-        }
+        self.payment_history.entry(args.order).or_default().was_canceled = true;
         let order = &mut self.orders[index];
         order.state = state_without_seats(order, OrderState::Canceled);
         let order = order.clone();
@@ -419,8 +412,8 @@ impl Model {
             args.amount == order.total || adds_up && !is_foreign && (1..=there).contains(&order.total.amount);
         let was_canceled =
             self.payment_history.get(&args.order).is_some_and(|payment_history| payment_history.was_canceled);
-        let is_canceled = self.level >= 3 && (was_canceled || order.state == OrderState::Canceled);
-        let is_closed = self.level >= 3 && self.shows[&showtime].state == QueueState::Closed;
+        let is_canceled = was_canceled || order.state == OrderState::Canceled;
+        let is_closed = self.shows[&showtime].state == QueueState::Closed;
         let is_lost = !matches!(order.state, OrderState::PendingPayment | OrderState::Completed);
         let is_right = is_right && !(is_lost && adds_up && self.shortfall(args.order) > 0);
         let is_refunded = order.places.seats.is_empty() && order.places.areas.is_empty();

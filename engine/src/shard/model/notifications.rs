@@ -18,10 +18,10 @@ pub(crate) struct ModelNotifications {
     /// The earliest time of the next step.
     step_at: Timestamp,
     pub(crate) messages: Vec<HolderMessage>,
-    /// The recipients of each message so far, from level 4.
+    /// The recipients of each message so far.
     pub(crate) recipients: Vec<Option<u64>>,
     pub(crate) contacts: BTreeMap<UserId, Contact>,
-    /// When each buyer last changed their contact, from level 4.
+    /// When each buyer last changed their contact.
     pub(super) contact_times: BTreeMap<UserId, Timestamp>,
 }
 
@@ -98,7 +98,7 @@ impl Model {
                 check_len("why", &args.why, 0, 300)?;
                 let current = &self.orders[self.order_index(args.order)?].email;
                 let address = args.address.as_ref().unwrap_or(current).clone();
-                if current != ERASED_ADDRESS || self.level < 4 {
+                if current != ERASED_ADDRESS {
                     self.note_change(args.order, OrderChanged::Bounced { address, why: args.why.clone() });
                 }
             }
@@ -118,7 +118,7 @@ impl Model {
 
     fn is_emailed_while_unpaid(&self, order: OrderId, state: OrderState) -> bool {
         let awaits_transfer = self.payment_history.get(&order).is_some_and(|it| it.awaits_transfer);
-        self.level >= 4 && state == OrderState::PendingPayment && awaits_transfer
+        state == OrderState::PendingPayment && awaits_transfer
     }
 
     fn put_contact(&mut self, args: &PutContact) -> Result<(), Refusal> {
@@ -134,10 +134,8 @@ impl Model {
             return Err(Refusal::AtCapacity { what: "contacts".into() });
         }
         contacts.extend(args.contact.clone().map(|contact| (args.user, contact)));
-        if self.level >= 4 {
-            let now = self.now;
-            self.show_mut(args.showtime).notifications.contact_times.insert(args.user, now);
-        }
+        let now = self.now;
+        self.show_mut(args.showtime).notifications.contact_times.insert(args.user, now);
         Ok(())
     }
 
@@ -164,8 +162,8 @@ impl Model {
     }
 
     fn write_to_holders(&mut self, args: &WriteToHolders) -> Result<(), Refusal> {
-        check_text_len(self.level, "subject", &args.subject, 1, 150)?;
-        check_text_len(self.level, "text", &args.text, 1, 5_000)?;
+        check_text_len("subject", &args.subject, 1, 150)?;
+        check_text_len("text", &args.text, 1, 5_000)?;
         self.seated_show(args.showtime)?;
         let message = HolderMessage { at: self.now, subject: args.subject.clone(), text: args.text.clone() };
         let messages = &mut self.show_mut(args.showtime).notifications.messages;
@@ -174,7 +172,7 @@ impl Model {
             return Err(Refusal::AtCapacity { what: "messages to ticket holders".into() });
         }
         messages.push(message);
-        let count = (self.level >= 4).then_some(0);
+        let count = Some(0);
         self.show_mut(args.showtime).notifications.recipients.push(count);
         self.begin_announcement(args.showtime, News::Message(index));
         Ok(())

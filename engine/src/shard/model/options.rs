@@ -39,13 +39,13 @@ impl Model {
             return Err(bounds("upcoming", "there are more than 10 phases"));
         }
         if !name.is_empty() {
-            check_line(self.level, "currentName", name, 60)?;
+            check_line("currentName", name, 60)?;
         }
         if phases.windows(2).any(|pair| pair[0].starts_at >= pair[1].starts_at) {
             return Err(bounds("startsAt", "each phase must begin after the one before"));
         }
         for phase in phases {
-            check_line(self.level, "name", &phase.name, 60)?;
+            check_line("name", &phase.name, 60)?;
             patch(phase).validate()?;
             if self.tour_of(id).is_some() && (phase.gate.is_some() || phase.rate_per_minute.is_some()) {
                 return Err(bounds("upcoming", "the rounds set who may join, and the admission rate"));
@@ -123,7 +123,7 @@ impl Model {
         }
         match limits.quota {
             None => u32::MAX,
-            Some(_) if self.level >= 6 && self.jobs.replaced.contains(&id) => 0,
+            Some(_) if self.jobs.replaced.contains(&id) => 0,
             Some(quota) => quota.saturating_sub(self.quota_used(id, ticket_type, &mut BTreeSet::new())),
         }
     }
@@ -230,10 +230,8 @@ impl Model {
         }
         self.show_mut(id).options.windows = all.to_vec();
         self.emit_for(id, Event::PricingChanged);
-        if self.level >= 6 {
-            self.check_entry_days(id);
-            self.release_withheld_places(id);
-        }
+        self.check_entry_days(id);
+        self.release_withheld_places(id);
         Ok(Outcome::Done)
     }
 

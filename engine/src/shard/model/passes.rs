@@ -13,7 +13,7 @@ pub(crate) struct ModelPasses {
     /// Every recorded scan.
     pub(crate) scans: Vec<(Scan, CheckIn)>,
     pub(super) conflicts: Vec<(ShowtimeId, ScanConflict)>,
-    /// From level 5, these replace the scans and conflicts of each known pass.
+    /// These replace the scans and conflicts of each known pass.
     pub(super) passages: BTreeMap<(OrderId, LineId), Vec<super::visits::Passage>>,
     pub(super) resets: BTreeMap<ShowtimeId, Timestamp>,
     pub(crate) transfers: BTreeMap<OrderId, Vec<PassTransfer>>,
@@ -248,10 +248,8 @@ impl Model {
         let order = self.orders[self.order_index(id).unwrap()].clone();
         let line_ids = self.choose_lines(&order, back);
         self.passes.named = None;
-        if self.level >= 4 {
-            let line_ids = line_ids.iter().copied().collect();
-            self.emit_for(order.showtime, Event::PassesVoided { order: id, spots: line_ids, places: back.clone() });
-        }
+        let voided = line_ids.iter().copied().collect();
+        self.emit_for(order.showtime, Event::PassesVoided { order: id, spots: voided, places: back.clone() });
         for line_id in line_ids {
             self.passes.void.insert((id, line_id));
             for transfer in self.recipients(id, line_id) {
@@ -293,7 +291,7 @@ impl Model {
     }
 
     fn record_scans(&mut self, args: &RecordScans) -> Result<Outcome, Refusal> {
-        check_text_len(self.level, "door", &args.door, 1, 60)?;
+        check_text_len("door", &args.door, 1, 60)?;
         if !(1..=256).contains(&args.scans.len()) {
             return Err(bounds("scans", format!("{} is not between 1 and 256", args.scans.len())));
         }
@@ -314,8 +312,8 @@ impl Model {
         let is_here = found.is_some_and(|it| it.showtime == showtime);
         let line = found.and_then(|found| self.line(found, line_id));
         let check_in = CheckIn { door: door.into(), at: offline_at.unwrap_or(self.now).min(self.now), nonce };
-        let logged = if is_here && self.level >= 5 { line.clone() } else { None };
-        if self.level >= 5 && Some(&check_in.at) < self.passes.resets.get(&showtime) {
+        let logged = if is_here { line.clone() } else { None };
+        if Some(&check_in.at) < self.passes.resets.get(&showtime) {
             return valid;
         }
         if let Some(result) = logged.as_ref().and_then(|line| self.repeat_passage(scan, line)) {
@@ -455,7 +453,7 @@ impl Model {
     }
 
     fn refund_passes(&mut self, args: &RefundPasses) -> Result<Outcome, Refusal> {
-        check_text_len(self.level, "reason", &args.reason, 0, 200)?;
+        check_text_len("reason", &args.reason, 0, 200)?;
         let line_ids = distinct(&args.spots)?;
         let order = self.orders[self.order_index(args.order)?].clone();
         if order.state != OrderState::Completed {

@@ -17,9 +17,6 @@ impl Model {
 
     /// Counts the seats available to the queue, and the admitted buyers with holds.
     pub(super) fn recount_availability(&mut self) {
-        if self.level < 3 {
-            return;
-        }
         let now = self.now;
         // A round's id is lower than those of its dates, whose seats it sums.
         for id in self.shows.keys().rev().copied().collect::<Vec<_>>() {
@@ -70,11 +67,10 @@ impl Model {
         let usual = (!self.ballots.contains_key(&args.showtime)).then_some(Millis(60_000));
         let idle_timeout = self.runs.get(&args.showtime).map_or(usual, |run| run.idle_timeout);
         let now = self.now;
-        let is_noted = self.level >= 3;
         let show = self.show_mut(args.showtime);
         for number in args.heard.iter() {
             let ticket = show.tickets.get_mut((number.0 as usize).wrapping_sub(1));
-            if is_noted && let Some(ticket) = ticket.filter(|ticket| ticket.is_admitted()) {
+            if let Some(ticket) = ticket.filter(|ticket| ticket.is_admitted()) {
                 ticket.is_idle = false;
                 ticket.last_active_at = Some(now);
             }
@@ -100,9 +96,6 @@ impl Model {
 
     /// Extends buyers' deadlines if a timer is 5 s overdue.
     pub(super) fn compensate_for_outage(&mut self) {
-        if self.level < 3 {
-            return;
-        }
         let Some(first) = self.next_due() else { return };
         if self.now.0 < first.0.saturating_add(5_000) {
             return;

@@ -104,9 +104,9 @@ impl Model {
             return Err(bounds("types", format!("{} are more than 30", args.types.len())));
         }
         for (at, it) in args.types.iter().enumerate() {
-            check_line(self.level, "name", &it.name, 60)?;
+            check_line("name", &it.name, 60)?;
             if !it.condition.is_empty() {
-                check_line(self.level, "condition", &it.condition, 120)?;
+                check_line("condition", &it.condition, 120)?;
             }
             let is_namesake = |other: &TicketType| !other.is_retired && other.name.eq_ignore_ascii_case(&it.name);
             if !it.is_retired && args.types[..at].iter().any(is_namesake) {
@@ -134,7 +134,7 @@ impl Model {
             if args.types.len() < before.types.len() {
                 return Err(Refusal::InUse);
             }
-            for order in self.orders.iter().filter(|it| it.showtime == args.showtime && self.level >= 5) {
+            for order in self.orders.iter().filter(|it| it.showtime == args.showtime) {
                 for (&line_id, line) in self.pricing.lines.get(&order.order).into_iter().flatten() {
                     if let Some(sold) = line.ticket_type.find_in(&before.types) {
                         self.books.sold_types.entry((order.order, line_id)).or_insert(sold.clone());
@@ -223,7 +223,7 @@ impl Model {
         let code = typed.split_whitespace().collect::<String>().to_ascii_uppercase();
         let similar: Vec<_> =
             self.pricing.codes.keys().filter(|it| it.0 == id && fold_code(&it.1).eq(fold_code(typed))).collect();
-        let code = if let ([only], 5..) = (&similar[..], self.level) { only.1.clone() } else { code };
+        let code = if let [only] = &similar[..] { only.1.clone() } else { code };
         let promo = self.pricing.codes.get(&(id, code.clone())).ok_or(PricingRefusal::PromoCodeUnknown)?;
         if promo.until.is_some_and(|until| until <= self.now) {
             return Err(PricingRefusal::PromoCodeExpired);
@@ -310,8 +310,8 @@ impl Model {
     }
 
     fn place_priced_order(&mut self, args: &PlacePricedOrder) -> Result<Outcome, Refusal> {
-        args.name.iter().try_for_each(|name| check_buyer(self.level, name))?;
-        args.reference.iter().try_for_each(|it| check_line(self.level, "externalReference", it, 200))?;
+        args.name.iter().try_for_each(|name| check_buyer(name))?;
+        args.reference.iter().try_for_each(|it| check_line("externalReference", it, 200))?;
         check_selection(&args.selection)?;
         let hold = self.check_order(&args.order)?;
         let quote = self.quote(args.order.hold, &args.selection, false)?;
@@ -335,9 +335,7 @@ impl Model {
         let id = self.insert_order(args, quote.total)?;
         self.names.extend(name.clone().map(|name| (id, name)));
         self.pricing.lines.insert(id, quote.lines.iter().map(|it| (it.spot, ModelPrice::of(it))).collect());
-        if self.level >= 5 {
-            self.books.promo_effects.extend(quote.promo.iter().map(|it| (id, it.effect)));
-        }
+        self.books.promo_effects.extend(quote.promo.iter().map(|it| (id, it.effect)));
         if quote.uses_promo {
             self.pricing.order_codes.extend(quote.promo.clone().map(|it| (id, it.code)));
         }

@@ -22,7 +22,6 @@ impl Model {
     pub(super) fn join(&mut self, args: &JoinQueue, passes: bool) -> Result<Outcome, Refusal> {
         let id = args.showtime;
         let now = self.now;
-        let level = self.level;
         let show = self.show(id)?;
         match show.sale.method {
             Method::Passthrough => return Err(Refusal::NoLine),
@@ -34,10 +33,10 @@ impl Model {
             matches!(
                 show.tickets[index].at,
                 ModelTicketState::Done | ModelTicketState::Left | ModelTicketState::Missed | ModelTicketState::Expired
-            ) && self.level >= 2
+            )
         };
         let comes_again = before.is_some_and(is_over) && !self.is_drawn_ballot(id);
-        let kept = before.filter(|index| show.tickets[*index].at == ModelTicketState::Missed && self.level >= 3);
+        let kept = before.filter(|index| show.tickets[*index].at == ModelTicketState::Missed);
         if let Some(index) = before
             && !comes_again
         {
@@ -66,7 +65,7 @@ impl Model {
             self.check_buyer_limit(id, args.user, 1, 0)?;
         }
         let show = self.show_mut(id);
-        let is_by_lot = kept.is_none() && show.gets_random_position(level);
+        let is_by_lot = kept.is_none() && show.gets_random_position();
         if show.count_in_state(ModelTicketState::InLine) + show.count_in_state(ModelTicketState::Requeued) == 0 {
             show.restart_measurement(now);
         }
@@ -148,7 +147,7 @@ impl Model {
             ModelTicketState::Called(claim_by) => {
                 let usual = self.now + show.sale.admission.session_ttl;
                 let expires_at = if self.ballots.contains_key(&id) { usual.max(claim_by) } else { usual };
-                let heard_at = (self.level >= 3).then_some(self.now);
+                let heard_at = Some(self.now);
                 let show = self.show_mut(id);
                 show.repeat_calls.remove(&args.ticket.0);
                 show.tickets[index].set_state(ModelTicketState::Shopping(expires_at));
@@ -191,9 +190,7 @@ impl Model {
         show.steps.push((now, show.progress_count()));
         show.credit -= all as u128 * CREDIT_PER_CALL;
         show.called += all as u64;
-        if show.skips_leavers {
-            show.counted_calls.get_or_insert((now, Vec::new())).1.push((now, all as u64));
-        }
+        show.counted_calls.get_or_insert((now, Vec::new())).1.push((now, all as u64));
         for &number in &again {
             let ticket = &mut show.tickets[number as usize - 1];
             ticket.set_state(ModelTicketState::Called(claim_by));

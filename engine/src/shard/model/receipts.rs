@@ -15,13 +15,13 @@ pub(crate) struct ModelReceipts {
     pub(super) invoices: BTreeMap<OrderId, Invoice>,
 }
 
-fn check_party(level: Level, field: &str, [name, address, tax_id]: [&str; 3]) -> Result<(), Refusal> {
-    check_line(level, field, name, 200)?;
-    check_text_len(level, "address", address, 1, 500)?;
+fn check_party(field: &str, [name, address, tax_id]: [&str; 3]) -> Result<(), Refusal> {
+    check_line(field, name, 200)?;
+    check_text_len("address", address, 1, 500)?;
     if address.replace('\n', "").contains(char::is_control) || address.lines().count() > 8 {
         return Err(bounds("address", "it has a control character or more than 8 lines"));
     }
-    if tax_id.is_empty() { Ok(()) } else { check_line(level, "taxId", tax_id, 50) }
+    if tax_id.is_empty() { Ok(()) } else { check_line("taxId", tax_id, 50) }
 }
 
 /// The tax in a gross amount, rounded half up.
@@ -47,7 +47,7 @@ impl Model {
     }
 
     fn set_tax_terms(&mut self, id: ShowtimeId, terms: &TaxTerms) -> Result<(), Refusal> {
-        check_party(self.level, "seller", [&terms.seller, &terms.address, &terms.tax_id])?;
+        check_party("seller", [&terms.seller, &terms.address, &terms.tax_id])?;
         if !(1..=10).contains(&terms.prefix.len()) || terms.prefix.contains(|it| !matches!(it, 'A'..='Z' | '0'..='9')) {
             return Err(bounds("prefix", "expected 1 to 10 letters from A to Z or digits"));
         }
@@ -66,7 +66,7 @@ impl Model {
     }
 
     fn set_billing_address(&mut self, id: OrderId, billing: &BillingAddress) -> Result<(), Refusal> {
-        check_party(self.level, "name", [&billing.name, &billing.address, &billing.tax_id])?;
+        check_party("name", [&billing.name, &billing.address, &billing.tax_id])?;
         let OrderView { state, showtime, .. } = self.orders[self.order_index(id)?];
         let has_receipt = !self.receipts_of(id).is_empty();
         if !has_receipt && (state != OrderState::PendingPayment || self.tax_terms(showtime).is_empty()) {
@@ -80,7 +80,7 @@ impl Model {
             Some(known) if has_receipt => known.corrections + 1,
             _ => 0,
         };
-        if has_receipt && self.level >= 5 {
+        if has_receipt {
             self.reissue_invoice(id);
         }
         self.receipts.invoices.insert(id, Invoice { billing: billing.clone(), at: self.now, corrections });
@@ -109,13 +109,12 @@ impl Model {
     pub(super) fn issue_receipt(&mut self, id: OrderId, amount: i64, line_ids: &[LineId]) {
         let order = self.orders[self.order_index(id).unwrap()].clone();
         let Some(usual) = self.tax_terms(order.showtime).last().map(|it| it.rate) else { return };
-        if amount == 0 || self.level < 5 && self.gross_by_rate(id).values().sum::<i64>() + amount != money_kept(&order)
-        {
+        if amount == 0 {
             return;
         }
         self.fix_prices(&order);
         let mut sold: Vec<OrderLine> = line_ids.iter().map(|&line_id| self.line(&order, line_id).unwrap()).collect();
-        if self.level >= 5 && sold.iter().any(|it| it.state != LineState::RefundedButKept) {
+        if sold.iter().any(|it| it.state != LineState::RefundedButKept) {
             sold.retain(|it| it.state != LineState::RefundedButKept);
         }
         let shares = split(amount, &sold.iter().map(|it| it.price.amount).collect::<Vec<_>>());
@@ -184,7 +183,7 @@ impl Model {
             TaxTotal { rate, gross, tax: tax_in(before + gross, rate) - tax_in(before, rate) }
         });
         let sequence = self.receipts.issued.iter().filter(|it| it.showtime == showtime).count() as u64 + 1;
-        let original = self.receipts_of(id).into_iter().rfind(|it| self.level >= 5 && corrects.contains(&it.number));
+        let original = self.receipts_of(id).into_iter().rfind(|it| corrects.contains(&it.number));
         let terms_version = original.map_or(versions.len() as u32 - 1, |it| it.terms_version);
         let prefix = &versions[terms_version as usize].prefix;
         let receipt = TaxReceipt {

@@ -18,7 +18,7 @@ impl Model {
         keeps_places: bool,
         reason: &str,
     ) -> Result<Outcome, Refusal> {
-        check_text_len(self.level, "reason", reason, 0, 200)?;
+        check_text_len("reason", reason, 0, 200)?;
         match part {
             OrderPart::Seats(seats) if seats.is_empty() => return Err(bounds("seats", "0 is not between 1 and 1000")),
             OrderPart::Area { quantity: 0, .. } => return Err(bounds("quantity", "it is 0")),
@@ -75,7 +75,7 @@ impl Model {
     }
 
     pub(super) fn report_withdrawal(&mut self, order: &OrderView, refunded: Money) {
-        if refunded.amount == 0 && self.level >= 4 && self.require_not_cancelled(order.showtime).is_ok() {
+        if refunded.amount == 0 && self.require_not_cancelled(order.showtime).is_ok() {
             self.emit_for(order.showtime, Event::TicketsWithdrawn { order: order.order });
         }
     }
@@ -169,32 +169,27 @@ impl Model {
 
     pub(super) fn report_if_refunded(&mut self, index: usize, before: OrderState) {
         let OrderView { order, showtime, user, state, refunded, .. } = self.orders[index];
-        if self.level >= 4 && state == OrderState::Refunded && before != OrderState::Refunded {
+        if state == OrderState::Refunded && before != OrderState::Refunded {
             self.emit_for(showtime, Event::OrderRefunded { order, user, amount: refunded });
         }
     }
 
     pub(super) fn note_refunded_places(&mut self, id: OrderId, back: &Places) {
-        if self.level >= 2 {
-            let refunded = self.refunded.entry(id).or_default();
-            refunded.seats.extend(back.seats.clone());
-            refunded.seats.sort();
-            for &(area, count) in &back.areas {
-                match refunded.areas.iter_mut().find(|of| of.0 == area) {
-                    Some(of) => of.1 += count,
-                    None => refunded.areas.push((area, count)),
-                }
+        let refunded = self.refunded.entry(id).or_default();
+        refunded.seats.extend(back.seats.clone());
+        refunded.seats.sort();
+        for &(area, count) in &back.areas {
+            match refunded.areas.iter_mut().find(|of| of.0 == area) {
+                Some(of) => of.1 += count,
+                None => refunded.areas.push((area, count)),
             }
-            refunded.areas.sort();
-            self.void_lines(id, back);
         }
+        refunded.areas.sort();
+        self.void_lines(id, back);
     }
 
     /// Plans the next refund of an order that owes money.
     pub(super) fn plan_refund(&mut self, id: OrderId, reported: Option<&RecordRefund>) {
-        if self.level < 2 {
-            return;
-        }
         self.unpark_refund(id);
         let order = &self.orders[self.order_index(id).unwrap()];
         let mut due = vec![order.refund_due];

@@ -8,7 +8,7 @@ use crate::*;
 
 impl Model {
     pub(super) fn reverse_entry(&mut self, args: &ReverseEntry, is_recall: bool) -> Result<Outcome, Refusal> {
-        check_text_len(self.level, "memo", &args.memo, 0, 200)?;
+        check_text_len("memo", &args.memo, 0, 200)?;
         let entry = self.require_transaction(args.order, args.id)?;
         if entry.is_reversed() {
             let order = self.orders[self.order_index(args.order)?].clone();
@@ -107,45 +107,32 @@ impl Model {
         self.orders[index].refund_due.amount = held;
         let is_whole = lines.iter().map(|it| it.price.amount).sum::<i64>() == total.amount
             && held - before.refund_due.amount == total.amount;
-        if is_whole || self.level >= 5 {
-            if !is_whole {
-                self.fix_prices(&before);
-            }
-            self.orders[index].total.amount = money_kept(&before);
-            self.orders[index].state = OrderState::PendingPayment;
-            self.orders[index].ticket = None;
-            let again = ModelHold {
-                showtime,
-                user,
-                ticket: None,
-                places: places.clone(),
-                channel: before.channel.clone(),
-                held_at: self.now,
-                expires_at: pay_by,
-                order: Some(order),
-            };
-            self.holds.insert(hold, again);
-            self.past_holders.remove(&hold);
-            self.payment_history.entry(before.order).or_default().awaits_transfer = true;
-            self.move_transfer_deadline(index, pay_by);
-            self.emit_for(
-                showtime,
-                Event::SeatsReleased { places: places.clone(), reason: "the payment was reversed".into() },
-            );
-            self.emit_for(showtime, Event::SeatsHeld { hold, user, places: places.clone(), expires_at: pay_by });
-            self.emit_for(showtime, Event::OrderReopened { order: before.order, hold, places, pay_by });
-            self.tell_recipients(&before, |transfer| Event::TransferredPassVoided { order: before.order, transfer });
-        } else {
-            self.orders[index].state = OrderState::RefundDue;
-            self.orders[index].places = Places::default();
-            self.kept_after_refund.remove(&order);
-            self.note_refunded_places(order, &places);
-            self.emit_for(
-                showtime,
-                Event::SeatsReleased { places: places.clone(), reason: "the payment was reversed".into() },
-            );
-            self.block_occupied(order, &places);
-            self.emit_for(showtime, Event::TicketsWithdrawn { order });
+        if !is_whole {
+            self.fix_prices(&before);
         }
+        self.orders[index].total.amount = money_kept(&before);
+        self.orders[index].state = OrderState::PendingPayment;
+        self.orders[index].ticket = None;
+        let again = ModelHold {
+            showtime,
+            user,
+            ticket: None,
+            places: places.clone(),
+            channel: before.channel.clone(),
+            held_at: self.now,
+            expires_at: pay_by,
+            order: Some(order),
+        };
+        self.holds.insert(hold, again);
+        self.past_holders.remove(&hold);
+        self.payment_history.entry(before.order).or_default().awaits_transfer = true;
+        self.move_transfer_deadline(index, pay_by);
+        self.emit_for(
+            showtime,
+            Event::SeatsReleased { places: places.clone(), reason: "the payment was reversed".into() },
+        );
+        self.emit_for(showtime, Event::SeatsHeld { hold, user, places: places.clone(), expires_at: pay_by });
+        self.emit_for(showtime, Event::OrderReopened { order: before.order, hold, places, pay_by });
+        self.tell_recipients(&before, |transfer| Event::TransferredPassVoided { order: before.order, transfer });
     }
 }

@@ -97,7 +97,7 @@ impl Model {
     pub(super) fn insert_show(&mut self, args: &CreateShowtime) -> Outcome {
         let id = args.showtime;
         let commitment = Sha256::digest(args.draw_secret).into();
-        self.shows.insert(id, ModelShowtime { skips_leavers: self.level >= 2, ..ModelShowtime::new(args, self.level) });
+        self.shows.insert(id, ModelShowtime::new(args));
         if self.queue_of(id) != id {
             self.show_mut(id).sale = args.sale.with_queue_of(&Sale::default());
         }
@@ -129,7 +129,6 @@ impl Model {
 
     fn update_own_sale(&mut self, args: &UpdateSale) -> Result<(), Refusal> {
         let now = self.now;
-        let is_third = self.level >= 3;
         let show = self.show(args.showtime)?;
         let old = &show.sale;
         let new = args.patch.apply(&show.sale);
@@ -160,7 +159,7 @@ impl Model {
             if show.sale.admission.rate_per_minute != new.admission.rate_per_minute {
                 show.restart_measurement(now);
             }
-            if show.sale.opens_at != new.opens_at && is_third {
+            if show.sale.opens_at != new.opens_at {
                 show.announced.extend(show.sale.opens_at);
                 show.announced_at = now;
             }
@@ -173,7 +172,7 @@ impl Model {
     }
 
     pub(super) fn set_message(&mut self, args: &SetQueueMessage) -> Result<Outcome, Refusal> {
-        check_text_len(self.level, "text", args.text.as_deref().unwrap_or_default(), 0, 500)?;
+        check_text_len("text", args.text.as_deref().unwrap_or_default(), 0, 500)?;
         self.show(args.showtime)?;
         if self.message_of(args.showtime) != args.text {
             match self.tour_of(args.showtime) {
@@ -216,7 +215,7 @@ impl Model {
     fn start_prequeue_now(&mut self, id: ShowtimeId) {
         let show = &self.shows[&id];
         let is_it = show.sale.method == Method::Draw && show.sale.prequeue_at.is_none();
-        if self.level >= 2 && is_it && show.state == QueueState::Scheduled {
+        if is_it && show.state == QueueState::Scheduled {
             self.start_prequeue(id);
         }
     }
@@ -224,14 +223,12 @@ impl Model {
     /// Opens a closed queue again.
     fn reopen(&mut self, id: ShowtimeId) {
         let now = self.now;
-        let level = self.level;
         let show = self.show_mut(id);
         if show.ended_at > Timestamp(0) {
             show.stepped_at = show.stepped_at.max(Some(show.ended_at));
         }
         if show.sale.closes_at.is_some_and(|at| at <= now) {
-            show.sale.closes_at =
-                show.notifications.start.as_ref().map(|it| it.starts_at).filter(|at| level >= 5 && *at > now);
+            show.sale.closes_at = show.notifications.start.as_ref().map(|it| it.starts_at).filter(|at| *at > now);
             self.emit_for(id, Event::SaleUpdated);
         }
         let show = self.show_mut(id);
@@ -258,8 +255,7 @@ impl Model {
         show.state = QueueState::Scheduled;
         match self.shows[&id].awaits_beacon {
             true => self.start_prequeue(id),
-            false if self.level >= 3 => self.wait_for_opening(id),
-            false => self.open_on_time(id),
+            false => self.wait_for_opening(id),
         }
     }
 
@@ -286,9 +282,7 @@ impl Model {
         if show.state == QueueState::Scheduled {
             self.start_prequeue(id);
         }
-        if let Some(entrants) = self.shows[&id].final_entrants()
-            && self.level >= 2
-        {
+        if let Some(entrants) = self.shows[&id].final_entrants() {
             self.emit_for(id, Event::EntrantsFixed(entrants));
         }
     }
@@ -302,16 +296,12 @@ impl Model {
             if show.awaits_beacon {
                 return Err(Refusal::BeaconMissing);
             }
-            let is_kept = show.sale.method == Method::Draw && self.level >= 3;
+            let is_kept = show.sale.method == Method::Draw;
             if let Some(opens_at) = show.sale.opens_at.filter(|at| is_kept && *at > self.now) {
                 return Err(Refusal::DrawAnnounced { opens_at });
             }
             self.open_on_time(id);
-        } else if show.state == QueueState::Closed
-            && self.level >= 2
-            && !self.jobs.replaced.contains(&id)
-            && !self.is_past_round(id)
-        {
+        } else if show.state == QueueState::Closed && !self.jobs.replaced.contains(&id) && !self.is_past_round(id) {
             self.reopen(id);
         } else if show.state != QueueState::Open {
             return Err(show.wrong_state());
@@ -332,19 +322,14 @@ impl Model {
         if !is_open || show.sale.method == Method::Draw || show.sale.opens_at.is_some_and(|at| at <= now) {
             return Err(show.wrong_state());
         }
-        if self.level >= 3 {
-            self.revoke_calls(id);
-        }
+        self.revoke_calls(id);
         let show = self.show_mut(id);
         show.state = QueueState::Prequeue;
         if show.bundle.is_none() {
             show.entrants = 0;
         }
         show.counted_calls.get_or_insert((now, Vec::new()));
-        match self.level {
-            3.. => self.wait_for_opening(id),
-            _ => self.emit_for(id, Event::PrequeueStarted),
-        }
+        self.wait_for_opening(id);
         Ok(Outcome::Done)
     }
 
@@ -392,7 +377,7 @@ impl Model {
     fn open(&mut self, id: ShowtimeId) {
         let now = self.now;
         self.supersede_calling_round(id);
-        let has_lots = self.shows[&id].early_draw_at(self.level).is_some();
+        let has_lots = self.shows[&id].early_draw_at().is_some();
         if self.shows[&id].sale.method == Method::Draw || has_lots {
             self.draw_positions(id);
         }
@@ -407,9 +392,7 @@ impl Model {
         }
         show.full_burst(now);
         show.restart_measurement(now);
-        if show.skips_leavers {
-            show.counted_calls = Some((now, Vec::new()));
-        }
+        show.counted_calls = Some((now, Vec::new()));
         self.emit_for(id, Event::QueueOpened);
     }
 
@@ -423,7 +406,7 @@ impl Model {
         }
         let planned = planned.into_iter().filter(|at| *at <= now).min();
         let last = self.records.iter().rfind(|record| record.showtime == Some(id)).unwrap().at;
-        (self.level >= 3).then_some(planned.map_or(now, |at| at.max(last)))
+        Some(planned.map_or(now, |at| at.max(last)))
     }
 
     /// Draws the entrants' queue positions.
@@ -447,18 +430,17 @@ impl Model {
         if self.ballots.contains_key(&id) {
             return self.supersede(id);
         }
-        if self.shows[&id].early_draw_at(self.level).is_some() {
+        if self.shows[&id].early_draw_at().is_some() {
             self.draw_positions(id);
         }
         let now = self.now;
-        let is_third = self.level >= 3;
         let show = self.show_mut(id);
-        show.closed_before_opening = show.is_before_opening() && is_third;
+        show.closed_before_opening = show.is_before_opening();
         let has_calls = show.tickets.iter().any(ModelTicket::is_admitted);
-        show.deadlines_paused_at = (has_calls && is_third).then_some(now);
+        show.deadlines_paused_at = (has_calls).then_some(now);
         show.state = QueueState::Closed;
         self.emit_for(id, Event::QueueClosed);
-        if self.level >= 5 && self.has_waiting_entries(id) {
+        if self.has_waiting_entries(id) {
             self.jobs.kept_waitlists.insert(id);
         }
         if self.waitlist_end(id) <= now {

@@ -10,8 +10,8 @@ impl Model {
         match command {
             ShardCommand::PlaceReferencedOrder(args) => {
                 check_address(&args.order.email)?;
-                args.name.iter().try_for_each(|name| check_buyer(self.level, name))?;
-                check_line(self.level, "externalReference", &args.reference, 200)?;
+                args.name.iter().try_for_each(|name| check_buyer(name))?;
+                check_line("externalReference", &args.reference, 200)?;
                 let outcome = self.order(&args.order)?;
                 let order = self.orders.last().unwrap().order;
                 self.names.extend(args.name.clone().map(|name| (order, name)));
@@ -19,7 +19,7 @@ impl Model {
                 Ok(Some(outcome))
             }
             ShardCommand::SetReturnUrl(args) => {
-                check_line(self.level, "returnUrl", &args.url, 2_000)?;
+                check_line("returnUrl", &args.url, 2_000)?;
                 self.order_index(args.order)?;
                 self.shop_data.entry(args.order).or_default().return_url = Some((args.payment, args.url.clone()));
                 Ok(Some(Outcome::Done))

@@ -132,8 +132,6 @@ pub(crate) struct ModelShowtime {
     /// The start of the call history, and each step's time and number of calls.
     pub(super) counted_calls: Option<(Timestamp, Vec<(Timestamp, u64)>)>,
     pub(super) blocks: Vec<ModelBlock>,
-    /// Whether abandoned tickets are excluded from the counts.
-    pub(super) skips_leavers: bool,
     /// Wheelchair spaces are reserved until this many hours before the show.
     pub(crate) accessible_hours: Option<u32>,
     /// The number of buyers who joined a FIFO queue in its first minute. Unlike later buyers, they get random
@@ -146,7 +144,6 @@ pub(crate) struct ModelShowtime {
     pub(super) announced_at: Timestamp,
     /// Whether the limit per buyer also applies per email address.
     pub(crate) counts_addresses: bool,
-    pub(crate) created_at_level: Level,
     /// Every change of an area, the newest last.
     pub(crate) area_changes: Vec<(AreaId, AreaSize)>,
     /// Whether the queue was closed before its opening.
@@ -161,14 +158,14 @@ pub(crate) struct ModelShowtime {
 pub(super) const CREDIT_PER_CALL: u128 = 60_000;
 
 impl ModelShowtime {
-    pub(super) fn new(created: &CreateShowtime, level: Level) -> Self {
+    pub(super) fn new(created: &CreateShowtime) -> Self {
         Self {
             created: created.clone(),
             prices: created.prices.clone(),
             earlier_prices: Vec::new(),
             cancellation: None,
             notifications: super::notifications::ModelNotifications::default(),
-            layout: Layout::new(&created.seat_map, level >= 2),
+            layout: Layout::new(&created.seat_map),
             seat_map: created.seat_map.clone(),
             pending_removals: Vec::new(),
             options: Default::default(),
@@ -202,14 +199,12 @@ impl ModelShowtime {
             steps: Vec::new(),
             counted_calls: None,
             blocks: Vec::new(),
-            skips_leavers: false,
             accessible_hours: None,
             early_joiners: 0,
             closed_at: None,
             announced: Vec::new(),
             announced_at: Timestamp(0),
             counts_addresses: false,
-            created_at_level: level,
             area_changes: Vec::new(),
             closed_before_opening: false,
             deadlines_paused_at: None,
@@ -218,15 +213,15 @@ impl ModelShowtime {
     }
 
     /// Whether a buyer who joins now gets a random position although the queue is FIFO.
-    pub(super) fn gets_random_position(&self, level: Level) -> bool {
+    pub(super) fn gets_random_position(&self) -> bool {
         let is_first = self.state == QueueState::Prequeue && self.early_joiners == self.tickets.len() as u64;
         let is_undrawn = self.sale.method == Method::Fifo && self.bundle.is_none();
-        level >= 3 && is_first && is_undrawn && self.sale.prequeue_at.is_some()
+        is_first && is_undrawn && self.sale.prequeue_at.is_some()
     }
 
     /// When the positions of the earliest joiners are drawn.
-    pub(super) fn early_draw_at(&self, level: Level) -> Option<Timestamp> {
-        let is_wanted = self.gets_random_position(level) && !self.tickets.is_empty();
+    pub(super) fn early_draw_at(&self) -> Option<Timestamp> {
+        let is_wanted = self.gets_random_position() && !self.tickets.is_empty();
         if is_wanted { self.sale.prequeue_at.map(|at| at + Millis(60_000)) } else { None }
     }
 
@@ -416,15 +411,12 @@ impl ModelShowtime {
             let number = self.queue_order.get(*place as usize - 1).copied().unwrap_or(*place);
             self.tickets[number as usize - 1].at == ModelTicketState::Left && !self.unplaced.contains(&number)
         };
-        match self.skips_leavers {
-            true => place.saturating_sub(self.cursor) - (self.cursor + 1..place).filter(has_left).count() as u64,
-            false => place.saturating_sub(self.cursor),
-        }
+        place.saturating_sub(self.cursor) - (self.cursor + 1..place).filter(has_left).count() as u64
     }
 
     /// The count from which the speed of the queue is measured.
     pub(super) fn progress_count(&self) -> u64 {
-        if self.skips_leavers { self.called } else { self.cursor }
+        self.called
     }
 
     pub(super) fn ticket_at_position(&mut self, place: u64) -> &mut ModelTicket {
@@ -435,7 +427,7 @@ impl ModelShowtime {
     /// The time of the next step, which admits buyers or computes the positions of those who left before the draw.
     pub(super) fn step_at(&self) -> Option<Timestamp> {
         let is_drawn = self.bundle.is_some() && matches!(self.state, QueueState::Open | QueueState::Paused);
-        let has_backlog = self.created_at_level >= 6 && self.has_queue() && is_drawn && !self.unplaced.is_empty();
+        let has_backlog = self.has_queue() && is_drawn && !self.unplaced.is_empty();
         let placing = has_backlog.then(|| self.stepped_at.map_or(self.credit_at, |at| at + Millis(20)));
         self.admission_at().into_iter().chain(placing).min()
     }
@@ -487,9 +479,9 @@ impl ModelShowtime {
         marks
     }
 
-    /// The seconds since the last progress sample. `None` below level 3, or if fewer than 90 seconds have passed.
-    pub(super) fn stalled_secs(&self, now: Timestamp, level: Level) -> Option<u64> {
-        self.progress_samples().last().map(|mark| (now.0 - mark.0.0) / 1_000).filter(|secs| level >= 3 && *secs >= 90)
+    /// The seconds since the last progress sample. `None` if fewer than 90 seconds have passed.
+    pub(super) fn stalled_secs(&self, now: Timestamp) -> Option<u64> {
+        self.progress_samples().last().map(|mark| (now.0 - mark.0.0) / 1_000).filter(|secs| *secs >= 90)
     }
 
     /// The milliseconds since the thirteenth most recent sample, and the number of positions called in that time.

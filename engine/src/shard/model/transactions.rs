@@ -184,7 +184,7 @@ impl Model {
     }
 
     fn swap_memo(&mut self, args: &SwapMemo) -> Result<Outcome, Refusal> {
-        check_text_len(self.level, "memo", &args.to, 0, 200)?;
+        check_text_len("memo", &args.to, 0, 200)?;
         let known = self.require_transaction(args.order, args.id)?;
         let memo = if known.memo == args.from { args.to.clone() } else { known.memo.clone() };
         self.store(args.order, Transaction { memo, ..known })
@@ -215,11 +215,9 @@ impl Model {
             known.state = args.state;
             known.returned_at = (args.state == Ended).then_some(self.now);
             self.unpark_refund(args.order);
-            if self.level >= 4 {
-                let NoteWithdrawal { order, id, kind, state, .. } = *args;
-                let showtime = self.orders[self.order_index(order)?].showtime;
-                self.emit_for(showtime, Event::WithdrawalNoted { order, id, kind, state, amount: known.amount });
-            }
+            let NoteWithdrawal { order, id, kind, state, .. } = *args;
+            let showtime = self.orders[self.order_index(order)?].showtime;
+            self.emit_for(showtime, Event::WithdrawalNoted { order, id, kind, state, amount: known.amount });
         }
         self.store(args.order, known)
     }
@@ -239,7 +237,7 @@ impl Model {
 
     pub(super) fn unpark_refund(&mut self, order: OrderId) {
         let is_parked = self.next_polls.get(&(order, true)) == Some(&Timestamp(u64::MAX));
-        if self.level >= 4 && (is_parked || self.submitted_refund(order).is_none()) {
+        if is_parked || self.submitted_refund(order).is_none() {
             self.next_polls.remove(&(order, true));
         }
     }
@@ -264,7 +262,7 @@ impl Model {
         self.holds.get_mut(&hold).unwrap().expires_at = pay_by;
         self.reminders.remove(&order);
         let left = pay_by.0 - self.now.0;
-        if self.level >= 4 && left >= DAY {
+        if left >= DAY {
             self.reminders.insert(order, Timestamp(pay_by.0 - left.min(4 * DAY) / 2));
         }
     }
@@ -336,7 +334,7 @@ impl Model {
     fn record_transfer(&mut self, args: &RecordTransfer) -> Result<Outcome, Refusal> {
         check_amount(args.amount, 1)?;
         check_len("line", &args.line, 0, 255)?;
-        check_text_len(self.level, "memo", &args.memo, 0, 200)?;
+        check_text_len("memo", &args.memo, 0, 200)?;
         let RecordTransfer { order, payment, amount, .. } = *args;
         let before = Box::new(self.orders[self.order_index(order)?].clone());
         let mut transfers = self.transactions(order);
@@ -370,9 +368,7 @@ impl Model {
         let documents = self.receipts.issued.len();
         let outcome =
             self.pay(&RecordPayment { order, payment, outcome: PaymentOutcome::Succeeded, amount }, adds_up)?;
-        if let Some(receipt) = self.receipts.issued.get(documents)
-            && self.level >= 5
-        {
+        if let Some(receipt) = self.receipts.issued.get(documents) {
             self.books.paid_at.insert(receipt.number.clone(), args.at.min(self.now));
         }
         self.store(order, booked)?;
@@ -388,7 +384,7 @@ impl Model {
     pub(super) fn record_own_refund(&mut self, args: &RecordOwnRefund) -> Result<Outcome, Refusal> {
         check_amount(args.amount, 1)?;
         check_len("way", &args.way, 1, 40)?;
-        check_text_len(self.level, "memo", &args.memo, 0, 200)?;
+        check_text_len("memo", &args.memo, 0, 200)?;
         let RecordOwnRefund { order, refund, amount, .. } = *args;
         let before = Box::new(self.orders[self.order_index(order)?].clone());
         let known = self.find(order, refund);

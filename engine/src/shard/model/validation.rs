@@ -1,6 +1,6 @@
 //! The model's checks of texts.
 
-use crate::{Level, Refusal};
+use crate::Refusal;
 
 pub(super) fn bounds(field: &str, reason: impl Into<String>) -> Refusal {
     Refusal::out_of_bounds(field, reason)
@@ -15,16 +15,16 @@ pub(super) fn check_len(field: &str, text: &str, min: usize, max: usize) -> Resu
     Ok(())
 }
 
-pub(super) fn check_text_len(level: Level, field: &str, text: &str, min: usize, max: usize) -> Result<(), Refusal> {
-    let (len, unit) = if level < 3 { (text.len(), "bytes") } else { (text.chars().count(), "characters") };
+pub(super) fn check_text_len(field: &str, text: &str, min: usize, max: usize) -> Result<(), Refusal> {
+    let len = text.chars().count();
     if len < min || len > max {
-        return Err(bounds(field, format!("{len} {unit} are not between {min} and {max}")));
+        return Err(bounds(field, format!("{len} characters are not between {min} and {max}")));
     }
     Ok(())
 }
 
-pub(super) fn check_line(level: Level, field: &str, text: &str, max: usize) -> Result<(), Refusal> {
-    check_text_len(level, field, text, 1, max)?;
+pub(super) fn check_line(field: &str, text: &str, max: usize) -> Result<(), Refusal> {
+    check_text_len(field, text, 1, max)?;
     if text.contains(char::is_control) { Err(bounds(field, "it has a control character")) } else { Ok(()) }
 }
 
@@ -33,7 +33,7 @@ pub(super) fn check_address(email: &str) -> Result<(), Refusal> {
     if email.contains('@') { Ok(()) } else { Err(bounds("email", "it is no address")) }
 }
 
-pub(super) fn check_buyer(level: Level, name: &str) -> Result<(), Refusal> {
-    check_text_len(level, "name", name, 1, 200)?;
+pub(super) fn check_buyer(name: &str) -> Result<(), Refusal> {
+    check_text_len("name", name, 1, 200)?;
     if name.contains(char::is_control) { Err(bounds("name", "it has a control character")) } else { Ok(()) }
 }

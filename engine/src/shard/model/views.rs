@@ -10,12 +10,11 @@ impl Model {
         let show = &self.shows[&id];
         let ticket = &show.tickets[number as usize - 1];
         let place = show.position_of(number);
-        let is_closed = self.level >= 2
-            && match ticket.at {
-                ModelTicketState::InLine | ModelTicketState::Requeued => show.state == QueueState::Closed,
-                ModelTicketState::Called(_) => show.has_stopped_turns(),
-                _ => false,
-            };
+        let is_closed = match ticket.at {
+            ModelTicketState::InLine | ModelTicketState::Requeued => show.state == QueueState::Closed,
+            ModelTicketState::Called(_) => show.has_stopped_turns(),
+            _ => false,
+        };
         let ahead = if is_closed { None } else { place.map(|place| show.ahead(place)) };
         let moves = matches!(ticket.at, ModelTicketState::InLine | ModelTicketState::Requeued)
             && show.state == QueueState::Open
@@ -40,9 +39,7 @@ impl Model {
             place,
             ahead,
             eta_secs: match ahead {
-                Some(ahead) if moves => {
-                    Some(show.eta(ahead, self.now) + show.stalled_secs(self.now, self.level).unwrap_or(0))
-                }
+                Some(ahead) if moves => Some(show.eta(ahead, self.now) + show.stalled_secs(self.now).unwrap_or(0)),
                 _ => None,
             },
             claim_by: match ticket.at {
@@ -293,11 +290,7 @@ impl Model {
             joined: show.tickets.len() as u64,
             cursor: show.cursor,
             active: show.active(),
-            rate_achieved: if show.stalled_secs(self.now, self.level).is_some() {
-                0
-            } else {
-                show.rate_achieved(self.now)
-            },
+            rate_achieved: if show.stalled_secs(self.now).is_some() { 0 } else { show.rate_achieved(self.now) },
             message: self.message_of(id),
             availability: self.availability(id),
             sale: self.sale_of(id),

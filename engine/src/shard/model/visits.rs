@@ -1,4 +1,4 @@
-//! Model of check-in from level 5. It keeps every passage through a door, and pairs them into visits for each answer.
+//! Model of check-in. It keeps every passage through a door, and pairs them into visits for each answer.
 
 use super::Model;
 use super::show::ModelBlock;
@@ -219,7 +219,7 @@ impl Model {
         let mut seats = places.seats.to_vec();
         seats.retain(|&seat| self.visits(order, LineId::seat(seat)).iter().any(|it| it.is_open()));
         seats.retain(|&seat| self.seat_state(showtime, seat) == SeatState::Available);
-        if self.level >= 5 && !seats.is_empty() && self.require_not_cancelled(showtime).is_ok() {
+        if !seats.is_empty() && self.require_not_cancelled(showtime).is_ok() {
             // Unlike `block`, this includes a seat that a corrected plan has removed.
             let reason = OCCUPIED_BLOCK_REASON.to_owned();
             let block = ModelBlock { seats: seats.clone(), channel: None, reason: reason.clone() };

@@ -145,7 +145,7 @@ impl Model {
     }
 
     pub(super) fn begin_waitlist_notice(&mut self, id: ShowtimeId) {
-        if self.level >= 5 && self.seated_show(id).is_ok() && self.entries.iter().any(|entry| entry.showtime == id) {
+        if self.seated_show(id).is_ok() && self.entries.iter().any(|entry| entry.showtime == id) {
             self.waitlist_notices.insert(id, (self.now, UserId(0)));
         }
     }
@@ -168,7 +168,7 @@ impl Model {
     }
 
     fn inform_if_cancelled(&mut self, &ModelEntry { id: entry, showtime, user, ref contact, .. }: &ModelEntry) {
-        if self.level >= 5 && self.seated_show(showtime).is_ok() && self.require_not_cancelled(showtime).is_err() {
+        if self.seated_show(showtime).is_ok() && self.require_not_cancelled(showtime).is_err() {
             if let Some((at, contact)) = contact.clone() {
                 self.show_mut(showtime).notifications.contacts.insert(user, contact);
                 self.show_mut(showtime).notifications.contact_times.insert(user, at);

@@ -79,10 +79,10 @@ impl Gaps {
         while let Some(page) = self.pages.get(&(next / PAGE_LEN)) {
             let from = next % PAGE_LEN;
             let mut mask = u64::MAX << (from % 64);
-            for word in from as usize / 64..WORDS {
-                let taken = !page.bits[word] & mask;
+            for (bits, word) in page.bits[from as usize / 64..].iter().zip(from / 64..) {
+                let taken = !bits & mask;
                 if taken != 0 {
-                    return next - from + 64 * word as u64 + u64::from(taken.trailing_zeros());
+                    return next - from + 64 * word + u64::from(taken.trailing_zeros());
                 }
                 mask = u64::MAX;
             }

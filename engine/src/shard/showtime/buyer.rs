@@ -12,7 +12,7 @@ pub(crate) struct Buyer {
     /// Live holds, in order.
     pub(crate) holds: BuyerHolds,
     /// Orders, oldest first.
-    pub(crate) orders: SmallVec<[OrderId; 2]>,
+    pub(crate) orders: SmallVec<OrderId, 2>,
 }
 
 /// A buyer's active holds, in order. The common case of one hold needs no allocation, and removal needs no linear

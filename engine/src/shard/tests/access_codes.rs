@@ -6,7 +6,6 @@ use expect_test::expect;
 #[test]
 fn code_moves_until_it_has_a_place() {
     check(expect![[r#"
-        0s org raise 6                         => done
         0s org sale fifo prequeue=0s opens=99s => created 1
         0s org people gate invited             => done
         0s org people codes 1                  => done
@@ -37,7 +36,6 @@ fn code_stays_with_its_first_buyer_below_level_6() {
 #[test]
 fn hold_or_order_ties_a_code_to_its_buyer() {
     check(expect![[r#"
-        0s org raise 6                    => done
         0s org sale passthrough           => created 1
         0s org people gate invited        => done
         0s org people codes 1             => done
@@ -53,7 +51,6 @@ fn hold_or_order_ties_a_code_to_its_buyer() {
 #[test]
 fn released_code_ends_the_place_of_its_holder() {
     check(expect![[r#"
-        0s org raise 6                         => done
         0s org sale fifo prequeue=0s opens=99s => created 1
         0s org people gate invited             => done
         0s org people codes 1                  => done
@@ -67,7 +64,6 @@ fn released_code_ends_the_place_of_its_holder() {
 #[test]
 fn revoked_code_admits_nobody_and_ends_its_hold() {
     check(expect![[r#"
-        0s org raise 6                    => done
         0s org sale passthrough           => created 1
         0s org people gate invited        => done
         0s org people codes 1             => done
@@ -84,7 +80,6 @@ fn revoked_code_admits_nobody_and_ends_its_hold() {
 #[test]
 fn revoked_code_does_not_return_after_a_missed_call() {
     check(expect![[r#"
-        0s org raise 6                 => done
         0s org sale fifo               => created 1
         0s org people gate invited     => done
         0s org people codes 1 2        => done
@@ -99,7 +94,6 @@ fn revoked_code_does_not_return_after_a_missed_call() {
 #[test]
 fn shared_code_limits_its_orders() {
     check(expect![[r#"
-        0s org raise 6                    => done
         0s org sale passthrough           => created 1
         0s org people gate invited        => done
         0s org people codes 1             => done
@@ -122,7 +116,6 @@ fn shared_code_limits_its_orders() {
 #[test]
 fn new_shared_code_has_its_own_count() {
     check(expect![[r#"
-        0s org raise 6                    => done
         0s org sale passthrough           => created 1
         0s org people gate invited        => done
         0s org people shared 7 orders=1   => done
@@ -142,7 +135,6 @@ fn new_shared_code_has_its_own_count() {
 #[test]
 fn late_payment_needs_a_free_use_of_the_shared_code() {
     check(expect![[r#"
-        0s org raise 6                      => done
         0s org sale passthrough payment=10s => created 1
         0s org people gate invited          => done
         0s org people shared 7 orders=1     => done
@@ -159,7 +151,6 @@ fn late_payment_needs_a_free_use_of_the_shared_code() {
 #[test]
 fn released_code_keeps_its_ticket_limit() {
     check(expect![[r#"
-        0s org raise 7                               => done
         0s org sale passthrough perbuyer=3 perhold=3 => created 1
         0s org people gate invited                   => done
         0s org people codes 1                        => done
@@ -184,7 +175,6 @@ fn released_code_keeps_its_ticket_limit() {
 #[test]
 fn late_payment_of_a_former_holder_fits_the_limit_of_the_code() {
     check(expect![[r#"
-        0s org raise 7                                           => done
         0s org sale passthrough payment=10s perbuyer=1 perhold=1 => created 1
         0s org people gate invited                               => done
         0s org people codes 1                                    => done

@@ -6,7 +6,6 @@ use expect_test::expect;
 #[test]
 fn percentage_applies_again_as_it_was_at_the_sale() {
     check(expect![[r#"
-        1s org raise 5                    => done
         1s org sale passthrough           => created 1
         1s org promo HALF 50%             => done
         1s @1 pick A1                     => h1 of @1: A1, 5000 until 901s
@@ -20,7 +19,6 @@ fn percentage_applies_again_as_it_was_at_the_sale() {
 #[test]
 fn waiver_is_never_paid_out() {
     check(expect![[r#"
-        1s org raise 5                        => done
         1s org sale passthrough               => created 1
         1s @1 pick B1                         => h1 of @1: B1, 3000 until 901s
         1s @1 sell h1 3000 cash               => o1 completed: B1, 3000, captured 3000
@@ -34,7 +32,6 @@ fn waiver_is_never_paid_out() {
 #[test]
 fn amount_code_is_worth_only_its_unused_part() {
     check(expect![[r#"
-        1s org raise 5                   => done
         1s org sale passthrough          => created 1
         1s org promo TEN 1000            => done
         1s @1 pick A1 A2                 => h1 of @1: A1 A2, 10000 until 901s
@@ -64,7 +61,6 @@ fn edited_code_of_an_older_order_is_capped_by_its_rate() {
 #[test]
 fn reversal_after_a_surcharge_keeps_the_seats() {
     check(expect![[r#"
-        1s org raise 5                       => done
         1s org sale passthrough              => created 1
         1s org tax 19000                     => done
         1s ann hold B1                       => h1 of ann: B1, 3000 until 301s
@@ -83,7 +79,6 @@ fn reversal_after_a_surcharge_keeps_the_seats() {
 #[test]
 fn recall_after_a_payout_leaves_a_shortfall() {
     check(expect![[r#"
-        1s org raise 5                        => done
         1s org sale passthrough               => created 1
         1s ann hold A1                        => h1 of ann: A1, 5000 until 301s
         1s ann order h1                       => o1 pendingPayment until 601s: A1, 5000
@@ -103,7 +98,6 @@ fn recall_after_a_payout_leaves_a_shortfall() {
 #[test]
 fn surcharge_of_an_order_without_receipts_gets_one() {
     check(expect![[r#"
-        1s org raise 5                       => done
         1s org sale passthrough              => created 1
         1s @1 pick B1 B2                     => h1 of @1: B1 B2, 6000 until 901s
         1s @1 sell h1 6000 cash              => o1 completed: B1 B2, 6000, captured 6000
@@ -120,7 +114,6 @@ fn surcharge_of_an_order_without_receipts_gets_one() {
 #[test]
 fn corrections_use_the_terms_of_their_original() {
     check(expect![[r#"
-        1s org raise 5          => done
         1s org sale passthrough => created 1
         1s org tax 19000        => done
         1s @1 pick A1           => h1 of @1: A1, 5000 until 901s
@@ -135,7 +128,6 @@ fn corrections_use_the_terms_of_their_original() {
 #[test]
 fn refund_without_a_key_is_not_repeated_for_ten_minutes() {
     check(expect![[r#"
-        0s org raise 6            => done
         0s org sale passthrough   => created 1
         0s ann hold A1 A2         => h1 of ann: A1 A2, 10000 until 300s
         0s ann order h1           => o1 pendingPayment until 600s: A1 A2, 10000
@@ -156,7 +148,6 @@ fn refund_without_a_key_is_not_repeated_for_ten_minutes() {
 #[test]
 fn waived_difference_is_not_settled_by_a_later_exchange() {
     check(expect![[r#"
-        1s org raise 6                         => done
         1s org sale passthrough                => created 1
         1s @1 pick B1                          => h1 of @1: B1, 3000 until 901s
         1s @1 sell h1 3000 cash                => o1 completed: B1, 3000, captured 3000
@@ -180,7 +171,6 @@ fn waived_difference_is_not_settled_by_a_later_exchange() {
 #[test]
 fn voided_payment_keeps_the_reservation() {
     check(expect![[r#"
-        1s org raise 6                   => done
         1s org sale passthrough          => created 1
         1s @1 pick A1                    => h1 of @1: A1, 5000 until 901s
         1s @1 sell h1 5000 invoice=9000s => o1 pendingPayment until 9000s: A1, 5000

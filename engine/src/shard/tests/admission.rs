@@ -541,7 +541,6 @@ fn departed_buyers_do_not_count_as_ahead() {
     check(expect![[r#"
         0s  org sale fifo rate=600 room=1 claim=600s session=600s => created 1
         0s  ann join                                              => #1 called, place 1, 0 ahead, claim by 600s
-        1s  org raise 2                                           => done
         1s  bob join                                              => #2 waiting, place 2, 1 ahead, eta 1s
         1s  cat join                                              => #3 waiting, place 3, 2 ahead, eta 1s
         1s  dan join                                              => #4 waiting, place 4, 3 ahead, eta 1s
@@ -588,7 +587,6 @@ fn closed_queue_can_be_reopened() {
 #[test]
 fn manually_opened_queue_can_return_to_its_schedule() {
     check(expect![[r#"
-        0s org raise 2                             => done
         0s org sale fifo opens=100s room=2 rate=60 => created 1
         1s org await                               => done
         5s org open                                => done
@@ -623,7 +621,6 @@ fn manually_opened_queue_can_return_to_its_schedule() {
 #[test]
 fn draw_is_final() {
     check(expect![[r#"
-        0s org raise 2                                => done
         0s org sale draw opens=100s                   => created 1
         1s ann join                                   => #1 prequeue
         5s org open                                   => done

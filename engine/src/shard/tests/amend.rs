@@ -6,7 +6,6 @@ use expect_test::expect;
 #[test]
 fn holds_and_orders_keep_their_prices() {
     check(expect![[r#"
-        0s org raise 3            => done
         0s org sale passthrough   => created 1
         1s ann hold A1 A2         => h1 of ann: A1 A2, 10000 until 301s
         1s ann order h1           => o1 pendingPayment until 601s: A1 A2, 10000
@@ -32,7 +31,6 @@ fn holds_and_orders_keep_their_prices() {
 #[test]
 fn cancellation_refunds_all_orders_across_restarts() {
     check_bounds(expect![[r#"
-        0s org raise 3                   => done
         0s org sale passthrough          => created 1
         1s ann hold A1 A2                => h1 of ann: A1 A2, 10000 until 301s
         1s ann order h1                  => o1 pendingPayment until 601s: A1 A2, 10000
@@ -96,7 +94,6 @@ fn picture_storage_is_limited_per_organisation() {
 #[test]
 fn amendment_requires_the_current_digest() {
     check(expect![[r#"
-        0s org raise 4               => done
         0s org sale passthrough      => created 1
         1s org amend first=8000 if=7 => refused: version mismatch: the current version is 3932801442, not 7
         1s org amend first=8000      => done

@@ -2,7 +2,7 @@
 
 use super::*;
 use rand_chacha::ChaCha8Rng;
-use rand_chacha::rand_core::{RngCore, SeedableRng};
+use rand_chacha::rand_core::{Rng, SeedableRng};
 
 /// A seat in the exhaustive search. Adjacent seats are consecutive in the list.
 struct OracleSeat {

@@ -25,6 +25,7 @@ impl MachineAndModel {
         let section = Section { name: "all".into(), rows: vec![row] };
         let seat_map = Arc::new(SeatMap::new("Row".into(), vec![category], vec![section], vec![]).unwrap());
         let mut pair = Self { shard: Shard::new(GROUP), model: Model::new(GROUP) };
+        pair.apply_ok(ShardCommand::RaiseLevel(RaiseLevel { to: LEVEL_MAX, history: 1 }));
         let sale = Sale {
             method: Method::Passthrough,
             opens_at: Some(Timestamp(0)),

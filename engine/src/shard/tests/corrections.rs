@@ -24,7 +24,6 @@ impl World {
 #[test]
 fn reversed_transfer_reopens_the_order_and_keeps_its_seats() {
     check(expect![[r#"
-        0s org raise 4                    => done
         0s org sale passthrough           => created 1
         1s ann hold A1 A2                 => h1 of ann: A1 A2, 10000 until 301s
         1s ann order h1                   => o1 pendingPayment until 601s: A1 A2, 10000
@@ -48,7 +47,6 @@ fn reversed_transfer_reopens_the_order_and_keeps_its_seats() {
 #[test]
 fn money_that_was_paid_back_cannot_be_reversed() {
     check(expect![[r#"
-        0s org raise 4              => done
         0s org sale passthrough     => created 1
         1s ann hold A1 A2           => h1 of ann: A1 A2, 10000 until 301s
         1s ann order h1             => o1 pendingPayment until 601s: A1 A2, 10000
@@ -67,7 +65,6 @@ fn money_that_was_paid_back_cannot_be_reversed() {
 #[test]
 fn provider_payment_cannot_be_reversed() {
     check(expect![[r#"
-        0s org raise 4          => done
         0s org sale passthrough => created 1
         1s ann hold A1          => h1 of ann: A1, 5000 until 301s
         1s ann order h1         => o1 pendingPayment until 601s: A1, 5000
@@ -80,7 +77,6 @@ fn provider_payment_cannot_be_reversed() {
 #[test]
 fn reminder_follows_the_transfer_deadline() {
     check(expect![[r#"
-        0s org raise 4                 => done
         0s org sale passthrough        => created 1
         0s org transfers 1 900000s     => done
         1s ann hold A1                 => h1 of ann: A1, 5000 until 301s
@@ -102,7 +98,6 @@ fn reminder_follows_the_transfer_deadline() {
 #[test]
 fn parked_refund_is_polled_again_when_the_dispute_ends() {
     check(expect![[r#"
-        0s org raise 4                          => done
         0s org sale passthrough                 => created 1
         1s ann hold A1                          => h1 of ann: A1, 5000 until 301s
         1s ann order h1                         => o1 pendingPayment until 601s: A1, 5000
@@ -126,7 +121,6 @@ fn parked_refund_is_polled_again_when_the_dispute_ends() {
 #[test]
 fn erasure_removes_the_payer_from_a_transfer() {
     check(expect![[r#"
-        0s org raise 4                      => done
         0s org sale passthrough             => created 1
         1s ann hold A1                      => h1 of ann: A1, 5000 until 301s
         1s ann order h1                     => o1 pendingPayment until 601s: A1, 5000
@@ -140,7 +134,6 @@ fn erasure_removes_the_payer_from_a_transfer() {
 #[test]
 fn erased_order_stores_no_memo() {
     check(expect![[r#"
-        0s org raise 4                      => done
         0s org sale passthrough             => created 1
         1s ann hold A1                      => h1 of ann: A1, 5000 until 301s
         1s ann order h1                     => o1 pendingPayment until 601s: A1, 5000

@@ -6,7 +6,6 @@ use expect_test::expect;
 #[test]
 fn counter_ignores_the_queue_the_limits_and_the_closing() {
     check(expect![[r#"
-        0s org raise 4                        => done
         0s org sale fifo perhold=2 perbuyer=2 => created 1
         0s org addresses count                => done
         0s org block A8                       => done
@@ -33,7 +32,6 @@ fn counter_ignores_the_queue_the_limits_and_the_closing() {
 #[test]
 fn void_restores_blocks_before_the_waitlist_gets_offers() {
     check(expect![[r#"
-        0s org raise 4                              => done
         0s org sale passthrough waitlist=yes        => created 1
         0s org promo ONCE 10% uses=1                => done
         0s org block A1 A3 A4 A5 A6 A7 A8 via=press => done
@@ -56,7 +54,6 @@ fn void_restores_blocks_before_the_waitlist_gets_offers() {
 #[test]
 fn only_a_recent_unchanged_counter_sale_can_be_voided() {
     check(expect![[r#"
-        0s org raise 4                  => done
         0s org sale passthrough         => created 1
         1s ann hold A1                  => h1 of ann: A1, 5000 until 301s
         1s ann order h1                 => o1 pendingPayment until 601s: A1, 5000
@@ -80,7 +77,6 @@ fn only_a_recent_unchanged_counter_sale_can_be_voided() {
 #[test]
 fn reversed_payout_returns_to_the_drawer() {
     check(expect![[r#"
-        0s org raise 4                => done
         0s org sale passthrough       => created 1
         1s @1 pick A1 A2              => h1 of @1: A1 A2, 10000 until 901s
         1s @1 sell h1 10000 cash      => o1 completed: A1 A2, 10000, captured 10000
@@ -98,7 +94,6 @@ fn reversed_payout_returns_to_the_drawer() {
 #[test]
 fn difference_of_an_exchange_is_paid_refunded_or_waived() {
     check(expect![[r#"
-        0s org raise 4                            => done
         0s org sale passthrough                   => created 1
         0s org promo TEN 10%                      => done
         1s ann hold B1                            => h1 of ann: B1, 3000 until 301s
@@ -122,7 +117,6 @@ fn difference_of_an_exchange_is_paid_refunded_or_waived() {
 #[test]
 fn exchange_pays_out_no_more_than_the_order_has_kept() {
     check(expect![[r#"
-        0s org raise 4                       => done
         0s org sale passthrough              => created 1
         1s @1 pick A1 A2 A3                  => h1 of @1: A1 A2 A3, 15000 until 901s
         1s @1 sell h1 15000 cash             => o1 completed: A1 A2 A3, 15000, captured 15000
@@ -140,7 +134,6 @@ fn exchange_pays_out_no_more_than_the_order_has_kept() {
 #[test]
 fn seat_that_returns_by_exchange_has_a_new_code() {
     check(expect![[r#"
-        0s org raise 4                    => done
         0s org sale passthrough           => created 1
         1s @1 pick A1                     => h1 of @1: A1, 5000 until 901s
         1s @1 sell h1 5000 cash           => o1 completed: A1, 5000, captured 5000
@@ -160,7 +153,6 @@ fn seat_that_returns_by_exchange_has_a_new_code() {
 #[test]
 fn exchanges_can_void_more_standing_places_than_the_area_has() {
     check(expect![[r#"
-        0s org raise 4                                                                => done
         0s org sale passthrough                                                       => created 1
         1s @1 pick floor x6                                                           => h1 of @1: floor x6, 6000 until 901s
         1s @1 sell h1 6000 cash                                                       => o1 completed: floor x6, 6000, captured 6000

@@ -129,7 +129,6 @@ fn joining_while_awaiting_the_beacon_misses_the_draw() {
 #[test]
 fn entrants_are_published_before_the_beacon() {
     check(expect![[r#"
-        0s org raise 2                       => done
         0s org sale draw opens=10s beacon=77 => created 1
         1s ann join                          => #1 prequeue
         1s bob join                          => #2 prequeue
@@ -450,7 +449,6 @@ fn draw_without_a_prequeue_time_accepts_joins_immediately() {
     check(expect![[r#"
         0s  org sale draw opens=10s            => created 1
         0s  ann join                           => refused: the queue is scheduled
-        1s  org raise 2                        => done
         1s  org sale draw opens=10s showtime=2 => created 2
         1s  ann join showtime=2                => #1 prequeue
         2s  org sale fifo opens=10s showtime=3 => created 3
@@ -465,7 +463,6 @@ fn draw_without_a_prequeue_time_accepts_joins_immediately() {
 #[test]
 fn queue_closed_before_its_draw_is_drawn_on_reopening() {
     check(expect![[r#"
-        0s  org raise 2                      => done
         0s  org sale draw opens=never room=1 => created 1
         1s  ann join                         => #1 prequeue
         1s  bob join                         => #2 prequeue

@@ -312,7 +312,6 @@ fn accessible_hours_are_stored() {
 #[test]
 fn channel_code_bypasses_the_queue_while_no_public_seat_is_free() {
     check(expect![[r#"
-        0s org raise 3                                      => done
         0s org sale fifo                                    => created 1
         0s org block A1 A2 A3 via=press                     => done
         0s org block A4 A5 A6 A7 A8 B1 B2 B3 B4 B5 B6 B7 B8 => done

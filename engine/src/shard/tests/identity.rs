@@ -30,7 +30,6 @@ impl World {
 #[test]
 fn code_or_mailbox_qualifies_only_one_user() {
     check(expect![[r#"
-        0s org raise 3                                  => done
         0s org sale fifo prequeue=0s opens=99s          => created 1
         0s dan join                                     => #1 prequeue
         0s org people gate invited                      => done
@@ -58,7 +57,6 @@ fn code_or_mailbox_qualifies_only_one_user() {
 #[test]
 fn only_unused_codes_are_withdrawn() {
     check(expect![[r#"
-        0s org raise 4                         => done
         0s org sale fifo prequeue=0s opens=99s => created 1
         0s org people gate invited             => done
         0s org people codes 1 2 3              => done
@@ -74,7 +72,6 @@ fn only_unused_codes_are_withdrawn() {
 #[test]
 fn merged_account_keeps_its_best_queue_position() {
     check(expect![[r#"
-        0s org raise 3          => done
         0s org sale fifo room=1 => created 1
         1s dan join             => #1 called, place 1, 0 ahead, claim by 121s
         1s ann join             => #2 waiting, place 2, 1 ahead, eta 1s
@@ -94,7 +91,6 @@ fn merged_account_keeps_its_best_queue_position() {
 #[test]
 fn merged_account_limit_covers_late_payments() {
     check(expect![[r#"
-        0s org raise 3                                          => done
         0s org sale passthrough perhold=3 perbuyer=3 payment=2s => created 1
         1s ann hold A1 A2                                       => h1 of ann: A1 A2, 10000 until 301s
         1s ann order h1                                         => o1 pendingPayment until 3s: A1 A2, 10000
@@ -110,7 +106,6 @@ fn merged_account_limit_covers_late_payments() {
 #[test]
 fn waitlist_enforces_eligibility_and_limits() {
     check(expect![[r#"
-        0s org raise 3                                            => done
         0s org sale passthrough waitlist=yes perhold=2 perbuyer=2 => created 1
         0s org block A1 A2 A3 A4 A5 A6 A7 A8                      => done
         0s org people gate confirmed                              => done
@@ -131,7 +126,6 @@ fn waitlist_enforces_eligibility_and_limits() {
 #[test]
 fn order_keeps_its_email_while_a_payment_or_refund_is_outstanding() {
     check(expect![[r#"
-        0s org raise 3                               => done
         0s org sale passthrough                      => created 1
         1s repeat 3 ann hold A{}                     => h3 of ann: A3, 5000 until 301s
         1s ann buy h1 Ann                            => o1 pendingPayment until 601s: A1, 5000
@@ -181,7 +175,6 @@ fn erasure_finds_other_spellings_from_level_4() {
 #[test]
 fn erasure_of_a_former_address_leaves_the_order_to_its_new_address() {
     check(expect![[r#"
-        0s org raise 4                            => done
         0s org sale passthrough                   => created 1
         1s ann hold A1                            => h1 of ann: A1, 5000 until 301s
         1s ann order h1                           => o1 pendingPayment until 601s: A1, 5000

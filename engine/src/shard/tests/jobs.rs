@@ -6,7 +6,6 @@ use expect_test::expect;
 #[test]
 fn late_run_of_a_job_changes_nothing() {
     check(expect![[r#"
-        0s org raise 5                   => done
         0s org sale passthrough          => created 1
         1s org apply 7 block=A1 block=A2 => applied except []
         2s org unblock A1                => unblocked some text: A1
@@ -21,7 +20,6 @@ fn late_run_of_a_job_changes_nothing() {
 #[test]
 fn refused_change_is_reported_to_every_run() {
     check(expect![[r#"
-        0s org raise 5                     => done
         0s org sale passthrough            => created 1
         1s org apply 7 block=A1 hours=9999 => applied except [1]
         1s org apply 7 block=A1 hours=9999 => applied except [1]
@@ -31,7 +29,6 @@ fn refused_change_is_reported_to_every_run() {
 #[test]
 fn single_use_code_counts_across_replaced_sales() {
     check(expect![[r#"
-        0s org raise 5                    => done
         0s org sale passthrough           => created 1
         0s org apply 7 used=1             => applied except []
         0s org promo ONCE 50% uses=1      => done
@@ -49,7 +46,6 @@ fn single_use_code_counts_across_replaced_sales() {
 #[test]
 fn fenced_job_books_nothing() {
     check(expect![[r#"
-        0s org raise 5          => done
         0s org sale passthrough => created 1
         1s ann hold A1 A2       => h1 of ann: A1 A2, 10000 until 301s
         1s ann order h1         => o1 pendingPayment until 601s: A1 A2, 10000
@@ -63,7 +59,6 @@ fn fenced_job_books_nothing() {
 #[test]
 fn free_order_is_complete_at_once() {
     check(expect![[r#"
-        0s org raise 5          => done
         0s org sale passthrough => created 1
         1s ann hold A1          => h1 of ann: A1, 5000 until 301s
         1s ann create h1        => o1 pendingPayment until 601s: A1, 5000
@@ -76,7 +71,6 @@ fn free_order_is_complete_at_once() {
 #[test]
 fn only_a_new_address_renews_the_link() {
     check(expect![[r#"
-        0s org raise 5               => done
         0s org sale passthrough      => created 1
         1s ann hold A1               => h1 of ann: A1, 5000 until 301s
         1s ann order h1              => o1 pendingPayment until 601s: A1, 5000
@@ -89,7 +83,6 @@ fn only_a_new_address_renews_the_link() {
 #[test]
 fn reopened_sale_closes_at_the_start() {
     check(expect![[r#"
-        0s org raise 5                     => done
         0s org sale passthrough closes=10s => created 1
         0s org start 50s v1                => done
         20s org open                       => done
@@ -101,7 +94,6 @@ fn reopened_sale_closes_at_the_start() {
 #[test]
 fn waitlist_hears_of_a_new_date_and_a_cancellation() {
     check(expect![[r#"
-        0s org raise 5                       => done
         0s org sale passthrough waitlist=yes => created 1
         0s org start 900s v1                 => done
         1s org block A1 A2 A3 A4 A5 A6 A7 A8 => done
@@ -119,7 +111,6 @@ fn waitlist_hears_of_a_new_date_and_a_cancellation() {
 #[test]
 fn end_of_a_closed_sale_follows_a_new_date() {
     check(expect![[r#"
-        0s org raise 5                     => done
         0s org sale passthrough closes=10s => created 1
         1s org close                       => done
         2s org apply 7 end=50              => applied except []
@@ -132,7 +123,6 @@ fn end_of_a_closed_sale_follows_a_new_date() {
 #[test]
 fn marketing_consent_is_stored_with_its_order_until_erasure() {
     check(expect![[r#"
-        0s org raise 5                  => done
         0s org sale passthrough         => created 1
         1s ann hold A1                  => h1 of ann: A1, 5000 until 301s
         2s ann create h1 consent=       => refused: marketingConsent is out of bounds: 0 characters are not between 1 and 1000
@@ -148,7 +138,6 @@ fn marketing_consent_is_stored_with_its_order_until_erasure() {
 #[test]
 fn marketing_consent_ends_when_the_order_gets_another_address() {
     check(expect![[r#"
-        0s org raise 6                  => done
         0s org sale passthrough         => created 1
         1s ann hold A1                  => h1 of ann: A1, 5000 until 301s
         2s ann create h1 consent=News   => o1 pendingPayment until 602s: A1, 5000
@@ -162,7 +151,6 @@ fn marketing_consent_ends_when_the_order_gets_another_address() {
 #[test]
 fn places_of_an_ended_day_are_withheld_until_it_is_postponed() {
     check(expect![[r#"
-        0s org raise 6           => done
         0s org sale passthrough  => created 1
         0s org apply 1 day=100   => applied except []
         1s ann hold A1           => h1 of ann: A1, 5000 until 301s

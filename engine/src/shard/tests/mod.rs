@@ -60,6 +60,7 @@ mod waitlist;
 use super::rows::ShardLoader;
 use crate::bounds::Bounds;
 use crate::machine::load_all;
+use crate::testing::transcript::tests_an_upgrade;
 use crate::*;
 use commands::Line;
 use expect_test::Expect;
@@ -171,6 +172,8 @@ struct World {
     is_repeating: bool,
     /// Whether audit and storage are checked after every step. False if a test builds the state by hand.
     is_checked: bool,
+    /// Whether a leader ticks at every deadline. A script's own `tick` then ends an outage.
+    has_leader: bool,
 }
 
 /// Loads rows of [`GROUP`] into a machine with these bounds.
@@ -185,7 +188,24 @@ impl World {
 
     fn with_bounds(bounds: Bounds) -> Self {
         let shard = Shard::with_bounds(GROUP, bounds);
-        Self { shard, stored: BTreeMap::new(), seen: 0, is_repeating: false, is_checked: true }
+        Self { shard, stored: BTreeMap::new(), seen: 0, is_repeating: false, is_checked: true, has_leader: false }
+    }
+
+    fn at_newest_level(bounds: Bounds) -> Self {
+        let mut world = Self { has_leader: true, ..Self::with_bounds(bounds) };
+        world.apply(0, None, ShardCommand::RaiseLevel(RaiseLevel { to: LEVEL_MAX, history: 7 }));
+        world
+    }
+
+    fn for_transcript(expect: &Expect, bounds: Bounds) -> Self {
+        if tests_an_upgrade(expect) { Self::with_bounds(bounds) } else { Self::at_newest_level(bounds) }
+    }
+
+    fn tick_before(&mut self, at: u64) {
+        while let Some(due) = self.shard.next_due().filter(|due| due.0 < at) {
+            self.shard.apply(due, &[Envelope { request: None, command: ShardCommand::Tick }]);
+            assert_ne!(self.shard.next_due(), Some(due), "something is always due");
+        }
     }
 
     fn apply(&mut self, at: u64, request: Option<RequestId>, command: ShardCommand) -> String {
@@ -252,6 +272,9 @@ impl World {
         let at = parse_time(words[0]);
         let who = words[1];
         let verb = words[2];
+        if self.has_leader && verb != "tick" {
+            self.tick_before(at);
+        }
         let mut words = words[3..].to_vec();
         let mut request = None;
         if let Some(index) = words.iter().position(|word| word.starts_with("key=")) {
@@ -467,8 +490,8 @@ fn outcome_text(outcome: &Outcome) -> String {
 /// bounds and the small bounds must give the same answers.
 #[track_caller]
 fn check(expect: Expect) {
-    let mut world = World::new();
-    let mut small = World::with_bounds(Bounds::SMALL);
+    let mut world = World::for_transcript(&expect, Bounds::PRODUCTION);
+    let mut small = World::for_transcript(&expect, Bounds::SMALL);
     crate::testing::transcript::check(expect, |left| {
         let answer = world.run(left);
         assert_eq!(small.run(left), answer, "small bounds give another answer to {left}");
@@ -479,6 +502,6 @@ fn check(expect: Expect) {
 /// Like `check`, for a transcript that reaches the small bounds.
 #[track_caller]
 fn check_bounds(expect: Expect) {
-    let mut world = World::with_bounds(Bounds::SMALL);
+    let mut world = World::for_transcript(&expect, Bounds::SMALL);
     crate::testing::transcript::check(expect, |left| world.run(left));
 }

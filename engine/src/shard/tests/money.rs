@@ -536,7 +536,6 @@ fn refunds_are_paid_one_at_a_time() {
 fn pending_payment_outlives_its_order() {
     check(expect![[r#"
         0s org sale passthrough payment=60s => created 1
-        0s org raise 2                      => done
         0s ann hold A1                      => h1 of ann: A1, 5000 until 300s
         0s ann order h1                     => o1 pendingPayment until 60s: A1, 5000
         59s ann begin o1 p1                 => done
@@ -558,7 +557,6 @@ fn pending_payment_outlives_its_order() {
 fn refund_can_leave_seats_with_the_buyer() {
     check(expect![[r#"
         0s org sale passthrough       => created 1
-        0s org raise 2                => done
         0s ann hold A1 A2             => h1 of ann: A1 A2, 10000 until 300s
         0s ann change h1 add floor x3 => h1 of ann: A1 A2 floor x3, 13000 until 300s
         0s ann order h1               => o1 pendingPayment until 600s: A1 A2 floor x3, 13000
@@ -605,7 +603,6 @@ fn box_office_searches_orders_and_changes_their_email() {
 fn order_stores_the_buyer_name() {
     check(expect![[r#"
         0s org sale passthrough      => created 1
-        0s org raise 2               => done
         1s ann hold A1 A2            => h1 of ann: A1 A2, 10000 until 301s
         1s ann buy h1 Siobhán Byrne  => o1 pendingPayment until 601s: A1 A2, 10000
         1s ann buy h1 Siobhán Byrne  => refused: the hold has an order already

@@ -46,10 +46,10 @@ impl World {
 /// Runs a transcript that starts with five orders, processed two per step. All but `o3` are paid.
 #[track_caller]
 fn check_with_orders(expect: Expect) {
-    let mut world = World::with_bounds(Bounds::SMALL);
+    let mut world = World::at_newest_level(Bounds::SMALL);
     commands::script(
         &mut world,
-        "0s org raise 3; 0s org sale passthrough; 0s repeat 5 u{} hold A{}; 0s repeat 5 u{} order h{}; \
+        "0s org sale passthrough; 0s repeat 5 u{} hold A{}; 0s repeat 5 u{} order h{}; \
          0s repeat 2 u{} pay o{} p1 ok 5000; 0s u4 pay o4 p1 ok 5000; 0s u5 pay o5 p1 ok 5000",
     );
     crate::testing::transcript::check(expect, |left| world.run(left));
@@ -184,7 +184,6 @@ fn repeated_erasure_leaves_later_contacts() {
         0s org sale fifo room=1                  => created 1
         0s repeat 7 u{} join                     => #7 waiting, place 7, 6 ahead, eta 1s
         0s u1 contact email=a@b.example          => done
-        1s org raise 4                           => done
         2s u2 contact email=a@b.example          => done
         3s u3 contact email=a@b.example          => done
         3s org restart                           => restarted

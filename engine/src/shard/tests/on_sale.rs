@@ -6,7 +6,6 @@ use expect_test::expect;
 #[test]
 fn seats_released_by_mistake_are_reblocked_if_free() {
     check(expect![[r#"
-        0s org raise 3                      => done
         0s org sale passthrough             => created 1
         1s org block A1 A2 A3 via=press     => done
         1s org block A4                     => done
@@ -22,7 +21,6 @@ fn seats_released_by_mistake_are_reblocked_if_free() {
 #[test]
 fn session_can_be_extended() {
     check(expect![[r#"
-        0s org raise 3                                 => done
         0s org sale fifo session=10s hold=5s total=15s => created 1
         0s ann join                                    => #1 called, place 1, 0 ahead, claim by 120s
         0s ann claim                                   => #1 shopping until 10s, place 1, 0 ahead
@@ -48,7 +46,6 @@ fn session_can_be_extended() {
 #[test]
 fn hold_extends_the_session_so_seats_can_be_added() {
     check(expect![[r#"
-        0s org raise 3                                 => done
         0s org sale fifo session=10s hold=8s total=16s => created 1
         0s ann join                                    => #1 called, place 1, 0 ahead, claim by 120s
         0s ann claim                                   => #1 shopping until 10s, place 1, 0 ahead
@@ -65,7 +62,6 @@ fn hold_extends_the_session_so_seats_can_be_added() {
 #[test]
 fn draw_does_not_close_early() {
     check(expect![[r#"
-        0s org raise 3              => done
         0s org sale draw opens=100s => created 1
         1s ann join                 => #1 prequeue
         2s org open                 => refused: the draw was announced for a later time: to draw earlier, change the opening time
@@ -84,7 +80,6 @@ fn draw_does_not_close_early() {
 #[test]
 fn reopening_before_the_opening_time_restores_the_schedule() {
     check(expect![[r#"
-        0s org raise 3                          => done
         0s org sale draw prequeue=10s opens=20s => created 1
         1s org close                            => done
         2s org open                             => done
@@ -101,7 +96,6 @@ fn reopening_before_the_opening_time_restores_the_schedule() {
 #[test]
 fn earliest_joiners_get_random_positions() {
     check(expect![[r#"
-        0s org raise 3                                   => done
         0s org sale fifo prequeue=10s opens=100s rate=60 => created 1
         10s repeat 9 u{} join                            => #9 prequeue
         10s ann join                                     => #10 prequeue
@@ -125,7 +119,6 @@ fn earliest_joiners_get_random_positions() {
 #[test]
 fn earliest_joiners_are_drawn_by_the_opening_time() {
     check(expect![[r#"
-        0s org raise 3                          => done
         0s org sale fifo prequeue=10s opens=20s => created 1
         10s ann join                            => #1 prequeue
         11s bob join                            => #2 prequeue
@@ -141,7 +134,6 @@ fn earliest_joiners_are_drawn_by_the_opening_time() {
 #[test]
 fn first_joiner_after_the_draw_window_is_the_only_entrant() {
     check(expect![[r#"
-        0s org raise 3                           => done
         0s org sale fifo prequeue=10s opens=200s => created 1
         90s ann join                             => #1 prequeue
         91s bob join                             => #2 prequeue, place 2, 2 ahead
@@ -152,7 +144,6 @@ fn first_joiner_after_the_draw_window_is_the_only_entrant() {
 #[test]
 fn queue_without_a_prequeue_is_fifo() {
     check(expect![[r#"
-        0s org raise 3             => done
         0s org sale fifo opens=10s => created 1
         10s ann join               => #1 called, place 1, 0 ahead, claim by 130s
         10s bob join               => #2 waiting, place 2, 1 ahead, eta 1s
@@ -163,7 +154,6 @@ fn queue_without_a_prequeue_is_fifo() {
 #[test]
 fn buyer_limit_applies_per_email_address() {
     check(expect![[r#"
-        0s org raise 3                     => done
         0s org sale passthrough perbuyer=3 => created 1
         1s ann hold A1 A2                  => h1 of ann: A1 A2, 10000 until 301s
         1s ann order h1 home@b.example     => o1 pendingPayment until 601s: A1 A2, 10000
@@ -191,9 +181,8 @@ fn buyer_limit_applies_per_email_address() {
 }
 
 #[test]
-fn unpaid_order_must_fit_its_new_address_from_level_4() {
+fn unpaid_order_must_fit_its_new_address() {
     check(expect![[r#"
-        0s org raise 4                       => done
         0s org sale passthrough perbuyer=3   => created 1
         0s org addresses count               => done
         1s ann hold A1 A2                    => h1 of ann: A1 A2, 10000 until 301s
@@ -211,7 +200,6 @@ fn unpaid_order_must_fit_its_new_address_from_level_4() {
 #[test]
 fn accidental_close_preserves_admissions() {
     check(expect![[r#"
-        0s org raise 3                                        => done
         0s org sale fifo rate=60 room=2 claim=20s session=60s => created 1
         0s ann join                                           => #1 called, place 1, 0 ahead, claim by 20s
         0s bob join                                           => #2 waiting, place 2, 1 ahead, eta 1s
@@ -237,7 +225,6 @@ fn accidental_close_preserves_admissions() {
 #[test]
 fn undoing_an_early_opening_revokes_admissions_and_holds() {
     check(expect![[r#"
-        0s org raise 3                                           => done
         0s org sale fifo prequeue=100s opens=200s rate=60 room=3 => created 1
         1s org open                                              => done
         1s ann join                                              => #1 called, place 1, 0 ahead, claim by 121s
@@ -266,7 +253,6 @@ fn undoing_an_early_opening_revokes_admissions_and_holds() {
 #[test]
 fn area_resize_during_a_sale_survives_restart() {
     check(expect![[r#"
-        0s org raise 3                 => done
         0s org sale passthrough        => created 1
         1s ann hold floor x6           => h1 of ann: floor x6, 6000 until 301s
         1s ann order h1 ann@b.example  => o1 pendingPayment until 601s: floor x6, 6000
@@ -287,7 +273,6 @@ fn area_resize_during_a_sale_survives_restart() {
 #[test]
 fn accidental_close_preserves_holds() {
     check(expect![[r#"
-        0s org raise 3                 => done
         0s org sale fifo hold=5s       => created 1
         0s ann join                    => #1 called, place 1, 0 ahead, claim by 120s
         0s ann claim                   => #1 shopping until 600s, place 1, 0 ahead
@@ -303,7 +288,6 @@ fn accidental_close_preserves_holds() {
 #[test]
 fn wait_estimate_grows_while_the_queue_is_stalled() {
     check(expect![[r#"
-        0s org raise 3                      => done
         0s org sale fifo room=3 claim=3000s => created 1
         0s ann join                         => #1 called, place 1, 0 ahead, claim by 3000s
         1s bob join                         => #2 called, place 2, 0 ahead, claim by 3001s
@@ -317,7 +301,6 @@ fn wait_estimate_grows_while_the_queue_is_stalled() {
 #[test]
 fn closing_as_unused_is_refused_while_the_sale_is_in_use() {
     check(expect![[r#"
-        0s org raise 3              => done
         0s org sale passthrough     => created 1
         1s ann hold A1              => h1 of ann: A1, 5000 until 301s
         1s org unused               => refused: the resource is still in use

@@ -7,7 +7,6 @@ use expect_test::expect;
 fn holds_survive_an_outage() {
     check(expect![[r#"
         0s   org sale fifo rate=60 room=5 claim=120s session=600s => created 1
-        0s   org raise 3                                          => done
         0s   ann join                                             => #1 called, place 1, 0 ahead, claim by 120s
         0s   ann claim                                            => #1 shopping until 600s, place 1, 0 ahead
         0s   ann hold A1                                          => h1 of ann: A1, 5000 until 300s
@@ -34,7 +33,6 @@ fn holds_survive_an_outage() {
 fn short_leader_delay_extends_no_deadline() {
     check(expect![[r#"
         0s       org sale passthrough hold=60s => created 1
-        0s       org raise 3                   => done
         0s       ann hold A1                   => h1 of ann: A1, 5000 until 60s
         64999ms  ann show h1                   => gone
         65s      bob hold A2                   => h2 of bob: A2, 5000 until 125s

@@ -68,7 +68,6 @@ impl World {
 #[test]
 fn first_scan_in_the_log_is_admitted() {
     check(expect![[r#"
-        0s org raise 4                     => done
         0s org sale passthrough            => created 1
         1s ann hold A1 A2                  => h1 of ann: A1 A2, 10000 until 301s
         1s ann order h1                    => o1 pendingPayment until 601s: A1 A2, 10000
@@ -103,7 +102,6 @@ fn first_scan_in_the_log_is_admitted() {
 #[test]
 fn offline_doors_report_double_entries_once() {
     check(expect![[r#"
-        0s org raise 4                                => done
         0s org sale passthrough                       => created 1
         1s ann hold A1 A2                             => h1 of ann: A1 A2, 10000 until 301s
         1s ann order h1                               => o1 pendingPayment until 601s: A1 A2, 10000
@@ -123,7 +121,6 @@ fn offline_doors_report_double_entries_once() {
 #[test]
 fn transfer_voids_the_old_code_at_once() {
     check(expect![[r#"
-        0s org raise 4                        => done
         0s org sale passthrough               => created 1
         1s ann hold A1 A2                     => h1 of ann: A1 A2, 10000 until 301s
         1s ann order h1                       => o1 pendingPayment until 601s: A1 A2, 10000
@@ -154,7 +151,6 @@ fn transfer_voids_the_old_code_at_once() {
 #[test]
 fn pass_is_sent_at_most_ten_times() {
     check(expect![[r#"
-        0s org raise 4                  => done
         0s org sale passthrough         => created 1
         1s ann hold A1 A2               => h1 of ann: A1 A2, 10000 until 301s
         1s ann order h1                 => o1 pendingPayment until 601s: A1 A2, 10000
@@ -186,7 +182,6 @@ fn pass_is_sent_at_most_ten_times() {
 #[test]
 fn recipients_hear_of_changes_and_can_be_erased() {
     check(expect![[r#"
-        0s org raise 4                    => done
         0s org sale passthrough           => created 1
         1s ann hold A1 A2                 => h1 of ann: A1 A2, 10000 until 301s
         1s ann order h1                   => o1 pendingPayment until 601s: A1 A2, 10000
@@ -211,7 +206,6 @@ fn recipients_hear_of_changes_and_can_be_erased() {
 #[test]
 fn return_needs_terms_and_an_unused_pass() {
     check(expect![[r#"
-        0s org raise 4                  => done
         0s org sale passthrough         => created 1
         1s ann hold A1 A2 A3 A4         => h1 of ann: A1 A2 A3 A4, 20000 until 301s
         1s ann order h1                 => o1 pendingPayment until 601s: A1 A2 A3 A4, 20000
@@ -238,7 +232,6 @@ fn return_needs_terms_and_an_unused_pass() {
 #[test]
 fn pass_admitted_offline_by_an_old_code_is_not_returned() {
     check(expect![[r#"
-        0s org raise 4                    => done
         0s org sale passthrough           => created 1
         1s ann hold A1 A2                 => h1 of ann: A1 A2, 10000 until 301s
         1s ann order h1                   => o1 pendingPayment until 601s: A1 A2, 10000
@@ -256,7 +249,6 @@ fn pass_admitted_offline_by_an_old_code_is_not_returned() {
 #[test]
 fn standing_places_keep_their_ids() {
     check(expect![[r#"
-        0s org raise 4             => done
         0s org sale passthrough    => created 1
         1s ann hold floor x5       => h1 of ann: floor x5, 5000 until 301s
         1s ann order h1            => o1 pendingPayment until 601s: floor x5, 5000
@@ -275,7 +267,6 @@ fn standing_places_keep_their_ids() {
 #[test]
 fn waitlist_does_not_overtake_the_queue() {
     check(expect![[r#"
-        0s org raise 4                                          => done
         0s org sale fifo waitlist=yes room=1 rate=6000 hold=60s => created 1
         0s org block A3 A4 A5 A6 A7 A8 B1 B2 B3 B4 B5 B6 B7 B8  => done
         0s org size capacity=0                                  => done

@@ -8,7 +8,6 @@ use expect_test::expect;
 fn idle_buyer_stops_counting_against_capacity() {
     check(expect![[r#"
         0s  org sale fifo rate=6000 room=3 session=600s claim=300s => created 1
-        0s  org raise 3                                            => done
         0s  ann join                                               => #1 called, place 1, 0 ahead, claim by 300s
         1s  bob join                                               => #2 called, place 2, 0 ahead, claim by 301s
         1s  gus join                                               => #3 waiting, place 3, 1 ahead, eta 1s
@@ -42,7 +41,6 @@ fn idle_buyer_stops_counting_against_capacity() {
 fn no_buyer_is_marked_idle_without_presence_reports() {
     check(expect![[r#"
         0s   org sale fifo rate=6000 room=1 session=900s claim=300s => created 1
-        0s   org raise 3                                            => done
         0s   ann join                                               => #1 called, place 1, 0 ahead, claim by 300s
         0s   bob join                                               => #2 waiting, place 2, 1 ahead, eta 1s
         1s   ann claim                                              => #1 shopping until 901s, place 1, 0 ahead
@@ -64,7 +62,6 @@ fn no_buyer_is_marked_idle_without_presence_reports() {
 fn missed_call_keeps_the_queue_position() {
     check(expect![[r#"
         0s  org sale fifo rate=6000 room=1 claim=20s session=60s => created 1
-        0s  org raise 3                                          => done
         0s  ann join                                             => #1 called, place 1, 0 ahead, claim by 20s
         0s  bob join                                             => #2 waiting, place 2, 1 ahead, eta 1s
         0s  cat join                                             => #3 waiting, place 3, 2 ahead, eta 1s
@@ -100,7 +97,6 @@ fn missed_call_keeps_the_queue_position() {
 fn admission_pauses_while_no_seat_is_free() {
     check(expect![[r#"
         0s org sale fifo rate=6000 room=50 perhold=20 perbuyer=20 => created 1
-        0s org raise 3                                            => done
         0s org block A1 A2 A3 A4 A5 A6 A7 A8 B1 B2 B3 B4 B5 B6    => done
         0s org block B7 via=press                                 => done
         0s ann join                                               => #1 called, place 1, 0 ahead, claim by 120s

@@ -85,7 +85,6 @@ impl World {
 #[test]
 fn types_are_replaced_by_version_and_never_removed() {
     check(expect![[r#"
-        0s org raise 4                                              => done
         0s org sale passthrough                                     => created 1
         1s org types v0 Child:2500,1500,-                           => done
         1s org types v0 Child:2500,1500,-                           => done
@@ -106,7 +105,6 @@ fn types_are_replaced_by_version_and_never_removed() {
 #[test]
 fn buyers_get_only_the_types_that_are_offered_to_them() {
     check(expect![[r#"
-        0s org raise 4                                                            => done
         0s org sale passthrough                                                   => created 1
         0s org types v0 Child:2500,-,-:max1 Member:1,1,1:code Press:0,0,0:counter => done
         0s org promo CLUB type2                                                   => done
@@ -152,7 +150,6 @@ fn each_companion_needs_a_wheelchair_space() {
 #[test]
 fn discount_is_spread_over_the_lines_and_never_exceeds_them() {
     check(expect![[r#"
-        0s org raise 4                    => done
         0s org sale passthrough           => created 1
         0s org types v0 Child:2505,-,-    => done
         0s org promo TEN 10% until=9s     => done
@@ -172,7 +169,6 @@ fn discount_is_spread_over_the_lines_and_never_exceeds_them() {
 #[test]
 fn unpaid_order_gives_its_use_back_and_a_refunded_one_does_not() {
     check(expect![[r#"
-        0s org raise 4                    => done
         0s org sale passthrough           => created 1
         0s org promo ONCE 10% uses=1      => done
         1s ann hold A1                    => h1 of ann: A1, 5000 until 301s
@@ -192,7 +188,6 @@ fn unpaid_order_gives_its_use_back_and_a_refunded_one_does_not() {
 #[test]
 fn late_payment_is_refunded_if_its_code_is_used_up() {
     check(expect![[r#"
-        0s org raise 4                         => done
         0s org sale passthrough payment=10s    => created 1
         0s org promo ONCE 10% uses=1 until=12s => done
         1s ann hold A1                         => h1 of ann: A1, 5000 until 301s
@@ -209,7 +204,6 @@ fn late_payment_is_refunded_if_its_code_is_used_up() {
 #[test]
 fn refund_returns_what_was_paid_for_the_childs_seat() {
     check(expect![[r#"
-        0s org raise 4                        => done
         0s org sale passthrough               => created 1
         0s org types v0 Child:2500,-,-        => done
         0s org promo TEN 10%                  => done
@@ -228,7 +222,6 @@ fn refund_returns_what_was_paid_for_the_childs_seat() {
 #[test]
 fn standing_places_keep_their_own_prices() {
     check(expect![[r#"
-        0s org raise 4                                => done
         0s org sale passthrough                       => created 1
         0s org types v0 Child:-,-,300 Student:-,-,700 => done
         1s ann hold floor x4                          => h1 of ann: floor x4, 4000 until 301s

@@ -9,7 +9,6 @@ use expect_test::expect;
 #[test]
 fn credit_notes_return_exactly_the_tax_of_the_receipts() {
     check(expect![[r#"
-        0s org raise 4                         => done
         0s org sale passthrough                => created 1
         0s org types v0 Child:2500,-,-:tax7000 => done
         0s org tax 19000                       => done
@@ -30,7 +29,6 @@ fn credit_notes_return_exactly_the_tax_of_the_receipts() {
 #[test]
 fn numbers_have_no_gaps_across_sales_voids_and_exchanges() {
     check(expect![[r#"
-        0s org raise 4                       => done
         0s org sale passthrough              => created 1
         0s org tax 19000                     => done
         1s @1 pick A1                        => h1 of @1: A1, 5000 until 901s
@@ -52,7 +50,6 @@ fn numbers_have_no_gaps_across_sales_voids_and_exchanges() {
 #[test]
 fn money_from_before_the_tax_terms_gets_no_documents() {
     check(expect![[r#"
-        0s org raise 4                       => done
         0s org sale passthrough              => created 1
         1s @1 pick B1 B2                     => h1 of @1: B1 B2, 6000 until 901s
         1s @1 sell h1 6000 cash              => o1 completed: B1 B2, 6000, captured 6000
@@ -68,7 +65,6 @@ fn money_from_before_the_tax_terms_gets_no_documents() {
 #[test]
 fn reversed_transfer_is_credited_and_the_next_gets_a_new_receipt() {
     check(expect![[r#"
-        0s org raise 4                           => done
         0s org sale passthrough                  => created 1
         0s org tax 19000                         => done
         0s org promo TEN 10%                     => done
@@ -88,7 +84,6 @@ fn reversed_transfer_is_credited_and_the_next_gets_a_new_receipt() {
 #[test]
 fn erasure_keeps_only_the_addresses_that_an_invoice_shows() {
     check(expect![[r#"
-        0s org raise 4                      => done
         0s org sale passthrough             => created 1
         0s org tax 19000                    => done
         1s ann hold A1                      => h1 of ann: A1, 5000 until 301s
@@ -117,7 +112,6 @@ fn erasure_keeps_only_the_addresses_that_an_invoice_shows() {
 #[test]
 fn name_on_an_order_without_an_address_is_erased_while_a_refund_is_due() {
     check(expect![[r#"
-        0s org raise 4           => done
         0s org sale passthrough  => created 1
         1s @1 pick A1            => h1 of @1: A1, 5000 until 901s
         1s @1 sell h1 5000 cash  => o1 completed: A1, 5000, captured 5000

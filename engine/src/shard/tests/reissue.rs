@@ -6,7 +6,6 @@ use expect_test::expect;
 #[test]
 fn new_address_replaces_unused_codes_and_gets_the_tickets() {
     check(expect![[r#"
-        0s org raise 7                     => done
         0s org sale passthrough            => created 1
         1s ann hold A1 A2                  => h1 of ann: A1 A2, 10000 until 301s
         1s ann order h1                    => o1 pendingPayment until 601s: A1 A2, 10000
@@ -23,7 +22,6 @@ fn new_address_replaces_unused_codes_and_gets_the_tickets() {
 #[test]
 fn staff_can_keep_the_codes_but_not_the_link() {
     check(expect![[r#"
-        0s org raise 7                    => done
         0s org sale passthrough           => created 1
         1s ann hold A1                    => h1 of ann: A1, 5000 until 301s
         1s ann order h1                   => o1 pendingPayment until 601s: A1, 5000
@@ -37,7 +35,6 @@ fn staff_can_keep_the_codes_but_not_the_link() {
 #[test]
 fn change_of_case_replaces_nothing() {
     check(expect![[r#"
-        0s org raise 7                     => done
         0s org sale passthrough            => created 1
         1s ann hold A1                     => h1 of ann: A1, 5000 until 301s
         1s ann order h1 ann@b.example      => o1 pendingPayment until 601s: A1, 5000
@@ -51,7 +48,6 @@ fn change_of_case_replaces_nothing() {
 #[test]
 fn reset_emails_the_new_codes() {
     check(expect![[r#"
-        0s org raise 7           => done
         0s org sale passthrough  => created 1
         1s ann hold A1           => h1 of ann: A1, 5000 until 301s
         1s ann order h1          => o1 pendingPayment until 601s: A1, 5000
@@ -66,7 +62,6 @@ fn reset_emails_the_new_codes() {
 #[test]
 fn codes_from_before_a_recalled_transfer_are_replaced_too() {
     check(expect![[r#"
-        0s org raise 7                     => done
         0s org sale passthrough            => created 1
         1s ann hold A1                     => h1 of ann: A1, 5000 until 301s
         1s ann order h1                    => o1 pendingPayment until 601s: A1, 5000
@@ -81,7 +76,6 @@ fn codes_from_before_a_recalled_transfer_are_replaced_too() {
 #[test]
 fn buyer_cannot_move_a_paid_order_to_a_full_address() {
     check(expect![[r#"
-        0s org raise 7                               => done
         0s org sale passthrough perbuyer=1 perhold=1 => created 1
         0s org addresses count                       => done
         1s bob hold A1                               => h1 of bob: A1, 5000 until 301s
@@ -97,7 +91,6 @@ fn buyer_cannot_move_a_paid_order_to_a_full_address() {
 #[test]
 fn buyer_corrects_an_address_three_times() {
     check(expect![[r#"
-        0s org raise 7                          => done
         0s org sale passthrough                 => created 1
         1s ann hold A1                          => h1 of ann: A1, 5000 until 301s
         1s ann order h1                         => o1 pendingPayment until 601s: A1, 5000

@@ -38,7 +38,6 @@ fn admitted_buyer_waits_while_the_counter_sells() {
 #[test]
 fn sale_that_opens_after_the_restore_is_paused() {
     check(expect![[r#"
-        0s org raise 5                    => done
         0s org sale passthrough opens=10s => created 1
         restore                           => 1 paused
         11s ann hold A1                   => refused: the queue is paused
@@ -50,7 +49,6 @@ fn sale_that_opens_after_the_restore_is_paused() {
 #[test]
 fn waitlist_gets_no_offer_until_the_sale_resumes() {
     check(expect![[r#"
-        0s org raise 5                                               => done
         0s org sale passthrough waitlist=yes perhold=10 perbuyer=10  => created 1
         0s org block A1 A2 A3 A4 A5 A6 A7 A8 B1 B2 B3 B4 B5 B6 B7 B8 => done
         0s ann hold floor x10                                        => h1 of ann: floor x10, 10000 until 300s
@@ -67,7 +65,6 @@ fn waitlist_gets_no_offer_until_the_sale_resumes() {
 #[test]
 fn operator_does_not_resume_a_sale_that_staff_paused() {
     check(expect![[r#"
-        0s org raise 5   => done
         0s org sale fifo => created 1
         0s ann join      => #1 called, place 1, 0 ahead, claim by 120s
         0s ann claim     => #1 shopping until 600s, place 1, 0 ahead

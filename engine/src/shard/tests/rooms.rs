@@ -7,7 +7,6 @@ use expect_test::expect;
 #[test]
 fn run_admits_visitors_and_stores_nothing_else() {
     check(expect![[r#"
-        0s org raise 4             => done
         0s org run idle=59s        => refused: idleSeconds is out of bounds: must be 60 to 3600
         0s org run purge=0s        => refused: closesAt is out of bounds: the run has ended
         0s org run                 => done
@@ -39,7 +38,6 @@ fn visitor_counts_until_the_idle_timeout_if_there_is_one() {
 #[test]
 fn only_runs_are_purged_and_their_ids_can_be_used_again() {
     check(expect![[r#"
-        0s org raise 4              => done
         0s org sale fifo showtime=2 => created 2
         0s org purge showtime=2     => refused: the resource is still in use
         0s org run showtime=2       => refused: the resource already exists with different content
@@ -78,7 +76,6 @@ fn purge_returns_the_rows_to_their_earlier_count_in_bounded_steps() {
 #[test]
 fn rehearsal_sells_until_its_deadline_which_can_be_renewed() {
     check(expect![[r#"
-        0s org raise 4                                 => done
         0s org rehearse                                => refused: showtimeId is out of bounds: it is not the id of a rehearsal
         0s org rehearse showtime=rehearsal purge=3601s => refused: purgeAfter is out of bounds: must be more than 0 and at most one hour
         0s org rehearse showtime=rehearsal purge=10s   => done

@@ -20,7 +20,6 @@ fn changed_since(world: &World, millis: u64) -> Vec<u64> {
 #[test]
 fn reference_and_return_url_are_stored() {
     check(expect![[r#"
-        0s org raise 4                                 => done
         0s org sale passthrough                        => created 1
         1s ann hold A1                                 => h1 of ann: A1, 5000 until 301s
         1s ann shop-order h1 cart-7                    => o1 pendingPayment until 601s: A1, 5000
@@ -34,7 +33,6 @@ fn reference_and_return_url_are_stored() {
 #[test]
 fn events_report_changed_buyers_voided_passes_and_full_refunds() {
     check(expect![[r#"
-        0s org raise 4             => done
         0s org sale passthrough    => created 1
         1s ann hold A1 A2          => h1 of ann: A1 A2, 10000 until 301s
         1s ann order h1            => o1 pendingPayment until 601s: A1 A2, 10000

@@ -32,7 +32,6 @@ fn pace(shard: &Shard) -> String {
 #[test]
 fn sales_pace_counts_from_the_first_round() {
     check(expect![[r#"
-        0s org raise 6                      => done
         0s org tour create fifo opens=900s  => done
         0s org repeat 2 sale fifo on=date{} => created
         0s org repeat 2 tour join on=date{} => applied except []
@@ -52,7 +51,6 @@ fn sales_pace_counts_from_the_first_round() {
 #[test]
 fn one_turn_buys_two_dates_up_to_the_limit() {
     check(expect![[r#"
-        0s org raise 6                      => done
         0s org tour create fifo limit=3     => done
         0s org repeat 2 sale fifo on=date{} => created
         0s org repeat 2 tour join on=date{} => applied except []
@@ -76,7 +74,6 @@ fn one_turn_buys_two_dates_up_to_the_limit() {
 #[test]
 fn limit_counts_an_address_on_all_dates() {
     check(expect![[r#"
-        0s org raise 6                            => done
         0s org tour create fifo limit=2 addresses => done
         0s org repeat 2 sale fifo on=date{}       => created
         0s org repeat 2 tour join on=date{}       => applied except []
@@ -94,7 +91,6 @@ fn limit_counts_an_address_on_all_dates() {
 #[test]
 fn next_round_stops_the_calls_but_not_a_turn() {
     check(expect![[r#"
-        0s org raise 6                        => done
         0s org tour create fifo room=1        => done
         0s org repeat 2 sale fifo on=date{}   => created
         0s org repeat 2 tour join on=date{}   => applied except []
@@ -117,7 +113,6 @@ fn next_round_stops_the_calls_but_not_a_turn() {
 #[test]
 fn late_payment_counts_purchases_of_a_later_round() {
     check(expect![[r#"
-        0s org raise 6                                  => done
         0s org tour create fifo limit=2                 => done
         0s org repeat 2 sale fifo payment=10s on=date{} => created
         0s org repeat 2 tour join on=date{}             => applied except []
@@ -138,7 +133,6 @@ fn late_payment_counts_purchases_of_a_later_round() {
 #[test]
 fn added_date_calls_those_who_wait() {
     check(expect![[r#"
-        0s org raise 6               => done
         0s org tour create fifo      => done
         1s ann join on=round1        => #1 waiting, place 1, 1 ahead
         1s org sale fifo on=date1    => created
@@ -151,7 +145,6 @@ fn added_date_calls_those_who_wait() {
 #[test]
 fn waitlist_is_shut_until_the_last_round_opens() {
     check(expect![[r#"
-        0s org raise 6                                                          => done
         0s org tour create fifo                                                 => done
         0s org repeat 2 sale fifo waitlist=yes perhold=20 perbuyer=20 on=date{} => created
         0s org repeat 2 tour join on=date{}                                     => applied except []
@@ -164,7 +157,6 @@ fn waitlist_is_shut_until_the_last_round_opens() {
 #[test]
 fn restore_pauses_the_tour_and_closes_an_unlisted_date() {
     check(expect![[r#"
-        0s org raise 6                      => done
         0s org tour create fifo             => done
         0s org repeat 2 sale fifo on=date{} => created
         0s org repeat 2 tour join on=date{} => applied except []
@@ -181,7 +173,6 @@ fn restore_pauses_the_tour_and_closes_an_unlisted_date() {
 #[test]
 fn purge_of_a_rehearsed_round_deletes_its_dates() {
     check(expect![[r#"
-        0s org raise 6                                 => done
         0s org tour create fifo limit=1 on=mock-round1 => done
         0s org repeat 2 rehearse on=mock-date{}        => done
         1s ann join on=mock-date1                      => #1 called, place 1, 0 ahead, claim by 121s

@@ -31,7 +31,6 @@ impl World {
 #[test]
 fn a_payment_keeps_its_start_and_its_first_reference() {
     check(expect![[r#"
-        0s org raise 3                              => done
         0s org sale passthrough                     => created 1
         1s ann hold A1 A2                           => h1 of ann: A1 A2, 10000 until 301s
         1s ann order h1                             => o1 pendingPayment until 601s: A1 A2, 10000
@@ -55,7 +54,6 @@ fn a_payment_keeps_its_start_and_its_first_reference() {
 #[test]
 fn only_a_payment_without_a_provider_reference_can_be_reopened() {
     check(expect![[r#"
-        0s org raise 3                     => done
         0s org sale passthrough            => created 1
         1s ann hold A1 A2                  => h1 of ann: A1 A2, 10000 until 301s
         1s ann order h1                    => o1 pendingPayment until 601s: A1 A2, 10000
@@ -74,7 +72,6 @@ fn only_a_payment_without_a_provider_reference_can_be_reopened() {
 #[test]
 fn one_gateway_polls_at_a_time() {
     check(expect![[r#"
-        0s org raise 3               => done
         0s org sale passthrough      => created 1
         1s ann hold A1 A2            => h1 of ann: A1 A2, 10000 until 301s
         1s ann order h1              => o1 pendingPayment until 601s: A1 A2, 10000
@@ -97,7 +94,6 @@ fn one_gateway_polls_at_a_time() {
 #[test]
 fn payment_for_a_cancelled_order_or_closed_sale_is_refunded() {
     check(expect![[r#"
-        0s org raise 3             => done
         0s org sale passthrough    => created 1
         1s ann hold A1 A2          => h1 of ann: A1 A2, 10000 until 301s
         1s ann order h1            => o1 pendingPayment until 601s: A1 A2, 10000
@@ -118,7 +114,6 @@ fn payment_for_a_cancelled_order_or_closed_sale_is_refunded() {
 #[test]
 fn transfers_accumulate_and_statement_lines_are_deduplicated() {
     check(expect![[r#"
-        0s org raise 3                         => done
         0s org sale passthrough                => created 1
         1s ann hold A1 A2                      => h1 of ann: A1 A2, 10000 until 301s
         1s ann order h1                        => o1 pendingPayment until 601s: A1 A2, 10000
@@ -142,7 +137,6 @@ fn transfers_accumulate_and_statement_lines_are_deduplicated() {
 #[test]
 fn transfer_order_frees_capacity_and_refunds_partial_payment_on_expiry() {
     check(expect![[r#"
-        0s org raise 3                        => done
         0s org sale fifo room=1               => created 1
         0s org transfers 1 900000s            => done
         0s ann join                           => #1 called, place 1, 0 ahead, claim by 120s
@@ -163,7 +157,6 @@ fn transfer_order_frees_capacity_and_refunds_partial_payment_on_expiry() {
 #[test]
 fn manual_refund_is_refused_while_a_provider_refund_is_pending() {
     check(expect![[r#"
-        0s org raise 3                         => done
         0s org sale passthrough                => created 1
         1s ann hold A1 A2                      => h1 of ann: A1 A2, 10000 until 301s
         1s ann order h1                        => o1 pendingPayment until 601s: A1 A2, 10000
@@ -187,7 +180,6 @@ fn manual_refund_is_refused_while_a_provider_refund_is_pending() {
 #[test]
 fn returned_money_has_its_own_ledger_entry() {
     check(expect![[r#"
-        0s org raise 3                 => done
         0s org sale passthrough        => created 1
         1s ann hold A1 A2              => h1 of ann: A1 A2, 10000 until 301s
         1s ann order h1                => o1 pendingPayment until 601s: A1 A2, 10000
@@ -241,7 +233,6 @@ fn refund_stays_in_the_ledger_when_its_id_is_reused_in_another_currency() {
 #[test]
 fn transfer_after_the_entry_day_is_due_for_a_refund() {
     check(expect![[r#"
-        0s org raise 7               => done
         0s org sale passthrough      => created 1
         0s org apply 1 day=100       => applied except []
         1s ann hold A1               => h1 of ann: A1, 5000 until 301s
@@ -254,7 +245,6 @@ fn transfer_after_the_entry_day_is_due_for_a_refund() {
 #[test]
 fn late_payment_does_not_rebook_a_day_that_is_over() {
     check(expect![[r#"
-        0s org raise 7             => done
         0s org sale passthrough    => created 1
         0s org apply 1 day=100     => applied except []
         1s ann hold A1             => h1 of ann: A1, 5000 until 301s
@@ -266,7 +256,6 @@ fn late_payment_does_not_rebook_a_day_that_is_over() {
 #[test]
 fn guest_who_came_in_still_owes_a_recalled_transfer() {
     check(expect![[r#"
-        0s org raise 7               => done
         0s org sale passthrough      => created 1
         0s org apply 1 day=100       => applied except []
         1s ann hold A1               => h1 of ann: A1, 5000 until 301s

@@ -62,7 +62,6 @@ fn many_scans_of_one_pass_keep_it_used_and_its_row_small() {
 #[test]
 fn late_exit_counts_at_its_own_time() {
     check(expect![[r#"
-        0s org raise 5                          => done
         0s org sale passthrough                 => created 1
         1s ann hold A1 A2                       => h1 of ann: A1 A2, 10000 until 301s
         1s ann order h1                         => o1 pendingPayment until 601s: A1 A2, 10000
@@ -79,7 +78,6 @@ fn late_exit_counts_at_its_own_time() {
 #[test]
 fn guest_with_a_void_pass_counts_and_keeps_the_seat_off_sale() {
     check(expect![[r#"
-        0s org raise 5                    => done
         0s org sale passthrough           => created 1
         1s ann hold A1 A2                 => h1 of ann: A1 A2, 10000 until 301s
         1s ann order h1                   => o1 pendingPayment until 601s: A1 A2, 10000
@@ -99,7 +97,6 @@ fn guest_with_a_void_pass_counts_and_keeps_the_seat_off_sale() {
 #[test]
 fn seat_of_a_reversed_transfer_stays_off_sale_while_its_guest_is_inside() {
     check(expect![[r#"
-        0s org raise 5              => done
         0s org sale passthrough     => created 1
         1s ann hold A1 A2           => h1 of ann: A1 A2, 10000 until 301s
         1s ann order h1             => o1 pendingPayment until 601s: A1 A2, 10000

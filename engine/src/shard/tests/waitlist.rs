@@ -412,7 +412,6 @@ fn places_removed_from_a_hold_go_to_the_waitlist() {
 #[test]
 fn closed_sale_keeps_its_waitlist_until_the_show_starts() {
     check(expect![[r#"
-        0s org raise 5                                              => done
         0s org sale passthrough waitlist=yes perhold=20 perbuyer=20 => created 1
         0s org start 100s v1                                        => done
         1s fay waitlist 19                                          => w1 with 0 ahead
@@ -429,7 +428,6 @@ fn closed_sale_keeps_its_waitlist_until_the_show_starts() {
 #[test]
 fn replaced_sale_ends_its_waitlist_although_it_has_called_nobody() {
     check(expect![[r#"
-        0s org raise 7                                              => done
         0s org sale passthrough waitlist=yes perhold=20 perbuyer=20 => created 1
         0s org start 100s v1                                        => done
         1s fay waitlist 19                                          => w1 with 0 ahead

@@ -54,7 +54,7 @@ pub(super) async fn view(
         }
         (_, QueueState::Closed) => {
             let closed_at = status.sale.closes_at.filter(|at| *at <= context.now).map(|at| context.moment(at));
-            (QueueViewState::Closed { closed_at }, Some(IDLE_REFRESH_SECS).filter(|_| may_reopen(context)))
+            (QueueViewState::Closed { closed_at }, may_reopen(context).then_some(IDLE_REFRESH_SECS))
         }
         _ if ticket.is_none() && context.status.have_all_dates_ended() => {
             (QueueViewState::Closed { closed_at: None }, Some(IDLE_REFRESH_SECS))

@@ -109,7 +109,7 @@ pub(crate) async fn submit_consent(visit: Visit, query: Query, form: Form) -> Pa
     let url = visit
         .app
         .organisations
-        .authorization_redirect_url(&asked, Some(caller).filter(|_| !form.has("refuse")))
+        .authorization_redirect_url(&asked, (!form.has("refuse")).then_some(caller))
         .await?;
     visit.render_step("leaving", form_with_values(&[("url", &url)])).await
 }

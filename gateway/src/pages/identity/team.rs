@@ -209,7 +209,7 @@ pub(crate) async fn show_privacy(caller: Caller, visit: Visit, query: Query) -> 
 /// `POST /organiser/privacy`
 pub(crate) async fn set_retention(caller: Caller, visit: Visit, form: Form) -> PageResult {
     // Treat non-numeric input as 0, which is rejected as out of bounds.
-    let months = Some(form.parsed("months").unwrap_or(0)).filter(|_| !form.text("months").is_empty());
+    let months = (!form.text("months").is_empty()).then(|| form.parsed("months").unwrap_or(0));
     match with_retry(|| visit.app.organisations.change_team(caller, TeamChange::SetRetention(months))).await {
         Ok(()) => visit.redirect_to(&format!("{PRIVACY}?done=saved")),
         Err(problem) => {

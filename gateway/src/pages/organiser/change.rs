@@ -5,7 +5,6 @@ use super::form_state::{RejectedForm, form_state};
 use super::planner::prices::{format_amount, parse_amount};
 use super::run_page::{dearer_types, next_path};
 use super::timetable::timetable_part;
-use crate::common::cluster_level::Feature;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::pages::shared::form::Form;
@@ -67,7 +66,7 @@ pub(crate) async fn reschedule(
         let now = app.ctx.clock.now();
         let may_have_scans = showtime.starts_at() < now + DOORS_OPEN_MAX
             || app.check_in.get_arrivals(caller, id).await.is_ok_and(|it| it.arrived > 0);
-        if may_have_scans && with_retry(|| app.ctx.level.supports(Feature::Jobs)).await? {
+        if may_have_scans {
             visit.details.organiser.change.resets_check_ins =
                 Some(resets_check_ins_by_default(showtime.starts_at(), starts_at, now));
         }

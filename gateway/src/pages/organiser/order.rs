@@ -316,7 +316,6 @@ pub(super) fn render_order(
         history.retain(|happened| found.transfer.is_none() || !matches!(happened.what, OrderHistoryEvent::Due { .. }));
         let is_unbooked = extras.rejected_booking.is_some();
         visit.details.organiser.order.corrections = corrections_view(&found);
-        // Older nodes have no accounts.
         visit.details.organiser.order.corrections.balance = app
             .counter
             .get_account(caller, id)
@@ -389,22 +388,20 @@ pub(super) fn render_order(
         visit.details.ticket.number = order_number(id);
         add_receipts(&mut visit, &order, &showtime, path_of(id), zone.as_deref()).await;
         let heading = app.ctx.organisation_name(showtime.info.organisation).await;
-        if let Some(lines) = with_retry(|| app.passes.get_lines_for_staff(caller, id)).await? {
-            visit.details.organiser.order.can_exchange = lines.lines.iter().any(can_exchange);
-            visit.details.organiser.order.can_void = lines.counter.voidable_until.is_some();
-            visit.details.ticket.passes.rows = staff_rows(&lines, &showtime.layout, zone.as_deref());
-            let mut clerks = crate::services::ClerkNames::new();
-            if !lines.counter.entries.is_empty() {
-                let names = app.back_office.get_clerk_names(showtime.info.organisation);
-                clerks =
-                    tokio::time::timeout(DIRECTORY_TIMEOUT, names).await.ok().and_then(Result::ok).unwrap_or(clerks);
-                name_operator(&mut clerks, heading.as_deref());
-            }
-            visit.details.organiser.order.sale = sale_view(&lines, &found, &clerks, &showtime.layout, zone.as_deref());
-            visit.details.organiser.order.price_groups = super::order_sale::price_groups(&lines);
-            omit_exchanged_seats(&mut history, &lines, &showtime.layout);
-            visit.details.pay.priced = extras.shows_pro_forma.then(|| priced_order(&showtime.layout, &order, &lines));
+        let lines = with_retry(|| app.passes.get_lines_for_staff(caller, id)).await?;
+        visit.details.organiser.order.can_exchange = lines.lines.iter().any(can_exchange);
+        visit.details.organiser.order.can_void = lines.counter.voidable_until.is_some();
+        visit.details.ticket.passes.rows = staff_rows(&lines, &showtime.layout, zone.as_deref());
+        let mut clerks = crate::services::ClerkNames::new();
+        if !lines.counter.entries.is_empty() {
+            let names = app.back_office.get_clerk_names(showtime.info.organisation);
+            clerks = tokio::time::timeout(DIRECTORY_TIMEOUT, names).await.ok().and_then(Result::ok).unwrap_or(clerks);
+            name_operator(&mut clerks, heading.as_deref());
         }
+        visit.details.organiser.order.sale = sale_view(&lines, &found, &clerks, &showtime.layout, zone.as_deref());
+        visit.details.organiser.order.price_groups = super::order_sale::price_groups(&lines);
+        omit_exchanged_seats(&mut history, &lines, &showtime.layout);
+        visit.details.pay.priced = extras.shows_pro_forma.then(|| priced_order(&showtime.layout, &order, &lines));
         visit.details.organiser.order.keeps_readdressed_tickets = !app.ctx.level.supports(Feature::Reissue).await?;
         visit.details.organiser.order.sale.shows_pro_forma = extras.shows_pro_forma;
         // The link shows the entry codes, so reading it is audited.

@@ -6,7 +6,6 @@ use super::change::field_of;
 use super::pricing_forms::{audience_name, code_values, limit_values, parse_code, parse_type, type_values};
 use super::run_page::{dearer_types, next_path};
 use super::timetable::{Question, ask_before_saving};
-use crate::common::cluster_level::Feature;
 use crate::pages::shared::form_reader::FieldErrors;
 use crate::pages::shared::local_time::VenueTimeZone;
 use crate::pages::shared::retry::with_retry;
@@ -170,7 +169,6 @@ async fn render(id: ShowtimeId, caller: Caller, mut visit: Visit, state: PageSta
     if let Some(path) = cancelled::redirect_path(&showtime).await {
         return visit.redirect(&path, None, None);
     }
-    with_retry(|| app.ctx.level.require(Feature::Pricing)).await?;
     let (_, options) = with_retry(|| app.pricing.get_ticket_types(caller, id)).await?;
     let codes = with_retry(|| app.pricing.list_promo_codes(caller, id)).await?;
     let currency = showtime.info.currency;

@@ -68,7 +68,7 @@ fn total(rows: &[RefundRow]) -> Option<Money> {
 
 /// The row for one order's refund.
 pub(super) async fn refund_row(app: &AppState, caller: Caller, plan: RefundPreview) -> (RefundRow, Warnings) {
-    let all = app.passes.get_lines_for_staff(caller, plan.loaded.order.order).await.ok().flatten();
+    let all = app.passes.get_lines_for_staff(caller, plan.loaded.order.order).await.ok();
     let lines: Vec<&OrderLine> = all
         .iter()
         .flat_map(|it| &it.lines)

@@ -16,7 +16,6 @@ use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
 use std::collections::BTreeMap;
-use vestibule_api::Code;
 use vestibule_api::bodies::pricing::TaxPercent;
 use vestibule_engine::{BlockView, Money, ShowtimeId, TicketTypeId, Timestamp, TypeSales};
 use vestibule_web::Page;
@@ -42,10 +41,8 @@ pub(crate) async fn show_sales(Id(id): Id<ShowtimeId>, caller: Caller, mut visit
     let work = move || (revenue_tables(&movements), movements.amounts(movements.total()));
     let (tables, amounts) = app.ctx.file_pool.run(work).await?;
     visit.details.organiser.report = tables;
-    match with_retry(|| app.back_office.get_sales_breakdown(caller, id)).await {
-        Err(problem) if problem.code() == Code::Upgrading => {}
-        found => visit.details.organiser.report.breakdown = breakdown_tables(&found?),
-    }
+    let breakdown = with_retry(|| app.back_office.get_sales_breakdown(caller, id)).await?;
+    visit.details.organiser.report.breakdown = breakdown_tables(&breakdown);
     let view = SalesReport {
         // Superseded by `details.books`.
         categories: Vec::new(),

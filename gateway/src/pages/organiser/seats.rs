@@ -297,7 +297,7 @@ pub(crate) async fn resize_area(
             let typed = ["area", "capacity", "kept"].map(typed);
             visit.details.organiser.blocked_seats.has_area_conflict = problem.code() == Code::VersionMismatch;
             visit.details.organiser.blocked_seats.rejected_area =
-                Some(typed).filter(|_| matches!(problem.code(), Code::OutOfBounds | Code::VersionMismatch));
+                matches!(problem.code(), Code::OutOfBounds | Code::VersionMismatch).then_some(typed);
             render_page(id, caller, visit, Extras { refused: Some(problem), ..Extras::default() }).await
         }
     }

@@ -2,7 +2,6 @@
 
 use super::form_state::{RejectedForm, form_state};
 use super::settings::render_settings_page;
-use crate::common::cluster_level::Feature;
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use crate::pages::shared::address_form;
@@ -99,7 +98,6 @@ async fn render_page(
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let TaxSettings { terms, behind: records, missing } = with_retry(|| app.receipts.get_tax_settings(caller)).await?;
-    let is_supported = with_retry(|| app.ctx.level.supports(Feature::Receipts)).await?;
     let mut behind = Vec::new();
     for record in records.iter().take(BEHIND_MAX) {
         let event = with_retry(|| app.ctx.cached_event(record.event)).await?;
@@ -110,6 +108,6 @@ async fn render_page(
     let is_refused = refused.is_some();
     let mut forms = form_state(saved.chain(address).collect(), refused, done);
     forms.values.insert("missing".to_owned(), missing.join(" "));
-    let page = SettingsPage::Tax { forms, is_supported, behind, behind_count: records.len() as u64 };
+    let page = SettingsPage::Tax { forms, behind, behind_count: records.len() as u64 };
     render_settings_page(caller, visit, PATH.to_owned(), is_refused, page).await
 }

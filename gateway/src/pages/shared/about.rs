@@ -3,7 +3,6 @@
 use super::view_models::moment;
 use super::visit::Visit;
 use crate::cache::{CachedEvent, PictureName, Showtime};
-use crate::common::cluster_level::Feature;
 use crate::common::time_zones;
 use crate::http::cache_control;
 use crate::http::problem::Problem;
@@ -39,12 +38,7 @@ impl Visit {
 
     /// Adds an event's seller with its branding.
     pub(crate) fn add_seller(&mut self, cached_event: &CachedEvent) {
-        let mut seller = seller(cached_event, self.language);
-        if !self.app.ctx.level.is_known_to_support(Feature::CreateOrder) {
-            // Checkout does not ask for a consent that the order would be refused for.
-            seller.consent = None;
-        }
-        self.details.about.seller = Some(seller);
+        self.details.about.seller = Some(seller(cached_event, self.language));
         self.details.brand.clone_from(&cached_event.brand);
     }
 

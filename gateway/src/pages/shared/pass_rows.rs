@@ -37,7 +37,7 @@ fn row(place: PassPlace, line: Option<&OrderLine>, sent: Option<&PassTransfer>, 
 
 /// A pass as its buyer or recipient sees it.
 pub(crate) fn holder_row(pass: &OrderPass, layout: &Layout) -> PassRow {
-    let mut row = row(pass.pass.spot, pass.line.as_ref(), pass.sent.as_ref(), layout);
+    let mut row = row(pass.pass.spot, Some(&pass.line), pass.sent.as_ref(), layout);
     row.id.clone_from(&pass.pass.id);
     row.number.clone_from(&pass.number);
     row.can_send = pass.is_held() && row.is_valid && !row.is_used;
@@ -47,9 +47,8 @@ pub(crate) fn holder_row(pass: &OrderPass, layout: &Layout) -> PassRow {
 /// Like [`holder_row`], with what the buyer needs to return the pass.
 pub(crate) fn return_row(pass: &OrderPass, layout: &Layout) -> PassRow {
     let mut row = holder_row(pass, layout);
-    row.price = pass.line.as_ref().map(|line| money(line.price));
-    row.return_refusal =
-        pass.line.as_ref().and_then(|line| line.return_refusal).map(|it| Code::of(&it.into()).as_str());
+    row.price = Some(money(pass.line.price));
+    row.return_refusal = pass.line.return_refusal.map(|it| Code::of(&it.into()).as_str());
     row
 }
 

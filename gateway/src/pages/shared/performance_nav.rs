@@ -1,7 +1,6 @@
 //! Finds the performance or tour that a back office page is about, for its tabs and its date switch.
 
 use super::view_models::{moment, show};
-use crate::common::cluster_level::Feature;
 use crate::services::AppState;
 use crate::tokens::Caller;
 use serde::Serialize;
@@ -32,9 +31,7 @@ pub(crate) async fn load_performance_nav(app: &AppState, caller: Caller, path: &
     let dates = records.map(|record| (record.showtime.to_string(), moment(record.starts_at, event.zone(record.venue))));
     let dates = dates.collect();
     let is_canceled = showtime.terms().cancellation.is_some();
-    // If the query fails, the link stays, and its page reports the failure.
-    let has_pricing = app.ctx.level.supports(Feature::Pricing).await.unwrap_or(true);
-    Some(PerformanceNav { show: show(&showtime, Some(&event)), is_canceled, has_pricing, dates })
+    Some(PerformanceNav { show: show(&showtime, Some(&event)), is_canceled, dates })
 }
 
 #[derive(Serialize)]

@@ -91,7 +91,7 @@ impl Visit {
     pub(crate) async fn add_entry_windows(&mut self, showtime: &Showtime, passes: &[OrderPass]) {
         let options = showtime.options().await.unwrap_or_default();
         let schedule = showtime.schedule();
-        let first_entry = |pass: &OrderPass| Some(options.windows_of(pass.line.as_ref()?.category).next()?.from);
+        let first_entry = |pass: &OrderPass| Some(options.windows_of(pass.line.category).next()?.from);
         if let Some((entry, moved)) = passes.iter().map(first_entry).min().flatten().zip(schedule.moved.as_ref())
             && entry > showtime.starts_at()
             && showtime.terms().cancellation.is_none()
@@ -103,7 +103,7 @@ impl Visit {
             }
         }
         for (row, pass) in self.details.ticket.passes.rows.iter_mut().zip(passes) {
-            let windows = pass.line.iter().flat_map(|line| options.windows_of(line.category));
+            let windows = options.windows_of(pass.line.category);
             row.windows = windows
                 .map(|it| [it.from, it.until].map(|at| moment(at, schedule.venue.time_zone.as_deref())))
                 .collect();

@@ -187,28 +187,22 @@ pub(crate) fn priced_items(
 }
 
 /// A pass with the name and price of its place, and the name of the guest.
-pub(crate) fn pass(pass: OrderPass, OrderWithShowtime { order, name, showtime }: &OrderWithShowtime) -> Pass {
+pub(crate) fn pass(pass: OrderPass, OrderWithShowtime { name, showtime, .. }: &OrderWithShowtime) -> Pass {
     // A pass that was sent to somebody else is shown like a used one: without a code, but not as refunded.
     let without_code = if pass.is_valid() { PassState::Used } else { PassState::Void };
     let state = if pass.is_held() { PassState::Valid } else { without_code };
     let OrderPass { pass, line, .. } = pass;
     let layout = &showtime.layout;
-    let terms = showtime.terms();
-    let prices = terms.prices_of(order.hold);
-    let (seat, area, category) = match pass.spot {
-        PassPlace::Seat(id) => (seat_name(layout, id), None, layout.index.category(id)),
-        PassPlace::InArea(id, _) => {
-            let area = layout.map.area(id);
-            (None, area.map(|area| area.name.clone()), area.map(|area| area.category))
-        }
+    let (seat, area) = match pass.spot {
+        PassPlace::Seat(id) => (seat_name(layout, id), None),
+        PassPlace::InArea(id, _) => (None, layout.map.area(id).map(|area| area.name.clone())),
     };
-    let price = line.as_ref().map(|line| &line.price).or_else(|| prices.get(usize::from(category?.0)));
     Pass {
         state,
         code: pass.code.unwrap_or_default(),
         seat,
         area,
-        price: price.map(|&price| money(price)),
+        price: Some(money(line.price)),
         holder: name.clone(),
     }
 }

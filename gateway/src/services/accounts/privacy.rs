@@ -1,7 +1,6 @@
 //! Erasure of personal data (GDPR), on request and when the retention period after a show ends.
 
 use super::service::AccountService;
-use crate::common::cluster_level::Feature;
 use crate::common::error::{ServiceError, unexpected};
 use crate::common::validation;
 use crate::services::organisations::team::Membership;
@@ -10,7 +9,7 @@ use crate::tokens::Caller;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 use vestibule_api::rights::Scope;
-use vestibule_cluster::{CallError, Consistency};
+use vestibule_cluster::Consistency;
 use vestibule_engine::{
     AccountChange, Denial, Erasure, ErasureLevel, ExactAddress, GroupId, IdentityAnswer, IdentityCommand,
     IdentityQuery, MemberRole, Millis, OrganisationId, Outcome, ShowtimeId, StaffAnswer, StaffCommand, StaffQuery,
@@ -177,23 +176,15 @@ impl AccountService {
             self.sessions.query_identity_shards(&IdentityQuery::Orders(address), Consistency::Linearizable).await?;
         let with_orders = answers.into_iter().filter(|(_, answer)| *answer != IdentityAnswer::Orders(Vec::new()));
         let mut groups: BTreeSet<GroupId> = with_orders.map(|(group, _)| group).collect();
-        let mut needs_upgrade = false;
         for (group, records) in
             self.query_address_records(self.ctx.all_groups().await?.collect(), address, Consistency::Linearizable).await
         {
             is_complete &= records.is_ok();
             let records = records.unwrap_or_default();
             let is_mentioned = records.mentioned_by.contains(&organisation);
-            let has_other_spelling =
-                records.orders.iter().any(|(it, _)| ExactAddress::of_spelling(&it.email) != address);
-            needs_upgrade |= is_mentioned || has_other_spelling;
             groups.extend(
                 (is_mentioned || !records.entries.is_empty() || !records.transfers.is_empty()).then_some(group),
             );
-        }
-        // Below level 4, the engine leaves these records. The erasure then stays pending until the upgrade is finalised.
-        if needs_upgrade {
-            is_complete &= self.ctx.level.supports(Feature::ErasureOfMentions).await?;
         }
         let mut all = 0;
         let is_delayed = !is_complete;
@@ -295,7 +286,7 @@ impl AccountService {
         tokio::time::sleep(INTERVAL / 4).await;
         loop {
             match self.erase_expired_data().await {
-                Ok(()) | Err(ServiceError::Cluster(CallError::Upgrading)) => {}
+                Ok(()) => {}
                 Err(error) => {
                     tracing::warn!(
                         event = "erasure_failed",

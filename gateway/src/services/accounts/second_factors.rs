@@ -173,7 +173,7 @@ impl AccountService {
         let passkey::RegisteredCredential { id, key: public, count } = made.ok_or(Denial::Credentials)?;
         let passkey = Passkey { id: fingerprint(&[&id]), key: public, count, device, added_at: self.ctx.clock.now() };
         self.sessions.change_account(user, AccountChange::AddPasskey(passkey, session)).await?;
-        // This fails below level 4. The passkey works without it, and its user handle prevents an overwrite.
+        // The passkey works even if this fails, and its user handle prevents an overwrite.
         let _ = self.sessions.change_account(user, AccountChange::SetCredentialId(id)).await;
         self.issue_initial_recovery_codes(caller, &account, key).await
     }

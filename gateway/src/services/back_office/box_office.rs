@@ -291,7 +291,7 @@ impl BackOfficeService {
                     options.push(CorrectionOption::KeepCodes);
                 }
                 let correction = CorrectEmail::new(id, email, options);
-                self.ctx.correct_email(caller, &before.order, correction, key).await?
+                self.ctx.correct_email(caller, correction, key).await?
             }
             (None, Some(name)) => {
                 let command = ShardCommand::RenameOrder(RenameOrder { order: id, name });

@@ -65,10 +65,7 @@ impl BackOfficeService {
         loop {
             let page = self.ctx.cluster.money_due(group, filter, Consistency::Linearizable).await?;
             for view in page.orders {
-                // Older nodes ignore the filter and return the orders of all organisations.
-                if self.ctx.order_organisation(&view).await? == organisation {
-                    all.extend(self.debts_of_order(organisation, view));
-                }
+                all.extend(self.debts_of_order(organisation, view));
             }
             filter.after = page.next;
             if page.next.is_none() || all.len() > DEBTS_MAX {

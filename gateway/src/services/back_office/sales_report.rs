@@ -17,7 +17,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use vestibule_api::bodies::orders::contact_email;
 use vestibule_cluster::succession::SOLD_BEFORE;
-use vestibule_cluster::{CallError, Consistency};
+use vestibule_cluster::Consistency;
 use vestibule_engine::{
     BlockView, BoughtView, Calls, ENDED_BLOCK_REASON, Money, OrderFilter, OrderId, OrderLine, OrderState,
     PLAN_BLOCK_REASON, PassHolder, Places, PricingOptions, SEAT_WHEELCHAIR, SalesBreakdown, SalesView, ShardAnswer,
@@ -134,14 +134,14 @@ impl BackOfficeService {
         Ok(DailySalesReport { sold: sold.collect(), returned: returned.collect(), showtime })
     }
 
-    /// Sales by ticket type, promo code and tax rate. Fails while the showtime's nodes are too old to know them.
+    /// Sales by ticket type, promo code and tax rate.
     pub(crate) async fn get_sales_breakdown(
         &self,
         caller: Caller,
         id: ShowtimeId,
     ) -> Result<ShowtimeBreakdown, ServiceError> {
         let (_, showtime) = self.ctx.get_own_showtime(caller, id).await?;
-        let sales = self.ctx.cluster.sales_breakdown(id).await?.ok_or(CallError::Upgrading)?;
+        let sales = self.ctx.cluster.sales_breakdown(id).await?.ok_or_else(no_such_showtime)?;
         // Read the types after the sales, so that they cover every ticket.
         let pricing = self.ctx.cluster.pricing_options(id).await?;
         Ok(ShowtimeBreakdown { showtime, sales, pricing })

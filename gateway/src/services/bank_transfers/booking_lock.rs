@@ -9,7 +9,7 @@ use crate::common::error::ServiceError;
 use crate::services::context::jobs::{Task, job_number};
 use std::time::Duration;
 use tokio::time::Instant;
-use vestibule_cluster::{Applied, CallError};
+use vestibule_cluster::Applied;
 use vestibule_engine::{
     BookStatementLine, FenceBookings, JobOption, OrganisationId, RecordTransfer, Refusal, RequestId, ShardCommand,
 };
@@ -20,8 +20,7 @@ const RETRY_PAUSE_MAX: Duration = Duration::from_millis(200);
 #[derive(Clone, Copy)]
 pub(super) struct BookingLock {
     organisation: OrganisationId,
-    /// `None` below level 5, which has no lock.
-    job: Option<u64>,
+    job: u64,
 }
 
 impl BankTransferService {
@@ -32,9 +31,9 @@ impl BankTransferService {
         let begin = Task::BookStatement.begin(organisation, None, vec![JobOption::Exclusive])?;
         while Instant::now() < deadline {
             // The lock is no change for the audit log.
-            match effects::track(self.ctx.begin_job(RequestId(self.ctx.ids.draw()), begin.clone())).await.0? {
-                Some(begun) if begun.result == Err(Refusal::InUse) => {}
-                begun => return Ok(BookingLock { organisation, job: begun.map(job_number).transpose()? }),
+            let begun = effects::track(self.ctx.begin_job(RequestId(self.ctx.ids.draw()), begin.clone())).await.0?;
+            if begun.result != Err(Refusal::InUse) {
+                return Ok(BookingLock { organisation, job: job_number(begun)? });
             }
             tokio::time::sleep(pause + pause * u32::from(self.ctx.ids.draw() as u8) / 256).await;
             pause = (pause * 2).min(RETRY_PAUSE_MAX);
@@ -44,12 +43,11 @@ impl BankTransferService {
 
     /// Releases the lock after work with this result. After an error, a booking may still be on its way.
     pub(super) async fn unlock_bookings(&self, lock: BookingLock, error: Option<&ServiceError>) {
-        let Some(job) = lock.job else { return };
         if error.is_some_and(ServiceError::is_server_error) {
             // If this fails, the job stays for any gateway to finish.
-            let _ = effects::track(self.fence_bookings(lock.organisation, job)).await;
+            let _ = effects::track(self.fence_bookings(lock.organisation, lock.job)).await;
         } else {
-            effects::track(self.ctx.finish_job(lock.organisation, job)).await;
+            effects::track(self.ctx.finish_job(lock.organisation, lock.job)).await;
         }
     }
 
@@ -61,10 +59,7 @@ impl BankTransferService {
     ) -> Result<(), ServiceError> {
         for group in self.ctx.organisation_groups(organisation).await? {
             let fence = ShardCommand::FenceBookings(FenceBookings::new(organisation, job));
-            match self.ctx.cluster.shard_idempotent(group, fence).await {
-                Err(CallError::Upgrading) => {}
-                applied => drop(applied?.outcome()?),
-            }
+            self.ctx.cluster.shard_idempotent(group, fence).await?.outcome()?;
         }
         self.ctx.finish_job(organisation, job).await;
         Ok(())
@@ -77,22 +72,10 @@ impl BankTransferService {
         transfer: RecordTransfer,
     ) -> Result<Applied, ServiceError> {
         let group = transfer.order.group();
-        let command = match lock.job {
-            Some(job) => ShardCommand::BookStatementLine(Box::new(BookStatementLine::new(
-                lock.organisation,
-                job,
-                transfer.clone(),
-            ))),
-            None => ShardCommand::RecordTransfer(transfer.clone()),
-        };
+        let command =
+            ShardCommand::BookStatementLine(Box::new(BookStatementLine::new(lock.organisation, lock.job, transfer)));
         let is_fenced = |applied: &Applied| matches!(applied.result, Err(Refusal::VersionMismatch { .. }));
-        let mut applied = match self.ctx.cluster.shard(group, request, command.clone()).await {
-            // Shards are raised after the directory.
-            Err(CallError::Upgrading) => {
-                self.ctx.cluster.shard(group, request, ShardCommand::RecordTransfer(transfer)).await?
-            }
-            applied => applied?,
-        };
+        let mut applied = self.ctx.cluster.shard(group, request, command.clone()).await?;
         if is_fenced(&applied) && applied.replayed {
             // An earlier attempt lost its lock. The line's reference makes this one idempotent.
             applied = self.ctx.cluster.shard_idempotent(group, command).await?;

@@ -16,11 +16,11 @@ use crate::tokens::Caller;
 use jiff::civil::Date;
 use vestibule_api::rights::Scope;
 use vestibule_api::time::time_text;
-use vestibule_cluster::{Applied, CallError, Consistency};
+use vestibule_cluster::{Applied, Consistency};
 use vestibule_engine::{
-    AwaitTransfer, AwaitTransferUntil, BoughtView, Money, MoneyView, OfferTransfer, OrderId, OrderState,
-    OrganisationId, PaymentHistory, PaymentId, Profile, ProfileOf, RecordOwnRefund, RecordTransfer, RefundAtCounter,
-    Refusal, RequestId, SetTransferDeadline, ShardCommand, ShowtimeId, Tender, Timestamp, TransferTerms,
+    AwaitTransferUntil, BoughtView, Money, MoneyView, OfferTransfer, OrderId, OrderState,
+    OrganisationId, PaymentId, Profile, ProfileOf, RecordOwnRefund, RecordTransfer, RefundAtCounter,
+    Refusal, RequestId, SetTransferDeadline, ShardCommand, ShowtimeId, Timestamp, TransferTerms,
 };
 use vestibule_payments::bank::payee::Payee;
 use vestibule_payments::bank::reference;
@@ -122,16 +122,13 @@ impl BankTransferService {
         let user = loaded.order.user;
         let pay_by = deadline.unwrap_or(loaded.order.pay_by);
         // The command is idempotent, so it needs no idempotency key.
-        let submit = |command| self.ctx.cluster.shard(id.group(), RequestId(self.ctx.ids.draw()), command);
         let send = async || {
-            let applied =
-                match submit(ShardCommand::AwaitTransferUntil(AwaitTransferUntil { order: id, user, pay_by })).await {
-                    Err(CallError::Upgrading) => {
-                        submit(ShardCommand::AwaitTransfer(AwaitTransfer { order: id, user, latest: pay_by })).await
-                    }
-                    applied => applied,
-                };
-            applied?.into_write_result(None, extract_order)
+            let command = ShardCommand::AwaitTransferUntil(AwaitTransferUntil { order: id, user, pay_by });
+            self.ctx
+                .cluster
+                .shard(id.group(), RequestId(self.ctx.ids.draw()), command)
+                .await?
+                .into_write_result(None, extract_order)
         };
         let written = match send().await {
             Err(error) if self.payments.clear_blocking_payment(&loaded.order, &error).await? => send().await,
@@ -174,15 +171,7 @@ impl BankTransferService {
         loaded: &OrderWithShowtime,
         should_poll: bool,
     ) -> Result<OrderPaymentStatus, ServiceError> {
-        let view = match self.payments.get_order_transactions(loaded.order.order).await {
-            Err(ServiceError::Cluster(CallError::Upgrading)) => MoneyView {
-                order: (*loaded.order).clone(),
-                dealings: PaymentHistory::default(),
-                payment: None,
-                refund: None,
-            },
-            view => view?,
-        };
+        let view = self.payments.get_order_transactions(loaded.order.order).await?;
         let (view, is_current) =
             if should_poll { self.payments.poll_payment_for_buyer(view).await? } else { (view, true) };
         let order = &view.order;
@@ -282,16 +271,7 @@ impl BankTransferService {
                 tender,
                 memo: memo.clone(),
             };
-            let copy = OrderWithShowtime {
-                order: loaded.order.clone(),
-                name: loaded.name.clone(),
-                showtime: loaded.showtime.clone(),
-            };
-            match self.record_manual_transaction(caller, copy, key, ShardCommand::RefundAtCounter(payout)).await {
-                // Below level 4 there is no cash-up, but cash could always be recorded.
-                Err(ServiceError::Cluster(CallError::Upgrading)) if tender == Tender::Cash => {}
-                written => return written,
-            }
+            return self.record_manual_transaction(caller, loaded, key, ShardCommand::RefundAtCounter(payout)).await;
         }
         let record = RecordOwnRefund { order: id, refund, amount, way: payment_method.to_owned(), at, memo };
         self.record_manual_transaction(caller, loaded, key, ShardCommand::RecordOwnRefund(record)).await

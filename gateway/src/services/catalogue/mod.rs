@@ -5,7 +5,6 @@ mod browse;
 pub(super) mod events;
 pub(super) mod profiles;
 mod service;
-mod upgrade;
 pub(super) mod venues;
 
 pub(crate) use service::CatalogueService;

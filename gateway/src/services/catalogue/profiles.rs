@@ -5,7 +5,6 @@ use super::events::OwnEvent;
 use super::service::CatalogueService;
 use super::venues::time_zone;
 use crate::cache::{CachedPicture, PictureName};
-use crate::common::cluster_level::Feature;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::running_time::{self, LENGTH_FIELD, LENGTH_MINUTES_MAX, LOCAL_LENGTH_FIELD, RunningTime};
@@ -15,7 +14,6 @@ use crate::services::context::jobs::DocumentScope;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::tokens::Caller;
 use bytes::Bytes;
-use vestibule_api::Code;
 use vestibule_cluster::{Applied, Consistency};
 use vestibule_engine::{
     AccountNotice, AmendVenue, ChangeProfile, DirectoryAnswer, DirectoryCommand, DirectoryQuery, EventId, FirstCommand,
@@ -257,9 +255,6 @@ impl CatalogueService {
         }
         let by = organiser.user;
         let of = ProfileOf::Organisation(organisation);
-        if texts.get("reductionLimit").is_some_and(|limit| !limit.is_empty()) {
-            self.ctx.level.require(Feature::Reductions).await?;
-        }
         for (field, note) in [("counterLimit", "counter-limit"), ("reductionLimit", "reduction-limit")] {
             if let Some(limit) = texts.get(field) {
                 audit_notes::change(note, &self.read_profile(of).await?.remove(field).unwrap_or_default(), limit);
@@ -296,10 +291,7 @@ impl CatalogueService {
         if BANK_ACCOUNT_FIELDS.iter().any(|(name, _)| texts.get(*name).is_some_and(|it| *it != before(name))) {
             let digits = texts.get("iban").or(stored.get("iban")).and_then(|it| it.as_bytes().last_chunk().copied());
             let notice = AccountNotice::BankAccountChanged(organisation, digits.unwrap_or(*b"----"));
-            match self.ctx.notify_admins(organisation, request, notice).await {
-                Err(error) if error.code() == Code::Upgrading => {}
-                result => result?,
-            }
+            self.ctx.notify_admins(organisation, request, notice).await?;
         }
         Ok(())
     }
@@ -327,7 +319,7 @@ impl CatalogueService {
         )))
     }
 
-    /// Updates a venue in one command, if the cluster's level allows it.
+    /// Updates a venue in one command.
     pub(crate) async fn update_venue(
         &self,
         caller: Caller,
@@ -344,9 +336,6 @@ impl CatalogueService {
         organiser.require_owner(organisation)?;
 
         let amend = AmendVenue { by: organiser.user, venue, expected_digest, name, city, time_zone: zone, texts };
-        if expected_digest.is_none() && !self.ctx.level.supports(Feature::Jobs).await? {
-            return self.update_venue_below_level_5(key, amend).await;
-        }
         // A venue's time zone is also the organisation's default.
         let scope = if amend.time_zone.is_some() { DocumentScope::Organisation } else { DocumentScope::Venue(venue) };
         let request = key.request_id(&*self.ctx.ids, organiser.user);

@@ -1,7 +1,6 @@
 //! Writes to the audit log when staff read an order's entry codes or its ticket link, since either admits a guest.
 
 use super::service::CheckoutService;
-use crate::common::cluster_level::Feature;
 use crate::common::effects::Effects;
 use crate::common::error::ServiceError;
 use crate::services::context::orders::OrderWithShowtime;
@@ -21,7 +20,7 @@ impl CheckoutService {
         }
         let id = loaded.order.order;
         let is_logged = self.logged_reads.lock().get(&(caller.user, id)).is_some_and(|at| at.elapsed() < ENTRY_COVERS);
-        if is_logged || !self.ctx.level.supports(Feature::AuditedReads).await? {
+        if is_logged {
             return Ok(());
         }
         let organisation = loaded.showtime.info.organisation;

@@ -12,7 +12,6 @@ pub(crate) use offers::{SeatOfferReason, SeatPreferences};
 
 use super::service::CheckoutService;
 use crate::cache::{SeatWrite, Showtime};
-use crate::common::cluster_level::Feature;
 use crate::common::error::{ServiceError, no_such_hold};
 use crate::common::idempotency::IdempotencyKey;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
@@ -21,7 +20,7 @@ use crate::services::inventory::seat_request::SeatRequest;
 use crate::tokens::{Caller, Grant};
 use futures::FutureExt;
 use std::sync::Arc;
-use vestibule_cluster::{Applied, CallError, Consistency};
+use vestibule_cluster::{Applied, Consistency};
 use vestibule_engine::{
     ChangeHold, Denial, ExtendHold, HoldAnswer, HoldId, HoldView, HoldWithLatestTicket, Outcome, Refusal, ReleaseHold,
     RequestId, SeatChoice, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, TicketNumber, UserId,
@@ -129,25 +128,12 @@ impl CheckoutService {
         ticket: QueueTicket,
         request: RequestId,
     ) -> Result<Applied, ServiceError> {
-        let cluster = &self.ctx.cluster;
         let group = hold.showtime.group();
-        if let QueueTicket::Given(ticket) = ticket {
-            return Ok(cluster.shard(group, request, ShardCommand::HoldSeats(hold.with_ticket(ticket))).await?);
-        }
-        let command = ShardCommand::HoldWithLatestTicket(hold.clone());
-        // Trying a command that is too new would fail during a failover: once an attempt is lost, the client cannot
-        // trust the rejection of the next one.
-        let is_supported = self.ctx.level.is_known_to_support(Feature::HoldWithLatestTicket);
-        if is_supported {
-            match cluster.shard(group, request, command).await {
-                // The shard's level may be raised a moment after the directory's.
-                Err(CallError::Upgrading) => {}
-                // An attempt before the upgrade may have used this key. `HoldSeats` then replays its result.
-                Ok(applied) if applied.result == Err(Refusal::RequestIdReused) => {}
-                applied => return Ok(applied?),
-            }
-        }
-        self.send_hold_below_level_4(hold, request, is_supported).boxed().await
+        let command = match ticket {
+            QueueTicket::Given(ticket) => ShardCommand::HoldSeats(hold.with_ticket(ticket)),
+            QueueTicket::Latest => ShardCommand::HoldWithLatestTicket(hold),
+        };
+        Ok(self.ctx.cluster.shard(group, request, command).await?)
     }
 
     /// Resolves a seat request. Rejects reserved accessible seats unless the buyer confirmed the need.

@@ -11,6 +11,5 @@ mod quotes;
 mod return_urls;
 mod service;
 mod ticket_links;
-mod upgrade;
 
 pub(crate) use service::CheckoutService;

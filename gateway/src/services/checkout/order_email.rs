@@ -12,15 +12,8 @@ use vestibule_engine::{
 
 impl CheckoutService {
     /// Whether the buyer may correct the order's email address.
-    ///
-    /// Below level 4, `ReaddressOrder` ignores the limit of tickets per address, so only staff may use it in a sale with one.
     pub(crate) async fn can_correct_email(&self, order: &OrderView) -> Result<bool, ServiceError> {
         if order.state != OrderState::PendingPayment {
-            return Ok(false);
-        }
-        if self.ctx.cluster.counts_addresses(order.showtime).await?
-            && !self.ctx.level.supports(Feature::LimitOnChangedAddress).await?
-        {
             return Ok(false);
         }
         let notes = self.ctx.cluster.order_notes(order.order).await?;
@@ -46,6 +39,6 @@ impl CheckoutService {
             return Err(out_of_bounds("order", "only the box office can change this order's email address"));
         }
         let correction = CorrectEmail::new(id, email, vec![CorrectionOption::ByBuyer]);
-        Ok(self.ctx.correct_email(caller, &order, correction, key).await?.index)
+        Ok(self.ctx.correct_email(caller, correction, key).await?.index)
     }
 }

@@ -56,10 +56,7 @@ impl CheckoutService {
             && bought.order.state != vestibule_engine::OrderState::Completed
             && bought.refunded == Default::default()
         {
-            let view = match self.ctx.cluster.order_payments(id).await {
-                Err(vestibule_cluster::CallError::Upgrading) => None,
-                view => view?,
-            };
+            let view = self.ctx.cluster.order_payments(id).await?;
             if view.is_some_and(|view| view.dealings.transactions.iter().any(|it| it.is_reversed())) {
                 bought.refunded = bought.order.places.clone();
             }

@@ -3,14 +3,14 @@
 use super::service::CheckoutService;
 use crate::common::error::ServiceError;
 use crate::services::context::orders::OrderWithShowtime;
-use vestibule_engine::{BoughtView, LineState, OrderLines, Timestamp};
-use vestibule_notifications::passes::{OrderPass, PassKeys, lines_if_supported};
+use vestibule_engine::{BoughtView, LineState, OrderLines, PassHolder, Timestamp};
+use vestibule_notifications::passes::{OrderPass, PassKeys, order_lines};
 
 /// An order's passes as one viewer may see them.
 #[derive(Default)]
 pub(crate) struct OrderPasses {
     pub(crate) passes: Vec<OrderPass>,
-    /// All lines and transfers, also those of other people. `None` while the cluster is being upgraded.
+    /// All lines and transfers, also those of other people. `None` if the page shows no passes.
     pub(crate) lines: Option<OrderLines>,
 }
 
@@ -32,16 +32,13 @@ impl CheckoutService {
         &self,
         bought: BoughtView,
     ) -> Result<(OrderWithShowtime, OrderPasses), ServiceError> {
-        let lines = lines_if_supported(&self.ctx.cluster, bought.order.order).await?;
-        let mut passes = self.pass_keys().await?.of_buyer(&bought, lines.as_ref())?;
+        let lines = order_lines(&self.ctx.cluster, bought.order.order).await?;
+        let mut passes = self.pass_keys().await?.of_lines(&lines, PassHolder::Buyer)?;
         // An order that was never paid has no passes. After a reversed payment, the caller marks all places as refunded.
         if bought.refunded != bought.order.places {
-            passes.retain(|pass| pass.line.as_ref().is_none_or(|line| line.state != LineState::Unpaid));
+            passes.retain(|pass| pass.line.state != LineState::Unpaid);
         }
         let loaded = self.ctx.with_showtime(Box::new(bought.order), bought.name).await?;
-        if lines.is_none() {
-            loaded.showtime.ensure_prices(loaded.order.hold, &loaded.order.places, loaded.order.total).await;
-        }
-        Ok((loaded, OrderPasses { passes, lines }))
+        Ok((loaded, OrderPasses { passes, lines: Some(lines) }))
     }
 }

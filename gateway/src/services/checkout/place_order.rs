@@ -1,9 +1,7 @@
 //! Checkout: turns a hold into an order.
 
 use super::service::CheckoutService;
-use super::upgrade::OrderReply;
 use crate::cache::SeatWrite;
-use crate::common::cluster_level::Feature;
 use crate::common::error::{ServiceError, no_such_hold};
 use crate::common::idempotency::{IdempotencyKey, step};
 use crate::common::validation;
@@ -12,9 +10,8 @@ use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::services::notifications::emails::to_language_code;
 use crate::services::payments::card_payments::payment_id;
 use crate::tokens::Caller;
-use vestibule_cluster::{Applied, CallError};
 use vestibule_engine::{
-    CreateOrder, HoldId, Money, OrderOption, OrderState, OrderView, PaymentId, PaymentOutcome, PlaceOrder, Refusal,
+    CreateOrder, HoldId, Money, OrderOption, OrderState, OrderView, PaymentId, PaymentOutcome, PlaceOrder,
     RequestId, ResourceId, ShardCommand, TicketSelection,
 };
 use vestibule_trace::Span;
@@ -81,11 +78,8 @@ impl CheckoutService {
         validation::check_line("marketingConsent", new.consent.unwrap_or_default())?;
 
         let create = CreateOrder::new(PlaceOrder { hold, user, email }, new.options(name.clone(), request));
-        let reply = match self.send_create_order(&create, request).await? {
-            Some(applied) => OrderReply { applied, keeps_name: true, keeps_language: true },
-            None => self.place_order_below_level_5(create, request).await?,
-        };
-        let written = reply.applied.into_write_result(None, extract_order)?;
+        let applied = self.ctx.cluster.shard(hold.group(), request, ShardCommand::CreateOrder(create)).await?;
+        let written = applied.into_write_result(None, extract_order)?;
         // A replayed response may refer to a hold that has since ended, so its showtime was not checked above.
         if !caller.covers_showtime(written.value.showtime) {
             return Err(no_such_hold());
@@ -94,42 +88,15 @@ impl CheckoutService {
         let id = written.value.order;
         let replayed = written.replayed;
         let _root_span = (!replayed).then(|| Span::order_root(id));
-        if !reply.keeps_language {
-            self.notifications.record_order_language(id, new.language).await?;
-        }
         let written = self.complete_if_free(written, key).await?;
-        let stored_name = if reply.keeps_name { name } else { None };
-        let value = self.ctx.with_showtime(written.value, stored_name).await?;
+        let value = self.ctx.with_showtime(written.value, name).await?;
         if !written.replayed && value.order.state == OrderState::Completed {
             value.showtime.record_write(SeatWrite::Purchased(id));
         }
         Ok(WriteResult { value, replayed, index: written.index })
     }
 
-    /// Returns `None` if the order must be placed with an older command instead.
-    async fn send_create_order(
-        &self,
-        create: &CreateOrder,
-        request: RequestId,
-    ) -> Result<Option<Applied>, ServiceError> {
-        let may_fall_back = create.has_older_form();
-        if !may_fall_back {
-            self.ctx.level.require(Feature::CreateOrder).await?;
-        }
-        // Trying a command that is too new would fail during a failover, so the known level decides.
-        if !self.ctx.level.is_known_to_support(Feature::CreateOrder) {
-            return Ok(None);
-        }
-        let command = ShardCommand::CreateOrder(create.clone());
-        match self.ctx.cluster.shard(create.order.hold.group(), request, command).await {
-            Err(CallError::Upgrading) if may_fall_back => Ok(None),
-            // An attempt before the upgrade may have used this key. The older command then replays its result.
-            Ok(applied) if may_fall_back && applied.result == Err(Refusal::RequestIdReused) => Ok(None),
-            applied => Ok(Some(applied?)),
-        }
-    }
-
-    /// `CreateOrder` completes a free order by itself, but an older command, or its replayed result, leaves it unpaid.
+    /// `CreateOrder` completes a free order by itself, but the replayed result of an older command leaves it unpaid.
     async fn complete_if_free(
         &self,
         written: WriteResult<Box<OrderView>>,

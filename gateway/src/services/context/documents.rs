@@ -1,17 +1,16 @@
 //! Copies what documents say about a performance to its shard, which keeps the version of each document.
 
-use super::jobs::{DocumentScope, Fence, Task, require_applied};
+use super::jobs::{DocumentScope, Task, require_applied};
 use super::service::Context;
 use super::tax_terms::OrganisationTax;
-use crate::common::cluster_level::Feature;
 use crate::common::error::{ServiceError, no_such_event};
 use futures::future::BoxFuture;
 use futures::{StreamExt, TryStreamExt, stream};
 
 use vestibule_cluster::{Applied, Consistency};
 use vestibule_engine::{
-    DirectoryAnswer, DirectoryQuery, DocumentDetails, FirstCommand, Job, OrganisationId, Refusal, RequestId,
-    ShowtimeChange, ShowtimeRecord,
+    ApplyChanges, DirectoryAnswer, DirectoryQuery, DocumentDetails, FirstCommand, Job, OrganisationId, Refusal,
+    RequestId, ShowtimeChange, ShowtimeRecord,
 };
 
 const CONCURRENCY: usize = 16;
@@ -54,7 +53,7 @@ impl Context {
         organisation: OrganisationId,
         scope: DocumentScope,
     ) -> Result<bool, ServiceError> {
-        Ok(self.level.supports(Feature::Jobs).await? && self.copy_details(organisation, scope, None).await?)
+        self.copy_details(organisation, scope, None).await
     }
 
     /// Sends a command that changes what new documents say, in a job that tells the shards.
@@ -66,10 +65,8 @@ impl Context {
         first: FirstCommand,
     ) -> Result<Applied, ServiceError> {
         let task = Task::CopyDocumentDetails(scope);
-        if self.freeze_documents(organisation, scope).await?
-            && let Some(applied) =
-                self.begin_job(request, task.begin(organisation, Some(first.clone()), Vec::new())?).await?
-        {
+        if self.freeze_documents(organisation, scope).await? {
+            let applied = self.begin_job(request, task.begin(organisation, Some(first), Vec::new())?).await?;
             let jobs = self.jobs_of(organisation).await.unwrap_or_default();
             if let Some(job) =
                 jobs.iter().rfind(|job| matches!(Task::of(job), Ok(Task::CopyDocumentDetails(it)) if it == scope))
@@ -130,6 +127,6 @@ impl Context {
             return Ok(());
         }
         let change = ShowtimeChange::DocumentDetails(self.document_details(&record, Some(tax)).await?);
-        require_applied(self.apply_changes(Fence::Job(job.unwrap_or(0)), id, vec![change]).await?)
+        require_applied(self.apply_changes(job.unwrap_or(ApplyChanges::NO_JOB), id, vec![change]).await?)
     }
 }

@@ -1,6 +1,4 @@
 //! Jobs: a request that needs several commands stores its intent with the first one, so that any gateway can finish it.
-//!
-//! Below level 5, the request takes the same steps without a stored job.
 
 use super::service::Context;
 use super::write_result::{IntoWriteResult, WriteResult};
@@ -132,6 +130,9 @@ pub(in crate::services) struct RelocationIntent {
     pub(in crate::services) by: UserId,
     /// Determines the request id of each step.
     pub(in crate::services) request: RequestId,
+    /// Whether a release without jobs began it, and stored it as a setting.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(in crate::services) began_without_job: bool,
 }
 
 /// The showtimes whose documents a change concerns.
@@ -159,15 +160,6 @@ impl Task {
         begin.options = options;
         Ok(begin)
     }
-}
-
-/// What keeps a repeated or late step from overwriting a newer change.
-#[derive(Debug, Clone, Copy)]
-pub(in crate::services) enum Fence {
-    /// The number of a stored job.
-    Job(u64),
-    /// Without a job, the request ids of the steps derive from this one.
-    Request(RequestId),
 }
 
 /// The changes that a shard has refused.
@@ -199,16 +191,13 @@ impl Context {
         applied.into_write_result(None, |_| Ok(()))
     }
 
-    /// Stores a job. Returns `None` below level 5.
+    /// Stores a job.
     pub(in crate::services) async fn begin_job(
         &self,
         request: RequestId,
         begin: BeginJob,
-    ) -> Result<Option<Applied>, CallError> {
-        match self.cluster.directory(request, DirectoryCommand::BeginJob(Box::new(begin))).await {
-            Err(CallError::Upgrading) => Ok(None),
-            applied => applied.map(Some),
-        }
+    ) -> Result<Applied, CallError> {
+        self.cluster.directory(request, DirectoryCommand::BeginJob(Box::new(begin))).await
     }
 
     /// Deletes a job. If that fails, a later run finds nothing left to do, and deletes it then.
@@ -223,24 +212,16 @@ impl Context {
         Ok(jobs)
     }
 
-    /// Makes a job's changes to one showtime. Idempotent.
+    /// Makes a job's changes to one showtime. The job's number keeps a repeated or late step from overwriting a newer change.
     pub(in crate::services) fn apply_changes(
         &self,
-        fence: Fence,
+        job: u64,
         id: ShowtimeId,
         changes: Vec<ShowtimeChange>,
     ) -> BoxFuture<'_, Result<RefusedChanges, ServiceError>> {
         Box::pin(async move {
-            let number = match fence {
-                Fence::Job(number) => number,
-                Fence::Request(request) => return self.apply_one_by_one(request, id, changes).await,
-            };
-            let command = ShardCommand::ApplyChanges(ApplyChanges::new(id, number, changes.clone()));
-            let applied = match self.cluster.shard_idempotent(id.group(), command).await {
-                // Shards are raised after the directory.
-                Err(CallError::Upgrading) => return self.apply_one_by_one(RequestId(number.into()), id, changes).await,
-                applied => applied?,
-            };
+            let command = ShardCommand::ApplyChanges(ApplyChanges::new(id, job, changes.clone()));
+            let applied = self.cluster.shard_idempotent(id.group(), command).await?;
             self.record_change(id, &applied);
             match applied.outcome()? {
                 Outcome::ChangesApplied { refused } => Ok(refused
@@ -252,7 +233,7 @@ impl Context {
         })
     }
 
-    pub(super) fn record_change(&self, id: ShowtimeId, applied: &Applied) {
+    fn record_change(&self, id: ShowtimeId, applied: &Applied) {
         if let Some(cached) = self.cache.cached_showtime(id) {
             cached.record_change(applied.position.index);
             cached.invalidate_pricing();

@@ -14,7 +14,6 @@ pub(super) mod settings;
 mod showtimes;
 pub(super) mod tax_terms;
 mod ticket_keys;
-mod upgrade;
 pub(super) mod user_orders;
 pub(super) mod write_result;
 

@@ -10,10 +10,9 @@ use futures::future::BoxFuture;
 use futures::stream::{self, StreamExt};
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use vestibule_cluster::CallError;
 use vestibule_engine::{
-    BoughtView, BuyerHoldings, CorrectEmail, CorrectionOption, GroupId, OrderAccount, OrderId, OrderState, OrderView,
-    Outcome, Places, ReaddressOrder, Refusal, RenameOrder, RenewLink, ResendTickets, ShardCommand, ShopData,
+    BoughtView, BuyerHoldings, CorrectEmail, GroupId, OrderAccount, OrderId, OrderView,
+    Outcome, Places, ShardCommand, ShopData,
 };
 
 /// An order with its showtime, which provides seat labels. For its prices, see [`Context::get_priced_lines`].
@@ -35,7 +34,7 @@ impl OrderWithShowtime {
 const GROUP_CONCURRENCY: usize = 16;
 
 impl Context {
-    /// The accounts of orders in any groups. There are none below level 5.
+    /// The accounts of orders in any groups.
     pub(crate) async fn order_accounts(
         &self,
         orders: Vec<OrderId>,
@@ -139,38 +138,13 @@ impl Context {
     pub(in crate::services) async fn correct_email(
         &self,
         caller: Caller,
-        before: &OrderView,
         correction: CorrectEmail,
         key: &IdempotencyKey,
     ) -> Result<WriteResult<Box<OrderView>>, ServiceError> {
-        let order = before.order;
-        let send = |key: IdempotencyKey, command| {
-            self.cluster.shard(order.group(), key.request_id(&*self.ids, caller.user), command)
-        };
-        match send(key.clone(), ShardCommand::CorrectEmail(correction.clone())).await {
-            // Below level 5, and for a retry of a request from there, each part is a command of its own.
-            Err(CallError::Upgrading) => {}
-            Ok(applied) if applied.result == Err(Refusal::RequestIdReused) => {}
-            applied => return applied?.into_write_result(None, extract_order),
-        }
-        let readdress = ShardCommand::ReaddressOrder(ReaddressOrder { order, email: correction.email.clone() });
-        let mut written = send(key.clone(), readdress).await?.into_write_result(None, extract_order)?;
-        // An earlier attempt may have changed the address and then failed.
-        let is_new = correction.email != before.email || written.replayed;
-        if is_new && correction.options.contains(&CorrectionOption::ByBuyer) {
-            let renewed = send(key.step("link"), ShardCommand::RenewLink(RenewLink { order })).await?;
-            written.index = renewed.into_write_result(None, |_| Ok(()))?.index;
-        }
-        if is_new && written.value.state == OrderState::PendingPayment {
-            // A refusal means that no transfer is awaited.
-            send(key.step("bank-details"), ShardCommand::ResendTickets(ResendTickets { order })).await?;
-        }
-        if let Some(name) = correction.name().cloned() {
-            written = send(key.step("name"), ShardCommand::RenameOrder(RenameOrder { order, name }))
-                .await?
-                .into_write_result(None, extract_order)?;
-        }
-        Ok(written)
+        let request = key.request_id(&*self.ids, caller.user);
+        let applied =
+            self.cluster.shard(correction.order.group(), request, ShardCommand::CorrectEmail(correction)).await?;
+        applied.into_write_result(None, extract_order)
     }
 
     pub(in crate::services) fn find_order(&self, id: OrderId) -> BoxFuture<'_, Result<Box<BoughtView>, ServiceError>> {

@@ -2,7 +2,6 @@
 
 use super::groups_cache::CatalogueVersion;
 use super::service::Context;
-use crate::common::cluster_level::Feature;
 use crate::common::error::ServiceError;
 use futures::stream::{self, StreamExt, TryStreamExt};
 use std::collections::BTreeSet;
@@ -148,11 +147,8 @@ impl Context {
     }
 }
 
-/// From a linearizable read. `None` if a node may be too old for the query.
+/// From a linearizable read.
 async fn catalogue_version(ctx: &Context) -> Result<Option<CatalogueVersion>, ServiceError> {
-    if !ctx.level.is_known_to_support(Feature::Jobs) {
-        return Ok(None);
-    }
     let empty_page = DirectoryQuery::Catalogue { after: Some(EventId(u64::MAX)) };
     match ctx.cluster.ask_directory(&empty_page, Consistency::Linearizable).await? {
         DirectoryAnswer::Catalogue(page) => {

@@ -45,7 +45,7 @@ impl Context {
         Ok((organiser, showtime))
     }
 
-    /// A showtime's cached ticket types and tax terms, which are empty below level 4. Editors read them from the
+    /// A showtime's cached ticket types and tax terms. Editors read them from the
     /// cluster instead, and call [`Showtime::invalidate_pricing`] after a change.
     pub(crate) fn pricing_options<'a>(
         &self,

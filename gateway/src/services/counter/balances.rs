@@ -8,7 +8,6 @@ use crate::services::context::orders::{OrderWithShowtime, extract_order};
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::services::payments::outflows::Outflow;
 use crate::tokens::Caller;
-use vestibule_cluster::CallError;
 use vestibule_engine::{
     AmendOrder, CancellationTasks, CounterAccount, Currency, Money, OrderAccount, OrderAmendment, OrderId, RequestId,
     ShardCommand, ShowtimeId, Tender,
@@ -17,7 +16,7 @@ use vestibule_engine::{
 impl CounterService {
     pub(crate) async fn get_account(&self, caller: Caller, id: OrderId) -> Result<OrderAccount, ServiceError> {
         self.ctx.get_organisation_order(caller, id).await?;
-        Ok(self.ctx.cluster.order_account(id).await?.ok_or(CallError::Upgrading)?)
+        Ok(self.ctx.cluster.order_account(id).await?.ok_or(vestibule_engine::Refusal::NoSuchOrder)?)
     }
 
     /// An order's cash so far and the details of its counter entries. Access to the order must already have been checked.

@@ -10,7 +10,6 @@ use crate::services::payments::outflows::{OVER_LIMIT, OVER_REDUCTION_LIMIT, Outf
 use crate::services::payments::refund_routing::has_withdrawals;
 use crate::tokens::Caller;
 use vestibule_api::rights::Scope;
-use vestibule_cluster::CallError;
 use vestibule_engine::{
     AmendOrder, CounterAccount, Exchange, ExchangeQuote, ExchangeSeats, HoldId, LineId, Money, OrderAccount,
     OrderAmendment, Refusal, Settlement, ShardCommand, ShardQuery, TicketTypeId,
@@ -62,9 +61,8 @@ impl CounterService {
             settlement,
             payment_id: payment_id_of(request),
         });
-        let waived = if settlement == Settlement::Waive { difference.amount.max(0) } else { 0 };
         if let Some(given_away) = self
-            .quoted_amount((order.showtime.group(), request), ShardQuery::GivenAwayByExchange(command.clone()), waived)
+            .quoted_amount((order.showtime.group(), request), ShardQuery::GivenAwayByExchange(command.clone()))
             .await?
         {
             let refunded = (settlement != Settlement::Waive)
@@ -82,22 +80,18 @@ impl CounterService {
             };
             outflow.authorise(&self.payments, caller, &order.showtime).await?;
         }
-        let send = |command| self.ctx.cluster.shard(order.showtime.group(), request, command);
-        let mut limited = None;
-        if caller.require_scope(Scope::Money).is_err() {
+        let command = if caller.require_scope(Scope::Money).is_err() {
             // The shard checks the limit again, because concurrent exchanges each pass the check above.
             let limit = counter_limit(&self.payments, &order.showtime).await?;
             let amendment = match reduction_limit(&self.payments, caller, &order.showtime).await? {
-                Some(reduced_max) => OrderAmendment::ExchangeWithReductionLimit(command.clone(), limit, reduced_max),
-                None => OrderAmendment::Exchange(command.clone(), limit),
+                Some(reduced_max) => OrderAmendment::ExchangeWithReductionLimit(command, limit, reduced_max),
+                None => OrderAmendment::Exchange(command, limit),
             };
-            limited =
-                Some(send(ShardCommand::AmendOrder(Box::new(AmendOrder::new(order.order.order, amendment)))).await);
-        }
-        let applied = match limited {
-            None | Some(Err(CallError::Upgrading)) => send(ShardCommand::ExchangeSeats(command)).await?,
-            Some(applied) => applied?,
+            ShardCommand::AmendOrder(Box::new(AmendOrder::new(order.order.order, amendment)))
+        } else {
+            ShardCommand::ExchangeSeats(command)
         };
+        let applied = self.ctx.cluster.shard(order.showtime.group(), request, command).await?;
         if let Err(Refusal::AtCapacity { what }) = &applied.result {
             match what.as_str() {
                 OrderAccount::LIMIT_NAME => return Err(ServiceError::NeedsMoneyScope(OVER_LIMIT)),

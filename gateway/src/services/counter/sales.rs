@@ -106,13 +106,12 @@ impl CounterService {
         if let Some(limit) = reduction_limit(&self.payments, caller, &showtime).await? {
             // The command is refused unless its total is the quoted one, so the answer cannot be outdated.
             let query = ShardQuery::ReducedBySale(command.clone());
-            if self.quoted_amount((hold.group(), request), query, 0).await?.is_some_and(|reduced| reduced > limit) {
+            if self.quoted_amount((hold.group(), request), query).await?.is_some_and(|reduced| reduced > limit) {
                 return Err(ServiceError::NeedsMoneyScope(OVER_REDUCTION_LIMIT));
             }
         }
         let query = ShardQuery::GivenAwayBySale(command.clone());
-        let estimate = expected_total.amount * i64::from(is_complimentary);
-        let given_away = self.quoted_amount((hold.group(), request), query, estimate).await?.unwrap_or(0);
+        let given_away = self.quoted_amount((hold.group(), request), query).await?.unwrap_or(0);
         let sale = Box::pin(async {
             // The order stores the reason, where an erasure reaches it.
             Outflow { given_away, ..Outflow::default() }.authorise(&self.payments, caller, &showtime).await?;

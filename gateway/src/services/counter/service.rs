@@ -35,18 +35,16 @@ impl CounterService {
         })
     }
 
-    /// Asks what a command would give away or take off. `None` for a retry, which changes nothing. `estimate` stands in for the answer
-    /// of an older node.
+    /// Asks what a command would give away or take off. `None` for a retry, which changes nothing.
     pub(super) async fn quoted_amount(
         &self,
         (group, request): (GroupId, RequestId),
         query: ShardQuery,
-        estimate: i64,
     ) -> Result<Option<i64>, ServiceError> {
         match self.ctx.cluster.quoted_amount(group, query).await {
-            Ok(Some(quoted)) => Ok(Some(quoted.amount)),
-            _ if self.ctx.cluster.remembers(group, request).await? => Ok(None),
-            unquoted => Ok(unquoted.map(|_| Some(estimate))?),
+            Ok(quoted) => Ok(Some(quoted.amount)),
+            Err(_) if self.ctx.cluster.remembers(group, request).await? => Ok(None),
+            Err(error) => Err(error.into()),
         }
     }
 }

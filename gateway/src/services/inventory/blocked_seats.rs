@@ -9,7 +9,6 @@ use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::services::sales::occupied::check_not_occupied;
 use crate::tokens::Caller;
 use std::sync::Arc;
-use vestibule_cluster::CallError;
 use vestibule_engine::{BlockSeats, BlockView, Outcome, SeatId, ShardCommand, ShowtimeId, UnblockSeats};
 
 /// The result of blocking or unblocking seats.
@@ -49,13 +48,7 @@ impl InventoryService {
         check_line("reason", &reason)?;
         check_line("channel", channel.as_deref().unwrap_or_default())?;
         let request = BlockSeats { showtime: id, seats, reason, channel };
-        match self.send_block_command(caller, id, ShardCommand::BlockFreeSeats(request.clone()), key).await {
-            // During a cluster upgrade, fall back to the all-or-nothing command.
-            Err(ServiceError::Cluster(CallError::Upgrading)) => {
-                self.send_block_command(caller, id, ShardCommand::BlockSeats(request), key).await
-            }
-            written => written,
-        }
+        self.send_block_command(caller, id, ShardCommand::BlockFreeSeats(request), key).await
     }
 
     /// Puts blocked seats back on sale. Returns their previous blocks to allow undo.
@@ -101,10 +94,7 @@ impl InventoryService {
         seats: &[SeatId],
         (reason, channel): (&str, Option<&str>),
     ) -> Result<Vec<BlockView>, ServiceError> {
-        let (showtime, mut blocks) = match self.list_seat_blocks(caller, id).await {
-            Err(ServiceError::Cluster(CallError::Upgrading)) => return Ok(Vec::new()),
-            found => found?,
-        };
+        let (showtime, mut blocks) = self.list_seat_blocks(caller, id).await?;
         // Assigning seats sold in a replaced sale to a channel would sell them twice.
         if channel.is_some() {
             self.sales.check_not_sold_before(&showtime, seats).await?;

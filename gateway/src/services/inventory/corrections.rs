@@ -2,10 +2,9 @@
 
 use super::service::InventoryService;
 use crate::cache::Showtime;
-use crate::common::cluster_level::Feature;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::services::context::jobs::{LongChange, Task};
-use crate::services::sales::batches::{BATCH_LEN, Change, Completion, JOB_DATES_MAX, run_long_change_until};
+use crate::services::sales::batches::{BATCH_LEN, Change, Completion, run_long_change_until};
 use crate::services::sales::current_plan::current_showtimes;
 use crate::services::sales::time_zone::settled_showtimes;
 use crate::tokens::Caller;
@@ -13,7 +12,7 @@ use futures::{StreamExt, TryStreamExt, stream};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use tokio::time::Instant;
-use vestibule_cluster::{CallError, Consistency};
+use vestibule_cluster::Consistency;
 use vestibule_engine::{
     CategoryId, DirectoryAnswer, DirectoryQuery, FirstCommand, JobOption, Refusal, RequestId, SEAT_COMPANION,
     SEAT_REMOVED, SEAT_RESTRICTED_VIEW, SEAT_STEP_FREE, SEAT_WHEELCHAIR, SeatId, SeatMap, SeatState, ShardAnswer,
@@ -169,11 +168,11 @@ impl InventoryService {
             return Err(out_of_bounds("seats", format!("held or sold in {}: {labels}", showtime.id())));
         }
         let venue = update.venue;
-        if dates.len() > BATCH_LEN && self.ctx.level.supports(Feature::Batches).await? {
+        if dates.len() > BATCH_LEN {
             let change = LongChange::Plan { venue, version };
             let task = Task::Split(change.clone());
             let begin = task.begin(organisation, Some(FirstCommand::UpdateVenue(update)), Vec::new())?;
-            self.ctx.begin_job(RequestId(self.ctx.ids.draw()), begin).await?.ok_or(CallError::Upgrading)?.outcome()?;
+            self.ctx.begin_job(RequestId(self.ctx.ids.draw()), begin).await?.outcome()?;
             self.ctx.cache.evict_layout(venue);
             let changes = Change::group(self.ctx.jobs_of(organisation).await?);
             return Ok(match changes.iter().rfind(|it| it.long.as_ref() == Some(&change)) {
@@ -181,12 +180,9 @@ impl InventoryService {
                 None => Completion::Finished,
             });
         }
-        if dates.len() > JOB_DATES_MAX {
-            return Err(CallError::Upgrading.into());
-        }
         let options = dates.iter().copied().map(JobOption::Showtime).collect();
         let begin = Task::CorrectPlan.begin(organisation, Some(FirstCommand::UpdateVenue(update)), options)?;
-        self.ctx.begin_job(RequestId(self.ctx.ids.draw()), begin).await?.ok_or(CallError::Upgrading)?.outcome()?;
+        self.ctx.begin_job(RequestId(self.ctx.ids.draw()), begin).await?.outcome()?;
         self.ctx.cache.evict_layout(venue);
         self.sales.finish_jobs_of(organisation, &dates).await?;
         Ok(Completion::Finished)

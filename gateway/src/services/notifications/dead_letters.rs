@@ -138,9 +138,9 @@ impl NotificationService {
 
     /// The groups that have this sink, from linearizable reads.
     async fn groups_with_sink(&self, sink: &str) -> Result<Vec<(GroupId, SinkView)>, ServiceError> {
-        let of_group = async |group| match self.ctx.cluster.sinks(group, Some(sink), Consistency::Linearizable).await {
-            Err(CallError::Upgrading) => Ok(None),
-            view => view.map(|view| view.sinks.into_iter().next().map(|view| (group, view))),
+        let of_group = async |group| {
+            let view = self.ctx.cluster.sinks(group, Some(sink), Consistency::Linearizable).await?;
+            Ok::<_, CallError>(view.sinks.into_iter().next().map(|view| (group, view)))
         };
         Ok(try_join_all(self.ctx.all_groups().await?.map(of_group)).await?.into_iter().flatten().collect())
     }

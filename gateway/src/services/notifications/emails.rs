@@ -8,7 +8,6 @@ use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation::{self, check_lines, check_name};
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::tokens::Caller;
-use vestibule_cluster::CallError;
 use vestibule_engine::{
     DirectoryCommand, ERASED_ADDRESS, HolderMessage, LanguageCode, MESSAGE_LEN_MAX, OrderChanged, OrderId, OrderState,
     RelayJob, ResendTickets, SUBJECT_LEN_MAX, SetLanguage, ShardCommand, ShowtimeChange, ShowtimeId, Timestamp,
@@ -62,7 +61,7 @@ pub(crate) struct Bounce {
 }
 
 impl NotificationService {
-    /// Records the language for an order's emails. Orders placed during a cluster upgrade get English emails.
+    /// Records the language for an order's emails.
     pub(in crate::services) async fn record_order_language(
         &self,
         order: OrderId,
@@ -72,15 +71,11 @@ impl NotificationService {
         if language == LanguageCode::USUAL {
             return Ok(());
         }
-        match self
-            .ctx
+        self.ctx
             .cluster
             .shard_idempotent(order.group(), ShardCommand::SetLanguage(SetLanguage { order, language }))
-            .await
-        {
-            Ok(_) | Err(CallError::Upgrading) => Ok(()),
-            Err(error) => Err(error.into()),
-        }
+            .await?;
+        Ok(())
     }
 
     /// Stores an email template for the caller's organisation. `None` restores the default.

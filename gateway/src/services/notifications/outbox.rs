@@ -8,7 +8,7 @@ use crate::tokens::Caller;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::Instant;
-use vestibule_cluster::{CallError, Consistency};
+use vestibule_cluster::Consistency;
 use vestibule_engine::{AskErrand, GroupId, Millis, Outcome, RelayJob, Sequence, ShardCommand, SinkView};
 use vestibule_notifications::{Composer, OrganisationSettings, sinks, turn_time_left_min};
 use vestibule_web::views::EnabledChannels;
@@ -43,10 +43,7 @@ impl NotificationService {
 
     /// Reads the kinds of notification that relays deliver from any replica, and updates the cache.
     pub(crate) async fn fetch_relay_capabilities(&self, group: GroupId) -> Result<EnabledChannels, ServiceError> {
-        let view = match self.ctx.cluster.sinks(group, None, Consistency::AppliedMin(0)).await {
-            Err(CallError::Upgrading) => Default::default(),
-            view => view?,
-        };
+        let view = self.ctx.cluster.sinks(group, None, Consistency::AppliedMin(0)).await?;
         let has = |name| view.sinks.iter().any(|sink| sink.sink == name);
         let mut relayed = EnabledChannels::default();
         relayed.mail = has(sinks::MAIL);

@@ -277,15 +277,14 @@ impl NotificationService {
 
     async fn webhook_log_in_group(&self, group: GroupId, endpoint: u64) -> Result<Vec<WebhookLogEntry>, ServiceError> {
         let attempts = self.ctx.cluster.tries(group, WEBHOOKS, endpoint).await?;
-        let history = if attempts.is_empty() {
-            None
-        } else {
-            self.ctx.cluster.history(group, Consistency::AppliedMin(0)).await?
-        };
+        if attempts.is_empty() {
+            return Ok(Vec::new());
+        }
+        let (history, _) = self.ctx.cluster.history(group, Consistency::AppliedMin(0)).await?;
         let logged = |attempt: DeliveryAttempt| {
             let (sequence, part) = attempt.parcel.id();
             let record = &attempt.parcel.record;
-            let event = Since::new(history.map_or(0, |(history, _)| history), sequence);
+            let event = Since::new(history, sequence);
             let event = if part == 0 { event.to_string() } else { format!("{event}-{part}") };
             let kind = if record.showtime.is_none() { TRIAL_TYPE } else { record.event.kind() };
             WebhookLogEntry { name: format!("{}-{sequence}-{part}", group.0), event, kind, attempt }

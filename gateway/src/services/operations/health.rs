@@ -9,7 +9,7 @@ use std::sync::atomic::Ordering;
 use std::time::Duration;
 use vestibule_cluster::ids::NodeId;
 use vestibule_cluster::{Consistency, NodeReach};
-use vestibule_engine::{DirectoryQuery, Timestamp};
+use vestibule_engine::{LEVEL_SERVED_MIN, Timestamp};
 
 /// Keeps the readiness response under one second.
 const READY_TIMEOUT: Duration = Duration::from_millis(800);
@@ -30,11 +30,12 @@ impl OperationsService {
         let timeout = self.ctx.cluster.scale_timeout(READY_TIMEOUT);
         let check = async {
             self.ctx.tokens.ring().await?;
-            Ok::<_, ServiceError>(
-                self.ctx.cluster.ask_directory(&DirectoryQuery::Groups, Consistency::Linearizable).await?,
-            )
+            Ok::<_, ServiceError>(self.ctx.cluster.level(Consistency::Linearizable).await?)
         };
         match tokio::time::timeout(timeout, check).await {
+            Ok(Ok(level)) if level < LEVEL_SERVED_MIN => {
+                Err(format!("the cluster is at level {level}, and has not been raised yet"))
+            }
             Ok(Ok(_)) => self.require_checked_clock().await.map(|()| self.unreachable_nodes()),
             Ok(Err(error)) => Err(error.to_string()),
             Err(_) => Err(self.ctx.cluster.isolation().unwrap_or_else(|| {

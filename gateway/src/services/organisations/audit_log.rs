@@ -7,7 +7,7 @@ use crate::common::error::ServiceError;
 use crate::services::sessions::account_store::extract_number;
 use crate::tokens::{AuthSource, Caller};
 use futures::future::BoxFuture;
-use vestibule_cluster::{CallError, Consistency};
+use vestibule_cluster::Consistency;
 use vestibule_engine::{
     Actor, AuditEntry, GroupId, OrganisationId, SUBJECTS_MAX, StaffAnswer, StaffCommand, StaffQuery, TeamChange,
 };
@@ -39,7 +39,6 @@ impl OrganisationService {
         };
         match tokio::time::timeout(timeout, begin).await {
             Ok(Ok(number)) => Ok(Some(number)),
-            Ok(Err(ServiceError::Cluster(CallError::Upgrading))) => Ok(None),
             Ok(Err(error)) if !error.is_server_error() => Err(error),
             _ => {
                 tracing::warn!(
@@ -81,10 +80,9 @@ impl OrganisationService {
         limit: u32,
     ) -> Result<Vec<(u64, AuditEntry)>, ServiceError> {
         let query = StaffQuery::Deeds { house: organisation, before: before.unwrap_or(u64::MAX), subject, limit };
-        match self.ctx.cluster.ask_staff(query, Consistency::Linearizable).await {
-            Ok(StaffAnswer::Deeds(entries)) => Ok(entries),
-            Ok(_) | Err(CallError::Upgrading) => Ok(Vec::new()),
-            Err(error) => Err(error.into()),
+        match self.ctx.cluster.ask_staff(query, Consistency::Linearizable).await? {
+            StaffAnswer::Deeds(entries) => Ok(entries),
+            _ => Err(ServiceError::internal("unexpected response to the query for the audit log")),
         }
     }
 

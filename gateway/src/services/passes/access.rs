@@ -10,7 +10,7 @@ use vestibule_api::pass_id::PassId;
 use vestibule_cluster::Applied;
 use vestibule_engine::{BoughtView, OrderId, OrderLines, PassHolder, PassRefusal, PassTransfer, Refusal, ShardCommand};
 use vestibule_notifications::File;
-use vestibule_notifications::passes::lines_if_supported;
+use vestibule_notifications::passes::order_lines;
 use vestibule_web::Language;
 
 /// Proof that a request comes from an order's buyer, or from the recipient of one of its passes.
@@ -84,14 +84,10 @@ impl PassService {
         Ok((loaded, OrderPasses { passes, lines: Some(lines) }))
     }
 
-    /// The lines of an order of the caller's organisation. `None` while the cluster is being upgraded.
-    pub(crate) async fn get_lines_for_staff(
-        &self,
-        caller: Caller,
-        id: OrderId,
-    ) -> Result<Option<OrderLines>, ServiceError> {
+    /// The lines of an order of the caller's organisation.
+    pub(crate) async fn get_lines_for_staff(&self, caller: Caller, id: OrderId) -> Result<OrderLines, ServiceError> {
         self.ctx.get_organisation_order(caller, id).await?;
-        Ok(lines_if_supported(&self.ctx.cluster, id).await?)
+        Ok(order_lines(&self.ctx.cluster, id).await?)
     }
 
     /// Renders the recipient's ticket as a PDF.
@@ -103,7 +99,7 @@ impl PassService {
         let transfer = access.received().ok_or_else(|| refused(PassRefusal::NotFound))?;
         let composer = self.notifications.email_composer();
         let lines = self.order_lines(access.order()).await?;
-        let facts = composer.recipient_facts(&access.bought, &lines, transfer, language).await?;
+        let facts = composer.recipient_facts(&lines, transfer, language).await?;
         if !facts.has_tickets() {
             return Err(refused(PassRefusal::NotValid));
         }

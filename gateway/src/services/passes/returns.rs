@@ -8,13 +8,12 @@ use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation::check_line;
 use crate::services::context::orders::{OrderWithShowtime, extract_order};
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
-use crate::services::payments::refunds::refundable_amount;
 use crate::tokens::Caller;
 use std::collections::BTreeSet;
 use vestibule_api::pass_id::PassId;
 use vestibule_cluster::Applied;
 use vestibule_engine::{
-    LineId, LineState, Money, OrderId, OrderLine, OrderLines, OrderView, PassRefusal, PricingRefusal, RefundPasses,
+    LineId, Money, OrderId, OrderLine, OrderLines, OrderView, PassRefusal, PricingRefusal, RefundPasses,
     Refusal, ReturnPasses, ReturnTerms, SEAT_WHEELCHAIR, SetReturnTerms, ShardCommand, ShardQuery, ShowtimeId,
     TicketAudience, Timestamp,
 };
@@ -64,13 +63,7 @@ impl PassService {
         let view = self.payments.get_order_transactions(all.order).await?;
         let organisation = self.ctx.cache.showtime(all.showtime).await?.info.organisation;
         let asked = ReturnPasses { order: all.order, user: view.order.user, spots: line_ids.to_vec() };
-        let quoted = self.ctx.cluster.quoted_amount(all.order.group(), ShardQuery::ReturnQuote(asked)).await?;
-        // Nodes of older releases give no quote.
-        let amount = quoted.unwrap_or_else(|| {
-            let chosen = all.lines.iter().filter(|it| it.state == LineState::Valid && line_ids.contains(&it.spot));
-            let left = refundable_amount(&view.order);
-            Money { amount: left.amount.min(chosen.map(|it| it.price.amount).sum()), ..left }
-        });
+        let amount = self.ctx.cluster.quoted_amount(all.order.group(), ShardQuery::ReturnQuote(asked)).await?;
         Ok(ReturnQuote { amount, is_manual: self.payments.refunds_manually(organisation, &view) })
     }
 

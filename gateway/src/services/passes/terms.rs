@@ -3,7 +3,6 @@
 use super::service::PassService;
 use crate::cache::Status;
 use crate::common::audit_notes;
-use crate::common::cluster_level::Feature;
 use crate::common::error::{ServiceError, no_such_showtime};
 use crate::common::idempotency::IdempotencyKey;
 use crate::services::context::write_result::WriteResult;
@@ -41,7 +40,6 @@ impl PassService {
     ) -> Result<WriteResult<()>, ServiceError> {
         let before = self.get_pass_rules(caller, id).await?.terms;
         terms.validate()?;
-        self.ctx.level.require(Feature::PassTerms).await?;
         let record = self.ctx.cluster.showtime_record(id).await?.ok_or_else(no_such_showtime)?;
         // Without a relay, the shard of a showtime from an early release does not know its start.
         let changes = vec![ShowtimeChange::Start(record.starts_at, record.version), ShowtimeChange::PassTerms(terms)];

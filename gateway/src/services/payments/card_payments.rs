@@ -2,7 +2,6 @@
 //! outcome.
 
 use super::service::PaymentService;
-use super::upgrade::begin_payment_without_transaction;
 use crate::cache::SeatWrite;
 use crate::common::config::PROVIDER_CALL_MAX;
 use crate::common::error::{ServiceError, no_such_order, unexpected};
@@ -12,7 +11,7 @@ use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::tokens::Caller;
 use std::sync::Arc;
 use std::time::Duration;
-use vestibule_cluster::{CallError, ClusterCalls, Consistency};
+use vestibule_cluster::{ClusterCalls, Consistency};
 use vestibule_engine::{
     BoughtView, GiveUpPayment, HoldAnswer, HoldId, Money, OpenPayment, OrderId, OrderState, OrderView, Outcome,
     PaymentId, PaymentOutcome, RecordPayment, Refusal, RequestId, ShardAnswer, ShardCommand, ShardQuery, Transaction,
@@ -167,12 +166,7 @@ impl PaymentService {
         payment: PaymentId,
         account: &Account,
     ) -> Result<(), ServiceError> {
-        let begin = async || match self.open_payment(order, payment, account).await {
-            Err(ServiceError::Cluster(CallError::Upgrading)) => {
-                begin_payment_without_transaction(&self.ctx, order, payment).await
-            }
-            opened => opened.map(drop),
-        };
+        let begin = async || self.open_payment(order, payment, account).await.map(drop);
         match begin().await {
             Err(error) if self.clear_blocking_payment(order, &error).await? => begin().await,
             begun => begun,
@@ -200,10 +194,8 @@ impl PaymentService {
     /// Records that nothing was charged under this id, nor will be.
     pub(super) async fn give_up_payment(&self, order: OrderId, payment: PaymentId) -> Result<(), ServiceError> {
         let command = ShardCommand::GiveUpPayment(GiveUpPayment { order, payment });
-        match self.ctx.cluster.shard(order.group(), RequestId(self.ctx.ids.draw()), command).await {
-            Ok(_) | Err(CallError::Upgrading) => Ok(()),
-            Err(error) => Err(error.into()),
-        }
+        self.ctx.cluster.shard(order.group(), RequestId(self.ctx.ids.draw()), command).await?;
+        Ok(())
     }
 
     /// The payment id that [`pay_by_card`](Self::pay_by_card) uses for this order and idempotency key.
@@ -266,10 +258,7 @@ async fn earlier_outcome(
     order: OrderId,
     payment: PaymentId,
 ) -> Result<Option<PaymentOutcome>, ServiceError> {
-    let view = match cluster.order_payments(order).await {
-        Err(CallError::Upgrading) => return Ok(None),
-        view => view?.ok_or_else(no_such_order)?,
-    };
+    let view = cluster.order_payments(order).await?.ok_or_else(no_such_order)?;
     if view.payment.is_some_and(|(open, _)| open == payment) {
         return Err(ServiceError::ProviderTimeout);
     }

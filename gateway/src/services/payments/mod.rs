@@ -23,6 +23,5 @@ mod sandbox;
 mod service;
 pub(super) mod transfer_terms;
 mod unmatched_payments;
-mod upgrade;
 
 pub(crate) use service::PaymentService;

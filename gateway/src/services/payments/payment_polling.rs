@@ -10,9 +10,8 @@ use crate::common::metrics::ReconcileOutcome;
 use crate::services::context::orders::OrderWithShowtime;
 use std::sync::Arc;
 use std::time::Duration;
-use vestibule_cluster::CallError;
 use vestibule_engine::{
-    Millis, MoneyView, NoteTransaction, OrderState, OrderView, PaymentHistory, PaymentId, PaymentOutcome, Refusal,
+    Millis, MoneyView, NoteTransaction, OrderState, OrderView, PaymentId, PaymentOutcome, Refusal,
     RequestId, TransactionState,
 };
 use vestibule_payments::{ProviderError, Status};
@@ -133,17 +132,10 @@ impl PaymentService {
         order: &OrderView,
         error: &ServiceError,
     ) -> Result<bool, ServiceError> {
-        let &ServiceError::Refused { refusal: Refusal::PaymentInProgress { payment, begun_at }, .. } = error else {
+        let &ServiceError::Refused { refusal: Refusal::PaymentInProgress { .. }, .. } = error else {
             return Ok(false);
         };
-        let view = match self.get_order_transactions(order.order).await {
-            Err(ServiceError::Cluster(CallError::Upgrading)) => {
-                let order = order.clone();
-                let payment_history = PaymentHistory::default();
-                MoneyView { order, dealings: payment_history, payment: Some((payment, begun_at)), refund: None }
-            }
-            view => view?,
-        };
+        let view = self.get_order_transactions(order.order).await?;
         let Some((payment, _)) = view.payment else { return Ok(true) };
         let has_page = view.dealings.get(payment).is_some_and(|it| !it.reference.is_empty());
         if has_page && !self.providers.await_poll_slot(order.order, PollTrigger::Buyer).await {

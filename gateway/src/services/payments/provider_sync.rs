@@ -8,7 +8,6 @@ use super::service::PaymentService;
 use crate::common::error::ServiceError;
 use crate::tokens::Caller;
 use std::time::Duration;
-use vestibule_cluster::CallError;
 use vestibule_engine::TransactionState::{Done, Ended, Pending};
 use vestibule_engine::{
     Millis, Money, MoneyView, NoteWithdrawal, OrderId, PaymentId, Refusal, RequestId, ReverseEntry, ShardCommand,
@@ -156,10 +155,7 @@ impl PaymentService {
             };
             let reverse = ReverseEntry { order, id: stale.id, memo: String::new(), pay_by: Timestamp(0) };
             let request = RequestId(self.ctx.ids.draw());
-            match self.ctx.cluster.shard(order.group(), request, ShardCommand::ReverseEntry(reverse)).await {
-                Err(CallError::Upgrading) => return Ok(view),
-                applied => applied?.outcome()?,
-            };
+            self.ctx.cluster.shard(order.group(), request, ShardCommand::ReverseEntry(reverse)).await?.outcome()?;
             view = self.get_order_transactions(order).await?;
         }
     }

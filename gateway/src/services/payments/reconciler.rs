@@ -20,8 +20,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 use tokio::sync::{OwnedSemaphorePermit, mpsc};
 use tokio::time::Instant;
-use vestibule_cluster::{CallError, Consistency};
-use vestibule_engine::{DirectoryAnswer, DirectoryQuery, GroupId, MoneyFilter, MoneyView, PollQueue};
+use vestibule_cluster::Consistency;
+use vestibule_engine::{DirectoryAnswer, DirectoryQuery, GroupId, MoneyView, PollQueue};
 
 /// The interval between rounds over all groups. Random jitter is subtracted so that gateways that started together do
 /// not poll together.
@@ -31,14 +31,6 @@ const ROUND_JITTER_MS: u128 = 1_000;
 const SCAN_DELAY: Duration = Duration::from_millis(100);
 /// How many groups are scanned concurrently.
 const SCAN_CONCURRENCY: usize = 16;
-
-/// A source of due payments or refunds.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Source {
-    Queue(PollQueue),
-    /// A whole group whose node is too old to have queues.
-    Group(GroupId),
-}
 
 /// The payment or refund of one order, with its account's permit.
 struct Job {
@@ -72,16 +64,16 @@ impl Reconciler<'_> {
         let mut jobs = FuturesUnordered::new();
         // The groups awaiting a scan, each with whether work is known to be due.
         let mut waiting = BTreeMap::<GroupId, bool>::new();
-        // The sources being read, each with whether more became due meanwhile.
-        let mut reading = BTreeMap::<Source, bool>::new();
+        // The queues being read, each with whether more became due meanwhile.
+        let mut reading = BTreeMap::<PollQueue, bool>::new();
         let mut scanning = BTreeSet::new();
         let mut running = BTreeSet::new();
         let mut owing = BTreeMap::new();
         let mut next_round = Instant::now();
         let mut last = GroupId::DIRECTORY;
-        let read = |source| {
+        let read = |queue| {
             let sender = &sender;
-            Box::pin(async move { (source, self.read_source(source, sender).await) })
+            Box::pin(async move { (queue, self.read_queue(queue, sender).await) })
         };
         loop {
             while scanning.len() < SCAN_CONCURRENCY {
@@ -108,24 +100,24 @@ impl Reconciler<'_> {
                 }
                 Some((group, has_due_work, scanned)) = scans.next() => {
                     scanning.remove(&group);
-                    if let Some((sources, count)) = log_failure(scanned) {
-                        for source in sources {
-                            if let Some(has_more) = reading.get_mut(&source) {
+                    if let Some((queues, count)) = log_failure(scanned) {
+                        for queue in queues {
+                            if let Some(has_more) = reading.get_mut(&queue) {
                                 *has_more |= has_due_work;
                             } else {
-                                reading.insert(source, false);
-                                readers.push(read(source));
+                                reading.insert(queue, false);
+                                readers.push(read(queue));
                             }
                         }
                         owing.insert(group, count);
                         self.ctx.metrics.refunds_due(owing.values().sum());
                     }
                 }
-                Some((source, result)) = readers.next() => {
+                Some((queue, result)) = readers.next() => {
                     log_failure(result);
-                    if reading.remove(&source) == Some(true) {
-                        reading.insert(source, false);
-                        readers.push(read(source));
+                    if reading.remove(&queue) == Some(true) {
+                        reading.insert(queue, false);
+                        readers.push(read(queue));
                     }
                 }
                 Some(job) = receiver.recv() => {
@@ -155,8 +147,8 @@ impl Reconciler<'_> {
         }
     }
 
-    /// Returns a group's sources with due work, and the number of its orders with a refund due.
-    async fn scan_group(&self, group: GroupId, has_due_work: bool) -> Result<(Vec<Source>, u64), ServiceError> {
+    /// Returns a group's queues with due work, and the number of its orders with a refund due.
+    async fn scan_group(&self, group: GroupId, has_due_work: bool) -> Result<(Vec<PollQueue>, u64), ServiceError> {
         // Usually nothing is due, which a stale read can confirm.
         let mut consistency = Consistency::AppliedMin(0);
         if has_due_work {
@@ -164,56 +156,32 @@ impl Reconciler<'_> {
             consistency = Consistency::Linearizable;
         }
         let now = self.ctx.clock.now();
-        if let Some(queues) = self.ctx.cluster.poll_queues(group, now, consistency).await? {
-            return Ok((queues.due.into_iter().map(Source::Queue).collect(), queues.owing));
-        }
-        let filter = MoneyFilter { due_at: Some(now), ..MoneyFilter::default() };
-        let page = self.ctx.cluster.money_due(group, filter, consistency).await?;
-        let has_work = !page.orders.is_empty() || page.next.is_some();
-        Ok((has_work.then_some(Source::Group(group)).into_iter().collect(), page.owing))
+        let queues = self.ctx.cluster.poll_queues(group, now, consistency).await?;
+        Ok((queues.due, queues.owing))
     }
 
-    /// Starts a job for everything that is due in a source. Acting on an order needs a linearizable read.
-    async fn read_source(&self, source: Source, jobs: &JobSender) -> Result<(), ServiceError> {
-        match source {
-            Source::Queue(queue) if queue.is_refund && self.payments.restore.are_refunds_paused().await? => {
-                if self.payments.providers.may_warn() {
-                    tracing::warn!(
-                        event = "refunds_paused",
-                        "refunds are paused after a restore: run `vestibule ctl reconcile`"
-                    );
-                }
-                Ok(())
+    /// Starts a job for everything that is due in a queue. Acting on an order needs a linearizable read.
+    async fn read_queue(&self, queue: PollQueue, jobs: &JobSender) -> Result<(), ServiceError> {
+        if queue.is_refund && self.payments.restore.are_refunds_paused().await? {
+            if self.payments.providers.may_warn() {
+                tracing::warn!(
+                    event = "refunds_paused",
+                    "refunds are paused after a restore: run `vestibule ctl reconcile`"
+                );
             }
-            Source::Queue(queue) => {
-                let mut after = None;
-                loop {
-                    let page = self.ctx.cluster.polls_due(queue, self.ctx.clock.now(), after).await?;
-                    for view in page.orders {
-                        // The next round returns to this queue.
-                        if !self.start_job(view, queue.is_refund, jobs).await? {
-                            return Ok(());
-                        }
-                    }
-                    let Some(next) = page.next else { return Ok(()) };
-                    after = Some(next);
+            return Ok(());
+        }
+        let mut after = None;
+        loop {
+            let page = self.ctx.cluster.polls_due(queue, self.ctx.clock.now(), after).await?;
+            for view in page.orders {
+                // The next round returns to this queue.
+                if !self.start_job(view, queue.is_refund, jobs).await? {
+                    return Ok(());
                 }
             }
-            Source::Group(group) => {
-                let mut filter = MoneyFilter { due_at: Some(self.ctx.clock.now()), ..MoneyFilter::default() };
-                loop {
-                    let page = self.ctx.cluster.money_due(group, filter, Consistency::Linearizable).await?;
-                    for is_refund in [false, true] {
-                        let is_due =
-                            |it: &&MoneyView| if is_refund { it.refund.is_some() } else { it.payment.is_some() };
-                        for view in page.orders.iter().filter(is_due) {
-                            self.start_job(view.clone(), is_refund, jobs).await?;
-                        }
-                    }
-                    let Some(next) = page.next else { return Ok(()) };
-                    filter.after = Some(next);
-                }
-            }
+            let Some(next) = page.next else { return Ok(()) };
+            after = Some(next);
         }
     }
 
@@ -226,9 +194,5 @@ impl Reconciler<'_> {
 }
 
 fn log_failure<T>(result: Result<T, ServiceError>) -> Option<T> {
-    match &result {
-        Ok(_) | Err(ServiceError::Cluster(CallError::Upgrading)) => {}
-        Err(error) => tracing::debug!(code = %error.code(), "payments could not be reconciled"),
-    }
-    result.ok()
+    result.inspect_err(|error| tracing::debug!(code = %error.code(), "payments could not be reconciled")).ok()
 }

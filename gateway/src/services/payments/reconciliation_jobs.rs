@@ -157,10 +157,8 @@ impl Reconciler<'_> {
     async fn park_refund(&self, view: &MoneyView) -> Result<Option<ReconcileOutcome>, ServiceError> {
         let order = view.order.order;
         let park = ShardCommand::ParkRefund(ParkRefund { order, seen: view.fingerprint() });
-        match self.ctx.cluster.shard(order.group(), RequestId(self.ctx.ids.draw()), park).await {
-            Ok(_) | Err(CallError::Upgrading) => Ok(None),
-            Err(error) => Err(error.into()),
-        }
+        self.ctx.cluster.shard(order.group(), RequestId(self.ctx.ids.draw()), park).await?;
+        Ok(None)
     }
 
     /// Tries to lease the next provider poll. Returns whether this gateway should make the call.
@@ -175,7 +173,6 @@ impl Reconciler<'_> {
         let mut attempts = 1;
         loop {
             match self.ctx.cluster.shard(order.group(), RequestId(self.ctx.ids.draw()), take.clone()).await {
-                Err(CallError::Upgrading) => return Ok(true),
                 // A round starts its jobs at once and in a fixed order, so a full group would reject the same job in
                 // every round.
                 Err(CallError::Command(_, ProposeError::Overloaded(_))) if attempts < LEASE_ATTEMPTS_MAX => {

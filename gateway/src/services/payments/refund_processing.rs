@@ -7,11 +7,10 @@ use super::service::PaymentService;
 use crate::common::config::PROVIDER_CALL_MAX;
 use crate::common::error::ServiceError;
 use crate::common::metrics::ReconcileOutcome;
-use vestibule_cluster::CallError;
 use vestibule_engine::TransactionState::{Done, Ended, Open, Pending};
 use vestibule_engine::{
     DueRefund, MEMO_LEN_MAX, Money, MoneyView, NoteTransaction, OpenRefund, PaymentId, PaymentOutcome, RecordOwnRefund,
-    RecordRefund, RequestId, ShardCommand, SwapMemo, Transaction, TransactionKind,
+    RecordRefund, RequestId, ShardCommand, SwapMemo, Transaction,
 };
 use vestibule_payments::{Cause, ProviderError, ProviderRefundRequest, Return, ReturnState};
 use vestibule_trace::{Span, SpanKind};
@@ -74,17 +73,14 @@ impl PaymentService {
             RefundRoute::Manual(_) | RefundRoute::NoAccount(_) | RefundRoute::Disputed => return Ok(None),
         };
         let open = OpenRefund { order, refund: id, of, way: account.name.clone(), amount };
-        let (open, is_stored) = match view.dealings.get(id) {
-            Some(known) => (known.clone(), true),
+        let open = match view.dealings.get(id) {
+            Some(known) => known.clone(),
             None => match self.send_transaction_command(order, ShardCommand::OpenRefund(open)).await {
-                Err(ServiceError::Cluster(CallError::Upgrading)) => {
-                    (Transaction::new(id, TransactionKind::Refund, &account.name, amount, due.from), false)
-                }
                 // The order has since been refunded by other means.
                 Err(error) if !error.is_server_error() && error.code() != vestibule_api::Code::LimitReached => {
                     return Ok(None);
                 }
-                open => (open?, true),
+                open => open?,
             },
         };
         if open.way != account.name || !open.is_under_way() {
@@ -122,25 +118,22 @@ impl PaymentService {
                 let cause = Cause::Refund(id);
                 let failed =
                     Return { reference: String::new(), cause, amount: open.amount, state: ReturnState::Failed };
-                let recorded =
-                    self.record_refund_status(view, &open, failed, Some(reason).filter(|_| is_stored)).await?;
+                let recorded = self.record_refund_status(view, &open, failed, Some(reason)).await?;
                 // The buyer may have the money already. If this read fails, the next attempt repeats it.
                 let _ = self.sync_returns(view, PROVIDER_CALL_MAX).await;
                 Ok(recorded)
             }
             Err(ProviderError::ByHand) => {
-                if is_stored {
-                    self.update_transaction(NoteTransaction {
-                        order,
-                        id,
-                        state: Some(Ended),
-                        ..NoteTransaction::default()
-                    })
-                    .await?;
-                }
+                self.update_transaction(NoteTransaction {
+                    order,
+                    id,
+                    state: Some(Ended),
+                    ..NoteTransaction::default()
+                })
+                .await?;
                 Ok(None)
             }
-            Err(ProviderError::TooSoon) if is_stored => {
+            Err(ProviderError::TooSoon) => {
                 let poll_at = Some(poll_schedule::next_refund_poll(open.begun_at, true, self.ctx.clock.now()));
                 self.update_transaction(NoteTransaction { order, id, look_at: poll_at, ..NoteTransaction::default() })
                     .await

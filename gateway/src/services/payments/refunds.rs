@@ -105,9 +105,7 @@ impl PaymentService {
                 Refund::Passes(request) => {
                     places = request.spots.iter().copied().collect();
                     line_ids.clone_from(&request.spots);
-                    let quoted = self.ctx.cluster.quoted_amount(id.group(), ShardQuery::RefundQuote(request)).await?;
-                    let amount = quoted
-                        .ok_or_else(|| out_of_bounds("line", "this refund is possible once all nodes are upgraded"))?;
+                    let amount = self.ctx.cluster.quoted_amount(id.group(), ShardQuery::RefundQuote(request)).await?;
                     sum = sum.saturating_add(amount.amount);
                     continue;
                 }

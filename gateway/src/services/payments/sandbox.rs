@@ -41,10 +41,7 @@ impl SandboxStore for ClusterSandboxStore {
     fn read(&self, order: OrderId) -> ProviderFuture<'_, PaymentHistory> {
         Box::pin(async move {
             match self.service()?.get_order_transactions(order).await {
-                // Groups that are being upgraded have no transactions yet.
-                Err(error) if error.is_not_found() || error.code() == vestibule_api::Code::Upgrading => {
-                    Ok(PaymentHistory::default())
-                }
+                Err(error) if error.is_not_found() => Ok(PaymentHistory::default()),
                 view => Ok(view.map_err(to_provider_error)?.dealings),
             }
         })

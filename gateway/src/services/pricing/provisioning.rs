@@ -1,19 +1,18 @@
 //! Gives a new showtime the ticket types of its draft, and the types and codes of the sale that it replaces.
 //!
-//! Below level 5 there are no jobs, so a published draft's types wait in a setting until its showtimes are active.
+//! Releases without jobs kept a published draft's types in a setting until its showtimes were active. Stored data may still have one.
 
 use super::promo_codes::{for_other_types, limits_for_other_types};
 use super::service::PricingService;
 use super::ticket_types::find_by_name;
-use crate::common::cluster_level::Feature;
 use crate::common::error::ServiceError;
-use crate::services::context::jobs::{Fence, Publication};
-use serde::{Deserialize, Serialize};
+use crate::services::context::jobs::Publication;
+use serde::Deserialize;
 use std::collections::BTreeMap;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    DirectoryAnswer, DirectoryCommand, DirectoryQuery, EventId, InheritedQuota, Millis, OrganisationId,
-    PROMO_CODES_MAX, PromoCodeView, PutSetting, RequestId, Secret, Setting, ShowtimeChange, ShowtimeId,
+    ApplyChanges, DirectoryAnswer, DirectoryCommand, DirectoryQuery, EventId, InheritedQuota, Millis, OrganisationId,
+    PROMO_CODES_MAX, PromoCodeView, PutSetting, RequestId, Setting, ShowtimeChange, ShowtimeId,
     ShowtimeOptions, ShowtimeRecord, ShowtimeState, TicketType, TicketTypeId, Timestamp, TypeLimits, TypeSettings,
     VenueId,
 };
@@ -24,7 +23,7 @@ const SETTING_PREFIX: &str = "types_";
 const ABANDONED_AFTER: Millis = Millis::from_secs(600);
 
 /// The ticket types of a draft that is being published.
-#[derive(Serialize, Deserialize)]
+#[derive(Deserialize)]
 struct PendingTypes {
     draft: ShowtimeId,
     venue: VenueId,
@@ -76,7 +75,6 @@ impl PricingService {
             own_tax = own_tax.or(details.own_tax);
             limits.resize(types.len(), TypeLimits::default());
             let former_tiers = cluster.tier_choices(old).await?;
-            let shares_quotas = self.ctx.level.supports(Feature::SharedReplacements).await?;
             for ((it, limits), own_id) in types.iter().zip(&mut limits).zip((1..=u8::MAX).map(TicketTypeId)) {
                 let Some(id) = find_by_name(&source.types, &it.name) else { continue };
                 let former_limits = details.options.type_limits.get(&id).copied().unwrap_or_default();
@@ -86,9 +84,7 @@ impl PricingService {
                 }
                 // The tickets of the replaced sale stay valid, so they still use the quota.
                 let used = details.options.quota_used.get(&id).copied().unwrap_or(0);
-                if !shares_quotas {
-                    limits.quota = limits.quota.map(|it| it.saturating_sub(used));
-                } else if used > 0 {
+                if used > 0 {
                     inherited.push(InheritedQuota::new(own_id, old, id, used));
                 }
             }
@@ -123,23 +119,6 @@ impl PricingService {
             .chain(limited)
             .chain(own_tax.map(|it| ShowtimeChange::OwnTaxRate(Some(it))))
             .collect())
-    }
-
-    /// If this fails, the request still applies the types itself.
-    pub(in crate::services) async fn store_pending_types(
-        &self,
-        draft: ShowtimeId,
-        records: &[ShowtimeRecord],
-        types: Vec<TicketType>,
-    ) {
-        let Some(&ShowtimeRecord { organisation, venue, .. }) = records.first() else { return };
-        let dates = records.iter().map(|record| record.starts_at).collect();
-        let value =
-            serde_json::to_string(&PendingTypes { draft, venue, dates, types, stored_at: self.ctx.clock.now() })
-                .ok()
-                .map(Secret);
-        let put = PutSetting { organisation, name: format!("{SETTING_PREFIX}{draft}"), expected_version: None, value };
-        let _ = self.ctx.cluster.directory(RequestId(self.ctx.ids.draw()), DirectoryCommand::PutSetting(put)).await;
     }
 
     /// Gives their types to showtimes that the controller has activated, and deletes settings that are no longer needed.
@@ -178,7 +157,7 @@ impl PricingService {
             if record.state == ShowtimeState::Active {
                 // A showtime that already has types refuses them.
                 let types = vec![ShowtimeChange::TicketTypes(pending.types.clone())];
-                self.ctx.apply_changes(Fence::Request(RequestId(self.ctx.ids.draw())), record.showtime, types).await?;
+                self.ctx.apply_changes(ApplyChanges::NO_JOB, record.showtime, types).await?;
             }
         }
         Ok(records.iter().all(|record| record.state != ShowtimeState::Provisioning))

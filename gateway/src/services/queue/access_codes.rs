@@ -4,7 +4,6 @@ use super::entry_gate::{invitation_code_id, invitation_code_ids};
 use super::service::QueueService;
 use crate::cache::{CachedEvent, Showtime};
 use crate::common::audit_notes;
-use crate::common::cluster_level::Feature;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation::check_line;
@@ -156,9 +155,6 @@ impl AccessCodeService {
 
     pub(crate) async fn get_shared_code(&self, caller: Caller, id: ShowtimeId) -> Result<SharedCodeView, ServiceError> {
         self.queue.get_own_gated(caller, id).await?;
-        if !self.ctx.level.supports(Feature::AccessCodes).await? {
-            return Ok(SharedCodeView::default());
-        }
         match self.ask_about_codes(id, IdentityQuery::SharedCode(id)).await? {
             IdentityAnswer::SharedCode(view) => Ok(view),
             _ => Err(ServiceError::internal("unexpected response to the query for the shared code")),
@@ -184,7 +180,6 @@ impl AccessCodeService {
         orders_max: Option<u32>,
     ) -> Result<SharedCodeView, ServiceError> {
         let before = self.get_shared_code(caller, id).await?;
-        self.ctx.level.require(Feature::AccessCodes).await?;
         let code = match text {
             Some(text) => Some(self.parse_shared_code(id, text.trim(), orders_max).await?),
             None if orders_max.is_some() => return Err(out_of_bounds("code", "a limit needs a code")),

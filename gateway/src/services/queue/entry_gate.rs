@@ -12,7 +12,7 @@ use std::sync::Arc;
 use unicode_normalization::UnicodeNormalization;
 use vestibule_api::hex::hex;
 use vestibule_auth::proof_of_work;
-use vestibule_cluster::{Applied, CallError, Consistency};
+use vestibule_cluster::{Applied, Consistency};
 use vestibule_engine::{
     CODES_AT_ONCE_MAX, Credentials, Denial, Fingerprint, Gate, GateView, IdentityAnswer, IdentityCommand,
     IdentityQuery, Refusal, SaleAudience, ShardCommand, ShowtimeId, TourId, UserId, codec, fingerprint, fold_code,
@@ -70,10 +70,9 @@ impl QueueService {
         let consistency = if bypass_cache { Consistency::Linearizable } else { Consistency::AppliedMin(0) };
         let read = async {
             self.ctx.cache.check_group(id.group(), no_such_showtime).await?;
-            match self.ctx.cluster.ask_people(id.group(), IdentityQuery::Gate(id), consistency).await {
-                Ok(IdentityAnswer::Gate(view)) => Ok(view),
-                Ok(_) | Err(CallError::Upgrading) => Ok(GateView::default()),
-                Err(error) => Err(ServiceError::from(error)),
+            match self.ctx.cluster.ask_people(id.group(), IdentityQuery::Gate(id), consistency).await? {
+                IdentityAnswer::Gate(view) => Ok(view),
+                _ => Err(ServiceError::internal("unexpected response to the query for the gate")),
             }
         };
         self.gates.get(id, |_| !bypass_cache, read).await

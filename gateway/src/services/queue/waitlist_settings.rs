@@ -7,7 +7,7 @@ use crate::common::idempotency::IdempotencyKey;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::tokens::Caller;
 use std::sync::Arc;
-use vestibule_cluster::{CallError, Consistency};
+use vestibule_cluster::Consistency;
 use vestibule_engine::{
     Millis, OFFER_TTL_MAX, RequestId, SetWaitlistTerms, ShardCommand, ShowtimeId, WaitlistStatus, WaitlistTerms,
 };
@@ -89,10 +89,7 @@ impl QueueService {
     /// Whether buyers can join a waitlist, up to two seconds stale.
     pub(crate) async fn waitlist_availability(&self, id: ShowtimeId) -> Result<WaitlistAvailability, ServiceError> {
         let read = async {
-            let status = match self.ctx.cluster.waitlist_status(id, Consistency::AppliedMin(0)).await {
-                Err(CallError::Upgrading) => None,
-                status => status?,
-            };
+            let status = self.ctx.cluster.waitlist_status(id, Consistency::AppliedMin(0)).await?;
             let terms = status.as_ref().and_then(|status| status.terms).unwrap_or(DEFAULT_TERMS);
             let is_accepting = status.is_some_and(|status| status.is_accepting);
             Ok::<_, ServiceError>(WaitlistAvailability { is_accepting, terms })

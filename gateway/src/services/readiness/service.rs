@@ -21,7 +21,7 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 use tokio::time::Instant;
-use vestibule_cluster::{CallError, Consistency};
+use vestibule_cluster::Consistency;
 use vestibule_engine::{
     IdentityAnswer, IdentityQuery, Method, Millis, OrganisationId, ProfileOf, QueueState, RoundStatus, Sale,
     SaleAudience, ShowtimeId, Timestamp, TourId, TypeSettings,
@@ -201,10 +201,9 @@ impl ReadinessService {
         if self.queue.get_gate(id, true).await?.codes > 0 {
             return Ok(true);
         }
-        match self.ctx.cluster.ask_people(id.group(), IdentityQuery::SharedCode(id), Consistency::Linearizable).await {
-            Ok(IdentityAnswer::SharedCode(view)) => Ok(view.code.is_some()),
-            Ok(_) | Err(CallError::Upgrading) => Ok(false),
-            Err(error) => Err(error.into()),
+        match self.ctx.cluster.ask_people(id.group(), IdentityQuery::SharedCode(id), Consistency::Linearizable).await? {
+            IdentityAnswer::SharedCode(view) => Ok(view.code.is_some()),
+            _ => Err(ServiceError::internal("unexpected response to the query for the shared code")),
         }
     }
 

@@ -6,7 +6,6 @@ use crate::common::error::ServiceError;
 use crate::common::idempotency::IdempotencyKey;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use futures::stream::{self, StreamExt, TryStreamExt};
-use vestibule_cluster::CallError;
 use vestibule_engine::{
     AmendOrder, BillingAddress, OrderAmendment, OrderId, OrderReceipts, OrderState, OrderView, PostalAddress,
     SetBillingAddress, ShardCommand, UserId,
@@ -32,20 +31,16 @@ impl ReceiptService {
             return Err(ServiceError::NoTaxReceipt);
         }
         let order = order.order;
-        let send = |command| self.ctx.cluster.shard(order.group(), key.request_id(&*self.ctx.ids, by), command);
-        if let Some(fields) = fields {
-            match send(ShardCommand::AmendOrder(Box::new(AmendOrder::new(
+        let command = match fields {
+            Some(fields) => ShardCommand::AmendOrder(Box::new(AmendOrder::new(
                 order,
-                OrderAmendment::BillingAddress(billing.clone(), fields),
-            ))))
-            .await
-            {
-                // Below level 5, only the lines of the address are stored.
-                Err(CallError::Upgrading) => {}
-                applied => return applied?.into_write_result(None, |_| Ok(())),
-            }
-        }
-        send(ShardCommand::SetBillingAddress(SetBillingAddress { order, billing }))
+                OrderAmendment::BillingAddress(billing, fields),
+            ))),
+            None => ShardCommand::SetBillingAddress(SetBillingAddress { order, billing }),
+        };
+        self.ctx
+            .cluster
+            .shard(order.group(), key.request_id(&*self.ctx.ids, by), command)
             .await?
             .into_write_result(None, |_| Ok(()))
     }

@@ -34,7 +34,7 @@ impl ReceiptService {
         let made_at = found.invoice.as_ref().map_or(last.at, |invoice| invoice.at.max(last.at));
         let showtime = self.ctx.cache.showtime(order.showtime).await?;
         let mut contents = self.ctx.cluster.document_contents(order.order).await?;
-        // An older node stores no content.
+        // A receipt may have been issued between the two reads.
         let mut unstored = DocumentContent::default();
         unstored.invoice.clone_from(&found.invoice);
         contents.resize(found.receipts.len(), unstored);

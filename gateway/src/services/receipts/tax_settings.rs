@@ -3,11 +3,10 @@
 use super::party::{drop_echoed_fields, parse_party, parse_postal_address};
 use super::service::{CONCURRENCY, ReceiptService};
 use crate::common::audit_notes;
-use crate::common::cluster_level::Feature;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation::check_line;
-use crate::services::context::jobs::{DocumentScope, Fence, Task, require_applied};
+use crate::services::context::jobs::{DocumentScope, Task, require_applied};
 use crate::services::context::tax_terms::{OrganisationTax, TAX_SETTING};
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::tokens::Caller;
@@ -56,22 +55,14 @@ impl ReceiptService {
         );
         let note = terms.exemption_note.trim().to_owned();
         let value = Some(Secret(serde_json::to_string(&parse_terms(terms)?).map_err(ServiceError::internal)?));
-        self.ctx.level.require(Feature::Receipts).await?;
         if before.is_some_and(|before| before.exemption_note != note) {
             self.ctx.freeze_documents(organisation, DocumentScope::Organisation).await?;
         }
         let setting = PutSetting { organisation, name: TAX_SETTING.to_owned(), expected_version: None, value };
         let request = key.request_id(&*self.ctx.ids, organiser.user);
         let first = FirstCommand::PutSetting(setting);
-        let begun = self
-            .ctx
-            .begin_job(request, Task::CopyTaxTerms.begin(organisation, Some(first.clone()), Vec::new())?)
-            .await?;
-        let has_job = begun.is_some();
-        let applied = match begun {
-            Some(applied) => applied,
-            None => self.ctx.cluster.directory(request, first.to_command()).await?,
-        };
+        let applied =
+            self.ctx.begin_job(request, Task::CopyTaxTerms.begin(organisation, Some(first), Vec::new())?).await?;
         let written = applied.into_write_result(None, |_| Ok(()))?;
         let mut jobs = self.ctx.jobs_of(organisation).await?;
         jobs.retain(|job| matches!(Task::of(job), Ok(Task::CopyTaxTerms)));
@@ -81,25 +72,25 @@ impl ReceiptService {
         }
         let settings = match jobs.last() {
             Some(job) => self.run_job(job).await?,
-            None => self.compare_showtimes(organisation, (!has_job).then_some(Fence::Request(request))).await?,
+            None => self.compare_showtimes(organisation, None).await?,
         };
         Ok(written.map(|()| settings))
     }
 
     /// Copies the organisation's current terms, and deletes the job once no showtime is behind.
     pub(in crate::services) async fn run_job(&self, job: &Job) -> Result<TaxSettings, ServiceError> {
-        let settings = self.compare_showtimes(job.organisation, Some(Fence::Job(job.number))).await?;
+        let settings = self.compare_showtimes(job.organisation, Some(job.number)).await?;
         if settings.behind.is_empty() {
             self.ctx.finish_job(job.organisation, job.number).await;
         }
         Ok(settings)
     }
 
-    /// With a fence, this also updates the showtimes, including those that are being published.
+    /// With the number of a job, this also updates the showtimes, including those that are being published.
     async fn compare_showtimes(
         &self,
         organisation: OrganisationId,
-        update: Option<Fence>,
+        update: Option<u64>,
     ) -> Result<TaxSettings, ServiceError> {
         let Some(terms) = self.ctx.organisation_tax_terms(organisation).await? else {
             return Ok(TaxSettings { terms: None, behind: Vec::new(), missing: Vec::new() });
@@ -132,7 +123,7 @@ impl ReceiptService {
         let filter = TaxGapFilter::new(organisation, tax.terms.clone(), tax.exemption_note.is_empty());
         let mut gaps = BTreeSet::new();
         for group in self.ctx.organisation_groups(organisation).await.ok()? {
-            gaps.extend(self.ctx.cluster.tax_gaps(group, filter.clone()).await.ok()??);
+            gaps.extend(self.ctx.cluster.tax_gaps(group, filter.clone()).await.ok()?);
         }
         Some(gaps)
     }
@@ -143,16 +134,16 @@ impl ReceiptService {
         &self,
         record: ShowtimeRecord,
         tax: &OrganisationTax,
-        update: Option<Fence>,
+        update: Option<u64>,
     ) -> (Option<ShowtimeRecord>, bool) {
         let options = self.ctx.cluster.pricing_options(record.showtime).await.unwrap_or_default();
-        let is_current = if let Some(fence) = update {
+        let is_current = if let Some(job) = update {
             let applied = async {
                 let details = ShowtimeChange::DocumentDetails(self.ctx.document_details(&record, Some(tax)).await?);
                 require_applied(
                     self.ctx
                         .apply_changes(
-                            fence,
+                            job,
                             record.showtime,
                             vec![details, ShowtimeChange::TaxTerms(Box::new(tax.terms.clone()))],
                         )

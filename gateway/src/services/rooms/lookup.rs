@@ -101,7 +101,7 @@ impl RoomService {
         let status = if is_linearizable { run.status_now().await? } else { run.status().await? };
         room.sale = status.view.sale.clone();
         room.waiting = status.view.joined.saturating_sub(status.view.cursor);
-        room.state = Some(status.view.state).filter(|_| status.stale_age().is_none());
+        room.state = status.stale_age().is_none().then_some(status.view.state);
         Ok(())
     }
 

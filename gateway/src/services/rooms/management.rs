@@ -31,7 +31,6 @@ impl RoomService {
     /// Creates a room and its first run.
     pub(crate) async fn create_room(&self, caller: Caller, key: &IdempotencyKey, input: &RoomInput) -> Written {
         let organisation = caller.organiser()?.organisation()?;
-        self.check_options(input).await?;
         let (settings, sale) = new_room(input, self.ctx.clock.now())?;
         let request = key.request_id(&*self.ctx.ids, caller.user);
         // A retry arrives at the same id.
@@ -98,7 +97,6 @@ impl RoomService {
         let before = &room.record;
         let run = room.record.run;
         let settings = changed_settings(&before.settings, input)?;
-        self.check_options(input).await?;
         let patch = queue_patch(&room, input, now)?;
         let sale = patch.apply(&room.sale);
         let expected = expected_version.unwrap_or(before.version);

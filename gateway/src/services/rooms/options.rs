@@ -1,7 +1,6 @@
 //! A room's switches that only gateways read. One setting of the organisation stores them for all its rooms.
 
 use super::service::RoomService;
-use crate::common::cluster_level::Feature;
 use crate::common::error::ServiceError;
 use std::collections::BTreeMap;
 use vestibule_api::Code;
@@ -24,15 +23,6 @@ fn given(input: &RoomInput) -> [Option<bool>; 5] {
 }
 
 impl RoomService {
-    /// Refuses a switch that a gateway of the previous release would ignore.
-    pub(super) async fn check_options(&self, input: &RoomInput) -> Result<(), ServiceError> {
-        let [enabled, others @ .., _] = given(input);
-        if enabled == Some(false) || others.contains(&Some(true)) {
-            self.ctx.level.require(Feature::RoomOptions).await?;
-        }
-        Ok(())
-    }
-
     /// A room's options, and the version of the setting. A room without stored options behaves as in version 0.4.0.
     pub(super) async fn read_options(
         &self,
@@ -78,7 +68,7 @@ impl RoomService {
         version: u64,
         values: [Option<bool>; 5],
     ) -> Result<(), ServiceError> {
-        if values == [None; 5] || !self.ctx.level.supports(Feature::RoomOptions).await? {
+        if values == [None; 5] {
             return Ok(());
         }
         let mut attempts = 1;

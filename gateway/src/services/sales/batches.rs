@@ -8,12 +8,11 @@ use super::date_settings::CONCURRENCY;
 use crate::common::error::ServiceError;
 use crate::common::idempotency::step;
 use crate::services::context::Context;
-use crate::services::context::jobs::{Batch, Fence, LongChange, Task, delete_job};
+use crate::services::context::jobs::{Batch, LongChange, Task, delete_job};
 use futures::future::BoxFuture;
 use futures::{StreamExt, stream};
 use std::collections::BTreeSet;
 use tokio::time::{Instant, timeout_at};
-use vestibule_cluster::CallError;
 use vestibule_engine::{Job, JobOption, OrganisationId, RequestId, ShowtimeId, ShowtimeState, Timestamp};
 
 /// The most showtimes that a job can name.
@@ -141,7 +140,7 @@ async fn store_batches(ctx: &Context, parent: &Job, change: &LongChange, stored:
         // Gateways that split the change at the same time store each batch once.
         let request = step(RequestId(parent.number.into()), &format!("batch {ids:?}"));
         let begin = task.begin(parent.organisation, None, ids.iter().map(option).collect())?;
-        ctx.begin_job(request, begin).await?.ok_or(CallError::Upgrading)?.outcome()?;
+        ctx.begin_job(request, begin).await?.outcome()?;
     }
     delete_job(ctx, parent.organisation, parent.number).await
 }
@@ -167,7 +166,7 @@ pub(super) async fn run_batch(ctx: &Context, job: &Job, batch: &Batch, ids: &[Sh
     if let LongChange::Settings(copy) = &batch.change {
         return copy_to_batch(ctx, job, batch.parent, copy, ids).await;
     }
-    let steps = stream::iter(ids.to_vec()).map(|id| install_seat_map(ctx, Fence::Job(job.number), id));
+    let steps = stream::iter(ids.to_vec()).map(|id| install_seat_map(ctx, job.number, id));
     let results: Vec<_> = steps.buffer_unordered(CONCURRENCY).collect().await;
     results.into_iter().collect()
 }

@@ -5,7 +5,7 @@ use super::differences::{Comparison, Wanted};
 use super::omitted_dates::OmittedDates;
 use crate::common::error::ServiceError;
 use crate::services::context::Context;
-use crate::services::context::jobs::{Fence, RefusedChanges, SettingsCopy};
+use crate::services::context::jobs::{RefusedChanges, SettingsCopy};
 use futures::{StreamExt, stream};
 use std::collections::BTreeSet;
 use vestibule_engine::{Job, ShowtimeId, fingerprint};
@@ -13,13 +13,13 @@ use vestibule_engine::{Job, ShowtimeId, fingerprint};
 /// One step of a job. It compares the dates again, so a repeated step finds nothing to do.
 pub(super) async fn copy_settings(
     ctx: &Context,
-    fence: Fence,
+    job: u64,
     (from, to): (ShowtimeId, ShowtimeId),
     wanted: &Wanted<'_>,
 ) -> Result<RefusedChanges, ServiceError> {
     let (source, target) = futures::try_join!(DateSettings::read(ctx, from), DateSettings::read(ctx, to))?;
     let changes = Comparison::new(&source, &target, ctx.clock.now(), wanted).changes;
-    if changes.is_empty() { Ok(Vec::new()) } else { ctx.apply_changes(fence, to, changes).await }
+    if changes.is_empty() { Ok(Vec::new()) } else { ctx.apply_changes(job, to, changes).await }
 }
 
 /// A fingerprint of a date's values of the named settings.
@@ -48,7 +48,7 @@ pub(super) async fn copy_to_batch(
         let Comparison { differences, changes, .. } = Comparison::new(source, &target, ctx.clock.now(), wanted);
         let mut is_complete = differences.iter().all(|it| is_as_previewed && it.is_possible);
         if is_as_previewed && !changes.is_empty() {
-            is_complete &= ctx.apply_changes(Fence::Job(job.number), id, changes).await?.is_empty();
+            is_complete &= ctx.apply_changes(job.number, id, changes).await?.is_empty();
         }
         Ok::<_, ServiceError>((!is_complete).then_some(id))
     };

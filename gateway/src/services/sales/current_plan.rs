@@ -2,16 +2,14 @@
 
 use super::service::SalesService;
 use crate::cache::Showtime;
-use crate::common::cluster_level::Feature;
 use crate::common::error::{ServiceError, no_such_showtime};
 use crate::common::running_time::LENGTH_MINUTES_MAX;
 use crate::services::context::Context;
-use crate::services::context::jobs::{Fence, Task, require_applied};
+use crate::services::context::jobs::{Task, require_applied};
 use futures::{StreamExt, TryStreamExt, stream};
 use std::cmp::Reverse;
 use std::sync::Arc;
 use std::time::Duration;
-use vestibule_cluster::CallError;
 use vestibule_engine::{
     JobOption, Millis, OrganisationId, RequestId, SeatMap, ShowtimeChange, ShowtimeId, ShowtimeRecord, VenueId,
 };
@@ -20,11 +18,11 @@ use vestibule_engine::{
 const EVENT_CONCURRENCY: usize = 16;
 
 /// One step of a plan correction. Idempotent.
-pub(super) async fn install_seat_map(ctx: &Context, fence: Fence, id: ShowtimeId) -> Result<(), ServiceError> {
+pub(super) async fn install_seat_map(ctx: &Context, job: u64, id: ShowtimeId) -> Result<(), ServiceError> {
     let ShowtimeRecord { venue, event, seat_map_version: version, .. } =
         *ctx.cluster.showtime_record(id).await?.ok_or_else(no_such_showtime)?;
     let map = Arc::clone(&ctx.cache.layout_version(venue, version).await?.map);
-    require_applied(ctx.apply_changes(fence, id, vec![ShowtimeChange::SeatMap(venue, version, map)]).await?)?;
+    require_applied(ctx.apply_changes(job, id, vec![ShowtimeChange::SeatMap(venue, version, map)]).await?)?;
     ctx.cache.showtime(id).await?.record_seat_map_version(version);
     ctx.event_cache.evict(event);
     Ok(())
@@ -71,13 +69,9 @@ pub(super) async fn install_current_plan(sales: &SalesService, showtime: &Showti
     if latest.seat_map_version == own.seat_map_version || !is_correction_of(&latest.map, &own.map) {
         return Ok(());
     }
-    if !sales.ctx.level.supports(Feature::Timetables).await? {
-        // The API accepts this move at every level.
-        return Ok(());
-    }
     let options = vec![JobOption::CurrentPlan(id, latest.seat_map_version)];
     let begin = Task::CorrectPlan.begin(record.organisation, None, options)?;
-    sales.ctx.begin_job(RequestId(sales.ctx.ids.draw()), begin).await?.ok_or(CallError::Upgrading)?.outcome()?;
+    sales.ctx.begin_job(RequestId(sales.ctx.ids.draw()), begin).await?.outcome()?;
     sales.finish_jobs_of(record.organisation, &[id]).await
 }
 

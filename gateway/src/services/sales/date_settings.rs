@@ -12,7 +12,7 @@ use jiff::tz::TimeZone;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use vestibule_cluster::succession::SOLD_BEFORE;
-use vestibule_cluster::{CallError, ClusterCalls, Consistency};
+use vestibule_cluster::{ClusterCalls, Consistency};
 use vestibule_engine::{
     Admission, AreaSize, Currency, ENDED_BLOCK_REASON, Gate, IdentityAnswer, IdentityQuery, OCCUPIED_BLOCK_REASON,
     PLAN_BLOCK_REASON, PassTerms, PricingDetails, PricingOptions, PromoCodeView, ReturnTerms, Sale, SeatId, SeatsView,
@@ -127,13 +127,12 @@ impl DateSettings {
             };
             let schedule = cluster.showtime_schedule(id, latest).await?;
             let terms = cluster.showtime_terms(id, latest).await?;
-            let gate = match cluster.ask_people(id.group(), IdentityQuery::Gate(id), latest).await {
-                Ok(IdentityAnswer::Gate(view)) => view.gate,
-                Ok(_) | Err(CallError::Upgrading) => Gate::default(),
-                Err(error) => return Err(error.into()),
+            let gate = match cluster.ask_people(id.group(), IdentityQuery::Gate(id), latest).await? {
+                IdentityAnswer::Gate(view) => view.gate,
+                _ => return Err(ServiceError::internal("unexpected response to the query for the gate")),
             };
             let mut holds = BTreeMap::<_, BTreeSet<_>>::new();
-            for it in if_supported(cluster.blocks(id).await)?.unwrap_or_default() {
+            for it in cluster.blocks(id).await?.unwrap_or_default() {
                 if ![SOLD_BEFORE, PLAN_BLOCK_REASON, OCCUPIED_BLOCK_REASON, ENDED_BLOCK_REASON].contains(&&*it.reason) {
                     holds.entry((it.reason, it.channel)).or_default().extend(it.seats);
                 }
@@ -148,12 +147,12 @@ impl DateSettings {
                 is_cancelled: terms.as_ref().is_some_and(|it| it.cancellation.is_some()),
                 has_replaced_sales: !cluster.succession(id).await?.0.is_empty(),
                 transfers: terms.and_then(|it| it.transfer),
-                returns: if_supported(cluster.return_terms(id).await)?,
+                returns: cluster.return_terms(id).await?,
                 pass_terms: status.ok_or_else(no_such_showtime)?.0.sale.pass_rules.terms,
-                offers: if_supported(cluster.waitlist_status(id, latest).await)?.and_then(|it| it.terms),
+                offers: cluster.waitlist_status(id, latest).await?.and_then(|it| it.terms),
                 gate,
                 counts_addresses: cluster.counts_addresses(id).await?,
-                accessible_hours: if_supported(cluster.accessible_hours(id).await)?,
+                accessible_hours: cluster.accessible_hours(id).await?,
                 details: cluster.pricing_details(id).await?,
                 codes: if pricing.has_promo_codes { cluster.promo_codes(id).await? } else { Vec::new() },
                 pricing,
@@ -206,13 +205,5 @@ impl DateSettings {
             changes.push(ShowtimeChange::ReturnTerms(ReturnTerms { until, ..terms }));
         }
         changes
-    }
-}
-
-/// A node that is too old for a query has no such setting.
-pub(super) fn if_supported<T>(answer: Result<Option<T>, CallError>) -> Result<Option<T>, CallError> {
-    match answer {
-        Err(CallError::Upgrading) => Ok(None),
-        answer => answer,
     }
 }

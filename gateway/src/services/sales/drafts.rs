@@ -13,7 +13,6 @@ use super::sale_settings::SaleChange;
 use super::service::SalesService;
 use super::tour_publication::TourChoice;
 use crate::cache::Layout;
-use crate::common::cluster_level::Feature;
 use crate::common::error::{ServiceError, no_such_showtime, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::running_time::RunningTime;
@@ -30,7 +29,7 @@ use vestibule_cluster::Consistency;
 use vestibule_engine::{
     DirectoryAnswer, DirectoryCommand, DirectoryQuery, DraftRecord, DropDraft, EventDetails, EventId, Money,
     OrganisationId, Outcome, Planned, PlannedDate, PublishDraft, PutDraft, Refusal, ShowtimeId, ShowtimeState,
-    TicketTypeId, TierChoices, Timestamp, TypeLimits, VenueId,
+    TicketTypeId, TierChoices, Timestamp, VenueId,
 };
 
 /// A stored draft with its parsed outline.
@@ -273,34 +272,20 @@ impl SalesService {
         let named = options.overlaps.as_ref();
         let original = outline.original;
         let ticket_types = outline.resolve_ticket_types(Some(&*layout))?;
-        if !ticket_types.is_empty() {
-            self.ctx.level.require(Feature::Pricing).await?;
-        }
         let offers_transfers = options.offers_transfers
             && self.ctx.organisation_profile_field(draft.organisation, "iban").await?.is_some();
         let type_limits: Vec<_> = outline.ticket_types.iter().map(TicketTypeSpec::limits).collect();
-        if options.is_presale || type_limits.iter().any(|it| *it != TypeLimits::default()) {
-            self.ctx.level.require(Feature::Jobs).await?;
-        }
-        if options.shared_code.is_some() {
-            self.ctx.level.require(Feature::AccessCodes).await?;
-        }
         let numbered = (1..=u8::MAX).map(TicketTypeId).zip(&outline.ticket_types);
         let tier_choices: TierChoices = numbered.filter_map(|(id, it)| Some((id, it.is_tier?))).collect();
-        if !tier_choices.is_empty() {
-            self.ctx.level.require(Feature::TierChoices).await?;
-        }
         // The end may have been typed before the venue's time zone was known.
         let zone = time_zones::named(outline.zone.as_deref());
         let mut running_time = if draft.event.is_none() { outline.running_time() } else { None };
         if let (Some(typed), Some(&first)) = (&mut running_time, outline.dates.first()) {
             typed.minutes = RunningTime::between(first, typed.end(first, &zone), &zone).unwrap_or(*typed).minutes;
         }
-        // This is asked before the draft is published, so that a failed query changes nothing.
-        let has_types_without_job = !ticket_types.is_empty() && !self.ctx.level.supports(Feature::Jobs).await?;
         let publication = Publication {
             ticket_types,
-            limits_by_address: !outline.ignores_addresses && self.ctx.level.supports(Feature::AddressLimit).await?,
+            limits_by_address: !outline.ignores_addresses,
             has_own_address_limit: true,
             offers_transfers,
             type_limits,
@@ -337,9 +322,6 @@ impl SalesService {
             Outcome::DraftPublished { showtimes } => Ok(showtimes),
             other => Err(other),
         })?;
-        if has_types_without_job {
-            self.pricing.store_pending_types(id, &written.value, publication.ticket_types.clone()).await;
-        }
         self.finish_publication(&written.value, publication).await?;
         let written = written.map(|showtimes| showtimes.first().map_or(id, |first| first.showtime));
         if written.value != id {

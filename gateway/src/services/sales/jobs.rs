@@ -7,14 +7,15 @@ use super::differences::Wanted;
 use super::relocation::Relocation;
 use super::service::SalesService;
 use super::time_zone::keep_local_times;
-use crate::common::error::ServiceError;
-use crate::services::context::jobs::{DocumentScope, Fence, Publication, Task};
+use crate::common::error::{ServiceError, no_such_showtime};
+use crate::services::context::jobs::{DocumentScope, Publication, Task};
 use futures::future::{BoxFuture, FutureExt};
 use std::collections::BTreeSet;
-use vestibule_engine::{Job, OrganisationId, RequestId, ShowtimeId, ShowtimeRecord};
+use vestibule_engine::{Job, JobOption, OrganisationId, RequestId, ShowtimeId, ShowtimeRecord, ShowtimeState};
 
 impl SalesService {
-    /// Puts showtimes on sale that were scheduled together. `publication` is used if they have no job, as below level 5.
+    /// Puts showtimes on sale that were scheduled together. Those that a release without jobs has left unfinished get
+    /// a job with `publication`.
     pub(super) async fn finish_publication(
         &self,
         records: &[ShowtimeRecord],
@@ -22,8 +23,22 @@ impl SalesService {
     ) -> Result<(), ServiceError> {
         let Some(first) = records.first() else { return Ok(()) };
         self.finish_jobs_of(first.organisation, &[first.showtime]).await?;
-        let ids: Vec<_> = records.iter().map(|record| record.showtime).collect();
-        self.run_task(Fence::Request(RequestId(first.showtime.0.into())), &Task::Publish(publication), &ids).await
+        let mut without_job = Vec::new();
+        for record in records {
+            let current = self.ctx.cluster.showtime_record(record.showtime).await?.ok_or_else(no_such_showtime)?;
+            match current.state {
+                ShowtimeState::Provisioning => without_job.push(record.showtime),
+                // Another gateway may have finished the job.
+                _ => self.provisioner.refresh_caches(&current),
+            }
+        }
+        if without_job.is_empty() {
+            return Ok(());
+        }
+        let options = without_job.iter().copied().map(JobOption::Showtime).collect();
+        let begin = Task::Publish(publication).begin(first.organisation, None, options)?;
+        self.ctx.begin_job(RequestId(self.ctx.ids.draw()), begin).await?.outcome()?;
+        self.finish_jobs_of(first.organisation, &without_job).await
     }
 
     /// Finishes the jobs of these showtimes, oldest first. One that fails does not hold up the later ones, whose changes it
@@ -59,7 +74,7 @@ impl SalesService {
                 Task::Batch(batch) => return run_long_change(&self.ctx, job.organisation, batch.parent).await,
                 _ => {}
             }
-            self.run_task(Fence::Job(job.number), &task, &job.showtimes).await?;
+            self.run_task(job.number, &task, &job.showtimes).await?;
             if let Task::CorrectTimeZone(..) = task {
                 return self.ctx.run_documents_job(job, DocumentScope::Organisation).await;
             }
@@ -69,9 +84,9 @@ impl SalesService {
     }
 
     /// Runs a task for each showtime, even if the group of another is unavailable.
-    pub(super) fn run_task<'a>(
+    fn run_task<'a>(
         &'a self,
-        fence: Fence,
+        job: u64,
         task: &'a Task,
         showtimes: &'a [ShowtimeId],
     ) -> BoxFuture<'a, Result<(), ServiceError>> {
@@ -79,20 +94,20 @@ impl SalesService {
             let mut result = Ok(());
             for &id in showtimes {
                 result = result.and(match task {
-                    Task::Publish(publication) => self.provisioner.provision_showtime(fence, id, publication).await,
+                    Task::Publish(publication) => self.provisioner.provision_showtime(job, id, publication).await,
                     Task::Reschedule(all) => {
                         let own = all.iter().find(|(of, _)| *of == id).map(|(_, changes)| changes.clone());
-                        self.deadlines.apply_new_date(fence, id, own.unwrap_or_default()).await
+                        self.deadlines.apply_new_date(job, id, own.unwrap_or_default()).await
                     }
-                    Task::Cancel(reason) => self.apply_cancellation(fence, id, reason).await,
+                    Task::Cancel(reason) => self.apply_cancellation(job, id, reason).await,
                     Task::CopySettings(from, _) if *from == id => Ok(()),
                     Task::CopySettings(from, names) => {
                         let wanted = Wanted { includes: &|_, name| names.contains(name), is_new: false };
-                        copy_settings(&self.ctx, fence, (*from, id), &wanted).await.map(drop)
+                        copy_settings(&self.ctx, job, (*from, id), &wanted).await.map(drop)
                     }
-                    Task::CorrectPlan => install_seat_map(&self.ctx, fence, id).await,
+                    Task::CorrectPlan => install_seat_map(&self.ctx, job, id).await,
                     Task::CorrectTimeZone(from, to) => {
-                        keep_local_times(&self.ctx, fence, id, [from.as_deref(), Some(to)]).await
+                        keep_local_times(&self.ctx, job, id, [from.as_deref(), Some(to)]).await
                     }
                     Task::Relocate(_)
                     | Task::CopyTaxTerms

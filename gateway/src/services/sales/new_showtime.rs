@@ -5,12 +5,11 @@ use super::differences::Wanted;
 use super::settings::{Setting, Source};
 use super::transfer_deadlines::default_transfer_terms;
 use crate::cache::relocated_from;
-use crate::common::cluster_level::Feature;
 use crate::common::error::{ServiceError, no_such_showtime};
 use crate::common::idempotency::step;
 use crate::common::running_time::RunningTime;
 use crate::services::context::Context;
-use crate::services::context::jobs::{Fence, Publication, require_applied};
+use crate::services::context::jobs::{Publication, require_applied};
 use crate::services::pricing::PricingService;
 use crate::services::queue::QueueService;
 use std::sync::Arc;
@@ -40,7 +39,7 @@ impl Provisioner {
     /// Idempotent. Activation is one-way, so a concurrent activation is harmless.
     pub(super) async fn provision_showtime(
         &self,
-        fence: Fence,
+        job: u64,
         showtime: ShowtimeId,
         publication: &Publication,
     ) -> Result<(), ServiceError> {
@@ -56,32 +55,32 @@ impl Provisioner {
             if let Some((tour, plan)) = new_tour {
                 plan.create(&self.ctx, tour, record.organisation).await?;
             }
-            let (mut changes, replaced) = self.create_in_shard(fence, &record).await?;
+            let (mut changes, replaced) = self.create_in_shard(job, &record).await?;
             changes.extend(self.own_settings(&record, publication).await?);
-            self.apply_settings(fence, &record, changes, &replaced, publication).await?;
+            self.apply_settings(job, &record, changes, &replaced, publication).await?;
             let activate = DirectoryCommand::ActivateShowtime(ActivateShowtime { showtime, expected_version: None });
             self.ctx.cluster.directory(step(RequestId(showtime.0.into()), "activate"), activate).await?.outcome()?;
-        } else if !self.ctx.level.supports(Feature::Jobs).await? {
-            // Without a job, the controller may have activated the showtime, but it applies no settings.
-            self.apply_settings(fence, &record, self.own_settings(&record, publication).await?, &[], publication)
-                .await?;
         }
         // This comes last, so that no buyer is called for seats that no page shows yet.
-        if showtime.tour().is_some() && matches!(fence, Fence::Job(_)) {
-            require_applied(self.ctx.apply_changes(fence, showtime, vec![ShowtimeChange::JoinTour]).await?)?;
+        if showtime.tour().is_some() {
+            require_applied(self.ctx.apply_changes(job, showtime, vec![ShowtimeChange::JoinTour]).await?)?;
         }
-        self.ctx.cache.record_created(showtime);
-        self.ctx.event_cache.evict(record.event);
-        if let (Some(code), Fence::Job(_)) = (&publication.shared_code, fence) {
+        self.refresh_caches(&record);
+        if let Some(code) = &publication.shared_code {
             self.queue.store_shared_code(showtime.tour().map_or(showtime, TourId::first_round), code).await?;
         }
         Ok(())
     }
 
+    pub(super) fn refresh_caches(&self, record: &ShowtimeRecord) {
+        self.ctx.cache.record_created(record.showtime);
+        self.ctx.event_cache.evict(record.event);
+    }
+
     /// Ends the replaced sales and creates the showtime. Returns the blocks that it inherits, and those sales.
     async fn create_in_shard(
         &self,
-        fence: Fence,
+        job: u64,
         record: &ShowtimeRecord,
     ) -> Result<(Vec<ShowtimeChange>, Vec<ShowtimeId>), ServiceError> {
         let showtime = record.showtime;
@@ -89,7 +88,7 @@ impl Provisioner {
         let (replaced, _) = self.ctx.cluster.succession(showtime).await?;
         // This stops their counters too, before their seats are read.
         for &old in &replaced {
-            require_applied(self.ctx.apply_changes(fence, old, vec![ShowtimeChange::Replace]).await?)?;
+            require_applied(self.ctx.apply_changes(job, old, vec![ShowtimeChange::Replace]).await?)?;
         }
         let inheritance = self.ctx.cluster.inherit(showtime).await?;
         let create = ShardCommand::CreateShowtime(CreateShowtime {
@@ -137,7 +136,7 @@ impl Provisioner {
     /// Applies `changes`, the ticket types, and the settings that the showtime takes over from replaced sales.
     pub(super) async fn apply_settings(
         &self,
-        fence: Fence,
+        job: u64,
         record: &ShowtimeRecord,
         mut changes: Vec<ShowtimeChange>,
         replaced: &[ShowtimeId],
@@ -152,9 +151,9 @@ impl Provisioner {
                 setting.handling().in_replacement == Source::Comparison && !is_set
             };
             let wanted = Wanted { includes: &includes, is_new: true };
-            require_applied(copy_settings(&self.ctx, fence, (old, record.showtime), &wanted).await?)?;
+            require_applied(copy_settings(&self.ctx, job, (old, record.showtime), &wanted).await?)?;
         }
-        require_applied(self.ctx.apply_changes(fence, record.showtime, changes).await?)?;
+        require_applied(self.ctx.apply_changes(job, record.showtime, changes).await?)?;
         if let Some(minutes) = publication.length_minutes {
             let mut texts =
                 RunningTime::fields(Some(RunningTime { minutes, local_minutes: publication.local_length_minutes }));
@@ -175,7 +174,7 @@ impl Provisioner {
             handling.in_copy == Source::Comparison && !is_inherited && !is_set
         };
         let wanted = Wanted { includes: &includes, is_new: true };
-        require_applied(copy_settings(&self.ctx, fence, (original, record.showtime), &wanted).await?)
+        require_applied(copy_settings(&self.ctx, job, (original, record.showtime), &wanted).await?)
     }
 
     /// Takes over the access codes of the first replaced sale in the same group that has any. In a tour, the rounds have them.
@@ -185,9 +184,6 @@ impl Provisioner {
         replaced: &[ShowtimeId],
     ) -> Result<Option<ShowtimeChange>, ServiceError> {
         for &old in replaced.iter().filter(|old| old.group() == id.group() && id.tour().is_none()) {
-            if !self.ctx.level.supports(Feature::SharedReplacements).await? {
-                break;
-            }
             let gate = self.ctx.cluster.ask_people(old.group(), IdentityQuery::Gate(old), Consistency::Linearizable);
             if matches!(gate.await?, IdentityAnswer::Gate(view) if view.codes > 0) {
                 return Ok(Some(ShowtimeChange::ShareCodes(old)));

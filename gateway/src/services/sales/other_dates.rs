@@ -7,7 +7,6 @@ use super::differences::{Comparison, Difference, Wanted};
 use super::omitted_dates::OmittedDates;
 use super::runs::RunService;
 use super::settings::Setting;
-use crate::common::cluster_level::Feature;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::{audit_notes, effects};
 use crate::services::context::jobs::{LongChange, SettingsCopy, Task, job_number};
@@ -16,7 +15,6 @@ use futures::{StreamExt, stream};
 use std::collections::{BTreeMap, BTreeSet};
 use tokio::time::{Instant, timeout_at};
 use vestibule_api::rights::Scope;
-use vestibule_cluster::CallError;
 use vestibule_engine::{JobOption, Refusal, RequestId, ShowtimeId, fingerprint};
 
 /// The most dates that one preview compares. A job can name them and their source.
@@ -147,10 +145,7 @@ impl RunService {
             return Ok(CopyResult::Finished(self.list_remaining(caller, id, request).await?));
         }
         let is_for_all_dates = matches!(targets, Targets::All);
-        let is_long = (is_for_all_dates || ids.len() > BATCH_LEN) && self.ctx.level.supports(Feature::Batches).await?;
-        if is_for_all_dates && !is_long {
-            return Err(CallError::Upgrading.into());
-        }
+        let is_long = is_for_all_dates || ids.len() > BATCH_LEN;
         audit_notes::change("copied", "", Vec::from_iter(names.iter().map(String::as_str)).join(", ").as_str());
         let event = source.record.event;
         let task = if is_long {
@@ -162,7 +157,7 @@ impl RunService {
         // The source is one of the job's showtimes, so that a change to it finishes the job first.
         let begin = task.begin(organisation, None, [id].into_iter().chain(ids).map(JobOption::Showtime).collect())?;
         let begun = self.ctx.begin_job(RequestId(self.ctx.ids.draw()), begin).await?;
-        let number = job_number(begun.ok_or(CallError::Upgrading)?)?;
+        let number = job_number(begun)?;
         // If this fails, staff still see the omissions of the previous change.
         let _ = OmittedDates::none(event, number).store(&self.ctx, organisation).await;
         if !is_long {

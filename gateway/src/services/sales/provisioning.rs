@@ -8,7 +8,6 @@ use super::sale_settings::SaleChange;
 use super::service::SalesService;
 use super::tour_publication::TourChoice;
 use crate::cache::Layout;
-use crate::common::cluster_level::Feature;
 use crate::common::error::{ServiceError, no_such_event, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::services::context::jobs::{Publication, Task};
@@ -17,7 +16,7 @@ use crate::tokens::Caller;
 use std::collections::BTreeMap;
 use std::time::Duration;
 use vestibule_api::time::time_text;
-use vestibule_cluster::{Applied, CallError, Consistency};
+use vestibule_cluster::{Applied, Consistency};
 use vestibule_engine::{
     EventId, FirstCommand, Money, Outcome, Planned, Refusal, RequestId, Sale, ScheduleAccessible, ScheduleInTour,
     ScheduleOverlapping, ScheduleShowtime, ShowtimeId, ShowtimeRecord, Timestamp, TourId, TourTarget, VenueId,
@@ -86,7 +85,7 @@ impl SalesService {
             sale,
             draw_secret: generate_draw_secret(&self.ctx),
         });
-        let limits_by_address = by_address.unwrap_or(self.ctx.level.supports(Feature::AddressLimit).await?);
+        let limits_by_address = by_address.unwrap_or(true);
         let publication = Publication { limits_by_address, ..Publication::default() };
         let options = SchedulingOptions {
             accessible,
@@ -118,47 +117,24 @@ impl SalesService {
         SchedulingOptions { accessible, overlaps: named, original, is_hot, tour, publication }: SchedulingOptions<'_>,
     ) -> Result<Applied, ServiceError> {
         let task = Task::Publish(publication.clone());
-        let send = async |first: FirstCommand| match self
-            .ctx
-            .begin_job(request, task.begin(layout.organisation, Some(first.clone()), Vec::new())?)
-            .await?
-        {
-            Some(applied) => Ok::<_, ServiceError>(applied),
-            None => Ok(self.ctx.cluster.directory(request, first.to_command()).await?),
+        let send = async |first: FirstCommand| {
+            let begin = task.begin(layout.organisation, Some(first), Vec::new())?;
+            Ok::<_, ServiceError>(self.ctx.begin_job(request, begin).await?)
         };
         let new_tour = publication.tour.as_ref().map(|plan| plan.target(is_hot, self.ctx.clock.now()));
         let target = tour.map(TourTarget::Existing).or(new_tour);
         if named.is_some() || original.is_some() || is_hot || target.is_some() {
             let OverlapResolution { alongside: beside, replaces: replaced } = named.cloned().unwrap_or_default();
             let names_all = named.is_some();
-            let replaces = !replaced.is_empty();
             let hours = initial_opens_hours(layout, accessible);
-            let planned = planned.clone();
             let overlapping = ScheduleOverlapping { beside, replaced, names_all, original, hours, is_hot, planned };
             if let Some(target) = target {
-                self.ctx.level.require(Feature::Tours).await?;
                 return send(FirstCommand::ScheduleInTour(Box::new(ScheduleInTour::new(target, overlapping)))).await;
             }
-            match send(FirstCommand::ScheduleOverlapping(overlapping)).await {
-                // Until all nodes support the command, overlaps are unchecked, nothing is inherited from other
-                // showtimes, and there are no dedicated groups.
-                Err(ServiceError::Cluster(CallError::Upgrading)) if !replaces => {
-                    if let Some(id) = original
-                        && self.ctx.cluster.blocks(id).await?.is_some_and(|blocks| !blocks.is_empty())
-                    {
-                        return Err(CallError::Upgrading.into());
-                    }
-                }
-                applied => return applied,
-            }
+            return send(FirstCommand::ScheduleOverlapping(overlapping)).await;
         }
         if let Some(hours) = initial_opens_hours(layout, accessible) {
-            let command = FirstCommand::ScheduleAccessible(ScheduleAccessible { hours, planned: planned.clone() });
-            match send(command).await {
-                // The organiser did not request the default, and the sale works without it.
-                Err(ServiceError::Cluster(CallError::Upgrading)) if accessible.is_none() => {}
-                applied => return applied,
-            }
+            return send(FirstCommand::ScheduleAccessible(ScheduleAccessible { hours, planned })).await;
         }
         let command = match planned {
             Planned::Showtime(ask) => FirstCommand::ScheduleShowtime(ask),

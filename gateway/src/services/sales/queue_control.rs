@@ -5,7 +5,6 @@ use super::expected_demand::extend_tour_reservation;
 use super::service::SalesService;
 use crate::cache::{Showtime, Status};
 use crate::common::audit_notes;
-use crate::common::cluster_level::Feature;
 use crate::common::error::{ServiceError, no_such_showtime, out_of_bounds, unexpected};
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation::check_lines;
@@ -81,7 +80,7 @@ impl SalesService {
         applied.outcome()?;
         let mut status = showtime.status_now().await?;
         let starts_at = showtime.starts_at();
-        // From level 5, a shard that knows the start has already done this.
+        // A shard that knows the start has already done this.
         if had_end && status.view.sale.closes_at.is_none() && starts_at > self.ctx.clock.now() {
             let patch = SalePatch { closes_at: Some(Some(starts_at)), ..SalePatch::default() };
             self.update_sale(caller, id, &key.step("end"), patch).await?;
@@ -183,7 +182,7 @@ async fn with_moved_phases(
     }
     let date = DateSettings::read(ctx, showtime.id()).await?;
     let before = date.timetable();
-    let after = date.with_patch(&before, patch, ctx.level.supports(Feature::Timetables).await?);
+    let after = date.with_patch(&before, patch);
     if after.phases == before.phases {
         return Ok(command);
     }

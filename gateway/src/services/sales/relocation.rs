@@ -7,7 +7,7 @@
 //!                                                └─ refused: reopen the sale ──────────────────────▲
 //! ```
 //!
-//! The intent is a job or, below level 5, a setting. It determines the request id of each step. Any gateway can therefore
+//! The intent is a job. It determines the request id of each step. Any gateway can therefore
 //! finish an interrupted relocation, and several may do so concurrently.
 
 use super::draw_secret::generate_draw_secret;
@@ -17,20 +17,20 @@ use super::service::SalesService;
 use crate::cache::{Showtime, mark_as_relocated, relocated_from};
 use crate::common::error::{ServiceError, no_such_showtime};
 use crate::common::idempotency::{IdempotencyKey, step};
-use crate::services::context::jobs::{Fence, Publication, RelocationIntent, Task, job_number};
+use crate::services::context::jobs::{Publication, RelocationIntent, Task, job_number};
 use crate::services::context::write_result::IntoWriteResult;
 use crate::tokens::Caller;
 use std::collections::BTreeMap;
 use std::time::Duration;
 use vestibule_api::Code;
-use vestibule_cluster::{Applied, CallError, Consistency};
+use vestibule_cluster::{Applied, Consistency};
 use vestibule_engine::{
     AwaitOpening, CloseUnused, DirectoryCommand, Gate, Job, JobOption, OpenQueue, OrganisationId, Planned, PutSetting,
-    QueueState, Refusal, RequestId, ScheduleShowtime, Secret, Setting, ShardAnswer, ShardCommand, ShardQuery,
+    QueueState, Refusal, RequestId, ScheduleShowtime, Setting, ShardAnswer, ShardCommand, ShardQuery,
     ShowtimeId, ShowtimeState, ShowtimeView, UserId,
 };
 
-/// The prefix of the settings that hold intents.
+/// The prefix of the settings in which releases without jobs stored intents.
 const SETTING_PREFIX: &str = "move_";
 
 /// How long a change to a running sale waits for the sale's unfinished jobs.
@@ -77,8 +77,8 @@ pub(super) struct Relocation<'a> {
     sales: &'a SalesService,
     organisation: OrganisationId,
     intent: RelocationIntent,
-    /// The number of its job. `None` if the intent is a setting.
-    job: Option<u64>,
+    /// The number of its job.
+    job: u64,
 }
 
 impl<'a> Relocation<'a> {
@@ -90,40 +90,32 @@ impl<'a> Relocation<'a> {
         key: &IdempotencyKey,
     ) -> Result<Self, ServiceError> {
         let request = step(key.request_id(&*sales.ctx.ids, by), &showtime.id().to_string());
-        let intent = RelocationIntent { showtime: showtime.id(), by, request };
-        let relocation = Self { sales, organisation: showtime.info.organisation, intent, job: None };
-        if relocation.is_entry_restricted().await? {
+        if is_entry_restricted(sales, showtime.id()).await? {
             return Err(ServiceError::CannotMove(RESTRICTED));
         }
-        let begin =
-            Task::Relocate(intent).begin(relocation.organisation, None, vec![JobOption::Showtime(showtime.id())])?;
-        if let Some(begun) = sales.ctx.begin_job(RequestId(sales.ctx.ids.draw()), begin).await? {
-            return Ok(Self { job: Some(job_number(begun)?), ..relocation });
-        }
-        let text = serde_json::to_string(&intent).map_err(ServiceError::internal)?;
-        relocation.store(Some(Secret(text))).await?;
-        Ok(relocation)
+        let intent = RelocationIntent { showtime: showtime.id(), by, request, began_without_job: false };
+        Self::store(sales, showtime.info.organisation, intent).await
+    }
+
+    async fn store(
+        sales: &'a SalesService,
+        organisation: OrganisationId,
+        intent: RelocationIntent,
+    ) -> Result<Self, ServiceError> {
+        let begin = Task::Relocate(intent).begin(organisation, None, vec![JobOption::Showtime(intent.showtime)])?;
+        let job = job_number(sales.ctx.begin_job(RequestId(sales.ctx.ids.draw()), begin).await?)?;
+        Ok(Self { sales, organisation, intent, job })
     }
 
     pub(super) const fn of_job(sales: &'a SalesService, job: &Job, intent: RelocationIntent) -> Self {
-        Self { sales, organisation: job.organisation, intent, job: Some(job.number) }
-    }
-
-    /// The relocations in progress, according to an organisation's settings.
-    fn list(sales: &'a SalesService, organisation: OrganisationId, settings: &BTreeMap<String, Setting>) -> Vec<Self> {
-        let stored = settings.iter().filter(|(name, _)| name.starts_with(SETTING_PREFIX));
-        let intents = stored.filter_map(|(_, setting)| serde_json::from_str(&setting.value.0).ok());
-        intents.map(|intent| Self { sales, organisation, intent, job: None }).collect()
+        Self { sales, organisation: job.organisation, intent, job: job.number }
     }
 
     /// Takes all remaining steps, and returns the new id.
     pub(super) async fn run(&self) -> Result<Decided<ShowtimeId>, ServiceError> {
         let decided = self.advance().await?;
         // If the intent stays, a later run only replays the steps and deletes it then.
-        match self.job {
-            Some(number) => self.sales.ctx.finish_job(self.organisation, number).await,
-            None => drop(self.store(None).await),
-        }
+        self.sales.ctx.finish_job(self.organisation, self.job).await;
         Ok(decided)
     }
 
@@ -154,12 +146,11 @@ impl<'a> Relocation<'a> {
         if relocated_from(&record) != Some(old.id()) {
             return Ok(Err(ServiceError::Replaced { successor }));
         }
-        if self.job.is_none() && record.state != ShowtimeState::Provisioning {
+        if self.intent.began_without_job && record.state != ShowtimeState::Provisioning {
             // Without a job, the controller may have activated the successor, but it does not copy the settings.
-            let fence = Fence::Request(RequestId(successor.0.into()));
             self.sales
                 .provisioner
-                .apply_settings(fence, &record, Vec::new(), &[old.id()], &Publication::default())
+                .apply_settings(self.job, &record, Vec::new(), &[old.id()], &Publication::default())
                 .await?;
         }
         self.sales.finish_publication(&[*record], Publication::default()).await?;
@@ -193,7 +184,7 @@ impl<'a> Relocation<'a> {
         if has_ended || old.terms().cancellation.is_some() {
             return Ok(Err(RelocationBlocker::NotSelling.into()));
         }
-        let scheduled = if self.is_entry_restricted().await? {
+        let scheduled = if is_entry_restricted(self.sales, self.intent.showtime).await? {
             Err(ServiceError::CannotMove(RESTRICTED))
         } else {
             self.schedule_successor(old, &view, was_open).await
@@ -270,11 +261,6 @@ impl<'a> Relocation<'a> {
         applied.into_write_result(None, |_| Ok(())).map(drop)
     }
 
-    async fn is_entry_restricted(&self) -> Result<bool, ServiceError> {
-        let view = self.sales.queue.get_gate(self.intent.showtime, true).await?;
-        Ok(view.gate != Gate::default() || view.codes > 0)
-    }
-
     async fn find_successor(&self) -> Result<Option<ShowtimeId>, ServiceError> {
         Ok(self.sales.ctx.cluster.succession(self.intent.showtime).await?.1)
     }
@@ -289,15 +275,11 @@ impl<'a> Relocation<'a> {
     async fn has_sent(&self, name: &str) -> Result<bool, ServiceError> {
         Ok(self.sales.ctx.cluster.remembers(self.intent.showtime.group(), step(self.intent.request, name)).await?)
     }
+}
 
-    /// Stores or deletes the intent.
-    async fn store(&self, value: Option<Secret>) -> Result<(), ServiceError> {
-        let ctx = &self.sales.ctx;
-        let name = format!("{SETTING_PREFIX}{:032x}", self.intent.request.0);
-        let setting = PutSetting { organisation: self.organisation, name, expected_version: None, value };
-        let applied = ctx.cluster.directory(RequestId(ctx.ids.draw()), DirectoryCommand::PutSetting(setting)).await?;
-        applied.into_write_result(None, |_| Ok(())).map(drop)
-    }
+async fn is_entry_restricted(sales: &SalesService, id: ShowtimeId) -> Result<bool, ServiceError> {
+    let view = sales.queue.get_gate(id, true).await?;
+    Ok(view.gate != Gate::default() || view.codes > 0)
 }
 
 impl SalesService {
@@ -315,30 +297,34 @@ impl SalesService {
                 .await;
             return Ok(id);
         }
-        self.finish_jobs_of(showtime.info.organisation, &[id]).await?;
-        let settings = self.ctx.cluster.settings(showtime.info.organisation).await?;
-        for relocation in Relocation::list(self, showtime.info.organisation, &settings) {
-            if relocation.intent.showtime == id {
-                // The change applies whether the sale moves or stays.
-                let _ = relocation.run().await?;
-            }
-        }
+        let organisation = showtime.info.organisation;
+        self.adopt_stored_relocations(organisation, &self.ctx.cluster.settings(organisation).await?).await?;
+        self.finish_jobs_of(organisation, &[id]).await?;
         self.ctx.forwards.resolve_now(id).await
     }
 
-    /// Finishes the relocations and publications that were stored in an organisation's settings below level 5.
+    /// Takes over the relocations and publications that a release without jobs has left in an organisation's settings.
     pub(in crate::services) async fn finish_stored_intents(
         &self,
         organisation: OrganisationId,
-    ) -> Result<(), CallError> {
+    ) -> Result<(), ServiceError> {
         let settings = self.ctx.cluster.settings(organisation).await?;
         // After a failure, a later round tries again.
         let _ = self.pricing.finish_pending_types(organisation, &settings).await;
-        for relocation in Relocation::list(self, organisation, &settings) {
-            if let Err(error) = relocation.resume().await {
-                let showtime = relocation.intent.showtime;
-                tracing::info!(event = "relocation_delayed", %showtime, %error, "a relocation cannot be finished yet");
-            }
+        self.adopt_stored_relocations(organisation, &settings).await
+    }
+
+    /// Replaces each stored intent by a job. A second job for one intent only replays the steps of the first.
+    async fn adopt_stored_relocations(
+        &self,
+        organisation: OrganisationId,
+        settings: &BTreeMap<String, Setting>,
+    ) -> Result<(), ServiceError> {
+        for (name, setting) in settings.iter().filter(|(name, _)| name.starts_with(SETTING_PREFIX)) {
+            let intent = serde_json::from_str(&setting.value.0).map_err(ServiceError::internal)?;
+            Relocation::store(self, organisation, RelocationIntent { began_without_job: true, ..intent }).await?;
+            let delete = PutSetting { organisation, name: name.clone(), expected_version: None, value: None };
+            self.ctx.cluster.directory(RequestId(self.ctx.ids.draw()), DirectoryCommand::PutSetting(delete)).await?;
         }
         Ok(())
     }

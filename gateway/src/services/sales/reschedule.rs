@@ -14,16 +14,16 @@ use crate::common::idempotency::{IdempotencyKey, step};
 use crate::common::running_time::RunningTime;
 use crate::common::validation::check_name;
 use crate::common::{audit_notes, effects};
-use crate::services::context::jobs::{DocumentScope, Fence, Task};
+use crate::services::context::jobs::{DocumentScope, Task};
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::services::sessions::api_key_auth::{SCANNER_KEY_GRACE, scanner_key_expiry};
 use crate::tokens::Caller;
 use std::sync::Arc;
 use vestibule_api::time::time_text;
-use vestibule_cluster::{Applied, CallError, Consistency};
+use vestibule_cluster::Consistency;
 use vestibule_engine::{
     ChangeProfile, DirectoryCommand, FirstCommand, JobOption, Millis, MoveShowtime, MoveShowtimeFrom, OrganisationId,
-    ProfileOf, Refusal, RequestId, ShowtimeChange, ShowtimeId, Timestamp,
+    ProfileOf, Refusal, ShowtimeChange, ShowtimeId, Timestamp,
 };
 
 /// Guests wait inside for a show that starts within this time.
@@ -122,12 +122,7 @@ impl SalesService {
             current if current == starts_at => Task::Reschedule(Vec::new()),
             _ => return Err(ServiceError::ShowtimeChanged),
         };
-        let applied = match self.ctx.begin_job(request, task.begin(organisation, Some(first.clone()), options)?).await?
-        {
-            Some(applied) => applied,
-            None if resets_check_ins == Some(true) => return Err(CallError::Upgrading.into()),
-            None => Box::pin(self.move_without_job(request, &first, &sales, before)).await?,
-        };
+        let applied = self.ctx.begin_job(request, task.begin(organisation, Some(first), options)?).await?;
         if applied.result == Err(Refusal::VenueTaken) {
             return Err(match self.venue_conflict_error(showtime.info.venue, &[starts_at]).await {
                 ServiceError::VenueTaken(others) => {
@@ -150,34 +145,6 @@ impl SalesService {
         showtime.read_schedule(Consistency::AppliedMin(written.index)).await?;
         self.finish_jobs_of(organisation, &[id]).await?;
         Ok(written)
-    }
-
-    /// The same steps below level 5, where only a retry with the same idempotency key finishes an interrupted move.
-    async fn move_without_job(
-        &self,
-        request: RequestId,
-        first: &FirstCommand,
-        sales: &[Arc<Showtime>],
-        before: Timestamp,
-    ) -> Result<Applied, ServiceError> {
-        let applied = self.ctx.cluster.directory(request, first.to_command()).await?;
-        let (Ok(_), Some(to), [showtime, replaced @ ..]) = (&applied.result, first.as_move(), sales) else {
-            return Ok(applied);
-        };
-        for old in replaced {
-            let ask =
-                DirectoryCommand::MoveShowtime(MoveShowtime { showtime: old.id(), may_overlap: true, ..to.clone() });
-            self.ctx.cluster.directory(step(request, &old.id().to_string()), ask).await?.outcome()?;
-        }
-        let before = match (applied.replayed, &showtime.schedule().moved) {
-            (false, _) => before,
-            (true, Some(moved)) if before == to.starts_at => moved.before,
-            (true, _) => to.starts_at,
-        };
-        let task = self.deadlines.plan_new_date(sales, (before, to.starts_at), false).await?;
-        let ids: Vec<_> = sales.iter().map(|sale| sale.id()).collect();
-        self.run_task(Fence::Request(request), &task, &ids).await?;
-        Ok(applied)
     }
 
     async fn are_all_cancelled(&self, ids: Vec<ShowtimeId>) -> Result<bool, ServiceError> {
@@ -241,7 +208,7 @@ impl Deadlines {
     /// One step of a move's job. Idempotent.
     pub(super) async fn apply_new_date(
         &self,
-        fence: Fence,
+        job: u64,
         id: ShowtimeId,
         mut deadlines: Vec<ShowtimeChange>,
     ) -> Result<(), ServiceError> {
@@ -260,7 +227,7 @@ impl Deadlines {
             .chain(deadlines)
             .collect();
         // The sale may have changed or been cancelled meanwhile, and another attempt would be refused again.
-        for (change, refusal) in self.ctx.apply_changes(fence, id, changes).await? {
+        for (change, refusal) in self.ctx.apply_changes(job, id, changes).await? {
             tracing::warn!(event = "new_deadline_refused", showtime = %id, ?change, %refusal, "a rescheduled sale kept a deadline");
         }
         self.move_transfer_deadlines(&showtime).await

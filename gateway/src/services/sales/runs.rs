@@ -3,7 +3,6 @@
 use super::draft_outline::WeeklyRule;
 use super::expected_demand::ExpectedDemand;
 use super::service::SalesService;
-use crate::common::cluster_level::Feature;
 use crate::common::error::ServiceError;
 use crate::common::idempotency::IdempotencyKey;
 use crate::services::context::Context;
@@ -51,7 +50,6 @@ impl RunService {
         if self.sales.queue.get_gate(id, true).await?.codes == 0 {
             return Ok(false);
         }
-        let needs_other_group = crowd.is_hot() && self.sales.get_dedicated_group(caller, id).await?.until.is_none();
-        Ok(needs_other_group || !self.ctx.level.supports(Feature::SharedReplacements).await?)
+        Ok(crowd.is_hot() && self.sales.get_dedicated_group(caller, id).await?.until.is_none())
     }
 }

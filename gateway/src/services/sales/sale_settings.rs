@@ -5,7 +5,6 @@ use super::precondition::{Precondition, explain_mismatch};
 use super::queue_control::send_sale_patch;
 use super::service::SalesService;
 use crate::cache::{Showtime, Status};
-use crate::common::cluster_level::Feature;
 use crate::common::error::ServiceError;
 use crate::common::idempotency::IdempotencyKey;
 use crate::drand::with_round;
@@ -89,9 +88,7 @@ impl SalesService {
             self.queue.ensure_waitlist_terms(id).await?;
         }
         let written = match precondition {
-            None if hours.is_none() && by_address.is_none() || !self.ctx.level.supports(Feature::Jobs).await? => {
-                self.update_sale(caller, id, key, patch).await?
-            }
+            None if hours.is_none() && by_address.is_none() => self.update_sale(caller, id, key, patch).await?,
             precondition => {
                 // One command makes the whole change, so the steps below only read.
                 let accessible_hours = hours.take();

@@ -7,14 +7,14 @@ use crate::common::audit_notes;
 use crate::common::error::{ServiceError, no_such_showtime, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation::check_name;
-use crate::services::context::jobs::{Fence, Task, require_applied};
+use crate::services::context::jobs::{Task, require_applied};
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::tokens::Caller;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    CancelShowtime, JobOption, Money, RefundProgress, SaleAmendment, SetPrices, ShardCommand, ShowtimeChange,
+    JobOption, Money, RefundProgress, SaleAmendment, SetPrices, ShardCommand, ShowtimeChange,
     ShowtimeId, UserId,
 };
 
@@ -60,18 +60,10 @@ impl SalesService {
         ids.extend(self.ctx.list_replaced_showtimes(id).await?.iter().map(|old| old.id()));
         let task = Task::Cancel(reason.to_owned());
         let options = ids.iter().copied().map(JobOption::Showtime).collect();
-        let written =
-            if let Some(applied) = self.ctx.begin_job(request, task.begin(organisation, None, options)?).await? {
-                let written = applied.into_write_result(None, |_| Ok(()))?;
-                self.finish_jobs_of(organisation, &[id]).await?;
-                showtime.read_terms(Consistency::Linearizable).await?;
-                written
-            } else {
-                let cancel = ShardCommand::CancelShowtime(CancelShowtime { showtime: id, reason: reason.to_owned() });
-                let written = self.update_showtime_terms(&showtime, organiser.user, key, cancel).await?;
-                self.run_task(Fence::Request(request), &task, &ids).await?;
-                written
-            };
+        let applied = self.ctx.begin_job(request, task.begin(organisation, None, options)?).await?;
+        let written = applied.into_write_result(None, |_| Ok(()))?;
+        self.finish_jobs_of(organisation, &[id]).await?;
+        showtime.read_terms(Consistency::Linearizable).await?;
         for showtime in ids {
             tracing::info!(event = "showtime_cancelled", %showtime, by = %organiser.user, "showtime cancelled");
         }
@@ -79,13 +71,8 @@ impl SalesService {
     }
 
     /// One step of a cancellation's job. Idempotent.
-    pub(super) async fn apply_cancellation(
-        &self,
-        fence: Fence,
-        id: ShowtimeId,
-        reason: &str,
-    ) -> Result<(), ServiceError> {
-        require_applied(self.ctx.apply_changes(fence, id, vec![ShowtimeChange::Cancel(reason.to_owned())]).await?)?;
+    pub(super) async fn apply_cancellation(&self, job: u64, id: ShowtimeId, reason: &str) -> Result<(), ServiceError> {
+        require_applied(self.ctx.apply_changes(job, id, vec![ShowtimeChange::Cancel(reason.to_owned())]).await?)?;
         self.ctx.due_groups.add(id.group());
         self.ctx.cache.showtime(id).await?.read_terms(Consistency::Linearizable).await?;
         self.update_group_reservation(id, None).await;

@@ -9,8 +9,7 @@ use super::timetable::{Move, Timetable};
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::{effects, time_zones};
 use crate::services::context::Context;
-use crate::services::context::jobs::{DocumentScope, Fence, Task};
-use vestibule_cluster::CallError;
+use crate::services::context::jobs::{DocumentScope, Task};
 use vestibule_engine::{
     AmendVenue, FirstCommand, JobOption, OrganisationId, PromoCode, PromoCodeView, QueueState, RequestId,
     SaleAmendment, SalePatch, ShowtimeChange, ShowtimeId, ShowtimeRecord, Timestamp, VenueId,
@@ -51,7 +50,7 @@ impl RunService {
             Some(FirstCommand::AmendVenue(amend)),
             options,
         )?;
-        self.ctx.begin_job(RequestId(self.ctx.ids.draw()), begin).await?.ok_or(CallError::Upgrading)?.outcome()?;
+        self.ctx.begin_job(RequestId(self.ctx.ids.draw()), begin).await?.outcome()?;
         self.ctx.event_cache.evict_all();
         self.ctx.cache.evict_venue(venue);
         self.sales.finish_jobs_of(organisation, &Vec::from_iter(records.iter().map(|it| it.showtime))).await
@@ -75,7 +74,7 @@ pub(in crate::services) async fn settled_showtimes(
 /// One step of the job. The shard skips a repeated step, which would shift the deadlines twice.
 pub(super) async fn keep_local_times(
     ctx: &Context,
-    fence: Fence,
+    job: u64,
     id: ShowtimeId,
     zones: [Option<&str>; 2],
 ) -> Result<(), ServiceError> {
@@ -110,7 +109,7 @@ pub(super) async fn keep_local_times(
             limits,
         ));
     }
-    for (change, refusal) in ctx.apply_changes(fence, id, changes).await? {
+    for (change, refusal) in ctx.apply_changes(job, id, changes).await? {
         tracing::warn!(event = "new_deadline_refused", showtime = %id, ?change, %refusal, "a rescheduled sale kept a deadline");
     }
     Ok(())

@@ -4,7 +4,6 @@ use super::date_settings::DateSettings;
 use super::draft_outline::Outline;
 use super::runs::RunService;
 use super::timetable::{Conflict, Misfit, Move, Slot, Timetable};
-use crate::common::cluster_level::Feature;
 use crate::common::error::ServiceError;
 use crate::common::running_time::RunningTime;
 use crate::common::time_zones;
@@ -115,14 +114,11 @@ impl DateSettings {
         after
     }
 
-    /// The timetable after the sale's times have been changed. `moves_phases` is false below level 6.
-    pub(super) fn with_patch(&self, before: &Timetable, patch: &SalePatch, moves_phases: bool) -> Timetable {
+    /// The timetable after the sale's times have been changed.
+    pub(super) fn with_patch(&self, before: &Timetable, patch: &SalePatch) -> Timetable {
         let sale = patch.apply(&self.view.sale);
         let mut after = before.moved(Move::Opening { prequeue_at: sale.prequeue_at, opens_at: sale.opens_at });
         after.closes_at = sale.closes_at;
-        if !moves_phases {
-            after.phases.clone_from(&before.phases);
-        }
         after
     }
 }
@@ -190,7 +186,7 @@ impl RunService {
                 }
             }
             Edit::Sale(patch) => {
-                after = date.with_patch(&before, patch, self.ctx.level.supports(Feature::Timetables).await?);
+                after = date.with_patch(&before, patch);
             }
             Edit::Phases(phases) => {
                 after.phases = phases.to_vec();

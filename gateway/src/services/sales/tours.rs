@@ -7,7 +7,6 @@ use super::service::SalesService;
 use super::tour_publication::check_openings;
 use crate::cache::Status;
 use crate::common::audit_notes;
-use crate::common::cluster_level::Feature;
 use crate::common::error::{ServiceError, no_such_event, no_such_showtime, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation::check_name;
@@ -16,7 +15,7 @@ use crate::services::context::jobs::{Publication, RoundPlan, Task, TourPlan};
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::tokens::Caller;
 use std::sync::Arc;
-use vestibule_cluster::{Applied, CallError, Consistency};
+use vestibule_cluster::{Applied, Consistency};
 use vestibule_engine::{
     ChangeTour, CreateTour, EventId, FirstCommand, Outcome, RoundStatus, Sale, SalePatch, ShardCommand, ShowtimeId,
     Timestamp, TourChange, TourId, TourLimit,
@@ -104,7 +103,6 @@ impl TourService {
         demand: ExpectedDemand,
     ) -> Result<WriteResult<TourId>, ServiceError> {
         let organiser = caller.organiser()?;
-        self.ctx.level.require(Feature::Tours).await?;
         let entry = self.ctx.find_event(event, Consistency::Linearizable).await?.ok_or_else(no_such_event)?;
         organiser.require_owner(entry.organisation)?;
         plan.validate()?;
@@ -115,7 +113,7 @@ impl TourService {
         let task = Task::Publish(Publication { tour: Some(plan), ..Publication::default() });
         let request = key.request_id(&*self.ctx.ids, organiser.user);
         let begun = self.ctx.begin_job(request, task.begin(entry.organisation, Some(first), Vec::new())?).await?;
-        let written = begun.ok_or(CallError::Upgrading)?.into_write_result(None, |outcome| match outcome {
+        let written = begun.into_write_result(None, |outcome| match outcome {
             Outcome::TourCreated { tour } => Ok(tour),
             other => Err(other),
         })?;

@@ -7,7 +7,7 @@ use crate::services::context::Context;
 use futures::stream::{self, StreamExt, TryStreamExt};
 use jiff::tz::TimeZone;
 use std::sync::Arc;
-use vestibule_cluster::{CallError, Consistency};
+use vestibule_cluster::Consistency;
 use vestibule_engine::{Millis, OrderView, RequestId, SetTransferDeadline, ShardCommand, Timestamp, TransferTerms};
 
 /// A transfer needs at least this long to arrive.
@@ -84,10 +84,8 @@ impl Deadlines {
     async fn set_transfer_deadline(&self, change: SetTransferDeadline) -> Result<(), ServiceError> {
         let group = change.order.group();
         let request = RequestId(self.ctx.ids.draw());
-        match self.ctx.cluster.shard(group, request, ShardCommand::SetTransferDeadline(change)).await {
-            // The engine refuses orders that await another kind of payment, or that were paid in the meantime.
-            Ok(_) | Err(CallError::Upgrading) => Ok(()),
-            Err(error) => Err(error.into()),
-        }
+        // The engine refuses orders that await another kind of payment, or that were paid in the meantime.
+        self.ctx.cluster.shard(group, request, ShardCommand::SetTransferDeadline(change)).await?;
+        Ok(())
     }
 }

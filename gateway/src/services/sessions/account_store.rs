@@ -8,7 +8,7 @@ use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use futures::future::BoxFuture;
 use futures::{StreamExt, stream};
-use vestibule_cluster::{CallError, Consistency};
+use vestibule_cluster::Consistency;
 use vestibule_engine::{
     Account, AccountChange, AccountDetails, AddressKey, AddressStep, Denial, Fingerprint, GroupId, IdentityAnswer,
     IdentityCommand, IdentityQuery, Outcome, Refusal, RequestId, StaffCommand, Timestamp, UserId, codec, fingerprint,
@@ -106,13 +106,12 @@ impl SessionService {
         })
     }
 
-    /// The credential ids and former addresses of an existing account. Empty while older nodes answer.
+    /// The credential ids and former addresses of an existing account.
     pub(in crate::services) async fn read_account_details(&self, user: UserId) -> Result<AccountDetails, ServiceError> {
         let home = user.home().ok_or(Refusal::NoSuchUser)?;
-        match self.ctx.cluster.ask_people(home, IdentityQuery::AccountDetails(user), Consistency::Linearizable).await {
-            Ok(IdentityAnswer::AccountDetails(details)) => Ok(details),
-            Ok(_) | Err(CallError::Upgrading) => Ok(AccountDetails::default()),
-            Err(error) => Err(error.into()),
+        match self.ctx.cluster.ask_people(home, IdentityQuery::AccountDetails(user), Consistency::Linearizable).await? {
+            IdentityAnswer::AccountDetails(details) => Ok(details),
+            _ => Err(ServiceError::internal("unexpected response to the query for an account's details")),
         }
     }
 

@@ -1,9 +1,8 @@
 //! One mailbox is one address in every spelling, including those that earlier releases stored.
 
-use crate::support::World;
 use crate::support::identity::{PASSWORD, Person};
 use crate::support::notifications::RelayFixture;
-use crate::support::shop::{ORGANISATION, Order, SECOND, Shop, lines, text};
+use crate::support::shop::{Order, SECOND, Shop, lines};
 use http::StatusCode;
 use serde_json::{Value, Value::Null, json};
 use vestibule_cluster::Consistency;
@@ -113,19 +112,6 @@ async fn orders_that_a_release_stored_as_typed_are_found_and_erased() {
     let erased = erase(&fixture, PUNYCODE).await;
     assert_eq!((&erased["orders"], &erased["complete"]), (&json!(5), &json!(true)));
     assert_eq!(lines(&fixture.read("/orders").await["items"], &["/email"]), [ERASED_ADDRESS; 5]);
-}
-
-#[tokio::test(start_paused = true)]
-async fn erasure_of_another_spelling_is_completed_after_the_upgrade() {
-    let shop = Shop::open(World::at_level(3), ORGANISATION).await;
-    let order = shop.order("A-1").await;
-    shop.cancel(&order).await;
-    store_as_typed(&shop, &order, UNICODE).await;
-    assert_eq!(erase(&shop, UNICODE).await["complete"], false);
-
-    shop.world.cluster.raise_to(4);
-    shop.world.gateway.forget_due().await.unwrap();
-    assert_eq!(text(&shop.get_order(&order).await["email"]), ERASED_ADDRESS);
 }
 
 #[tokio::test(start_paused = true)]

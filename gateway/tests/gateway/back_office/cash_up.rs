@@ -284,19 +284,6 @@ async fn reports_use_the_price_of_each_ticket() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn cash_refunds_are_recorded_before_the_upgrade() {
-    let shop = Shop::open(World::at_level(3).another_gateway_with_sandbox(), ORGANISATION).await;
-    shop.offer_transfers(7).await;
-    let order = shop.order("A-1").await;
-    shop.choose_transfer(&order).await;
-    shop.book(&order, "transfers", json!({"amount": eur(5_000)})).await.expect(StatusCode::OK);
-    shop.refund(&order, json!({})).await;
-    let paid = shop.book(&order, "own-refunds", json!({"amount": eur(5_000), "way": "cash"})).await;
-    assert_eq!(paid.expect(StatusCode::OK)["state"], "refunded");
-    assert!(totals(&shop, "").await.is_empty());
-}
-
-#[tokio::test(start_paused = true)]
 async fn clerk_records_a_payout_on_the_order_page() {
     let fixture = RelayFixture::open().await;
     let token = fixture.member("tom@theatre.example", "staff").await.token;

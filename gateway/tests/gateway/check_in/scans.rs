@@ -265,15 +265,6 @@ async fn offline_list_has_states_but_no_names_and_is_revalidated() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn scans_wait_for_level_4() {
-    let world = World::at_level(3);
-    let showtime = world.open_sale("passthrough").await;
-    let scan = json!({"door": "North", "passId": "pass_000800000000500000007", "nonce": "1"});
-    let answer = world.api(&world.organizer().await, &format!("POST /showtimes/{showtime}/checkins"), scan).await;
-    answer.expect_problem(503, "upgrading");
-}
-
-#[tokio::test(start_paused = true)]
 async fn door_page_pairs_and_removes_a_scanner() {
     let shop = RelayFixture::without_relay().await;
     let scanners = async || shop.read(&format!("/showtimes/{}/scanners", shop.showtime)).await["items"].take();

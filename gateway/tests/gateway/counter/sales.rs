@@ -3,7 +3,7 @@
 use crate::support::browser::{Browser, signed_in};
 use crate::support::notifications::{RelayFixture, assert_contains_all};
 use crate::support::shop::{MINUTE, ORGANISATION, SERVICES, Shop, lines, text};
-use crate::support::{TestResponse, World, eur};
+use crate::support::{TestResponse, eur};
 use http::StatusCode;
 use serde_json::{Value, json};
 use vestibule_engine::{
@@ -300,17 +300,6 @@ async fn clerk_exchanges_a_seat_from_the_order_page() {
     assert_eq!(fixture.seat("A-1"), "available");
     let [email] = fixture.expect_emails().await;
     assert!(email.text.contains("Circle") && !email.text.contains("refund"), "{}", email.text);
-}
-
-#[tokio::test(start_paused = true)]
-async fn counter_needs_cluster_level_4() {
-    let world = World::at_level(3);
-    let showtime = world.showtime(json!({"method": "passthrough"})).await;
-    let token = world.organizer().await;
-    let hold = world.post(&format!("/showtimes/{showtime}/counter-holds")).token(&token).key("hold");
-    hold.json(json!({"best": {"quantity": 1}})).send().await.expect_problem(503, "upgrading");
-    let page = world.plain("GET", "/organiser/box-office").token(&token).send().await;
-    assert!(!String::from_utf8_lossy(&page.body).contains(&showtime) && page.status == StatusCode::OK);
 }
 
 #[tokio::test(start_paused = true)]

@@ -225,16 +225,6 @@ async fn wheelchair_spaces_need_confirmation_until_day_before() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn sale_starts_without_accessible_hours_during_upgrade() {
-    // The showtime is scheduled and created, but the accessible hours need level 2.
-    let world = World::at_level(1);
-    let showtime = world.showtime_in(accessible_venue(), no_queue()).await;
-    let body = json!({"seats": ["Stalls-A-1"]});
-    let hold = world.post(&format!("/showtimes/{showtime}/holds")).token(&world.guest().await).key("1").json(body);
-    hold.send().await.expect(StatusCode::CREATED);
-}
-
-#[tokio::test(start_paused = true)]
 async fn page_asks_to_confirm_accessibility_need() {
     let world = World::new().with_public_url(ORIGIN);
     let showtime = world.showtime_in(accessible_venue(), no_queue()).await;

@@ -9,7 +9,6 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::time::Duration;
-use vestibule_engine::LEVEL_MAX;
 use vestibule_engine::{PaymentId, PaymentOutcome};
 use vestibule_gateway::{Charge, ChargeError, PaymentProvider, Refund, RefundError};
 
@@ -294,21 +293,6 @@ async fn refund_stays_due_if_provider_does_not_pay_it() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn refund_due_in_mixed_version_cluster_is_paid_after_upgrade() {
-    let bank = Arc::new(Bank::default());
-    let fixture = PaymentFixture::of(World::at_level(1), &bank).await;
-    let order = fixture.bought(json!({"seats": ["Stalls-A-1"]})).await;
-    fixture.refund(&order, json!({"reason": "ill"})).await.expect(StatusCode::ACCEPTED);
-    for _ in 0..10 {
-        fixture.world.advance(Duration::from_secs(1)).await;
-    }
-    assert_eq!(fixture.get_order(&order).await["state"], "refundDue");
-    fixture.world.cluster.raise_to(LEVEL_MAX);
-    fixture.until(&order, |order| order["state"] == "refunded").await;
-    assert_eq!(bank.balance(), 0);
-}
-
-#[tokio::test(start_paused = true)]
 async fn charge_timeout_warns_buyer_not_to_pay_again() {
     let bank = Arc::new(Bank::default());
     let PaymentFixture { world, showtime, .. } = PaymentFixture::of(World::new(), &bank).await;
@@ -325,21 +309,19 @@ async fn charge_timeout_warns_buyer_not_to_pay_again() {
 
 #[tokio::test(start_paused = true)]
 async fn timed_out_charge_is_reported_unknown_then_recorded() {
-    for level in [2, LEVEL_MAX] {
-        let bank = Arc::new(Bank::default());
-        let fixture = PaymentFixture::of(World::at_level(level), &bank).await;
-        let order = fixture.order(json!({"seats": ["Stalls-A-1"]})).await;
-        bank.seconds.store(25, Ordering::SeqCst);
-        let asked_at = tokio::time::Instant::now();
-        fixture.pay(&order).await.expect_problem(503, "outcome_unknown");
-        assert!(asked_at.elapsed() < support::config().request_timeout, "the response precedes the request timeout");
-        fixture.until(&order, |order| order["state"] == "completed").await;
-        bank.seconds.store(0, Ordering::SeqCst);
-        assert_eq!(fixture.pay(&order).await.expect(StatusCode::OK)["status"], "succeeded");
-        assert_eq!(bank.balance(), 5_000);
+    let bank = Arc::new(Bank::default());
+    let fixture = PaymentFixture::of(World::new(), &bank).await;
+    let order = fixture.order(json!({"seats": ["Stalls-A-1"]})).await;
+    bank.seconds.store(25, Ordering::SeqCst);
+    let asked_at = tokio::time::Instant::now();
+    fixture.pay(&order).await.expect_problem(503, "outcome_unknown");
+    assert!(asked_at.elapsed() < support::config().request_timeout, "the response precedes the request timeout");
+    fixture.until(&order, |order| order["state"] == "completed").await;
+    bank.seconds.store(0, Ordering::SeqCst);
+    assert_eq!(fixture.pay(&order).await.expect(StatusCode::OK)["status"], "succeeded");
+    assert_eq!(bank.balance(), 5_000);
 
-        fixture.refund(&order, json!({"reason": "ill"})).await.expect(StatusCode::ACCEPTED);
-        fixture.until(&order, |order| order["state"] == "refunded").await;
-        assert_eq!(bank.balance(), 0);
-    }
+    fixture.refund(&order, json!({"reason": "ill"})).await.expect(StatusCode::ACCEPTED);
+    fixture.until(&order, |order| order["state"] == "refunded").await;
+    assert_eq!(bank.balance(), 0);
 }

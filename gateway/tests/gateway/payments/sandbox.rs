@@ -5,7 +5,6 @@ use crate::support::{World, eur};
 use http::StatusCode;
 use serde_json::{Value, json};
 use std::sync::Arc;
-use vestibule_engine::LEVEL_MAX;
 use vestibule_fakes::Service;
 use vestibule_gateway::Gateway;
 use vestibule_payments::{Accounts, Transport, settings};
@@ -109,25 +108,6 @@ async fn a_refund_arrives_hangs_fails_or_bounces() {
         one.until_transactions(&order, &format!("payment done 5000, {at_last}")).await;
         assert_eq!(one.get_order(&order).await["state"] == "refunded", at_last.contains("done"), "{refunds}");
     }
-}
-
-#[tokio::test(start_paused = true)]
-async fn test_cards_sell_while_the_cluster_is_upgraded() {
-    let world = World::at_level(2);
-    let shop = Shop::open(world.another_gateway_with_sandbox(), ORGANISATION).await;
-    let before = shop.order("A-1").await;
-    let after = shop.order("B-1").await;
-    assert_eq!(shop.pay(&before, "page").await.code(), "upgrading");
-    for order in [&before, &after] {
-        shop.pay_by(order, "card", json!({"type": "card", "token": "tok_ok"})).await.expect(StatusCode::OK);
-    }
-    shop.refund(&before, json!({})).await;
-    shop.until(&before, "state", "refunded").await;
-
-    world.cluster.raise_to(LEVEL_MAX);
-    assert_eq!(shop.refund(&after, json!({})).await["paidBackBy"], "provider");
-    shop.until(&after, "state", "refunded").await;
-    assert_eq!(lines(&shop.read("/ledger").await["sums"], &["/paid/amount", "/net/amount"])[0], "10000 0");
 }
 
 #[tokio::test(start_paused = true)]

@@ -193,18 +193,6 @@ async fn wizard_imports_and_edits_ticket_types() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn pricing_is_hidden_below_level_4() {
-    let world = World::at_level(3).with_public_url(ORIGIN);
-    let (_, id) = create(&world, json!({})).await;
-    post(&world, &id, "ticket-types", json!({"version": 0, "items": [child()]})).await.expect_problem(503, "upgrading");
-    let mut staff = signed_in(&world, ORGANISATION).await;
-    assert!(!staff.open(&format!("/organiser/showtimes/{id}/sale")).await.contains("Ticket types"));
-    let draft = import_seat_list(&world).await;
-    assert!(types(&world, &draft).await.is_empty());
-    assert!(staff.open(&format!("/organiser/drafts/{draft}/house")).await.contains("“Concession”, “Child”"));
-}
-
-#[tokio::test(start_paused = true)]
 async fn buyers_read_only_the_public_ticket_types() {
     let world = World::new().with_public_url(ORIGIN);
     let (_, id) = create(&world, json!({})).await;

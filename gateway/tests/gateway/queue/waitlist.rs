@@ -1,6 +1,5 @@
 //! The waitlist, from joining to the purchase of an offer, through the API, the pages and the relay.
 
-use crate::support::World;
 use crate::support::browser::{Browser, signed_in};
 use crate::support::notifications::{Receiver, RelayFixture, assert_contains_all, link_in};
 use crate::support::shop::{HOUR, ORGANISATION, Order, SECOND, text};
@@ -254,16 +253,6 @@ async fn entry_without_an_order_is_exported_found_and_erased() {
     for (token, path) in entries {
         assert_eq!(world.result(&token, &format!("GET {path}")).await, "no_such_entry");
     }
-}
-
-#[tokio::test(start_paused = true)]
-async fn waitlist_is_unavailable_until_the_cluster_is_upgraded() {
-    let world = World::at_level(3);
-    let showtime = world.showtime(json!({"method": "passthrough", "waitlist": true})).await;
-    let path = format!("/showtimes/{showtime}");
-    let guest = world.guest().await;
-    world.api(&guest, &format!("POST {path}/waitlist"), json!({"quantity": 1})).await.expect_problem(503, "upgrading");
-    assert_eq!(Browser::new(&world).open(&path).await.status, 200);
 }
 
 #[tokio::test(start_paused = true)]

@@ -90,16 +90,13 @@ async fn invalid_settings_name_their_field_and_create_nothing() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn rooms_are_limited_and_need_level_4() {
+async fn rooms_are_limited() {
     let world = World::new();
     for _ in 0..50 {
         create(&world, json!({})).await;
     }
     let refused = organiser_call(&world, "POST", "/api/v1/rooms", input(json!({}))).await.json();
     assert_eq!(refused["detail"], "an organisation can have at most 50 rooms: delete one");
-
-    let old = World::at_level(3);
-    organiser_call(&old, "POST", "/api/v1/rooms", input(json!({}))).await.expect_problem(503, "upgrading");
 }
 
 #[tokio::test(start_paused = true)]

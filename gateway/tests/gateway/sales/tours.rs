@@ -239,15 +239,6 @@ async fn large_tour_keeps_a_group_until_a_week_after_its_last_round() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn tours_wait_for_the_upgrade() {
-    let world = World::at_level(5);
-    let staff = world.organizer().await;
-    let event = world.ok(&staff, "POST /events", json!({"title": "Hamlet"})).await;
-    let body = json!({"eventId": event["eventId"], "rounds": [{}]});
-    assert_eq!(world.api(&staff, "POST /tours", body).await.code(), "upgrading");
-}
-
-#[tokio::test(start_paused = true)]
 async fn restore_pauses_the_round_and_keeps_the_limit() {
     let world = World::new();
     let tour = Tour::open(&world).await;

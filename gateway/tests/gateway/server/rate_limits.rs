@@ -2,14 +2,13 @@
 
 use crate::support;
 use crate::support::World;
-use crate::support::browser::{Browser, ORIGIN};
 use http::StatusCode;
 use serde_json::json;
 use std::collections::BTreeMap;
 use std::time::Duration;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::{TcpListener, TcpStream};
-use vestibule_gateway::{Gateway, GatewayConfig, HeavyWork, serve};
+use vestibule_gateway::{Gateway, GatewayConfig, serve};
 
 const SCHOOL: &str = "203.0.113.9";
 const OTHERS: &str = "198.51.100.4";
@@ -129,29 +128,4 @@ async fn retry_after_staggers_rejected_clients() {
     assert!(by_second.len() == 3 && by_second.values().all(|&count| count <= 2_000), "{by_second:?}");
     tokio::time::advance(Duration::from_secs(5)).await;
     assert_eq!(world.get("/health/live").send().await.header("retry-after"), "1");
-}
-
-/// Buyers from last year's sale all return at the same moment, with cookies of the same age.
-#[tokio::test]
-async fn cookie_renewals_are_staggered() {
-    let pooled = GatewayConfig { heavy_work: HeavyWork::Pool(1), ..support::config() };
-    // Below level 3, cookies are signed with RSA in the pool. Ed25519 signatures are cheap, and never wait.
-    let world = World::at_level(2).another_gateway_with(pooled).with_public_url(ORIGIN);
-    let showtime = world.showtime(json!({"opensAt": "2026-11-20T09:00:00Z"})).await;
-    let mut ann = Browser::new(&world);
-    ann.open(&format!("/showtimes/{showtime}")).await;
-    ann.submit(&format!("/showtimes/{showtime}/join"), &[]).await;
-    let cookie = format!("__Host-session={}", ann.cookies["__Host-session"]);
-    let day = Duration::from_secs(24 * 60 * 60);
-    let renewed = async |count: usize| {
-        let request = || world.plain("GET", "/").header("accept", "text/html").header("cookie", &cookie).send();
-        let answers = futures::future::join_all((0..count).map(|_| request())).await;
-        answers.iter().filter(|answer| answer.header("set-cookie").starts_with("__Host-session=")).count()
-    };
-    world.jump(day * 201);
-    assert_eq!(renewed(1).await, 1);
-    assert!((1..40).contains(&renewed(40).await));
-    // A postponed renewal does not cost a buyer their queue position.
-    world.jump(day * 160);
-    assert_eq!(renewed(40).await, 40);
 }

@@ -1,7 +1,6 @@
 //! JWT validation, and the signing keys that all gateways share.
 
 use crate::support;
-use crate::support::browser::{Browser, ORIGIN};
 use crate::support::{START, World, keys};
 use aws_lc_rs::rsa::KeySize;
 use aws_lc_rs::signature::{
@@ -14,7 +13,6 @@ use jsonwebtoken::{Algorithm, DecodingKey, Validation};
 use serde_json::{Value, json};
 use std::time::Duration;
 use vestibule_cluster::Cluster;
-use vestibule_engine::LEVEL_MAX;
 use vestibule_engine::{Directory, DirectoryCommand, Envelope, GroupId, RotateTokenKey, TokenKey};
 use vestibule_gateway::GatewayConfig;
 
@@ -480,32 +478,4 @@ async fn refresh_key_cache(world: &World) {
     world.advance(Duration::from_secs(61)).await;
     world.guest().await;
     world.advance(Duration::from_secs(1)).await;
-}
-
-#[tokio::test(start_paused = true)]
-async fn cookies_get_a_faster_format_once_every_gateway_reads_them() {
-    let world = World::at_level(2).with_public_url(ORIGIN);
-    let showtime = world.showtime(json!({"opensAt": "2026-11-20T09:00:00Z"})).await;
-    let algorithm = |token: &str| jsonwebtoken::decode_header(token).unwrap().alg;
-    let new_cookie = async || {
-        let mut browser = Browser::new(&world);
-        browser.open(&format!("/showtimes/{showtime}")).await;
-        browser.submit(&format!("/showtimes/{showtime}/join"), &[]).await;
-        browser.cookies["__Host-session"].clone()
-    };
-    let before = new_cookie().await;
-    world.cluster.raise_to(4);
-    refresh_key_cache(&world).await;
-    let after = new_cookie().await;
-    world.cluster.raise_to(LEVEL_MAX);
-    refresh_key_cache(&world).await;
-    let latest = new_cookie().await;
-    assert!(latest.starts_with("guest."), "{latest}");
-    assert_eq!([&before, &after].map(|token| algorithm(token)), [Algorithm::RS256, Algorithm::EdDSA]);
-    assert_eq!(algorithm(&world.guest().await), Algorithm::RS256, "guest tokens use RS256, which clients may rely on");
-    // All guests keep their queue positions, even on a gateway that has never seen them.
-    let other = world.another_gateway();
-    for token in [before, after, latest] {
-        other.post(&format!("/showtimes/{showtime}/queue/entries")).token(&token).send().await.expect(StatusCode::OK);
-    }
 }

@@ -23,7 +23,8 @@ fn node(state: NodeState) -> ObservedNode {
         is_healthy: true,
         is_disk_full: false,
         is_memory_spent: false,
-        level_max: 1,
+        level_max: LEVEL_SERVED_MIN,
+        is_outdated: false,
     }
 }
 
@@ -45,8 +46,8 @@ fn group(wanted: &[NodeId], leader: NodeId, voters: &[NodeId]) -> ObservedGroup 
             is_committed: true,
             membership: membership(5),
             last_log_index: 1_000,
-            level: 1,
-            has_history: false,
+            level: LEVEL_SERVED_MIN,
+            has_history: true,
             matched: voters.iter().map(|voter| (*voter, 1_000)).collect(),
             cost: 0,
             opening: None,
@@ -412,6 +413,25 @@ fn obstacles_are_reported() {
 }
 
 #[test]
+fn old_data_is_raised_despite_a_dead_node_and_a_hold() {
+    let old = |level| {
+        let mut old = group(&[1, 2, 3], 1, &[1, 2, 3]);
+        old.leader_view.iter_mut().for_each(|led| led.level = level);
+        old
+    };
+    let raised = |directory, change: fn(&mut ObservedNode)| {
+        let mut view = view(&THREE, vec![old(directory), old(3)]);
+        change(view.nodes.get_mut(&3).expect("the node exists"));
+        Vec::from_iter(steps(&view).into_iter().filter(|step| matches!(step, Step::Raise { .. })))
+    };
+    let raise = |group| [Step::Raise { group: GroupId(group), to: LEVEL_SERVED_MIN }];
+    assert_eq!(raised(3, |node| node.is_reachable = false), raise(0));
+    assert_eq!(raised(3, |node| node.level_max = 3), raise(0), "a hold, or an old client");
+    assert_eq!(raised(LEVEL_SERVED_MIN, |node| node.is_reachable = false), raise(1));
+    assert_eq!(raised(3, |node| node.is_outdated = true), [], "an old node is still running");
+}
+
+#[test]
 fn level_is_raised_directory_first_once_all_support_it() {
     let all = || group(&[1, 2, 3], 1, &[1, 2, 3]);
     let mut view = view(&THREE, vec![all(), all(), all()]);
@@ -419,11 +439,11 @@ fn level_is_raised_directory_first_once_all_support_it() {
         let steps = steps(view).into_iter();
         steps.filter(|step| matches!(step, Step::Raise { .. })).collect::<Vec<_>>()
     };
-    let raise = |group| Step::Raise { group: GroupId(group), to: 2 };
-    view.nodes.get_mut(&1).expect("the node exists").level_max = 2;
-    view.nodes.get_mut(&2).expect("the node exists").level_max = 3;
+    let raise = |group| Step::Raise { group: GroupId(group), to: 7 };
+    view.nodes.get_mut(&1).expect("the node exists").level_max = 7;
+    view.nodes.get_mut(&2).expect("the node exists").level_max = 8;
     assert_eq!(raised(&view), [], "node 3 cannot follow");
-    view.nodes.get_mut(&3).expect("the node exists").level_max = 2;
+    view.nodes.get_mut(&3).expect("the node exists").level_max = 7;
     view.nodes.get_mut(&2).expect("the node exists").is_reachable = false;
     assert_eq!(raised(&view), [], "node 2 may come back with an older program");
     view.nodes.get_mut(&2).expect("the node exists").is_reachable = true;
@@ -437,7 +457,7 @@ fn level_is_raised_directory_first_once_all_support_it() {
         led.level = level;
         led.has_history = has_history;
     };
-    set(0, 2, true);
-    set(1, 2, false);
+    set(0, 7, true);
+    set(1, 7, false);
     assert_eq!(raised(&view), [raise(1), raise(2)], "a restored group's level is raised again");
 }

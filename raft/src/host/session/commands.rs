@@ -9,13 +9,10 @@ use crate::types::{LogId, NodeId, to_log_id};
 use crate::wal::LogPosition;
 use std::sync::Arc;
 use vestibule_cluster::wire::encode_message;
-use vestibule_engine::{Growth, Level, Refusal, Reply};
+use vestibule_engine::{Growth, LEVEL_SERVED_MIN, Level, Refusal, Reply};
 use vestibule_proto::v1;
 use vestibule_proto::v1::failure::Kind;
 use vestibule_trace::Span;
-
-/// Gateways below this level do not support [`Kind::ShortOfMemory`], and would retry the command.
-const SHORT_OF_MEMORY_LEVEL: Level = 3;
 
 /// A command's reply, and the entry that contained it.
 pub(super) type CommandResult = Result<(Reply, LogId), v1::Failure>;
@@ -66,6 +63,10 @@ impl GroupCommands {
         if !is_leader {
             return Err(not_leader(group.leader()));
         }
+        if *level < LEVEL_SERVED_MIN && !checked.is_for_operators {
+            // The caller retries, and the controller raises the group within moments.
+            return Err(failure(Kind::Unavailable, format!("{} is at level {level}, and is being raised", group.id)));
+        }
         if checked.level > *level {
             let detail =
                 format!("the command needs level {}, but {} is still at level {level}", checked.level, group.id);
@@ -79,13 +80,7 @@ impl GroupCommands {
             Growth::Catalogue => "venues, drafts and performances",
             Growth::Line => "places in line",
         };
-        if caller.level >= SHORT_OF_MEMORY_LEVEL {
-            return Err(failure(Kind::ShortOfMemory, format!("node {lacking} has too little memory for new {what}")));
-        }
-        Ok(Some(match growth {
-            Growth::Catalogue => Refusal::AtCapacity { what: format!("the {what} that fit into memory") },
-            Growth::Line => Refusal::QueueFull,
-        }))
+        Err(failure(Kind::ShortOfMemory, format!("node {lacking} has too little memory for new {what}")))
     }
 
     /// The reply to a command that is refused without being proposed.

@@ -31,7 +31,7 @@ use tokio::time::Instant;
 use tonic::Status;
 use vestibule_cluster::pending::PendingRequests;
 use vestibule_cluster::wire::take_batch;
-use vestibule_engine::{GroupId, Level};
+use vestibule_engine::{GroupId, LEVEL_SERVED_MIN, Level};
 use vestibule_proto::v1;
 use vestibule_proto::v1::failure::Kind;
 use vestibule_sync::proposal_queue::Asker;
@@ -69,15 +69,10 @@ pub(crate) struct Sessions {
     pub(crate) count: AtomicU64,
 }
 
-/// The error message, if the client's level is too old for the group's.
+/// The error message, if the client is too old for the group's level or for this program.
 pub(super) fn outdated_client_error(client: Level, group: Level) -> Option<String> {
-    let reason = || {
-        format!(
-            "the cluster is at level {group}, but this client supports only up to {client}: upgrade to a newer \
-     version"
-        )
-    };
-    (client < group).then(reason)
+    let required = group.max(LEVEL_SERVED_MIN);
+    (client < required).then(|| format!("the cluster needs level {required}, but this client supports only up to {client}: upgrade to a newer version"))
 }
 
 impl Sessions {

@@ -13,8 +13,7 @@ use tokio_stream::wrappers::TcpListenerStream;
 use vestibule_cluster::admin::Admin;
 use vestibule_cluster::{Cluster, GrpcCluster, ProposeError};
 use vestibule_engine::{
-    CreateOrganisation, Directory, DirectoryCommand, Envelope, GroupId, LEVEL_MAX, Level, Reply, RequestId, Timestamp,
-    UserId,
+    CreateOrganisation, Directory, DirectoryCommand, Envelope, GroupId, Reply, RequestId, Timestamp, UserId,
 };
 use vestibule_raft::data::{DataDir, DataDirError};
 use vestibule_raft::node::{Node, NodeConfig, NodeSeams, Version};
@@ -68,8 +67,6 @@ pub(crate) struct TestCluster {
     /// The cap on the free space that each node's disk reports.
     pub(crate) free_space: BTreeMap<u64, FreeSpace>,
     pub(crate) memories: BTreeMap<u64, FakeMemoryMeter>,
-    /// The level that the nodes support.
-    level: Level,
     /// Changes the settings of every node.
     tune: fn(&mut NodeConfig),
 }
@@ -90,16 +87,7 @@ impl TestCluster {
         Self::bootstrap(count, absent, |_| {}).await
     }
 
-    /// Starts a cluster whose nodes support only levels up to `level`.
-    pub(crate) async fn with_level(count: u64, level: Level) -> Self {
-        Self::bootstrap_at_level(level, count, &[], |_| {}).await
-    }
-
     async fn bootstrap(count: u64, absent: &[u64], tune: fn(&mut NodeConfig)) -> Self {
-        Self::bootstrap_at_level(LEVEL_MAX, count, absent, tune).await
-    }
-
-    async fn bootstrap_at_level(level: Level, count: u64, absent: &[u64], tune: fn(&mut NodeConfig)) -> Self {
         // `RUST_LOG=info cargo test …` shows the logs of the nodes.
         let _ = tracing_subscriber::fmt()
             .with_test_writer()
@@ -113,7 +101,6 @@ impl TestCluster {
             delays: BTreeMap::new(),
             free_space: BTreeMap::new(),
             memories: BTreeMap::new(),
-            level,
             tune,
         };
         let mut listeners = BTreeMap::new();
@@ -142,7 +129,7 @@ impl TestCluster {
         let memory = self.memories.entry(id).or_default().clone();
         let directory = self.directory_of(id);
         let clock = Arc::new(clock);
-        let version = Version { level: self.level, ..Version::default() };
+        let version = Version::default();
         let machine = (delay, room, memory, version);
         let running = start(&directory, config, self.tune, listener, clock, machine).await;
         self.nodes.insert(id, running);

@@ -6,9 +6,9 @@ use vestibule_engine::{Event, QueueState, TicketState};
 
 impl QueueModel {
     /// Records whether a buyer is waiting while no seat is free.
-    pub(super) fn record_sold_out(&mut self, free: Option<u64>) {
+    pub(super) fn record_sold_out(&mut self, free: u64) {
         let waits = self.tickets.iter().any(|ticket| ticket.state == TicketState::Waiting);
-        self.was_sold_out |= self.state == QueueState::Open && waits && free == Some(0);
+        self.was_sold_out |= self.state == QueueState::Open && waits && free == 0;
     }
 
     /// The coverage probes hit by a call that was just applied.

@@ -47,9 +47,8 @@ pub(super) struct Occupancy {
 
 impl Ticket {
     /// Records that the buyer was called, claimed admission or was reported active.
-    pub(super) fn record_activity(&mut self, at: Timestamp, notices_absence: bool) {
-        let latest = notices_absence.then_some(at);
-        self.heard = BuyerActivity { earliest: at, latest, may_be_gone: false, is_gone: false };
+    pub(super) fn record_activity(&mut self, at: Timestamp) {
+        self.heard = BuyerActivity { earliest: at, latest: Some(at), may_be_gone: false, is_gone: false };
     }
 
     /// Records that the buyer has a hold.
@@ -67,7 +66,7 @@ impl QueueModel {
             if let Ok(ticket) = self.ticket(number)
                 && is_inside(ticket.state)
             {
-                ticket.record_activity(now, true);
+                ticket.record_activity(now);
             }
         }
         let Reports { since, last } = &mut self.reports;
@@ -104,18 +103,16 @@ impl QueueModel {
     }
 
     /// After a call, checks that the concurrency limit holds and that every called buyer can find a seat.
-    pub(super) fn check_capacity(&self, free: Option<u64>, holders: &BTreeSet<TicketNumber>) -> Result<(), String> {
+    pub(super) fn check_capacity(&self, free: u64, holders: &BTreeSet<TicketNumber>) -> Result<(), String> {
         let room = self.room(holders);
         let max = u64::from(self.sale.admission.active_max);
         if room.taken_min > max {
             return Err(format!("{} buyers are active, but the concurrency limit is {max}", room.taken_min));
         }
-        match free {
-            Some(free) if room.empty_min > free => {
-                Err(format!("{} active buyers have no hold, but only {free} seats are free", room.empty_min))
-            }
-            _ => Ok(()),
+        if room.empty_min > free {
+            return Err(format!("{} active buyers have no hold, but only {free} seats are free", room.empty_min));
         }
+        Ok(())
     }
 
     /// After a log entry, checks that the queue has not stalled without a reason. `free` is the number of seats that
@@ -123,14 +120,14 @@ impl QueueModel {
     pub(super) fn check_progress(
         &mut self,
         now: Timestamp,
-        free: Option<u64>,
+        free: u64,
         holders: &BTreeSet<TicketNumber>,
     ) -> Result<(), String> {
         let room = self.room(holders);
         let max = u64::from(self.sale.admission.active_max);
         let waiting = self.tickets.iter().filter(|ticket| ticket.state == TicketState::Waiting).count();
-        let has_room = room.taken_max < max && free.is_none_or(|free| room.empty_max < free);
-        let has_room = has_room && !self.lacks_seats_for_winner(free.unwrap_or_default());
+        let has_room = room.taken_max < max && room.empty_max < free;
+        let has_room = has_room && !self.lacks_seats_for_winner(free);
         if self.state != QueueState::Open || waiting == 0 || !has_room {
             self.stalled_since = None;
             return Ok(());
@@ -142,7 +139,7 @@ impl QueueModel {
         }
         Err(format!(
             "the queue stalled from {since:?} to {now:?} with {waiting} buyers waiting (occupancy: {room:?}, \
-             concurrency limit: {max}, free seats: {free:?})"
+             concurrency limit: {max}, free seats: {free})"
         ))
     }
 }

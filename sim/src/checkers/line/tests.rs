@@ -73,7 +73,7 @@ fn only_an_undone_opening_renews_the_burst() {
         let events = [Event::QueueOpened, join(1), join(2), call(1), interruption, Event::QueueOpened, call(2)];
         let template = Stage::without_queue().create().played[0].commands[0].events[0].clone();
         let record = |event| EventRecord { at: Timestamp(0), event, ..template.clone() };
-        events.into_iter().try_for_each(|event| queue.event(&record(event), LEVEL_MAX))
+        events.into_iter().try_for_each(|event| queue.event(&record(event)))
     };
     call_again_after(Event::PrequeueStarted).expect("an opening starts with a full burst");
     let error = call_again_after(Event::QueueClosed).expect_err("a closed queue earns no burst");
@@ -105,7 +105,7 @@ fn detects_replica_queue_differing_from_log() {
     checker.finish(&last).expect_err("an empty replica must fail");
 }
 
-/// Runs a sale under the newest rules, or under older rules presented to the checker as the newest.
+/// Runs a sale under the newest rules, or under old ones that stand in for a faulty engine.
 pub(super) fn run_sale(
     is_new: bool,
     admission: Admission,
@@ -114,8 +114,7 @@ pub(super) fn run_sale(
     let sale = Sale { admission, seats_per_hold_max: 12, seats_per_buyer_max: 200, ..Sale::default() };
     let mut stage = Stage::new(sale);
     let raise = |to| ShardCommand::RaiseLevel(RaiseLevel { to, history: 1 });
-    let mut raised = stage.run(raise(if is_new { LEVEL_MAX } else { LEVEL_OF_PRESENCE - 1 }));
-    raised.played[0].commands[0].ask = Ask::Shard(Box::new(raise(LEVEL_MAX)));
+    let raised = stage.run(raise(if is_new { LEVEL_MAX } else { 2 }));
     let opened = stage.open();
     joined([raised, opened].into_iter().chain(script(&mut stage)))
 }

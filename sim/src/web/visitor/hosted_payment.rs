@@ -22,7 +22,7 @@ impl Visitor<'_> {
     /// Opens the hosted payment page, takes a random action there and may return to the shop.
     pub(super) async fn pay_on_hosted_page(&mut self, access: &Token, order: OrderId) {
         let Some(tab) = self.open_tab(access, order).await else {
-            // A group at an older level does not support hosted payments.
+            // The buyer tries a test card instead.
             return self.pay(access, order, "tok_ok").await;
         };
         let books = &self.shop.web.books;

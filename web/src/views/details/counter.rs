@@ -48,8 +48,6 @@ pub enum CounterPage {
     Performances {
         /// Today's and later performances, in order.
         rows: Vec<CounterPerformance>,
-        /// Whether the cluster's version is too old for counter sales.
-        is_upgrading: bool,
     },
     /// Selling for one performance (`/organiser/box-office/{showtime}`).
     Sale(Box<CounterForm>),

@@ -23,8 +23,6 @@ pub enum SettingsPage {
     Tax {
         /// The form fields.
         forms: Forms,
-        /// Whether the cluster can issue receipts.
-        is_supported: bool,
         /// The title and start of the first performances that do not have the saved terms.
         behind: Vec<(String, Moment)>,
         /// The number of all those performances.
@@ -101,8 +99,6 @@ pub struct PerformanceNav {
     pub show: Show,
     /// Whether it is cancelled.
     pub is_canceled: bool,
-    /// Whether the cluster has ticket types and promo codes.
-    pub has_pricing: bool,
     /// The id and start of the event's performances, soonest first.
     pub dates: Vec<(String, Moment)>,
 }

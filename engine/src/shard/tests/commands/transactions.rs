@@ -330,7 +330,7 @@ fn offer_transfer() -> Entry {
         generate: |dice, model, of| {
             let until = model.now + Millis(dice.pick(&[500, 20_000, 700_000, 1 << 40]));
             let terms = TransferTerms { days: dice.pick(&[0, 1, 1, 7, 90, 90]), until };
-            offer_transfer_command(of.showtime, Some(terms).filter(|_| !dice.one_in(8)))
+            offer_transfer_command(of.showtime, (!dice.one_in(8)).then_some(terms))
         },
     }
 }

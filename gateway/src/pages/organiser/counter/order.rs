@@ -107,7 +107,7 @@ fn printable_tickets(
     sort_passes(&mut passes, layout);
     let place = |line_id: LineId| line_id.as_standing().map_or(line_id, |(area, _)| LineId::standing(area, 0));
     let printable = |pass: OrderPass| {
-        let line = pass.line.filter(|line| only.as_ref().is_none_or(|only| only.contains(&place(line.spot))))?;
+        let line = Some(pass.line).filter(|line| only.as_ref().is_none_or(|only| only.contains(&place(line.spot))))?;
         Some((line_ticket(layout, &line), pass.number, pass.pass.code?))
     };
     passes.into_iter().filter_map(printable).collect()

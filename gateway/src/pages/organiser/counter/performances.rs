@@ -1,6 +1,5 @@
 //! The start page of the box office: today's performances, then the next ones.
 
-use crate::common::cluster_level::Feature;
 use crate::common::time_zones;
 use crate::http::problem::Problem;
 use crate::pages::shared::pager::Pager;
@@ -24,15 +23,11 @@ const LONGEST_DAY_MILLIS: u64 = 25 * 60 * 60 * 1_000;
 pub(crate) async fn list(caller: Caller, mut visit: Visit) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let organisation = caller.organiser()?.organisation()?;
-    let is_upgrading = !with_retry(|| app.ctx.level.supports(Feature::Counter)).await?;
     let now = app.ctx.clock.now();
     let period = Period::Current(Timestamp(now.0.saturating_sub(LONGEST_DAY_MILLIS)));
     let mut dates = with_retry(|| app.ctx.calendar(organisation, period)).await?;
     // A performance is listed until it ends, and for the whole day on which it starts.
     dates.retain(|it| now < it.time.end.max(it.first_day_ends_at));
-    if is_upgrading {
-        dates.clear();
-    }
     let page = Pager::of(&visit.path).by_calendar(&dates);
     visit.details.pager = page.pager;
     let found = with_retry(|| app.ctx.offered_on(page.items)).await?;
@@ -42,7 +37,7 @@ pub(crate) async fn list(caller: Caller, mut visit: Visit) -> Result<Response, P
         Some(Availability::Left(left)) => Some(row(it, Some(left), now)),
         None => Some(row(it, None, now)),
     });
-    let page = Page::Counter(CounterPage::Performances { rows: rows.collect(), is_upgrading });
+    let page = Page::Counter(CounterPage::Performances { rows: rows.collect() });
     let settings = FrameSettings { heading: app.ctx.organisation_name(organisation).await, ..FrameSettings::default() };
     visit.render(StatusCode::OK, &page, settings).await
 }

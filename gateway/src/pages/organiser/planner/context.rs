@@ -1,7 +1,6 @@
 //! The data shared by all steps of the planner.
 
 use crate::cache::Layout;
-use crate::common::cluster_level::Feature;
 use crate::http::problem::Problem;
 use crate::pages::shared::local_time::VenueTimeZone;
 use crate::pages::shared::retry::with_retry;
@@ -24,8 +23,6 @@ pub(super) struct PlannerContext {
     pub(super) conflicts: Option<Vec<SavedField>>,
     /// The title of the existing event, if the draft adds a showtime to one.
     pub(super) existing_title: Option<String>,
-    /// Whether the cluster has ticket types.
-    pub(super) has_pricing: bool,
     pub(super) now: Timestamp,
 }
 
@@ -38,7 +35,6 @@ impl PlannerContext {
             Some(event) => Some(with_retry(|| app.catalogue.get_event(event, Some(caller))).await?.0.details.title),
             None => None,
         };
-        let has_pricing = with_retry(|| app.ctx.level.supports(Feature::Pricing)).await?;
         let now = app.ctx.clock.now();
         let app = Arc::clone(app);
         Ok(Self {
@@ -50,7 +46,6 @@ impl PlannerContext {
             layout,
             conflicts: None,
             existing_title: known,
-            has_pricing,
             now,
         })
     }
@@ -63,18 +58,7 @@ impl PlannerContext {
         outline.event.city = venues.last().map(|venue| venue.city.clone()).unwrap_or_default();
         let now = app.ctx.clock.now();
         let app = Arc::clone(app);
-        Ok(Self {
-            app,
-            caller,
-            draft: None,
-            outline,
-            venues,
-            layout: None,
-            conflicts: None,
-            existing_title: None,
-            has_pricing: false,
-            now,
-        })
+        Ok(Self { app, caller, draft: None, outline, venues, layout: None, conflicts: None, existing_title: None, now })
     }
 
     pub(super) fn clock(&self) -> VenueTimeZone {

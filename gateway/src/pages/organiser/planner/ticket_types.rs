@@ -55,7 +55,7 @@ pub(super) fn apply_form(
     parse_amount: impl Fn(&str) -> Result<i64, PlannerFieldError>,
     wrong: &mut PlannerErrors,
 ) {
-    let Some(layout) = context.layout.as_ref().filter(|_| context.has_pricing && form.has("type-0")) else { return };
+    let Some(layout) = context.layout.as_ref().filter(|_| form.has("type-0")) else { return };
     let mut types: Vec<TicketTypeSpec> = Vec::new();
     for row in 0..TICKET_TYPES_MAX {
         let field = format!("type-{row}");
@@ -136,9 +136,9 @@ pub(super) fn add_rows(context: &PlannerContext, form: Option<&Form>, details: &
     details.type_limits = Some(SerialisedView::part(&limits));
 }
 
-/// The saved types and the empty rows. There are none if the cluster has no ticket types yet.
+/// The saved types and the empty rows.
 fn rows(context: &PlannerContext, form: Option<&Form>) -> Vec<PlannedTypeRow> {
-    let Some(layout) = context.layout.as_ref().filter(|_| context.has_pricing) else { return Vec::new() };
+    let Some(layout) = context.layout.as_ref() else { return Vec::new() };
     let saved = &context.outline.ticket_types;
     let view = |row: usize| {
         let price = |(at, category): (usize, &vestibule_engine::Category)| {
@@ -180,7 +180,7 @@ pub(super) fn import(context: &mut PlannerContext, listed: &[ListedTicketType]) 
     if let Some(currency) = outline.currency {
         outline.ticket_types.iter_mut().for_each(|it| it.prices.retain(|_, price| price.currency == currency));
     }
-    let target = context.layout.as_ref().zip(outline.currency).filter(|_| context.has_pricing);
+    let target = context.layout.as_ref().zip(outline.currency);
     let mut unread = Vec::new();
     for ListedTicketType { name, prices, .. } in listed {
         let known = outline.ticket_types.iter().position(|it| it.name.eq_ignore_ascii_case(name));

@@ -3,7 +3,6 @@
 
 use super::context::PlannerContext;
 use super::schedule::DEFAULT_PREQUEUE_LEAD;
-use crate::common::cluster_level::Feature;
 use crate::http::problem::Problem;
 use crate::pages::organiser::fields::PlannerErrors;
 use crate::pages::shared::form::Form;
@@ -22,14 +21,9 @@ async fn joinable_tour(context: &PlannerContext) -> Result<Option<TourId>, Probl
     Ok(tours.iter().filter_map(|status| status.tour()).rfind(|tour| !tour.dates.is_empty()).map(|tour| tour.tour))
 }
 
-async fn can_have_rounds(context: &PlannerContext) -> Result<bool, Problem> {
-    let has_queue = matches!(context.outline.sale.method, Method::Draw | Method::Fifo);
-    Ok(has_queue && context.app.ctx.level.supports(Feature::Tours).await?)
-}
-
 pub(super) async fn add_choices(context: &PlannerContext, details: &mut PlannerDetails) -> Result<(), Problem> {
     details.joinable_tour = joinable_tour(context).await?.map(|tour| tour.to_string());
-    details.has_rounds = can_have_rounds(context).await?;
+    details.has_rounds = can_have_rounds(context);
     details.asks_picture = context.draft.as_ref().is_some_and(|draft| draft.event.is_none());
     Ok(())
 }
@@ -45,7 +39,7 @@ pub(super) async fn parse_choice(
         return Ok(TourChoice::Existing(tour));
     }
     let has_first_round = form.has("presale") || form.has("ballot");
-    if !(form.has("together") || has_first_round && can_have_rounds(context).await?) {
+    if !(form.has("together") || has_first_round && can_have_rounds(context)) {
         return Ok(TourChoice::Separate);
     }
     let sale = Sale { closes_at: None, waitlist: false, ..context.outline.sale.clone() };
@@ -114,4 +108,8 @@ pub(super) fn parse_general_opening(
         errors.insert("general".to_owned(), PlannerFieldError::Number);
     }
     opens_at
+}
+
+const fn can_have_rounds(context: &PlannerContext) -> bool {
+    matches!(context.outline.sale.method, Method::Draw | Method::Fifo)
 }

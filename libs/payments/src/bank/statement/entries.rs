@@ -143,8 +143,7 @@ impl Entries {
     fn next_checksum(&mut self, input: String) -> String {
         let hash = Sha256::new_with_prefix(&input);
         let before = self.occurrences.entry(input).or_default();
-        let mut checksum = format!("{:x}", hash.chain_update(before.to_string()).finalize());
-        checksum.truncate(32);
+        let checksum = super::hex(&hash.chain_update(before.to_string()).finalize()[..16]);
         *before += 1;
         checksum
     }

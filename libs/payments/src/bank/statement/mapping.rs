@@ -67,8 +67,7 @@ pub struct Sample {
 impl Sample {
     pub(super) fn of(table: &Table) -> Self {
         let headings: Vec<String> = table.headings.iter().map(|it| it.label.clone()).collect();
-        let mut layout = format!("{:x}", Sha256::digest(headings.join("\n")));
-        layout.truncate(16);
+        let layout = super::hex(&Sha256::digest(headings.join("\n"))[..8]);
         let row = |record: &Record| (0..headings.len()).map(|at| one_line(record.cell(at), EXCERPT_LEN_MAX)).collect();
         Self { layout, rows: table.records.iter().take(SAMPLE_ROWS_MAX).map(row).collect(), headings }
     }

@@ -36,10 +36,10 @@ fn planned_groups_activate_in_order_once_formed_and_upgraded() {
     let mut grown = view(&THREE, [1, 2, 1, 2, 1].map(|leader| group_with_cost(leader, 0)).into());
     grown.group_count = 1;
     for id in [0, 1, 2, 4] {
-        update_group(&mut grown, id, |group| group.leader_view.iter_mut().for_each(|led| led.level = 3));
+        update_group(&mut grown, id, |group| group.leader_view.iter_mut().for_each(|led| led.level = 7));
     }
     set_unreachable(&mut grown, 3);
-    assert_eq!(steps(&grown), [Step::ActivateGroups { from: 1, to: 2 }, Step::Raise { group: GroupId(3), to: 3 }]);
+    assert_eq!(steps(&grown), [Step::ActivateGroups { from: 1, to: 2 }, Step::Raise { group: GroupId(3), to: 7 }]);
     update_group(&mut grown, 2, |group| group.leader_view = None);
     assert!(!steps(&grown).iter().any(|step| matches!(step, Step::ActivateGroups { .. })));
 }
