@@ -7,7 +7,6 @@ macro_rules! codes {
     ($($status:literal $code:ident $name:literal $meaning:literal;)+) => {
         /// A machine-readable error code. Codes may be added but are never renamed.
         #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-        #[non_exhaustive]
         pub enum Code {
             $(#[doc = $meaning] $code,)+
         }
@@ -308,7 +307,6 @@ impl Code {
                 PassRefusal::ReturnsNotAllowed => Self::ReturnsNotAllowed,
                 PassRefusal::ReturnsClosed => Self::ReturnsClosed,
                 PassRefusal::NobodyWaiting => Self::NobodyWaiting,
-                _ => Self::Refused,
             },
             Refusal::Pricing(refusal) => match refusal {
                 PricingRefusal::PlaceNotHeld(_) => Self::NotHeld,
@@ -319,7 +317,6 @@ impl Code {
                 PricingRefusal::PromoCodeExpired => Self::PromoCodeExpired,
                 PricingRefusal::PromoCodeUsedUp => Self::PromoCodeUsedUp,
                 PricingRefusal::AmountChanged(_) => Self::AmountChanged,
-                _ => Self::Refused,
             },
             Refusal::Counter(refusal) => match refusal {
                 CounterRefusal::NotCounterSale => Self::NotCounterSale,
@@ -328,7 +325,6 @@ impl Code {
                 CounterRefusal::TicketRefunded => Self::PassRefunded,
                 CounterRefusal::SeatRefundedBefore => Self::SeatRefundedBefore,
                 CounterRefusal::DifferenceUnpaid => Self::DifferenceUnpaid,
-                _ => Self::Refused,
             },
             Refusal::Denied(denial) => match denial {
                 Denial::Credentials => Self::WrongCredentials,

@@ -8,7 +8,6 @@ use vestibule_engine::{LineId, OrderId};
 
 /// `pass_`, the digits of the order's id, and eight hex digits for the line.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct PassId {
     /// The order.
     pub order: OrderId,

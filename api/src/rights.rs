@@ -30,7 +30,6 @@ pub struct Right {
 
 /// A permission within an organisation. Each organisation route requires one scope; roles and API keys grant several.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum Scope {
     /// Allows listing showtimes. Every member has this scope.
     Shows,

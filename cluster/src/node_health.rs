@@ -19,7 +19,6 @@ pub(crate) const HUNG_MS: u32 = 5_000;
 
 /// A node's report on itself.
 #[derive(Clone, PartialEq, Eq, Message)]
-#[non_exhaustive]
 pub struct NodeHealth {
     /// The shortest of the last log syncs, or the age of the write in progress if that is longer.
     #[prost(uint32, tag = "1")]
@@ -64,7 +63,6 @@ pub struct NodeHealth {
 
 /// The state of continuous backup, as one node knows it.
 #[derive(Clone, Copy, PartialEq, Eq, Message)]
-#[non_exhaustive]
 pub struct ArchiveHealth {
     /// Everything older than this can be restored. `None` if nothing can, for lack of a full backup.
     #[prost(uint64, optional, tag = "1")]
@@ -106,7 +104,6 @@ impl NodeHealth {
 
 /// The latest reports of a cluster's nodes.
 #[derive(Debug, Clone, Default)]
-#[non_exhaustive]
 pub struct HealthReports {
     /// The reports, by node.
     pub nodes: BTreeMap<NodeId, NodeHealth>,

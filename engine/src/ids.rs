@@ -222,7 +222,6 @@ impl fmt::Display for RoomId {
 /// The text is not a valid [`RoomId`].
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("not an id: expected room and 13 characters of lower-case Crockford base32")]
-#[non_exhaustive]
 pub struct ParseRoomIdError;
 
 impl FromStr for RoomId {

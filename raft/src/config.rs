@@ -69,7 +69,6 @@ const ZONE_LEN_MAX: usize = 63;
 
 /// Additional node settings. Start from [`NodeOptions::default`].
 #[derive(Clone)]
-#[non_exhaustive]
 pub struct NodeOptions {
     /// Measures the node's memory. With the default meter, memory never counts as low.
     pub meter: Arc<dyn MemoryMeter>,

@@ -2,7 +2,6 @@
 
 /// A reason for stopping that a restart cannot fix.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Expulsion {
     /// The node was removed from the cluster.
     Removed,

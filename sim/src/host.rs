@@ -419,9 +419,7 @@ impl Machine {
 }
 
 fn node_options(id: NodeId, options: &Options) -> NodeOptions {
-    let mut node = NodeOptions::default();
-    node.zone = options.zone(id);
-    node.calm = REBALANCING_FREEZE;
+    let mut node = NodeOptions { zone: options.zone(id), calm: REBALANCING_FREEZE, ..NodeOptions::default() };
     if let Some(upgrade) = &options.upgrade {
         node.version.client_memory = upgrade.client_memory;
     }

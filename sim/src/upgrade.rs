@@ -8,11 +8,10 @@ use crate::history::Ask;
 use crate::names::host_name;
 use crate::options::Upgrade;
 use crate::plant::Plant;
-use crate::player::CommandResult;
 use crate::trace::Trace;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::time::Duration;
-use vestibule_engine::{GroupId, LEVEL_MAX, LEVEL_SERVED_MIN, Outcome, ShardCommand, ShowtimeId, TicketState, UserId};
+use vestibule_engine::{GroupId, LEVEL_MAX, LEVEL_SERVED_MIN, ShardCommand};
 use vestibule_raft::types::NodeId;
 
 /// How often to check whether a node has caught up.

@@ -106,7 +106,7 @@ async fn retry<T>(
     }
 }
 
-pub(crate) async fn init(nodes: Nodes, until: WaitArgs) -> anyhow::Result<ExitCode> {
+pub(crate) async fn init(nodes: Nodes, until: WaitArgs) -> anyhow::Result<()> {
     let admin = admin(&nodes)?;
     let deadline = Instant::now() + Duration::from_secs(until.timeout_seconds);
     // The nodes may still be starting.
@@ -129,7 +129,7 @@ pub(crate) async fn init(nodes: Nodes, until: WaitArgs) -> anyhow::Result<ExitCo
         (false, true) => println!("The cluster is initialised."),
         (false, false) => println!("The cluster was already initialised."),
     }
-    Ok(ExitCode::SUCCESS)
+    Ok(())
 }
 
 pub(crate) async fn finalize_upgrade(nodes: Nodes, until: WaitArgs) -> anyhow::Result<ExitCode> {

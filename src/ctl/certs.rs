@@ -41,7 +41,7 @@ pub(crate) async fn keep_renewing(args: &CertsArgs) -> anyhow::Result<ExitCode> 
 }
 
 /// Issues the requested certificates and prints their paths.
-pub(crate) fn issue(args: &CertsArgs) -> anyhow::Result<ExitCode> {
+pub(crate) fn issue(args: &CertsArgs) -> anyhow::Result<()> {
     let directory = &args.directory;
     let mut files = std::collections::BTreeSet::from(["ca"]);
     for file in args.nodes.iter().map(|node| &node.file).chain(&args.gateways).chain(&args.operators) {
@@ -66,7 +66,7 @@ pub(crate) fn issue(args: &CertsArgs) -> anyhow::Result<ExitCode> {
         let usages = vec![ExtendedKeyUsagePurpose::ClientAuth];
         authority.sign(directory, name, vec![role.to_owned()], usages, validity)?;
     }
-    Ok(ExitCode::SUCCESS)
+    Ok(())
 }
 
 /// The validity of certificates, and whether existing ones are renewed.

@@ -60,7 +60,7 @@ async fn for_organisation<T>(
 pub(crate) async fn run(command: CtlCommand) -> anyhow::Result<ExitCode> {
     match command {
         CtlCommand::Status { nodes, wait, all, json } => cluster_status::status(nodes, wait, all, json).await,
-        CtlCommand::Init { nodes, until } => cluster_admin::init(nodes, until).await,
+        CtlCommand::Init { nodes, until } => cluster_admin::init(nodes, until).await.map(|()| ExitCode::SUCCESS),
         CtlCommand::OkToStop { hook, .. }
         | CtlCommand::RetainNodes { hook, .. }
         | CtlCommand::Rebalance { hook, .. }
@@ -190,7 +190,7 @@ pub(crate) async fn run(command: CtlCommand) -> anyhow::Result<ExitCode> {
         }
         CtlCommand::Recover(args) => recover::run(&args).await,
         CtlCommand::Certs(args) if args.keep_renewing => certs::keep_renewing(&args).await,
-        CtlCommand::Certs(args) => certs::issue(&args),
+        CtlCommand::Certs(args) => certs::issue(&args).map(|()| ExitCode::SUCCESS),
         CtlCommand::VerifyData { directory, read_timeout_seconds, scratch, json } => {
             verify::run(&directory, scratch.as_deref(), Duration::from_secs(read_timeout_seconds), json)
         }

@@ -85,8 +85,7 @@ async fn restore_through(draft: &Path, args: RestoreArgs) -> anyhow::Result<Exit
         store: directory.checkpoint_store()?,
         owner: directory.owner(),
     };
-    let mut options = backup::RestoreOptions::default();
-    options.pauses_sales = !args.no_pause_sales;
+    let options = backup::RestoreOptions { pauses_sales: !args.no_pause_sales };
     backup::restore_with(options, input.reader()?, &verified, &config, seams)
         .await
         .with_context(|| format!("{}", from.display()))?;

@@ -193,10 +193,8 @@ fn config(args: &NodeArgs) -> NodeConfig {
 
 /// The options of a node that measures its memory with `memory`.
 pub(crate) fn options(memory: ProcessMemory, calm: Duration) -> NodeOptions {
-    let mut options = NodeOptions::default();
-    options.meter = Arc::new(memory);
-    options.calm = calm;
-    options
+    let options = NodeOptions { meter: Arc::new(memory), calm, ..NodeOptions::default() };
+    NodeOptions { meter: Arc::new(memory), calm, ..NodeOptions::default() }
 }
 
 /// The memory of this process, and the lower of the limits that the operator and the system set.

@@ -11,8 +11,9 @@ use vestibule_cluster::seams::{Clock, IdSource, SystemClock, SystemIds};
 use vestibule_cluster::succession::Inheritance;
 use vestibule_cluster::{Cluster, Consistency};
 use vestibule_engine::{
-    ChangeTour, CountAddresses, Directory, DirectoryAnswer, DirectoryQuery, Envelope, Gate, GroupId, GroupRecord, Method, Millis, NewRound, OpenQueue, OrganisationId, PurgeShowtime, PutRehearsal, Refusal, RequestId, Sale,
-    Shard, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, Timestamp, TourChange, TourId, TourLimit,
+    ChangeTour, CountAddresses, Directory, DirectoryAnswer, DirectoryQuery, Envelope, Gate, GroupId, GroupRecord,
+    Method, Millis, NewRound, OpenQueue, OrganisationId, PurgeShowtime, PutRehearsal, Refusal, RequestId, Sale, Shard,
+    ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, Timestamp, TourChange, TourId, TourLimit,
 };
 
 const TIMEOUT: Duration = Duration::from_secs(10);
@@ -103,7 +104,7 @@ impl Rehearsal {
             // Simulated buyers ask for at most what a hold may have.
             sale.seats_per_hold_max = sale.seats_per_hold_max.min(limit.seats_max.unwrap_or(u32::MAX));
             let rounds = vec![NewRound::new(String::new(), sale.clone(), Gate::default(), [0; 32])];
-            let create = ChangeTour::new(tour, TourChange::Create(OrganisationId(0), limit, rounds));
+            let create = ChangeTour { tour, change: TourChange::Create(OrganisationId(0), limit, rounds) };
             round = Some(ShardCommand::ChangeTour(Box::new(create)));
         }
         let prices = view.availability.iter().map(|category| category.price).collect();

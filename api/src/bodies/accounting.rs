@@ -10,7 +10,6 @@ use vestibule_engine::{CancellationTasks, Currency, Money, OrderAccount, PostalA
 /// What an order owes.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct OrderBalanceBody {
     pub order_id: String,
     /// The rest of an unpaid order's total, plus the shortfall.
@@ -34,7 +33,6 @@ impl From<OrderAccount> for OrderBalanceBody {
 /// The payment of an existing order at the counter.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-#[non_exhaustive]
 pub struct CounterPaymentInput {
     /// The whole outstanding amount, before any cash rounding.
     pub amount: MoneyInput,
@@ -44,7 +42,6 @@ pub struct CounterPaymentInput {
 /// The write-off of a shortfall.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-#[non_exhaustive]
 pub struct WriteOffInput {
     /// The whole shortfall.
     pub amount: MoneyInput,
@@ -63,7 +60,6 @@ pub struct RefundSettings {
 /// What staff without the scope `money` may do at the counter.
 #[derive(Debug, Default, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-#[non_exhaustive]
 pub struct CounterSettings {
     /// How much they may pay out, waive and give away for one order, in whole units of its currency. `null` means four
     /// times the showtime's highest full price.
@@ -80,7 +76,6 @@ pub struct CounterSettings {
 /// [`CounterSettings`] in a request, where a missing field differs from `null`.
 #[derive(Debug, Default, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-#[non_exhaustive]
 pub struct CounterSettingsInput {
     /// The limit on what they pay out, waive and give away. `null` restores the default.
     #[serde(deserialize_with = "Option::deserialize")]
@@ -94,7 +89,6 @@ pub struct CounterSettingsInput {
 /// A showtime's own tax rate.
 #[derive(Debug, Default, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-#[non_exhaustive]
 pub struct ShowtimeTax {
     /// `null` means the organisation's rate. Ticket types with a rate of their own keep it.
     #[serde(deserialize_with = "Option::deserialize")]
@@ -109,7 +103,6 @@ pub struct ShowtimeTax {
 /// A postal address in fields.
 #[derive(Debug, Default, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-#[non_exhaustive]
 pub struct PostalAddressBody {
     #[schema(min_length = 1, max_length = 100)]
     pub line1: String,
@@ -148,7 +141,6 @@ impl From<PostalAddressBody> for PostalAddress {
 /// What cancelling a showtime leaves to staff.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct CancellationTasksBody {
     /// The orders without an email address that have tickets or are owed money.
     pub unreachable_order_ids: Vec<String>,

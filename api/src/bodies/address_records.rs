@@ -12,22 +12,14 @@ use vestibule_engine::{PassTransferState, ReceivedTransfer};
 /// The waitlist entries of an email address, and the tickets that were sent to it.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct AddressRecordsBody {
     pub waitlist_entries: Vec<WaitlistEntryBody>,
     pub received_transfers: Vec<ReceivedTransferBody>,
 }
 
-impl AddressRecordsBody {
-    pub fn new(waitlist_entries: Vec<WaitlistEntryBody>, received_transfers: Vec<ReceivedTransferBody>) -> Self {
-        Self { waitlist_entries, received_transfers }
-    }
-}
-
 /// A ticket that was sent to an email address.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct ReceivedTransferBody {
     pub showtime_id: String,
     /// The order that the ticket belongs to.
@@ -59,7 +51,6 @@ impl From<&ReceivedTransfer> for ReceivedTransferBody {
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(as = ExportBody)]
-#[non_exhaustive]
 pub struct AccountExportBody {
     pub user: UserBody,
     pub sessions: Vec<SessionBody>,
@@ -104,7 +95,6 @@ impl AccountExportBody {
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(as = ErasedBody)]
-#[non_exhaustive]
 pub struct ErasureBody {
     /// The number of orders, waitlist entries, queue contacts and ticket transfers from which the address was erased.
     pub orders: u64,
@@ -120,7 +110,6 @@ pub struct ErasureBody {
 
 /// A kind of data that an erasure keeps.
 #[derive(Debug, Serialize, ToSchema)]
-#[non_exhaustive]
 pub struct KeptDataBody {
     /// `accounting`, `staffText`, `account`, `suppression`, `deliveryLogs` or `copies`.
     pub kind: &'static str,

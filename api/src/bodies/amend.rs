@@ -34,7 +34,6 @@ pub struct MoveInput {
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 #[schema(as = MoveInput)]
-#[non_exhaustive]
 pub struct RescheduleInput {
     pub starts_at: Time,
     /// The reason, shown to buyers.

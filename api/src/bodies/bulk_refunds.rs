@@ -6,7 +6,6 @@ use utoipa::ToSchema;
 /// The body of `POST /refunds`.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-#[non_exhaustive]
 pub struct BulkRefundInput {
     #[schema(min_items = 1, max_items = 100)]
     pub order_ids: Vec<String>,
@@ -15,21 +14,13 @@ pub struct BulkRefundInput {
 
 /// The result for each order, in the order of the request.
 #[derive(Debug, Serialize, ToSchema)]
-#[non_exhaustive]
 pub struct BulkRefundBody {
     pub items: Vec<BulkRefundResultBody>,
-}
-
-impl BulkRefundBody {
-    pub fn new(items: Vec<BulkRefundResultBody>) -> Self {
-        Self { items }
-    }
 }
 
 /// Whether the refund of one order has started.
 #[derive(Debug, Default, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct BulkRefundResultBody {
     pub order_id: String,
     /// The problem code if the order was not refunded, and `null` otherwise.

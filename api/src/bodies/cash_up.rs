@@ -9,7 +9,6 @@ use vestibule_engine::{CounterEntry, CounterEntryKind, CounterMethod, Money, Ten
 /// The response to `GET /cash-up`.
 #[derive(Debug, Default, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct CashUpBody {
     #[schema(format = Date)]
     pub day: String,
@@ -24,7 +23,6 @@ pub struct CashUpBody {
 /// The sums of one payment method and currency.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct CashUpSumBody {
     /// `null` for the sum of all clerks.
     pub clerk_id: Option<String>,
@@ -69,7 +67,6 @@ impl CashUpSumBody {
 /// Something that a clerk did at the counter.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct CashUpEntryBody {
     pub at: Time,
     pub clerk_id: String,
@@ -140,7 +137,6 @@ pub const fn method_name(method: CounterMethod) -> &'static str {
 /// The body of `POST /orders/{id}/counter-refunds`.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct CounterRefundInput {
     pub amount: MoneyInput,
     pub method: CounterRefundMethod,
@@ -152,7 +148,6 @@ pub struct CounterRefundInput {
 /// How a refund is paid out at the counter.
 #[derive(Debug, Clone, Copy, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub enum CounterRefundMethod {
     Cash,
     Terminal,

@@ -8,7 +8,6 @@ use vestibule_engine::ScanVerdict;
 /// The body of `POST /showtimes/{id}/checkins`. Give either `code` or `passId`.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-#[non_exhaustive]
 pub struct ScanInput {
     /// The door's name. A showtime can have 200 doors.
     #[schema(min_length = 1, max_length = 60)]
@@ -33,7 +32,6 @@ pub struct ScanInput {
 /// The body of `POST /showtimes/{id}/checkins/batch`.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct ScanBatchInput {
     /// The scans of one door, oldest first.
     #[schema(min_items = 1, max_items = 256)]
@@ -43,7 +41,6 @@ pub struct ScanBatchInput {
 /// What a scan records: the holder enters, the holder leaves, or a mistaken check-in is cancelled.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub enum ScanActionName {
     In,
     Out,
@@ -57,7 +54,6 @@ pub enum ScanActionName {
 /// code of this site.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub enum ScanVerdictName {
     Valid,
     AlreadyUsed,
@@ -232,7 +228,6 @@ pub struct FoundPassBody {
 /// The body of `POST /showtimes/{id}/scanners`.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct ScannerInput {
     /// The name of the device's door.
     #[schema(min_length = 1, max_length = 60)]

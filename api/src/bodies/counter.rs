@@ -11,7 +11,6 @@ use vestibule_engine::{ExchangeQuote, Settlement, Tender};
 /// A counter hold with its ticket types and promo code.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-#[non_exhaustive]
 pub struct CounterQuoteInput {
     pub hold_id: String,
     /// The ticket types. Other places get the current tier, or else the full price.
@@ -24,7 +23,6 @@ pub struct CounterQuoteInput {
 /// A sale at the counter.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-#[non_exhaustive]
 pub struct CounterSaleInput {
     /// A counter hold.
     pub hold_id: String,
@@ -48,7 +46,6 @@ pub struct CounterSaleInput {
 /// How a counter sale is paid. An invoiced order has no valid passes until its bank transfer is recorded.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub enum CounterSaleMethod {
     Cash,
     Terminal,
@@ -69,7 +66,6 @@ impl CounterSaleMethod {
 /// Complimentary tickets.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-#[non_exhaustive]
 pub struct ComplimentarySaleInput {
     /// A counter hold.
     pub hold_id: String,
@@ -91,7 +87,6 @@ pub struct ComplimentarySaleInput {
 /// Passes of an order, and the counter hold whose places would replace them.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-#[non_exhaustive]
 pub struct ExchangeQuoteInput {
     /// 1 to 100 unused passes that the buyer has.
     #[schema(min_items = 1, max_items = 100)]
@@ -107,7 +102,6 @@ pub struct ExchangeQuoteInput {
 /// An exchange of seats.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-#[non_exhaustive]
 pub struct ExchangeInput {
     /// 1 to 100 unused passes that the buyer has.
     #[schema(min_items = 1, max_items = 100)]
@@ -130,7 +124,6 @@ pub struct ExchangeInput {
 /// one due like any refund, and `waive` moves no money.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub enum ExchangeSettlement {
     Cash,
     Terminal,
@@ -152,7 +145,6 @@ impl From<ExchangeSettlement> for Settlement {
 /// The price of an exchange.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct ExchangeQuoteBody {
     /// The new tickets. The order's promo code applies again, but an earlier waiver does not.
     pub quote: QuoteBody,

@@ -60,7 +60,6 @@ pub struct LedgerSums {
 /// The response to `GET /ledger/balance`.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct BalanceBody {
     /// The organisation's time zone.
     pub time_zone: String,
@@ -81,7 +80,6 @@ pub struct BalanceBody {
 /// Money that a provider took, although no order has a record of it. Refund it in the provider's dashboard.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct UnmatchedPaymentBody {
     pub id: String,
     /// The number of the order that was paid. The order may not exist.
@@ -105,7 +103,6 @@ impl UnmatchedPaymentBody {
 /// The body of `POST /ledger/unmatched-payments/resolve`.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct ResolutionInput {
     /// The `id` of the unmatched payment.
     pub id: String,
@@ -129,7 +126,6 @@ impl BalanceBody {
 /// What one order is owed in one currency.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct DebtBody {
     pub order_id: String,
     /// The number on the order's tickets, such as `4-0267`.
@@ -138,13 +134,6 @@ pub struct DebtBody {
     /// `manual` (you must pay it), `automatic` (the provider sends it), `disputed` (do not pay it) or `unallocated`
     /// (a part payment of an order that awaits the rest).
     pub status: &'static str,
-}
-
-impl DebtBody {
-    /// Creates a debt.
-    pub fn new(order_id: String, order_number: String, amount: MoneyBody, status: &'static str) -> Self {
-        Self { order_id, order_number, amount, status }
-    }
 }
 
 /// The response to `POST /payouts`.

@@ -171,7 +171,6 @@ pub struct OwnRefundInput {
 /// The body of `POST /orders/{id}/reversals`.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-#[non_exhaustive]
 pub struct ReversalInput {
     /// The bank transfer or manual refund, as listed in the order's transactions.
     pub payment_id: String,

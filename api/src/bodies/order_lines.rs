@@ -15,24 +15,16 @@ use vestibule_engine::{Money, OrderLine, PassTransfer, PassTransferState, Return
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(as = PassList)]
-#[non_exhaustive]
 pub struct OrderPassList {
     pub items: Vec<OrderPassBody>,
     /// The deadline for returns, or `null` if the organiser does not allow them.
     pub returns_until: Option<Time>,
 }
 
-impl OrderPassList {
-    pub fn new(items: Vec<OrderPassBody>, returns_until: Option<Time>) -> Self {
-        Self { items, returns_until }
-    }
-}
-
 /// A pass, which admits one person.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(as = Pass)]
-#[non_exhaustive]
 pub struct OrderPassBody {
     pub pass_id: String,
     pub showtime_id: String,
@@ -110,7 +102,6 @@ impl OrderPassBody {
 /// The state of a pass within its order. `refundedButKept` is valid for entry.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub enum LineState {
     Unpaid,
     Valid,
@@ -121,7 +112,6 @@ pub enum LineState {
 /// The transfer of a pass to another person.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct PassTransferBody {
     /// The recipient's address.
     pub email: String,
@@ -140,7 +130,6 @@ impl PassTransferBody {
 /// The person to whom the buyer sends a pass.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct PassTransferInput {
     /// The recipient's address.
     pub email: String,
@@ -149,7 +138,6 @@ pub struct PassTransferInput {
 /// Identifies the recipient of a pass.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct PassTokenInput {
     /// The last path segment of the link in the recipient's email: `/passes/{pass}/{token}`.
     pub token: String,
@@ -158,7 +146,6 @@ pub struct PassTokenInput {
 /// The person to whom a recipient passes a pass on.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct PassForwardInput {
     /// The token with which the sender accepted the pass.
     pub token: String,
@@ -169,7 +156,6 @@ pub struct PassForwardInput {
 /// The passes that a buyer returns.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-#[non_exhaustive]
 pub struct ReturnInput {
     /// 1 to 1,000 passes of the order.
     #[schema(min_items = 1, max_items = 1_000)]
@@ -179,7 +165,6 @@ pub struct ReturnInput {
 /// The refund that a return would cause.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct ReturnQuoteBody {
     pub amount: MoneyBody,
     /// The payment provider, or the organiser if the refund must be paid manually.
@@ -195,7 +180,6 @@ impl ReturnQuoteBody {
 /// The passes that staff refund.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-#[non_exhaustive]
 pub struct PassRefundInput {
     /// 1 to 1,000 passes of the order.
     #[schema(min_items = 1, max_items = 1_000)]
@@ -208,7 +192,6 @@ pub struct PassRefundInput {
 /// The conditions on which buyers may return passes.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct ReturnTermsBody {
     /// The deadline, or `null` if returns are not allowed.
     pub until: Option<Time>,
@@ -228,7 +211,6 @@ impl From<Option<ReturnTerms>> for ReturnTermsBody {
 /// A change to the return terms. Absent fields keep their values.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-#[non_exhaustive]
 pub struct ReturnTermsPatch {
     /// The deadline, in the future and no later than the start of the showtime. `null` forbids returns.
     #[serde(default, deserialize_with = "clearable")]

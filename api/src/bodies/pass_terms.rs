@@ -11,7 +11,6 @@ use vestibule_engine::{LeadBooker, PassRules, PassTerms, Refusal, ShowtimeId, Tr
 /// When holders may send a pass to somebody else: at any time, from `transferHours` before the start, or not at all.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub enum TransferPolicyName {
     Always,
     FromHours,
@@ -60,7 +59,6 @@ impl From<PassRules> for PassTermsBody {
 /// A change to the pass terms. Absent fields keep their values.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-#[non_exhaustive]
 pub struct PassTermsPatch {
     #[serde(default, deserialize_with = "some")]
     #[schema(nullable = false)]
@@ -91,7 +89,7 @@ impl PassTermsPatch {
         let reason = "it is required if transfers is fromHours, and not accepted otherwise";
         let transfers = transfers.ok_or_else(|| Refusal::out_of_bounds("transferHours", reason))?;
         let code_hours = self.code_hours.unwrap_or(before.code_hours);
-        Ok(PassTerms::new(transfers, code_hours, self.check_names.unwrap_or(before.check_names)))
+        Ok(PassTerms { transfers, code_hours, checks_names: self.check_names.unwrap_or(before.check_names) })
     }
 }
 

@@ -52,7 +52,6 @@ impl<'de> Deserialize<'de> for TaxPercent {
 /// companion for each wheelchair space in the order.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub enum TicketAudienceName {
     #[default]
     Anybody,
@@ -86,7 +85,6 @@ impl From<TicketAudienceName> for TicketAudience {
 /// An alternative to the full price, such as a concession.
 #[derive(Debug, Clone, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct TicketTypeBody {
     /// The type's number within its showtime, from 1. The full price is 0.
     pub ticket_type: u8,
@@ -142,7 +140,6 @@ impl TicketTypeBody {
 
 /// A showtime's ticket types.
 #[derive(Debug, Serialize, ToSchema)]
-#[non_exhaustive]
 pub struct TicketTypeList {
     /// Incremented on each change.
     pub version: u64,
@@ -158,7 +155,6 @@ impl TicketTypeList {
 /// A ticket type in a request.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-#[non_exhaustive]
 pub struct TicketTypeInput {
     #[schema(min_length = 1, max_length = 60)]
     pub name: String,
@@ -192,7 +188,6 @@ pub struct TicketTypeInput {
 /// The body of `POST /showtimes/{showtime}/ticket-types`.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct TicketTypesInput {
     /// The version that was read with the list that this one replaces.
     pub version: u64,
@@ -206,7 +201,6 @@ pub struct TicketTypesInput {
 /// `unlocksTicketType`.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-#[non_exhaustive]
 pub struct PromoCodeInput {
     /// Letters from A to Z, digits and dashes. Case and white space are ignored.
     #[schema(min_length = 3, max_length = 32)]
@@ -232,7 +226,6 @@ pub struct PromoCodeInput {
 /// A promo code of one showtime.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct PromoCodeBody {
     pub code: String,
     pub percent_off: Option<u8>,
@@ -275,7 +268,6 @@ impl PromoCodeBody {
 
 /// A showtime's promo codes, in alphabetical order.
 #[derive(Debug, Serialize, ToSchema)]
-#[non_exhaustive]
 pub struct PromoCodeList {
     pub items: Vec<PromoCodeBody>,
 }

@@ -19,7 +19,6 @@ const SLOW_PER_MINUTE: f64 = 10.0;
 /// `max(n / ratePerMinute, (n - freeCapacity) / perMinute)` minutes.
 #[derive(Debug, Clone, Copy, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct QueuePace {
     /// The people who are expected to be called per minute.
     pub per_minute: f64,

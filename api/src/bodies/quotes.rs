@@ -9,7 +9,6 @@ use vestibule_engine::{Money, Quote, QuotedLine};
 /// The ticket type of a seat, or of standing places. Send either `seat` or `area`.
 #[derive(Debug, Clone, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-#[non_exhaustive]
 pub struct TicketChoice {
     /// A seat's label, such as `Stalls-C-12`.
     pub seat: Option<String>,
@@ -25,7 +24,6 @@ pub struct TicketChoice {
 /// The body of `POST /holds/{id}/quote`.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-#[non_exhaustive]
 pub struct QuoteInput {
     /// The ticket types. Other places get the current tier, or else the full price.
     #[serde(default)]
@@ -42,7 +40,6 @@ pub struct QuoteInput {
 /// The price of a hold with ticket types and a promo code. A quote reserves no use of the code.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct QuoteBody {
     /// One line for each seat and standing place.
     pub tickets: Vec<QuotedTicketBody>,
@@ -61,7 +58,6 @@ pub struct QuoteBody {
 /// The price of a seat or standing place.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct QuotedTicketBody {
     /// The seat's label, or `null` for a standing place.
     pub seat: Option<String>,

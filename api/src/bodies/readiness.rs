@@ -8,7 +8,6 @@ pub const READINESS_SETTING: &str = "readiness";
 
 /// The result of the readiness check. No item stops a sale from being published.
 #[derive(Debug, Default, Serialize, Deserialize, ToSchema)]
-#[non_exhaustive]
 pub struct ReadinessBody {
     /// Empty if the sale is ready.
     pub items: Vec<ReadinessItem>,
@@ -17,7 +16,6 @@ pub struct ReadinessBody {
 /// Something that would stop or harm a sale.
 #[derive(Debug, Default, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct ReadinessItem {
     /// `no_payment_method`, `no_access_codes`, `no_general_sale`, `beacon_unreachable`, `draw_overdue`,
     /// `timetable_conflict`, `no_email`, `late_codes`, `shared_shard`, `above_payment_limit` or `above_email_limit`.

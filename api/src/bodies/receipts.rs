@@ -12,7 +12,6 @@ use vestibule_engine::{BillingAddress, Currency, Money, OrderId, ReceiptKind, Ta
 /// The body of `POST /tax`.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-#[non_exhaustive]
 pub struct TaxTermsInput {
     /// Your legal name.
     #[schema(min_length = 1, max_length = 200)]
@@ -44,7 +43,6 @@ impl From<TaxTermsInput> for TaxTerms {
 /// The seller and the rate that receipts show.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct TaxTermsBody {
     pub seller: String,
     pub address: String,
@@ -64,7 +62,6 @@ pub struct TaxTermsBody {
 /// An organisation's tax settings.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct TaxSettingsBody {
     /// `null` until terms are saved. No receipts are issued without them.
     pub terms: Option<TaxTermsBody>,
@@ -91,7 +88,6 @@ impl TaxSettingsBody {
 
 /// The sums at one tax rate in one currency. Credit notes count as negative.
 #[derive(Debug, Serialize, ToSchema)]
-#[non_exhaustive]
 pub struct TaxSumBody {
     pub rate: TaxPercent,
     pub net: MoneyBody,
@@ -110,7 +106,6 @@ impl TaxSumBody {
 /// A receipt or credit note. It never changes.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct TaxReceiptBody {
     /// The printed number. Each showtime has its own series without gaps, which credit notes share.
     pub number: String,
@@ -144,7 +139,6 @@ impl From<&TaxReceipt> for TaxReceiptBody {
 /// An order's receipts and credit notes.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct OrderReceiptsBody {
     /// The oldest first.
     pub receipts: Vec<TaxReceiptBody>,
@@ -152,16 +146,9 @@ pub struct OrderReceiptsBody {
     pub billing_address: Option<BillingAddressBody>,
 }
 
-impl OrderReceiptsBody {
-    pub fn new(receipts: Vec<TaxReceiptBody>, billing_address: Option<BillingAddressBody>) -> Self {
-        Self { receipts, billing_address }
-    }
-}
-
 /// The response to `GET /receipts`.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct TaxReceiptList {
     /// The first day.
     pub from: String,
@@ -183,7 +170,6 @@ impl TaxReceiptList {
 /// The body of `POST /orders/{id}/billing-address`.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-#[non_exhaustive]
 pub struct BillingAddressInput {
     /// The person or company.
     #[schema(min_length = 1, max_length = 200)]
@@ -207,7 +193,6 @@ impl From<BillingAddressInput> for BillingAddress {
 /// The buyer as an order's invoices name them.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct BillingAddressBody {
     pub order_id: String,
     pub name: String,
@@ -231,7 +216,6 @@ impl BillingAddressBody {
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(as = LedgerBody)]
-#[non_exhaustive]
 pub struct LedgerWithTaxBody {
     /// The first day.
     pub from: String,

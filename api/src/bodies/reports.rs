@@ -33,7 +33,6 @@ pub struct SaleReport<'a> {
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(as = SaleReport)]
-#[non_exhaustive]
 pub struct ShowtimeReport<'a> {
     pub showtime_id: String,
     pub categories: Vec<CategoryReport<'a>>,
@@ -66,7 +65,6 @@ impl<'a> ShowtimeReport<'a> {
 /// A showtime's money, as the dashboard, the sales report and the exports show it.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct TotalsBody {
     /// All money received. It is the sum of the other five amounts.
     pub gross: MoneyBody,

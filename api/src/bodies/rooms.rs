@@ -11,7 +11,6 @@ use vestibule_engine::{QueueState, RoomRecord, Sale, Timestamp};
 /// How a room orders its visitors: by a random draw at the opening, or as they arrive.
 #[derive(Debug, Clone, Copy, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub enum RoomMethod {
     Draw,
     Fifo,
@@ -20,7 +19,6 @@ pub enum RoomMethod {
 /// The settings of a room. A new room needs `name` and `returnUrls`. In a change, absent fields stay as they are.
 #[derive(Debug, Default, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-#[non_exhaustive]
 pub struct RoomInput {
     /// The name that visitors see.
     #[serde(default, deserialize_with = "some")]
@@ -88,7 +86,6 @@ pub struct RoomInput {
 
 /// The switches of a room: see [`RoomInput`].
 #[derive(Debug, Clone, Copy, Default)]
-#[non_exhaustive]
 pub struct RoomOptions {
     pub enabled: bool,
     pub renew_on_activity: bool,
@@ -100,7 +97,6 @@ pub struct RoomOptions {
 
 /// What anybody may know of a room.
 #[derive(Debug, Default, Serialize, ToSchema)]
-#[non_exhaustive]
 pub struct RoomStatusBody {
     /// If `false`, everybody gets in.
     pub enabled: bool,
@@ -109,7 +105,6 @@ pub struct RoomStatusBody {
 /// The schedule of a new run. The other settings stay as they are.
 #[derive(Debug, Default, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-#[non_exhaustive]
 pub struct RoomRunInput {
     /// Default `fifo`. A draw needs `opensAt`.
     pub method: Option<RoomMethod>,
@@ -124,7 +119,6 @@ pub struct RoomRunInput {
 /// How to replace a room's secret.
 #[derive(Debug, Default, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-#[non_exhaustive]
 pub struct RoomSecretInput {
     /// Rejects the old secret at once, which sends all admitted visitors back to the queue page. By default it stays
     /// valid for a day.
@@ -135,7 +129,6 @@ pub struct RoomSecretInput {
 /// A waiting room for an outside site.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct RoomBody {
     pub room_id: String,
     pub name: String,
@@ -220,7 +213,6 @@ impl RoomBody {
 
 /// All rooms of an organisation, by name.
 #[derive(Debug, Serialize, ToSchema)]
-#[non_exhaustive]
 pub struct RoomsBody {
     pub rooms: Vec<RoomBody>,
 }

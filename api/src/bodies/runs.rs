@@ -17,7 +17,6 @@ use vestibule_engine::{
 /// A rule by which a draft's dates repeat.
 #[derive(Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-#[non_exhaustive]
 pub struct RepeatInput {
     /// The days of the week, from 1 for Monday to 7 for Sunday, for all times of day that `times` lacks. It is required
     /// without `times`. If it is omitted, those dates repeat on their own weekday.
@@ -35,7 +34,6 @@ pub struct RepeatInput {
 /// The weekdays of one time of day.
 #[derive(Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-#[non_exhaustive]
 pub struct WeeklyTimeInput {
     /// The local time of one of the draft's dates, such as `19:30`.
     pub time: String,
@@ -79,7 +77,6 @@ impl FromIterator<DifferenceBody> for DifferenceList {
 /// One setting of one other date.
 #[derive(Default, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct DifferenceBody {
     /// Such as `returns`, `price:Stalls` or `code:FRIENDS`.
     pub setting: String,
@@ -100,7 +97,6 @@ pub struct DifferenceBody {
 /// The settings to apply, and the dates that get them.
 #[derive(Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-#[non_exhaustive]
 pub struct CopySettingsInput {
     /// The `version` of each `setting`, from the list of differences.
     pub settings: BTreeMap<String, String>,
@@ -115,7 +111,6 @@ pub struct CopySettingsInput {
 /// The phases of a sale. The current phase has the sale's own settings.
 #[derive(Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-#[non_exhaustive]
 pub struct PhasesInput {
     #[serde(default)]
     #[schema(max_length = 60)]
@@ -127,7 +122,6 @@ pub struct PhasesInput {
 /// A scheduled change of a sale. Absent settings stay as they are.
 #[derive(Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-#[non_exhaustive]
 pub struct PhaseInput {
     #[schema(min_length = 1, max_length = 60)]
     pub name: String,
@@ -184,7 +178,6 @@ impl PhasesBody {
 /// All entry windows of a showtime.
 #[derive(Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-#[non_exhaustive]
 pub struct EntryWindowsInput {
     #[schema(max_items = 31)]
     pub items: Vec<EntryWindowInput>,
@@ -193,7 +186,6 @@ pub struct EntryWindowsInput {
 /// A period in which tickets of some categories are valid. Windows must not overlap.
 #[derive(Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-#[non_exhaustive]
 pub struct EntryWindowInput {
     pub from: Time,
     pub until: Time,
@@ -296,7 +288,6 @@ impl OfflineWindowBody {
 /// A correction of a plan: `seats` with `remove`, `seats` with `category` or `accessibility`, or `add` with `category`.
 #[derive(Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-#[non_exhaustive]
 pub struct CorrectionInput {
     /// The ids of existing seats.
     #[serde(default)]
@@ -312,7 +303,6 @@ pub struct CorrectionInput {
 /// New seats in an existing section. The row may be new.
 #[derive(Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-#[non_exhaustive]
 pub struct AddedSeatsInput {
     pub section: String,
     pub row: String,
@@ -323,7 +313,6 @@ pub struct AddedSeatsInput {
 /// The time zone that a venue should have had.
 #[derive(Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-#[non_exhaustive]
 pub struct TimeZoneInput {
     pub time_zone: String,
 }

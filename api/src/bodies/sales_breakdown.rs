@@ -9,7 +9,6 @@ use vestibule_engine::{Currency, Money, SalesBreakdown, SeatMap, TicketType};
 /// The response to `GET /showtimes/{id}/sales/breakdown`. Returned, voided and exchanged tickets are left out.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct SalesBreakdownBody {
     pub ticket_types: Vec<TicketTypeSalesBody>,
     pub promo_codes: Vec<PromoCodeSalesBody>,
@@ -21,7 +20,6 @@ pub struct SalesBreakdownBody {
 
 /// A number of tickets and their price.
 #[derive(Debug, Serialize, ToSchema)]
-#[non_exhaustive]
 pub struct TicketSalesBody {
     pub quantity: u64,
     /// The sum of the prices, after discounts.
@@ -33,7 +31,6 @@ pub struct TicketSalesBody {
 /// The sales of one ticket type in one category.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct TicketTypeSalesBody {
     /// The type's number; 0 for the full price.
     pub ticket_type: u32,
@@ -45,7 +42,6 @@ pub struct TicketTypeSalesBody {
 
 /// The tickets of the orders that used a promo code.
 #[derive(Debug, Serialize, ToSchema)]
-#[non_exhaustive]
 pub struct PromoCodeSalesBody {
     pub code: String,
     pub sales: TicketSalesBody,
@@ -53,7 +49,6 @@ pub struct PromoCodeSalesBody {
 
 /// A showtime's sales at one tax rate.
 #[derive(Debug, Serialize, ToSchema)]
-#[non_exhaustive]
 pub struct SalesTaxBody {
     pub rate: TaxPercent,
     pub net: MoneyBody,

@@ -11,7 +11,6 @@ use vestibule_engine::{Profile, VenueDetails};
 /// A venue without its seats.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct VenueSettingsBody {
     pub venue_id: String,
     pub name: String,
@@ -34,7 +33,6 @@ impl VenueSettingsBody {
 /// Your organisation's contact details, terms and settings.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct SellerSettingsBody {
     pub email: Option<String>,
     pub phone: Option<String>,
@@ -79,7 +77,6 @@ impl SellerSettingsBody {
 /// An event's practical information. Fields that are not set are `null`.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct FactsBody {
     pub length_minutes: Option<u32>,
     pub interval_minutes: Option<u32>,
@@ -139,23 +136,15 @@ impl FactsPatch {
 
 /// The prices of a showtime.
 #[derive(Debug, Serialize, ToSchema)]
-#[non_exhaustive]
 pub struct PriceListBody {
     /// The prices, keyed by category name.
     #[schema(value_type = BTreeMap<String, MoneyBody>)]
     pub prices: Prices<MoneyBody>,
 }
 
-impl PriceListBody {
-    pub fn new(prices: Prices<MoneyBody>) -> Self {
-        Self { prices }
-    }
-}
-
 /// A partial update of a sale's bank transfer terms. Both fields are required if transfers are not offered yet.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct TransferTermsPatch {
     #[serde(default, deserialize_with = "some")]
     #[schema(nullable = false, minimum = 1, maximum = 90)]
@@ -169,7 +158,6 @@ pub struct TransferTermsPatch {
 /// A partial update of the retention period.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct RetentionPatch {
     /// The retention period, in months after the showtime. `null` keeps personal data indefinitely.
     #[serde(default, deserialize_with = "clearable")]
@@ -180,7 +168,6 @@ pub struct RetentionPatch {
 /// Changes to an email template. Omitted fields keep their stored text.
 #[derive(Debug, Default, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct WordingPatch {
     pub subject: Option<String>,
     pub text: Option<String>,
@@ -188,7 +175,6 @@ pub struct WordingPatch {
 
 /// An email as its recipient would see it, with sample data.
 #[derive(Debug, Serialize, ToSchema)]
-#[non_exhaustive]
 pub struct EmailPreviewBody {
     pub subject: String,
     pub text: String,
@@ -196,39 +182,19 @@ pub struct EmailPreviewBody {
     pub html: String,
 }
 
-impl EmailPreviewBody {
-    pub fn new(subject: String, text: String, html: String) -> Self {
-        Self { subject, text, html }
-    }
-}
-
 /// The published showtimes of your organisation, the earliest first.
 #[derive(Debug, Serialize, ToSchema)]
-#[non_exhaustive]
 pub struct OwnShowtimeList {
     pub items: Vec<OwnShowtimeBody>,
-}
-
-impl OwnShowtimeList {
-    pub fn new(items: Vec<OwnShowtimeBody>) -> Self {
-        Self { items }
-    }
 }
 
 /// A showtime with its event.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct OwnShowtimeBody {
     pub event_id: String,
     /// The title of the event.
     pub title: String,
     #[serde(flatten)]
     pub showtime: ShowtimeOfEvent,
-}
-
-impl OwnShowtimeBody {
-    pub fn new(event_id: String, title: String, showtime: ShowtimeOfEvent) -> Self {
-        Self { event_id, title, showtime }
-    }
 }

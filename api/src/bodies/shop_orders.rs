@@ -16,7 +16,6 @@ use vestibule_engine::{ShopData, UserId};
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 #[schema(as = OrderInput)]
-#[non_exhaustive]
 pub struct NewOrderInput {
     pub hold_id: String,
     /// The address to send the tickets to.
@@ -45,7 +44,6 @@ pub struct NewOrderInput {
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 #[schema(as = PaymentInput)]
-#[non_exhaustive]
 pub struct NewPaymentInput {
     pub method: PaymentMethod,
     /// Where the buyer goes after the provider's page, with `orderId` and `status` (`paid`, `pending` or `unpaid`) added
@@ -102,22 +100,14 @@ impl ShopOrderBody {
 /// The response to `GET /orders`, which the schema `OrderList` describes.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct ShopOrderList {
     pub items: Vec<ShopOrderBody>,
     pub next_cursor: Option<String>,
 }
 
-impl ShopOrderList {
-    pub fn new(items: Vec<ShopOrderBody>, next_cursor: Option<String>) -> Self {
-        Self { items, next_cursor }
-    }
-}
-
 /// Orders that have changed, each in its current state.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct OrderChangeList {
     #[schema(value_type = Vec<OrderBody>)]
     pub items: Vec<ShopOrderBody>,
@@ -127,40 +117,20 @@ pub struct OrderChangeList {
     pub has_more: bool,
 }
 
-impl OrderChangeList {
-    pub fn new(items: Vec<ShopOrderBody>, cursor: String, has_more: bool) -> Self {
-        Self { items, cursor, has_more }
-    }
-}
-
 /// One of a buyer's own orders. It replaces [`OwnOrderBody`], whose schema describes it.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct OwnShopOrderBody {
     pub order: ShopOrderBody,
     pub tickets_url: Option<String>,
 }
 
-impl OwnShopOrderBody {
-    pub fn new(order: ShopOrderBody, tickets_url: Option<String>) -> Self {
-        Self { order, tickets_url }
-    }
-}
-
 /// The orders of an account or of a shop's buyer, the newest first.
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = OwnOrderList)]
-#[non_exhaustive]
 pub struct OwnShopOrderList {
     #[schema(value_type = Vec<OwnOrderBody>)]
     pub items: Vec<OwnShopOrderBody>,
     /// Whether the list is complete. `false` while part of the cluster is unreachable.
     pub complete: bool,
-}
-
-impl OwnShopOrderList {
-    pub fn new(items: Vec<OwnShopOrderBody>, complete: bool) -> Self {
-        Self { items, complete }
-    }
 }

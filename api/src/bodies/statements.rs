@@ -8,7 +8,6 @@ use utoipa::ToSchema;
 #[derive(Debug, Default, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(as = StatementBody)]
-#[non_exhaustive]
 pub struct StatementImportBody {
     /// Incoming payments, in file order.
     pub items: Vec<StatementCreditBody>,
@@ -26,7 +25,6 @@ pub struct StatementImportBody {
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(as = StatementLineBody)]
-#[non_exhaustive]
 pub struct StatementCreditBody {
     pub line_id: String,
     /// A `lineId` with which `confirmTransfer` books parts of the line for several orders, up to its amount.
@@ -56,7 +54,6 @@ pub struct StatementCreditBody {
 /// A transfer recorded from a statement line.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct StatementTransferBody {
     pub order_id: String,
     pub payment_id: String,
@@ -66,7 +63,6 @@ pub struct StatementTransferBody {
 /// A debit or reversal of a statement, beside an order that it references.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct StatementDebitBody {
     pub day: String,
     /// Negative, unless the line reverses a debit.

@@ -13,7 +13,6 @@ use vestibule_engine::{BallotStatus, DateStatus, RoundStatus, TourDate, TourList
 /// The body of `POST /tours`.
 #[derive(Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-#[non_exhaustive]
 pub struct TourInput {
     /// The event of all dates.
     pub event_id: String,
@@ -35,7 +34,6 @@ pub struct TourInput {
 /// The body of `PATCH /tours/{tour}`. Omitted fields are unchanged.
 #[derive(Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-#[non_exhaustive]
 pub struct TourLimitInput {
     /// `null` removes the limit.
     #[serde(default, deserialize_with = "clearable")]
@@ -47,7 +45,6 @@ pub struct TourLimitInput {
 /// A new round.
 #[derive(Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-#[non_exhaustive]
 pub struct TourRoundInput {
     /// The name that buyers see.
     #[serde(default)]
@@ -66,7 +63,6 @@ pub struct TourRoundInput {
 /// The settings of a ballot.
 #[derive(Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-#[non_exhaustive]
 pub struct BallotInput {
     /// How long a winner has to choose a date and seats. A new ballot defaults to 48 hours.
     #[schema(minimum = 1, maximum = 604800)]
@@ -100,7 +96,6 @@ impl BallotBody {
 /// The body of `PATCH /tours/{tour}/rounds/{showtime}`.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct TourRoundNameInput {
     #[schema(max_length = 60)]
     pub name: String,

@@ -37,7 +37,6 @@ pub struct VenueInput {
 #[derive(Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 #[schema(as = VenueInput)]
-#[non_exhaustive]
 pub struct NewVenueInput {
     #[schema(min_length = 1, max_length = 200)]
     pub name: String,

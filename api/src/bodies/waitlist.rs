@@ -10,7 +10,6 @@ use vestibule_engine::{CategoryId, SeatMap, WaitlistDemand, WaitlistEntry, Waitl
 /// configured it. A buyer without contact details must poll the entry.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct WaitlistInput {
     /// The number of seats or standing places. An offer is always for all of them.
     #[schema(minimum = 1, maximum = 100)]
@@ -33,7 +32,6 @@ pub struct WaitlistInput {
 /// Whether an entry waits or has an offer.
 #[derive(Debug, Clone, Copy, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub enum WaitlistEntryState {
     Waiting,
     Offered,
@@ -42,7 +40,6 @@ pub enum WaitlistEntryState {
 /// A buyer's entry on a waitlist.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct WaitlistEntryBody {
     pub entry_id: String,
     pub showtime_id: String,
@@ -90,7 +87,6 @@ impl WaitlistEntryBody {
 /// The body of `PATCH /showtimes/{showtime}/waitlist`. Omitted fields are unchanged.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-#[non_exhaustive]
 pub struct WaitlistChange {
     /// How long a new offer stands. Default 12 hours. An offer ends when the sale closes, but always lasts as long as
     /// an ordinary hold.
@@ -106,7 +102,6 @@ pub struct WaitlistChange {
 /// A waitlist's settings and demand.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct WaitlistBody {
     /// The sale's `waitlist` setting.
     pub enabled: bool,
@@ -124,7 +119,6 @@ pub struct WaitlistBody {
 
 /// The waiting entries that have the same request.
 #[derive(Debug, Serialize, ToSchema)]
-#[non_exhaustive]
 pub struct WaitlistDemandBody {
     /// `null` for any category.
     pub category: Option<String>,

@@ -58,7 +58,6 @@ pub struct EndpointBody {
 /// The body of `POST /webhook-endpoints/{endpoint}/flow-control`.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-#[non_exhaustive]
 pub struct FlowControlInput {
     #[serde(default)]
     pub ordering: WebhookOrdering,
@@ -73,7 +72,6 @@ pub struct FlowControlInput {
 /// How fast, and in which order, an endpoint receives events.
 #[derive(Debug, Default, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct FlowControlBody {
     pub ordering: WebhookOrdering,
     /// The maximum number of requests per second from each relay. `null` means no limit.
@@ -86,7 +84,6 @@ pub struct FlowControlBody {
 /// one order, of one hold or of one waitlist entry, and a showtime's remaining events.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub enum WebhookOrdering {
     #[default]
     Showtime,

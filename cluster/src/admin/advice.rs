@@ -10,7 +10,6 @@ use vestibule_proto::v1::Move;
 
 /// A recommendation for operators. Its `Display` text says what to change.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Advice {
     /// There are more active nodes than shard groups, so some nodes have no group to lead.
     TooFewGroups {

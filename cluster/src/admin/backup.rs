@@ -51,7 +51,7 @@ impl Admin {
 
     /// Sets whether `ctl status` expects continuous backup to run.
     pub async fn expect_continuous_backup(&self, is_expected: bool) -> Result<(), AdminError> {
-        let command = DirectoryCommand::ExpectContinuousBackup(ExpectContinuousBackup::new(is_expected));
+        let command = DirectoryCommand::ExpectContinuousBackup(ExpectContinuousBackup { is_expected });
         self.propose_to_directory(command).await.map(drop)
     }
 

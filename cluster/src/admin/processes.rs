@@ -20,7 +20,6 @@ pub struct Processes(pub BTreeMap<NodeId, NodeDescription>);
 
 /// The backlog of the outboxes for email.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct WaitingEmail {
     /// Whether a relay has ever sent email for this cluster.
     pub is_configured: bool,

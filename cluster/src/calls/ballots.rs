@@ -19,7 +19,7 @@ impl ClusterCalls {
     /// Reports what became of a winner's invitation, so that their turn can expire. Any other ticket is ignored.
     pub async fn note_invitation(&self, ticket: TicketId, result: InvitationResult) -> Result<(), CallError> {
         let Some(tour) = ticket.showtime.tour() else { return Ok(()) };
-        let change = ChangeTour::new(tour, TourChange::NoteInvitation(ticket, result));
+        let change = ChangeTour { tour, change: TourChange::NoteInvitation(ticket, result) };
         self.shard_idempotent(tour.group(), ShardCommand::ChangeTour(Box::new(change))).await.map(drop)
     }
 }

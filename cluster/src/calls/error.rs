@@ -35,7 +35,6 @@ pub enum CallError {
 /// Details of a call that got no response.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("{why}")]
-#[non_exhaustive]
 pub struct Unanswered {
     /// The reason. It contains no addresses, so it is safe to show publicly.
     pub why: String,

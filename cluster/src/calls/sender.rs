@@ -46,7 +46,6 @@ impl CallCounter for () {}
 
 /// The result of a command that the engine executed or refused.
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct Applied {
     /// The engine's reply.
     pub result: Result<Outcome, Refusal>,

@@ -23,7 +23,6 @@ const SLOW_RATIO: u32 = 4;
 
 /// A node's reachability from one client.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct NodeReach {
     /// The node's host and port. Only operators may see them.
     pub address: String,

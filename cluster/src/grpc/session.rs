@@ -25,7 +25,6 @@ const SESSION_RETRY: Duration = Duration::from_millis(50);
 
 /// Why a request on a session got no answer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum SessionError {
     /// The request was not sent: the session cannot be opened.
     NotSent,

@@ -69,7 +69,6 @@ pub fn import_with_areas(json: &[u8], extra: &[ExtraArea]) -> Result<SeatMap, Pl
 
 /// An imported plan.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ReadPlan {
     /// The seat map.
     pub map: SeatMap,

@@ -9,7 +9,6 @@ const SAME_MESSAGE_MAX: usize = 10;
 
 /// An error or warning about a plan.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct PlanProblem {
     /// The JSON path, like `zones[2].rows[0].seats[14].category`, or `plan` for the whole file.
     pub path: String,
@@ -27,7 +26,6 @@ impl fmt::Display for PlanProblem {
 
 /// The first hundred problems of a plan in file order, and a count of the rest.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct PlanProblems {
     /// The listed problems, at most [`PROBLEMS_MAX`], and no more than ten with the same message.
     pub named: Vec<PlanProblem>,

@@ -65,7 +65,6 @@ impl Answer {
 
 /// An unrecognised seat remark for the user to resolve.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Question {
     /// The column title or JSON field name.
     pub source: String,

@@ -15,7 +15,6 @@ pub const FORMER_TICKET_TYPES_MAX: usize = 200;
 /// Changes an order's balance or invoice. Returns [`Outcome::Ordered`](crate::Outcome::Ordered), unless the amendment
 /// names another command.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct AmendOrder {
     /// The order.
     pub order: OrderId,
@@ -23,16 +22,8 @@ pub struct AmendOrder {
     pub amendment: OrderAmendment,
 }
 
-impl AmendOrder {
-    /// Creates the command.
-    pub const fn new(order: OrderId, amendment: OrderAmendment) -> Self {
-        Self { order, amendment }
-    }
-}
-
 /// The change that [`AmendOrder`] makes.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum OrderAmendment {
     /// Like [`ReverseEntry`](crate::ReverseEntry) with this entry, memo and deadline, for a transfer that the bank has
     /// recalled. The part that was already paid back becomes the order's shortfall.
@@ -60,7 +51,6 @@ impl OrderAmendment {
 
 /// A shortfall that staff have given up on. Its order's `captured` still includes the amount.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct WriteOff {
     /// The order.
     pub order: OrderId,
@@ -72,7 +62,6 @@ pub struct WriteOff {
 
 /// What an order's counter entries record from level 6, in minor units.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct CounterAccount {
     /// The order.
     pub order: OrderId,
@@ -84,7 +73,6 @@ pub struct CounterAccount {
 
 /// The details of one counter entry, in minor units.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct EntryDetails {
     /// What ticket types and a promo code took off the prices that everybody pays. Free tickets count as
     /// [given away](OrderAccount::given_away) instead.
@@ -111,7 +99,6 @@ impl CounterAccount {
 
 /// A postal address in fields.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct PostalAddress {
     /// The street and number, or the post office box.
     pub line1: String,
@@ -127,7 +114,6 @@ pub struct PostalAddress {
 
 /// An order's debts, waivers and refunds.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct OrderAccount {
     /// The order.
     pub order: OrderId,
@@ -165,7 +151,6 @@ impl OrderAccount {
 
 /// What a showtime's documents say besides their amounts and terms.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct DocumentDetails {
     /// The event's title.
     pub title: String,
@@ -187,7 +172,6 @@ pub struct DocumentDetails {
 
 /// The stored content of one receipt or credit note.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct DocumentContent {
     /// `None` if the showtime has not changed since before level 5, so that its current details apply.
     pub details: Option<DocumentDetails>,
@@ -201,7 +185,6 @@ pub struct DocumentContent {
 
 /// Which tickets of an order a promo code applies to.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct PromoLimits {
     /// How many tickets get the discount or the unlocked type. A discount goes to the dearest ones.
     pub tickets_max: Option<u32>,
@@ -211,7 +194,6 @@ pub struct PromoLimits {
 
 /// A showtime's pricing settings that [`PricingOptions`](crate::PricingOptions) lacks.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct PricingDetails {
     /// The limits of the promo codes that have any.
     pub promo_limits: BTreeMap<String, PromoLimits>,
@@ -230,7 +212,6 @@ pub struct PricingDetails {
 
 /// What a page of a group's recent orders needs from payment providers.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct ProviderUse {
     /// The payment methods and accounts of the orders that are not fully refunded.
     pub methods: BTreeSet<String>,
@@ -242,7 +223,6 @@ pub struct ProviderUse {
 
 /// What a cancellation leaves to staff, for a page of the showtime's orders.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct CancellationTasks {
     /// The orders without an email address that have tickets or are owed money.
     pub unreachable: Vec<OrderId>,

@@ -20,7 +20,6 @@ pub fn deadline_after_invitation(claim_by: Timestamp, turn: Millis, now: Timesta
 
 /// What became of an invitation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum InvitationResult {
     /// The mail server has accepted it, or the winner no longer needs it.
     Sent,
@@ -30,7 +29,6 @@ pub enum InvitationResult {
 
 /// The settings and counts of a ballot.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct BallotStatus {
     /// How long a winner has to choose a date and seats.
     pub turn: Millis,
@@ -46,7 +44,6 @@ pub struct BallotStatus {
 
 /// What a relay needs to write to an entrant.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct BallotEntry {
     /// The entry.
     pub ticket: TicketView,

@@ -11,7 +11,6 @@ use serde::{Deserialize, Serialize};
 /// A change is skipped if this job or a later one has already made all its changes of that kind. A gateway that runs a
 /// job late or twice therefore overwrites nothing.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct ApplyChanges {
     /// The showtime.
     pub showtime: ShowtimeId,
@@ -33,7 +32,6 @@ impl ApplyChanges {
 
 /// One change, with absolute values.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum ShowtimeChange {
     /// The start, and the version of the directory's record.
     Start(Timestamp, u64),

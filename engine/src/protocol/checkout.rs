@@ -5,7 +5,6 @@ use serde::{Deserialize, Serialize};
 
 /// [`PlaceOrder`] with options. Returns [`Outcome::Ordered`](crate::Outcome::Ordered).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct CreateOrder {
     /// The hold and its buyer.
     pub order: PlaceOrder,
@@ -15,7 +14,6 @@ pub struct CreateOrder {
 
 /// An option of [`CreateOrder`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum OrderOption {
     /// The buyer's name.
     Name(String),
@@ -31,13 +29,6 @@ pub enum OrderOption {
     MarketingConsent(String),
 }
 
-impl CreateOrder {
-    /// Creates the command.
-    pub const fn new(order: PlaceOrder, options: Vec<OrderOption>) -> Self {
-        Self { order, options }
-    }
-}
-
 /// How often an order's address may change before only staff can change it. This keeps a buyer from pushing older
 /// entries out of the order's history.
 pub const BUYER_CORRECTIONS_MAX: usize = 3;
@@ -47,7 +38,6 @@ pub const BUYER_CORRECTIONS_MAX: usize = 3;
 /// Emails to the old address become worthless: the ticket link is replaced, and so are the codes of the unused passes
 /// that the buyer holds. Returns [`Outcome::Ordered`](crate::Outcome::Ordered).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct CorrectEmail {
     /// The order.
     pub order: OrderId,
@@ -59,7 +49,6 @@ pub struct CorrectEmail {
 
 /// An option of [`CorrectEmail`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum CorrectionOption {
     /// Also changes the buyer's name.
     Name(String),
@@ -70,11 +59,6 @@ pub enum CorrectionOption {
 }
 
 impl CorrectEmail {
-    /// Creates the command.
-    pub const fn new(order: OrderId, email: String, options: Vec<CorrectionOption>) -> Self {
-        Self { order, email, options }
-    }
-
     /// The buyer's new name, if it changes.
     pub fn name(&self) -> Option<&String> {
         self.options.iter().rev().find_map(|it| if let CorrectionOption::Name(name) = it { Some(name) } else { None })

@@ -123,17 +123,9 @@ pub struct RecordBackup {
 
 /// Sets whether monitoring expects continuous backup to run. A restored cluster keeps the setting.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct ExpectContinuousBackup {
     /// A shipper sets this, and an operator clears it.
     pub is_expected: bool,
-}
-
-impl ExpectContinuousBackup {
-    /// Creates the command.
-    pub fn new(is_expected: bool) -> Self {
-        Self { is_expected }
-    }
 }
 
 /// The shard groups of a cluster.

@@ -105,7 +105,6 @@ pub enum CounterEntryKind {
 
 /// One line of the cash-up. Entries are never changed or removed.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct CounterEntry {
     /// The time.
     pub at: Timestamp,
@@ -129,7 +128,6 @@ pub struct CounterEntry {
 
 /// What happened to an order at the counter.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct CounterHistory {
     /// The entries, oldest first.
     pub entries: Vec<CounterEntry>,
@@ -162,7 +160,6 @@ pub struct CounterCursor {
 
 /// Counter entries, oldest first.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct CounterPage {
     /// The entries.
     pub entries: Vec<CounterEntry>,
@@ -258,7 +255,6 @@ pub struct Exchange {
 
 /// The price of an exchange.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct ExchangeQuote {
     /// The new lines. The order's promo code applies to them, and a complimentary order's are free.
     pub new: Quote,

@@ -9,7 +9,6 @@ use serde::{Deserialize, Serialize};
 
 /// An unfinished job.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Job {
     /// The owner.
     pub organisation: OrganisationId,
@@ -30,7 +29,6 @@ pub struct Job {
 ///
 /// A retry is recognised by the first command alone, because it may compute another payload.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct BeginJob {
     /// The owner.
     pub organisation: OrganisationId,
@@ -42,16 +40,8 @@ pub struct BeginJob {
     pub options: Vec<JobOption>,
 }
 
-impl BeginJob {
-    /// A job without options.
-    pub const fn new(organisation: OrganisationId, first: Option<FirstCommand>, payload: String) -> Self {
-        Self { organisation, first, payload, options: Vec::new() }
-    }
-}
-
 /// A command that can begin a job. A separate list keeps commands from nesting.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum FirstCommand {
     /// See [`ScheduleShowtime`].
     ScheduleShowtime(ScheduleShowtime),
@@ -97,7 +87,6 @@ impl FirstCommand {
 
 /// An option of [`BeginJob`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum JobOption {
     /// The job changes this showtime. If the first command is a move, a replaced showtime moves along.
     Showtime(ShowtimeId),
@@ -114,7 +103,6 @@ pub enum JobOption {
 
 /// Deletes a job. Idempotent.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct FinishJob {
     /// The owner.
     pub organisation: OrganisationId,
@@ -122,17 +110,9 @@ pub struct FinishJob {
     pub job: u64,
 }
 
-impl FinishJob {
-    /// Creates the command.
-    pub const fn new(organisation: OrganisationId, job: u64) -> Self {
-        Self { organisation, job }
-    }
-}
-
 /// [`RecordTransfer`] within an exclusive job, whose number is a fencing token. It is refused with `VersionMismatch`
 /// after [`FenceBookings`] for this job or a later one.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct BookStatementLine {
     /// The job's owner.
     pub organisation: OrganisationId,
@@ -142,26 +122,11 @@ pub struct BookStatementLine {
     pub transfer: RecordTransfer,
 }
 
-impl BookStatementLine {
-    /// Creates the command.
-    pub const fn new(organisation: OrganisationId, job: u64, transfer: RecordTransfer) -> Self {
-        Self { organisation, job, transfer }
-    }
-}
-
 /// Makes a shard refuse the late bookings of an interrupted job. Idempotent.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct FenceBookings {
     /// The job's owner.
     pub organisation: OrganisationId,
     /// The job's number.
     pub job: u64,
-}
-
-impl FenceBookings {
-    /// Creates the command.
-    pub const fn new(organisation: OrganisationId, job: u64) -> Self {
-        Self { organisation, job }
-    }
 }

@@ -19,7 +19,6 @@ pub const ENTRY_ENDED_REASON: &str = "the last entry day of one of its places ha
 
 /// A scheduled change of a sale. Settings that are `None` stay as they are.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct SalePhase {
     /// The name that buyers see.
     pub name: String,
@@ -50,7 +49,6 @@ impl SalePhase {
 
 /// When a ticket type stops selling, online and at the counter.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct TypeLimits {
     /// How many tickets of the type paid and pending orders may have together.
     pub quota: Option<u32>,
@@ -63,7 +61,6 @@ pub type TierChoices = BTreeMap<TicketTypeId, bool>;
 
 /// A ticket type with all its settings.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct TypeSettings {
     /// The type.
     pub ticket_type: TicketType,
@@ -74,16 +71,11 @@ pub struct TypeSettings {
 }
 
 impl TypeSettings {
-    /// Creates the settings.
-    pub const fn new(ticket_type: TicketType, limits: TypeLimits, is_tier: Option<bool>) -> Self {
-        Self { ticket_type, limits, is_tier }
-    }
-
     /// The settings of all stored types, in order.
     pub fn list(types: &[TicketType], options: &ShowtimeOptions, tiers: &TierChoices) -> Vec<Self> {
         let settings_of = |(id, ticket_type): (TicketTypeId, &TicketType)| {
             let limits = options.type_limits.get(&id).copied().unwrap_or_default();
-            Self::new(ticket_type.clone(), limits, tiers.get(&id).copied())
+            Self { ticket_type: ticket_type.clone(), limits, is_tier: tiers.get(&id).copied() }
         };
         (1..=u8::MAX).map(TicketTypeId).zip(types).map(settings_of).collect()
     }
@@ -101,7 +93,6 @@ impl TypeSettings {
 
 /// The tickets of a replaced sale stay valid, so they count towards a quota of its replacement.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct InheritedQuota {
     /// The replacement's type.
     pub ticket_type: TicketTypeId,
@@ -113,17 +104,9 @@ pub struct InheritedQuota {
     pub used: u32,
 }
 
-impl InheritedQuota {
-    /// Creates the entry.
-    pub const fn new(ticket_type: TicketTypeId, former_sale: ShowtimeId, former_type: TicketTypeId, used: u32) -> Self {
-        Self { ticket_type, former_sale, former_type, used }
-    }
-}
-
 /// A period in which tickets of some categories admit their holders, such as one day of a festival. Each window admits
 /// a ticket anew. A category that is in no window is valid at any time.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct EntryWindow {
     /// The first instant.
     pub from: Timestamp,
@@ -135,7 +118,6 @@ pub struct EntryWindow {
 
 /// The settings of a showtime that exist from level 5.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct ShowtimeOptions {
     /// The name of the current phase. It may be empty.
     pub phase_name: String,

@@ -194,7 +194,6 @@ pub struct OrderNote {
 
 /// A change to an order. Variants are stored by position, so new ones go at the end.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum OrderChanged {
     /// A refund was issued.
     Refunded {

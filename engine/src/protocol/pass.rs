@@ -93,7 +93,6 @@ pub struct CheckIn {
 
 /// One seat or standing place of an order. Lines are never removed, and standing numbers are never reused.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct OrderLine {
     /// The id within the order.
     pub spot: LineId,
@@ -136,7 +135,6 @@ impl OrderLine {
 
 /// The lines of an order.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct OrderLines {
     /// The order.
     pub order: OrderId,
@@ -190,7 +188,6 @@ pub struct Scan {
 
 /// The decision on a scan.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum ScanVerdict {
     /// The check-in, check-out or undo is recorded.
     Valid,
@@ -216,7 +213,6 @@ pub enum ScanVerdict {
 
 /// The result of one scan.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct ScanResult {
     /// The decision.
     pub verdict: ScanVerdict,
@@ -228,7 +224,6 @@ pub struct ScanResult {
 
 /// An offline check-in that would have been refused online.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct ScanConflict {
     /// The order.
     pub order: OrderId,
@@ -244,7 +239,6 @@ pub struct ScanConflict {
 
 /// The counts of one door.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct DoorCounts {
     /// The door's name.
     pub door: String,
@@ -260,7 +254,6 @@ pub struct DoorCounts {
 
 /// The arrivals at a showtime.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Arrivals {
     /// Seats and standing places that are sold now.
     pub sold: u64,
@@ -276,7 +269,6 @@ pub struct Arrivals {
 
 /// A pass in the list for offline scanners.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct ListedPass {
     /// The order.
     pub order: OrderId,
@@ -294,7 +286,6 @@ pub struct ListedPass {
 
 /// One page of a showtime's passes, ordered by order and line. Orders that never had passes are left out.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct PassPage {
     /// The passes, including void ones.
     pub passes: Vec<ListedPass>,

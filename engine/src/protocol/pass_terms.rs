@@ -8,7 +8,6 @@ pub const PASS_TERM_HOURS_MAX: u32 = 8_760;
 
 /// When holders may send a pass to somebody else.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum TransferPolicy {
     /// At any time.
     #[default]
@@ -32,7 +31,6 @@ impl TransferPolicy {
 
 /// A showtime's terms. The default restricts nothing.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct PassTerms {
     /// When passes can be transferred.
     pub transfers: TransferPolicy,
@@ -43,11 +41,6 @@ pub struct PassTerms {
 }
 
 impl PassTerms {
-    /// Creates the terms.
-    pub const fn new(transfers: TransferPolicy, code_hours: Option<u32>, checks_names: bool) -> Self {
-        Self { transfers, code_hours, checks_names }
-    }
-
     /// Checks the terms against their bounds, and against each other.
     pub fn validate(&self) -> Result<(), Refusal> {
         let transfer_hours = if let TransferPolicy::FromHours(hours) = self.transfers { Some(hours) } else { None };
@@ -81,7 +74,6 @@ impl PassTerms {
 
 /// What the terms mean now, for a showtime or for one of its orders.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct PassRules {
     /// The terms.
     pub terms: PassTerms,
@@ -115,7 +107,6 @@ impl PassRules {
 
 /// One page of the names that a showtime's doors check.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct LeadBookerPage {
     /// The paid orders that have a name, oldest first.
     pub bookers: Vec<LeadBooker>,
@@ -125,7 +116,6 @@ pub struct LeadBookerPage {
 
 /// The name on an order.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct LeadBooker {
     /// The order.
     pub order: OrderId,

@@ -93,7 +93,6 @@ pub struct RefundPart {
 /// A refund from a caller without an idempotency key. It is refused with
 /// [`DuplicateRefund`](crate::Refusal::DuplicateRefund) if an equal command succeeded within [`Self::WINDOW`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct RefundOnce {
     /// The refund.
     pub refund: RefundPart,
@@ -396,7 +395,6 @@ pub struct PollQueue {
 
 /// A group's queues in which a poll is due.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct PollQueues {
     /// The queues.
     pub due: Vec<PollQueue>,
@@ -413,7 +411,6 @@ pub struct PollCursor {
 
 /// The orders of a [`PollQueue`] whose poll is due, longest overdue first.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct PollPage {
     /// The orders, at most 50.
     pub orders: Vec<MoneyView>,

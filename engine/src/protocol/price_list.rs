@@ -5,7 +5,6 @@ use serde::{Deserialize, Serialize};
 
 /// The prices of a showtime at one instant.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct PriceList {
     /// The categories, in seat map order.
     pub categories: Vec<CategoryPrice>,
@@ -15,7 +14,6 @@ pub struct PriceList {
 
 /// What the next place of a category costs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct CategoryPrice {
     /// The price that checkout asks.
     pub price: Money,
@@ -25,7 +23,6 @@ pub struct CategoryPrice {
 
 /// A price below the full one, which every buyer gets until its quota is used or its time is up.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Tier {
     /// The ticket type.
     pub id: TicketTypeId,
@@ -43,7 +40,6 @@ pub struct Tier {
 
 /// Whether a tier can be bought.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum TierState {
     /// It can.
     OnSale,

@@ -111,7 +111,6 @@ pub fn fold_code(typed: &str) -> impl Iterator<Item = char> {
 
 /// A promo code and its number of uses.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct PromoCodeView {
     /// The code.
     pub promo: PromoCode,
@@ -121,7 +120,6 @@ pub struct PromoCodeView {
 
 /// What a checkout needs to know about a showtime. It changes with [`Event::PricingChanged`](crate::Event).
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct PricingOptions {
     /// The version of `types`; 0 before the first change.
     pub version: u64,
@@ -156,7 +154,6 @@ pub struct QuoteRequest {
 
 /// The price of one place.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct QuotedLine {
     /// The place.
     pub spot: LineId,
@@ -172,7 +169,6 @@ pub struct QuotedLine {
 
 /// The price of a selection.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Quote {
     /// The lines, ordered by id.
     pub lines: Vec<QuotedLine>,
@@ -224,7 +220,6 @@ pub struct PlacePricedOrder {
 
 /// The sold tickets of one type and category. Amounts are in minor units.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct TypeSales {
     /// The number of tickets.
     pub quantity: u64,
@@ -236,7 +231,6 @@ pub struct TypeSales {
 
 /// A showtime's sold tickets, broken down. Refunded and exchanged tickets are left out.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct SalesBreakdown {
     /// By ticket type and category.
     pub by_type: std::collections::BTreeMap<(TicketTypeId, CategoryId), TypeSales>,

@@ -11,7 +11,6 @@ pub const CLOSELY_COUNTED_MAX: u64 = 1_000;
 
 /// The answer to [`ShardQuery::PublicStatus`](crate::ShardQuery::PublicStatus).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct PublicStatus {
     /// The answer to [`ShardQuery::Showtime`](crate::ShardQuery::Showtime).
     pub view: ShowtimeView,
@@ -21,7 +20,6 @@ pub struct PublicStatus {
 
 /// The public facts about a sale that [`ShowtimeView`] lacks.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct SaleStatus {
     /// The people who wait.
     pub queue: QueueProfile,
@@ -85,7 +83,6 @@ impl PublicStatus {
 
 /// How many people wait, and where. Its size does not depend on the length of the queue.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct QueueProfile {
     /// The people who wait to be called, without those who have left.
     pub waiting: u64,
@@ -103,7 +100,6 @@ pub struct QueueProfile {
 
 /// The position of somebody who waits, and the number of people between them and the cursor.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct QueueMark {
     /// The position.
     pub position: u64,

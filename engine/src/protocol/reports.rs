@@ -79,7 +79,6 @@ pub struct SoldOnDay {
 
 /// A showtime's conversion funnel and sales velocity.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Demand {
     /// The funnel, which counts every queue ticket once. `None` for a sale without a queue.
     pub line: Option<Funnel>,
@@ -112,7 +111,6 @@ impl Demand {
 
 /// The tickets of a queue, each at the furthest stage that it has reached.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Funnel {
     /// Buyers who have not been called.
     pub queued: FunnelStage,

@@ -102,7 +102,6 @@ pub struct ChangeRoom {
 
 /// A change to a room. A retry may carry other secrets and times; the first ones stay.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum RoomChange {
     /// Creates the room and assigns the id of its first run.
     Create {

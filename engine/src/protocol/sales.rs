@@ -49,7 +49,6 @@ pub struct AmendSale {
 
 /// The change that [`AmendSale`] makes.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum SaleAmendment {
     /// Changes settings. Fields that are `None` stay unchanged.
     Settings {

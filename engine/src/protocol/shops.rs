@@ -34,7 +34,6 @@ pub struct SetReturnUrl {
 
 /// What a shop has attached to an order. Erasure removes it.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct ShopData {
     /// The shop's own reference for the order.
     pub reference: Option<String>,
@@ -62,7 +61,6 @@ pub struct ChangePosition {
 
 /// One page of changed orders.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct OrderChanges {
     /// The orders as they are now, by ascending position.
     pub orders: Vec<(ChangePosition, BoughtView)>,

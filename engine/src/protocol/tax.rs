@@ -54,7 +54,6 @@ pub enum ReceiptKind {
 
 /// A line of a receipt.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct ReceiptLine {
     /// The ticket. `None` for a refund that names no ticket.
     pub spot: Option<LineId>,
@@ -68,7 +67,6 @@ pub struct ReceiptLine {
 
 /// The sums at one rate, in minor units.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct TaxTotal {
     /// The rate.
     pub rate: TaxRate,
@@ -93,7 +91,6 @@ impl TaxTotal {
 
 /// A receipt or credit note. It never changes.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct TaxReceipt {
     /// The printed number: the prefix, the series and `sequence`, as in `RH-2-17-00042`.
     pub number: String,
@@ -141,7 +138,6 @@ pub struct BillingAddress {
 
 /// The address that turns an order's receipts into invoices.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Invoice {
     /// The address.
     pub billing: BillingAddress,
@@ -153,7 +149,6 @@ pub struct Invoice {
 
 /// Everything that an order's documents show.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct OrderReceipts {
     /// The receipts and credit notes, oldest first, each with its terms.
     pub receipts: Vec<(TaxReceipt, TaxTerms)>,
@@ -178,7 +173,6 @@ pub struct ReceiptFilter {
 
 /// Receipts and credit notes, with the newest order first.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct ReceiptPage {
     /// The documents. A page may be empty although more follow.
     pub receipts: Vec<TaxReceipt>,
@@ -207,7 +201,6 @@ pub struct SetBillingAddress {
 
 /// Selects an organisation's showtimes whose documents may not follow its tax terms.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct TaxGapFilter {
     /// The organisation.
     pub organisation: OrganisationId,
@@ -215,11 +208,4 @@ pub struct TaxGapFilter {
     pub terms: TaxTerms,
     /// Whether showtimes with a ticket type at rate 0 are selected too.
     pub includes_exempt: bool,
-}
-
-impl TaxGapFilter {
-    /// Creates the filter.
-    pub const fn new(organisation: OrganisationId, terms: TaxTerms, includes_exempt: bool) -> Self {
-        Self { organisation, terms, includes_exempt }
-    }
 }

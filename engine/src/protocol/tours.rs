@@ -17,7 +17,6 @@ pub const TOUR_ROUNDS_MAX: usize = 20;
 
 /// How many places one person may hold and buy on all dates together. Each date's own limits apply as well.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct TourLimit {
     /// The limit, 1 to 10,000. `None` if there is none.
     pub seats_max: Option<u32>,
@@ -26,11 +25,6 @@ pub struct TourLimit {
 }
 
 impl TourLimit {
-    /// Creates the limit.
-    pub const fn new(seats_max: Option<u32>, counts_addresses: bool) -> Self {
-        Self { seats_max, counts_addresses }
-    }
-
     /// Refuses to hold a ballot without a limit, because it could not set seats aside for each winner.
     pub fn require_for_ballot(&self) -> Result<u32, Refusal> {
         self.seats_max.ok_or_else(|| Refusal::out_of_bounds("maxSeatsPerBuyer", "a ballot needs a ticket limit"))
@@ -44,7 +38,6 @@ impl TourLimit {
 
 /// The settings of a new round.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct NewRound {
     /// The name that buyers see, at most [`PHASE_NAME_LEN_MAX`](crate::PHASE_NAME_LEN_MAX) characters. It may be empty.
     pub name: String,
@@ -104,7 +97,6 @@ pub(crate) fn check_round_name(name: &str) -> Result<(), Refusal> {
 
 /// Creates or changes a tour in its shard. A tour that does not exist is refused with `NoSuchShowtime`.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct ChangeTour {
     /// The id that the directory has assigned, or that of a rehearsal.
     pub tour: TourId,
@@ -112,16 +104,8 @@ pub struct ChangeTour {
     pub change: TourChange,
 }
 
-impl ChangeTour {
-    /// Creates the command.
-    pub const fn new(tour: TourId, change: TourChange) -> Self {
-        Self { tour, change }
-    }
-}
-
 /// A change to a tour.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 #[allow(clippy::large_enum_variant, reason = "the whole command is boxed")]
 pub enum TourChange {
     /// Creates the tour with its first rounds, unless it exists. A rehearsal has one round, which is temporary.
@@ -142,7 +126,6 @@ pub enum TourChange {
 
 /// Assigns the id and the group of a tour without dates. Returns [`Outcome::TourCreated`](crate::Outcome::TourCreated).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct CreateTour {
     /// The event of all its dates.
     pub event: EventId,
@@ -150,16 +133,8 @@ pub struct CreateTour {
     pub dedicated_until: Option<Timestamp>,
 }
 
-impl CreateTour {
-    /// Creates the command.
-    pub const fn new(event: EventId, dedicated_until: Option<Timestamp>) -> Self {
-        Self { event, dedicated_until }
-    }
-}
-
 /// Like [`ScheduleOverlapping`], but the showtimes become dates of a tour, in its group.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct ScheduleInTour {
     /// The tour.
     pub tour: TourTarget,
@@ -167,16 +142,8 @@ pub struct ScheduleInTour {
     pub schedule: ScheduleOverlapping,
 }
 
-impl ScheduleInTour {
-    /// Creates the command.
-    pub const fn new(tour: TourTarget, schedule: ScheduleOverlapping) -> Self {
-        Self { tour, schedule }
-    }
-}
-
 /// The tour that gets new dates.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum TourTarget {
     /// A new tour, with its [`CreateTour::dedicated_until`].
     New(Option<Timestamp>),
@@ -186,7 +153,6 @@ pub enum TourTarget {
 
 /// What the directory knows about a tour.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct TourListing {
     /// Its id.
     pub tour: TourId,
@@ -200,7 +166,6 @@ pub struct TourListing {
 
 /// When and where a date of a tour takes place.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct TourDate {
     /// The date.
     pub showtime: ShowtimeId,
@@ -214,7 +179,6 @@ pub struct TourDate {
 
 /// The part of the [public status](crate::SaleStatus) that a tour's rounds and dates share.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct TourStatus {
     /// The tour.
     pub tour: TourId,
@@ -230,7 +194,6 @@ pub struct TourStatus {
 
 /// One round of a tour.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct RoundStatus {
     /// The round.
     pub round: ShowtimeId,
@@ -252,7 +215,6 @@ pub struct RoundStatus {
 
 /// What a date of a tour has left.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct DateStatus {
     /// The date.
     pub showtime: ShowtimeId,

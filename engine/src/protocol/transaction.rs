@@ -32,7 +32,6 @@ pub const REFUND_ATTEMPTS_MAX: u32 = 8;
 
 /// A payment, refund or dispute. Text fields are empty if unknown.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Transaction {
     /// The transaction id, under which the outcome is recorded.
     pub id: PaymentId,
@@ -137,7 +136,6 @@ pub enum TransactionState {
 
 /// An order's transactions and payment flags.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct PaymentHistory {
     /// The transactions, oldest first. At the limit, attempts that moved no money are evicted.
     pub transactions: Vec<Transaction>,

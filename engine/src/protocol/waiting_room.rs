@@ -258,7 +258,6 @@ pub struct Receipt {
 
 /// The scheduled opening of a sale or a round.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Opening {
     /// When it opens.
     pub at: Timestamp,

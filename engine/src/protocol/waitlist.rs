@@ -41,7 +41,6 @@ pub struct EnterWaitlist {
 
 /// A waitlist entry that waits or has an offer.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct WaitlistEntry {
     /// The request, and the position or the offered hold.
     pub view: WaitlistView,
@@ -55,7 +54,6 @@ pub struct WaitlistEntry {
 
 /// The waiting entries that have the same request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct WaitlistDemand {
     /// The category; `None` for any.
     pub category: Option<CategoryId>,
@@ -69,7 +67,6 @@ pub struct WaitlistDemand {
 
 /// A waitlist's settings and demand.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct WaitlistStatus {
     /// The settings; `None` if the organiser has set none.
     pub terms: Option<WaitlistTerms>,
@@ -85,7 +82,6 @@ pub struct WaitlistStatus {
 
 /// One page of a group's standing offers.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct WaitlistOffers {
     /// The entries that have an offer. A page may be empty although more follow.
     pub entries: Vec<WaitlistEntry>,
@@ -95,7 +91,6 @@ pub struct WaitlistOffers {
 
 /// What a group stores about an email address. Each list has at most 200 items.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct AddressRecords {
     /// Orders, newest first, each with its link generation.
     pub orders: Vec<(crate::OrderView, u8)>,
@@ -111,7 +106,6 @@ pub struct AddressRecords {
 
 /// A transfer with its order.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct ReceivedTransfer {
     /// The showtime.
     pub showtime: ShowtimeId,

@@ -58,7 +58,11 @@ impl Shard {
                 self.schedule_step(id);
             }
             ShowtimeChange::LimitedTicketTypes(version, types) => {
-                let all = types.iter().map(|(it, limits)| crate::TypeSettings::new(it.clone(), *limits, None));
+                let all = types.iter().map(|(it, limits)| crate::TypeSettings {
+                    ticket_type: it.clone(),
+                    limits: *limits,
+                    is_tier: None,
+                });
                 self.set_type_settings(id, *version, &Vec::from_iter(all), events)?
             }
             ShowtimeChange::TypeSettings(version, all) => self.set_type_settings(id, *version, all, events)?,

@@ -9,7 +9,6 @@ const RECONNECT_DELAY: Duration = Duration::from_secs(1);
 
 /// A problem (RFC 9457), which each protocol renders in its own format.
 #[derive(Debug, Clone)]
-#[non_exhaustive]
 pub struct ApiError {
     /// The stable error code.
     pub code: Code,

@@ -12,7 +12,6 @@ const INLINE_LEN_MAX: usize = 64 << 10;
 
 /// The seats of a showtime by state, or the changes since a cursor.
 #[derive(Debug, Default)]
-#[non_exhaustive]
 pub struct SeatAvailability {
     /// The showtime's current id.
     pub showtime_id: String,
@@ -34,7 +33,6 @@ pub struct SeatAvailability {
 
 /// How many places of an area are in each state.
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct AreaAvailability {
     /// The area's name.
     pub name: String,

@@ -28,9 +28,11 @@ pub(super) async fn load_brand(
     profile: Option<&Profile>,
     consistency: Consistency,
 ) -> Brand {
-    let mut brand = Brand::default();
-    brand.name = Some(name.to_owned()).filter(|name| !name.is_empty());
-    brand.logo = profile.and_then(logo_name).map(|logo| logo.path(organisation, "small"));
+    let mut brand = Brand {
+        name: Some(name.to_owned()).filter(|name| !name.is_empty()),
+        logo: profile.and_then(logo_name).map(|logo| logo.path(organisation, "small")),
+        ..Brand::default()
+    };
     // If the query fails, the pages have the default colour.
     if let Ok(DirectoryAnswer::Settings(settings)) =
         cluster.ask_directory(&DirectoryQuery::Settings(organisation), consistency).await

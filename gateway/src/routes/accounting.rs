@@ -68,9 +68,7 @@ pub(super) async fn show_counter_settings(
 ) -> Result<Response, Problem> {
     let profile = app.catalogue.get_seller_profile(caller).await?;
     let limit = |field| profile.get(field).and_then(|it| it.parse().ok());
-    let mut body = CounterSettings::default();
-    body.limit = limit(COUNTER_LIMIT_FIELD);
-    body.reduction_limit = limit(REDUCTION_LIMIT_FIELD);
+    let body = CounterSettings { limit: limit(COUNTER_LIMIT_FIELD), reduction_limit: limit(REDUCTION_LIMIT_FIELD) };
     json(StatusCode::OK, &body)
 }
 

@@ -98,7 +98,10 @@ async fn order_list(
         false => shop_order_bodies(app, &loaded).await?,
     };
     let items = bodies.into_iter().zip(links);
-    Ok(OwnShopOrderList::new(items.map(|(order, link)| OwnShopOrderBody::new(order, link)).collect(), complete))
+    Ok(OwnShopOrderList {
+        items: items.map(|(order, link)| OwnShopOrderBody { order, tickets_url: link }).collect(),
+        complete,
+    })
 }
 
 fn no_content() -> Response {

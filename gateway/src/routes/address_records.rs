@@ -73,5 +73,8 @@ pub(crate) async fn export_person(app: &AppState, caller: Caller, email: &str) -
 
 pub(super) fn records_body(records: &PersonalRecords) -> AddressRecordsBody {
     let entries = records.entries.iter().map(|(entry, showtime)| WaitlistEntryBody::new(entry, &showtime.layout.map));
-    AddressRecordsBody::new(entries.collect(), records.transfers.iter().map(|(transfer, _)| transfer.into()).collect())
+    AddressRecordsBody {
+        waitlist_entries: entries.collect(),
+        received_transfers: records.transfers.iter().map(|(transfer, _)| transfer.into()).collect(),
+    }
 }

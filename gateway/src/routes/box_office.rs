@@ -44,7 +44,10 @@ pub(super) async fn list(State(app): State<Arc<AppState>>, caller: Caller, query
         cursor: query.text("cursor").map(str::to_owned),
     };
     let found = app.back_office.search_orders(caller, &search).await?;
-    json(StatusCode::OK, &ShopOrderList::new(shop_order_bodies(&app, &found.orders).await?, found.next))
+    json(
+        StatusCode::OK,
+        &ShopOrderList { items: shop_order_bodies(&app, &found.orders).await?, next_cursor: found.next },
+    )
 }
 
 /// `GET /order-changes`
@@ -59,7 +62,7 @@ pub(super) async fn list_changes(
     let limit = query.parsed("limit")?.unwrap_or(DEFAULT_PAGE_SIZE);
     let page = app.back_office.list_order_changes(caller, since.unwrap_or_default(), cursor, limit).await?;
     let items = shop_order_bodies(&app, &page.orders).await?;
-    json(StatusCode::OK, &OrderChangeList::new(items, page.cursor, page.has_more))
+    json(StatusCode::OK, &OrderChangeList { items, cursor: page.cursor, has_more: page.has_more })
 }
 
 /// `PATCH /orders/{id}`: changes the buyer's email address or name.

@@ -36,8 +36,7 @@ pub(super) async fn create(
             }
             None => Some(no_such_order()),
         };
-        let mut item = BulkRefundResultBody::default();
-        item.order_id = order_id;
+        let mut item = BulkRefundResultBody { order_id, ..BulkRefundResultBody::default() };
         match refused {
             Some(error) if error.is_server_error() => return Err(error.into()),
             Some(error) => {
@@ -48,5 +47,5 @@ pub(super) async fn create(
         }
         items.push(item);
     }
-    json(StatusCode::ACCEPTED, &BulkRefundBody::new(items))
+    json(StatusCode::ACCEPTED, &BulkRefundBody { items })
 }

@@ -30,9 +30,8 @@ pub(super) async fn show(
     }
     let render = move || {
         let mut page = Page::of(&query);
-        let mut body = CashUpBody::default();
-        body.day = cash_up.day.to_string();
-        body.time_zone = cash_up.zone.clone();
+        let mut body =
+            CashUpBody { day: cash_up.day.to_string(), time_zone: cash_up.zone.clone(), ..CashUpBody::default() };
         for it in cash_up.sums() {
             let mut sum = CashUpSumBody::new(it.clerk, it.clerk_name, it.method, it.tickets, it.amounts);
             let money = |amount| Money { amount, ..it.amounts[0] }.into();

@@ -172,7 +172,8 @@ pub(super) async fn preview_message(
 }
 
 async fn preview_response(app: &AppState, email: Email) -> HandlerResult {
-    let render = move || email.html_alone().map(|html| EmailPreviewBody::new(email.subject, email.text, html));
+    let render =
+        move || email.html_alone().map(|html| EmailPreviewBody { subject: email.subject, text: email.text, html });
     json(StatusCode::OK, &app.notifications.render_pool.run(render).await?.map_err(ServiceError::from)?)
 }
 

@@ -93,7 +93,8 @@ pub(super) async fn add_codes(
     let codes = app.queue.add_invitation_codes(caller, id, &own, input.count as usize, &key).await?;
     let salt = app.queue.code_salt(id).await?;
     let items = input.codes.iter().chain(&codes);
-    let items = items.map(|code| InvitationCodeBody::new(id_text(invitation_code_id(salt, code)), Some(code.clone())));
+    let items = items
+        .map(|code| InvitationCodeBody { code_id: id_text(invitation_code_id(salt, code)), code: Some(code.clone()) });
     let items = Some(items.collect());
     json(StatusCode::CREATED, &codes_body(&app, id, codes, items).await?)
 }
@@ -111,7 +112,7 @@ pub(super) async fn list_codes(
     if let Some(limit) = page.limit {
         let from = page.take_cursor(parse_id).unwrap_or(0);
         let (codes, next) = app.queue.list_unused_codes(caller, id, from, limit).await?;
-        items = Some(codes.into_iter().map(|code| InvitationCodeBody::new(id_text(code), None)).collect());
+        items = Some(codes.into_iter().map(|code| InvitationCodeBody { code_id: id_text(code), code: None }).collect());
         page.next_cursor = next.map(id_text);
     }
     page.respond(&codes_body(&app, id, Vec::new(), items).await?)

@@ -87,7 +87,12 @@ pub(super) async fn balance(
                 NextRefundStatus::Disputed => "disputed",
                 _ => "automatic",
             };
-            DebtBody::new(debt.order.to_string(), order_number(debt.order), debt.amount.into(), status)
+            DebtBody {
+                order_id: debt.order.to_string(),
+                order_number: order_number(debt.order),
+                amount: debt.amount.into(),
+                status,
+            }
         }));
         let mut page = Page::of(&query);
         page.select(&mut body.debts, |debt| format!("{} {}", debt.order_id, debt.status));

@@ -58,8 +58,7 @@ pub(super) async fn create(
         consent: input.marketing_consent.as_deref(),
     };
     let written = app.checkout.place_order(caller, hold, order, &key).await?;
-    let mut data = ShopData::default();
-    data.reference = input.external_reference;
+    let data = ShopData { reference: input.external_reference, ..ShopData::default() };
     let body = ShopOrderBody::new(order_body(&app, &written.value).await?, written.value.order.user, data);
     Ok(replayed(json(StatusCode::CREATED, &body)?, written.replayed))
 }
@@ -104,7 +103,7 @@ pub(super) async fn passes(
     let (here, passes) = app.checkout.get_order_passes(caller, id).await?;
     let returns_until = passes.returns_until(&here).map(Time);
     let items = passes.passes.into_iter().map(|pass| pass_body(pass, &here, None)).collect();
-    json(StatusCode::OK, &OrderPassList::new(items, returns_until))
+    json(StatusCode::OK, &OrderPassList { items, returns_until })
 }
 
 /// `POST /orders/{id}/cancel`

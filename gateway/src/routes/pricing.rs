@@ -133,9 +133,10 @@ pub(super) async fn save_code(
     let code = normalise_promo_code(&input.code);
     let until = input.ends_at.map(|time| time.0);
     let promo = PromoCode { code, effect, uses_max: input.max_uses, until };
-    let mut limits = PromoLimits::default();
-    limits.tickets_max = input.max_tickets;
-    limits.excluded_types = input.excluded_ticket_types.into_iter().map(TicketTypeId).collect();
+    let limits = PromoLimits {
+        tickets_max: input.max_tickets,
+        excluded_types: input.excluded_ticket_types.into_iter().map(TicketTypeId).collect(),
+    };
     let written = app.pricing.save_promo_code(caller, id, &key, &promo, &limits).await?;
     let codes = app.pricing.list_promo_codes(caller, id).await?;
     let saved = codes.iter().find(|view| view.promo.code == promo.code);

@@ -127,5 +127,5 @@ async fn order_response(app: &AppState, order: &OrderView) -> Result<Response, P
     if let Some(address) = &mut address {
         address.postal_address = app.receipts.get_postal_address(order).await?.map(Into::into);
     }
-    json(StatusCode::OK, &OrderReceiptsBody::new(receipts, address))
+    json(StatusCode::OK, &OrderReceiptsBody { receipts, billing_address: address })
 }

@@ -134,8 +134,7 @@ async fn control(
 
 /// `GET /rooms/{room}/status`
 pub(super) async fn status(State(app): State<Arc<AppState>>, Id(id): Id<RoomId>) -> Result<Response, Problem> {
-    let mut body = RoomStatusBody::default();
-    body.enabled = app.rooms.room(id).await?.options.enabled;
+    let body = RoomStatusBody { enabled: app.rooms.room(id).await?.options.enabled };
     let mut response = json(StatusCode::OK, &body)?;
     response.headers_mut().insert(header::CACHE_CONTROL, HeaderValue::from_static("public, max-age=5"));
     Ok(response)

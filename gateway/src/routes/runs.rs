@@ -57,16 +57,15 @@ async fn difference_list(
     let layout = &app.ctx.cache.showtime(id).await?.layout;
     let bodies = settings.iter().flat_map(|setting| {
         let version = setting.version();
-        setting.dates.iter().map(move |(id, it)| {
-            let mut body = DifferenceBody::default();
-            body.setting = it.name.clone();
-            body.version = version.clone();
-            body.showtime_id = id.to_string();
-            body.current = describe(&it.current, layout);
-            body.new = describe(&it.new, layout);
-            body.conflict = it.conflict.map(str::to_owned);
-            body.possible = it.is_possible;
-            body
+        setting.dates.iter().map(move |(id, it)| DifferenceBody {
+            setting: it.name.clone(),
+            version: version.clone(),
+            showtime_id: id.to_string(),
+            current: describe(&it.current, layout),
+            new: describe(&it.new, layout),
+            conflict: it.conflict.map(str::to_owned),
+            possible: it.is_possible,
+            ..DifferenceBody::default()
         })
     });
     let mut list = DifferenceList::from_iter(bodies);
@@ -149,11 +148,13 @@ pub(super) async fn set_phases(
     let (_, showtime) = app.ctx.get_own_showtime(caller, id).await?;
     let mut phases = Vec::new();
     for it in input.upcoming {
-        let mut phase = SalePhase::default();
-        phase.name = it.name;
-        phase.starts_at = it.starts_at.0;
-        phase.seats_per_buyer_max = it.max_seats_per_buyer;
-        phase.rate_per_minute = it.rate_per_minute;
+        let mut phase = SalePhase {
+            name: it.name,
+            starts_at: it.starts_at.0,
+            seats_per_buyer_max: it.max_seats_per_buyer,
+            rate_per_minute: it.rate_per_minute,
+            ..SalePhase::default()
+        };
         if it.entry.as_ref().is_some_and(|entry| entry.admits.is_none()) {
             return Err(out_of_bounds("admits", "required in the entry rules of a phase").into());
         }
@@ -187,11 +188,15 @@ pub(super) async fn set_windows(
     let (_, showtime) = app.ctx.get_own_showtime(caller, id).await?;
     let mut windows = Vec::new();
     for it in input.items {
-        let mut window = EntryWindow::default();
-        window.from = it.from.0;
-        window.until = it.until.0;
-        window.categories =
-            it.categories.into_iter().map(|name| category(&showtime.layout, name)).collect::<Result<_, _>>()?;
+        let window = EntryWindow {
+            from: it.from.0,
+            until: it.until.0,
+            categories: it
+                .categories
+                .into_iter()
+                .map(|name| category(&showtime.layout, name))
+                .collect::<Result<_, _>>()?,
+        };
         windows.push(window);
     }
     app.runs.set_entry_windows(caller, id, windows).await?;

@@ -74,9 +74,12 @@ pub(super) async fn list(State(app): State<Arc<AppState>>, caller: Caller, query
     let mut page = Page::of(&query);
     let mut all = app.catalogue.list_own_showtimes(caller).await?;
     page.select(&mut all, |(record, _)| record.showtime.to_string());
-    let items =
-        all.into_iter().map(|(it, title)| OwnShowtimeBody::new(it.event.to_string(), title, showtime_of_event(&it)));
-    page.respond(&OwnShowtimeList::new(items.collect()))
+    let items = all.into_iter().map(|(it, title)| OwnShowtimeBody {
+        event_id: it.event.to_string(),
+        title,
+        showtime: showtime_of_event(&it),
+    });
+    page.respond(&OwnShowtimeList { items: items.collect() })
 }
 
 /// `GET /showtimes/{id}`. A draft is visible only to its organisation, and only the organisation gets an `ETag`: it does
@@ -165,7 +168,7 @@ pub(super) async fn show_prices(
     caller: Caller,
 ) -> Result<Response, Problem> {
     let (SaleSnapshot { showtime, terms, .. }, version) = SaleSnapshot::current(&app.sales, caller, id).await?;
-    let body = PriceListBody::new(price_list(&showtime.layout.map, &terms.prices));
+    let body = PriceListBody { prices: price_list(&showtime.layout.map, &terms.prices) };
     Ok(with_version(json(StatusCode::OK, &body)?, version))
 }
 

@@ -41,12 +41,13 @@ pub(super) async fn import(
         true => app.bank_transfers.match_statement(caller, parsed).await?,
         false => app.bank_transfers.book_statement(caller, parsed).await?,
     };
-    let mut body = StatementImportBody::default();
-    body.items = statement.lines.into_iter().map(credit_body).collect();
-    body.debits = statement.debits.into_iter().map(debit_body).collect();
-    body.balance_mismatch = statement.has_balance_mismatch;
-    body.others = statement.others as u64;
-    body.dry_run = is_dry_run;
+    let body = StatementImportBody {
+        items: statement.lines.into_iter().map(credit_body).collect(),
+        debits: statement.debits.into_iter().map(debit_body).collect(),
+        balance_mismatch: statement.has_balance_mismatch,
+        others: statement.others as u64,
+        dry_run: is_dry_run,
+    };
     json(StatusCode::OK, &body)
 }
 

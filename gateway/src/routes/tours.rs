@@ -72,7 +72,10 @@ pub(super) async fn create(
 ) -> HandlerResult {
     let event = input.event_id.parse().map_err(|_| no_such_event())?;
     let plan = TourPlan {
-        limit: TourLimit::new(input.max_seats_per_buyer, input.limit_by_address.unwrap_or(true)),
+        limit: TourLimit {
+            seats_max: input.max_seats_per_buyer,
+            counts_addresses: input.limit_by_address.unwrap_or(true),
+        },
         rounds: input.rounds.into_iter().map(parse_round).collect::<Result<_, _>>()?,
     };
     let demand = ExpectedDemand { expected_buyers: input.expected_buyers, own_group: input.own_group };

@@ -41,11 +41,12 @@ fn with_secret(app: &AppState, endpoint: &Endpoint) -> EndpointBody {
 }
 
 fn flow_control_body(flow: WebhookFlow) -> FlowControlBody {
-    let mut body = FlowControlBody::default();
-    body.ordering = if flow.is_ordered_per_order { WebhookOrdering::Order } else { WebhookOrdering::Showtime };
-    body.per_second = flow.per_second;
-    body.max_connections = flow.max_connections;
-    body
+    FlowControlBody {
+        ordering: if flow.is_ordered_per_order { WebhookOrdering::Order } else { WebhookOrdering::Showtime },
+        per_second: flow.per_second,
+        max_connections: flow.max_connections,
+        ..FlowControlBody::default()
+    }
 }
 
 fn delivery_body(WebhookLogEntry { name, event, kind, attempt: tried }: WebhookLogEntry) -> DeliveryBody {

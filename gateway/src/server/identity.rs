@@ -10,7 +10,6 @@ use vestibule_engine::{ACCOUNT_SESSION_TTL, Millis};
 
 /// How a key rotation treats the previous keys.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum OldKeys {
     /// The old keys stay valid for 30 days, the maximum session lifetime. After that they verify only guest tokens and
     /// codes.

@@ -6,7 +6,6 @@ use vestibule_engine::{PausedActivity, RestoreStatus, Timestamp};
 
 /// A kind of API key that a restore has suspended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum SuspendedKeys {
     /// The keys that can only scan tickets.
     Scanners,

@@ -146,7 +146,11 @@ mod tests {
 
     #[test]
     fn code_opens_one_channel_without_naming_it() {
-        let ring = KeyRing::new(&vestibule_engine::KeySet { keys: generate_keys(Timestamp(7)).unwrap(), ..Default::default() }).unwrap();
+        let ring = KeyRing::new(&vestibule_engine::KeySet {
+            keys: generate_keys(Timestamp(7)).unwrap(),
+            ..Default::default()
+        })
+        .unwrap();
         let until = Timestamp(1_795_165_200_000);
         let scope = (ShowtimeId(7), &BTreeMap::new());
         let open = |scope: CodeScope<'_>, code: &str| {
@@ -167,8 +171,15 @@ mod tests {
 
     #[test]
     fn named_code_is_valid_only_for_its_channel() {
-        let (ring, other) =
-            [7, 8].map(|now| KeyRing::new(&vestibule_engine::KeySet { keys: generate_keys(Timestamp(now)).unwrap(), ..Default::default() }).unwrap()).into();
+        let (ring, other) = [7, 8]
+            .map(|now| {
+                KeyRing::new(&vestibule_engine::KeySet {
+                    keys: generate_keys(Timestamp(now)).unwrap(),
+                    ..Default::default()
+                })
+                .unwrap()
+            })
+            .into();
         let showtime = (ShowtimeId(7), &BTreeMap::new());
         let until = Timestamp(1_795_165_200_000);
         for name in ["press", "Freunde des Hauses", "A-1", "ABCD", "клуб", "0"] {

@@ -22,9 +22,8 @@ use vestibule_api::hex::hex;
 use vestibule_cluster::seams::{Clock, IdSource};
 use vestibule_cluster::{ClusterCalls, Consistency};
 use vestibule_engine::{
-    DirectoryCommand, GroupId, KeyAlgorithm, KeySet, OrganisationId, Outcome,
-    PutTokenKeys, RequestId, Role, ShowtimeId, StaffAnswer, StaffCommand, StaffQuery, TicketId, TicketNumber,
-    Timestamp, UserId,
+    DirectoryCommand, GroupId, KeyAlgorithm, KeySet, OrganisationId, Outcome, PutTokenKeys, RequestId, Role,
+    ShowtimeId, StaffAnswer, StaffCommand, StaffQuery, TicketId, TicketNumber, Timestamp, UserId,
 };
 
 /// How long a ticket token is valid after the beginning of the show, in seconds.

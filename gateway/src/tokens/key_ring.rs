@@ -56,7 +56,6 @@ pub(super) fn sign_as_operator(key: &TokenKey, claims: &Claims) -> Result<String
     SigningKey::new(pair, key, "RS256").sign(claims)
 }
 
-
 fn rsa_jwk(modulus: &[u8], exponent: &[u8]) -> Value {
     json!({"kty": "RSA", "alg": "RS256", "n": BASE64_URL_SAFE_NO_PAD.encode(modulus), "e": BASE64_URL_SAFE_NO_PAD.encode(exponent)})
 }

@@ -2,7 +2,6 @@
 
 /// Why a key cannot be used, or a file cannot be encrypted or decrypted. The text never contains a key.
 #[derive(Debug, thiserror::Error)]
-#[non_exhaustive]
 pub enum Error {
     /// A public key is invalid, or none was given.
     #[error("expected a public key that begins with age1, as `age-keygen` prints it")]

@@ -32,7 +32,6 @@ use crate::typeface::Weight::{Bold, Regular};
 
 /// One receipt, invoice or credit note, as translated text.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Receipt {
     /// The kind of document, such as `Invoice`.
     pub heading: String,

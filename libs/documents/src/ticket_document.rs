@@ -33,7 +33,6 @@ pub struct TicketDocument {
 
 /// The JPEG images on every ticket. An image that cannot be read is left out.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct TicketImages {
     /// The seller's logo.
     pub logo: Option<Vec<u8>>,

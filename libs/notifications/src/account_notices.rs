@@ -57,7 +57,6 @@ impl Composer {
             SecurityChange::PasskeyAdded => "passkey-added",
             SecurityChange::PasskeyRemoved => "passkey-removed",
             SecurityChange::FactorsReset => "factors-reset",
-            _ => return self.site_email(&site, &view, to).map(Some),
         };
         let words = Words::of(language);
         view.subject = words.say(&format!("email-change-{name}"), &[("site", &site.name)]);
@@ -89,7 +88,6 @@ impl Composer {
                     let showtime = lines.showtime;
                     links.push(TicketLink { email, showtime, path, is_unpaid: false });
                 }
-                _ => {}
             }
         }
         Ok(links)

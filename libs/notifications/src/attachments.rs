@@ -34,10 +34,12 @@ pub(crate) struct InlineImages {
 
 impl InlineImages {
     pub(crate) fn content_ids(&self) -> EmailImages {
-        let mut ids = EmailImages::default();
-        ids.logo = self.logo.is_some().then_some("logo.jpg");
-        ids.artwork = self.artwork.is_some().then_some("artwork.jpg");
-        ids.payment_code = self.payment_code.is_some().then_some("payment.png");
+        let mut ids = EmailImages {
+            logo: self.logo.is_some().then_some("logo.jpg"),
+            artwork: self.artwork.is_some().then_some("artwork.jpg"),
+            payment_code: self.payment_code.is_some().then_some("payment.png"),
+            ..EmailImages::default()
+        };
         ids.captions.clone_from(&self.captions);
         ids
     }
@@ -111,9 +113,10 @@ impl BookingDetails {
             notes: notes.into_iter().flatten().collect(),
             made_at_millis: self.now.0,
         };
-        let mut images = TicketImages::default();
-        images.logo = thumbnail(self.organisation.logo.as_deref());
-        images.artwork = thumbnail(self.show.artwork.as_deref());
+        let images = TicketImages {
+            logo: thumbnail(self.organisation.logo.as_deref()),
+            artwork: thumbnail(self.show.artwork.as_deref()),
+        };
         let bytes = vestibule_documents::pdf_with_images(&document, &images).map_err(ComposeError::internal)?;
         Ok(File { name: self.pdf_name(), media_type: "application/pdf", bytes })
     }

@@ -14,7 +14,6 @@ pub struct PassVerifier(Vec<(u8, Vec<u8>)>);
 
 /// The contents of a correctly signed entry code. Only the engine knows whether the pass is still valid.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct VerifiedCode {
     /// The showtime.
     pub showtime: ShowtimeId,

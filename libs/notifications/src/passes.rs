@@ -69,7 +69,6 @@ pub struct Pass {
 
 /// A pass as one viewer may see it.
 #[derive(Debug, Clone)]
-#[non_exhaustive]
 pub struct OrderPass {
     /// The pass.
     pub pass: Pass,

@@ -21,7 +21,6 @@ pub(crate) const SHORT_TITLE_LEN: usize = 40;
 /// The contents of the link to an offer. It names the buyer, because entry and hold ids can repeat after a backup is
 /// restored.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct OfferLink {
     /// The showtime.
     pub showtime: ShowtimeId,

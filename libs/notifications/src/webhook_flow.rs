@@ -10,7 +10,6 @@ const PREFIX: &str = "flow_";
 
 /// How fast, and in which order, an endpoint receives events.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct WebhookFlow {
     /// Whether events are ordered per order instead of per showtime.
     pub is_ordered_per_order: bool,

@@ -45,6 +45,5 @@ fn attribute((key, value): (&'static str, Value)) -> Option<KeyValue> {
     match value {
         Value::Text(text) => Some(KeyValue::new(key, text)),
         Value::Number(number) => Some(KeyValue::new(key, number)),
-        _ => None,
     }
 }

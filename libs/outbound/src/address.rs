@@ -21,7 +21,6 @@ pub struct Address {
 
 /// Why a URL may not be called.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-#[non_exhaustive]
 pub enum BadAddress {
     /// The URL cannot be parsed.
     #[error("it is not a URL of {LEN_MAX} bytes at most, with a host, and without a user or a # part")]

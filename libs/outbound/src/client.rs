@@ -37,7 +37,6 @@ pub struct Outbound {
 
 /// An HTTP response of any status. Redirects are returned, not followed.
 #[derive(Debug, Clone)]
-#[non_exhaustive]
 pub struct Answer {
     /// The HTTP status.
     pub status: u16,
@@ -49,7 +48,6 @@ pub struct Answer {
 
 /// Why a request failed. Except for [`NotPublic`](Self::NotPublic), the server may have received the request.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-#[non_exhaustive]
 pub enum OutboundError {
     /// The host in an organiser's URL resolves to a non-public IP address. Nothing was sent.
     #[error("the address is not on the public internet")]

@@ -24,7 +24,6 @@ pub struct Network {
 
 /// Why a variable cannot be used. The text never quotes the proxy's URL, which may contain a password.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-#[non_exhaustive]
 pub enum NetworkError {
     /// `SSL_CERT_FILE` names no usable file.
     #[error("invalid SSL_CERT_FILE: {0}")]

@@ -213,7 +213,7 @@ impl Mollie {
                 let of = found.payment_id.clone();
                 let begun_at = found.begun_at()?;
                 let details = if what == "refunds" { found.into_refund() } else { found.into_chargeback() };
-                all.returns.push(ListedReturn::new(of, details?, begun_at));
+                all.returns.push(ListedReturn { of, details: details?, begun_at });
             }
         }
         Ok(all)

@@ -9,7 +9,6 @@ pub(crate) const LIST_LEN_MAX: usize = 200_000;
 
 /// A successful payment that Vestibule started.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct TakenPayment {
     /// The provider's payment id.
     pub reference: String,
@@ -34,7 +33,6 @@ impl TakenPayment {
 
 /// A refund or dispute of any payment of an account.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ListedReturn {
     /// The payment's charge id if it has one, and its payment id otherwise.
     pub of: String,
@@ -44,16 +42,8 @@ pub struct ListedReturn {
     pub begun_at: Timestamp,
 }
 
-impl ListedReturn {
-    /// Creates a list item.
-    pub fn new(of: String, details: Return, begun_at: Timestamp) -> Self {
-        Self { of, details, begun_at }
-    }
-}
-
 /// The payments, refunds and disputes of an account that began in a period, in any order.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Movements {
     /// The successful payments.
     pub payments: Vec<TakenPayment>,

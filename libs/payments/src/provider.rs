@@ -81,7 +81,6 @@ pub trait Provider: Send + Sync + 'static {
 
 /// The features that a provider supports.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Capabilities {
     /// Whether buyers pay on a hosted checkout page.
     pub has_page: bool,
@@ -239,7 +238,6 @@ pub struct WebhookEvent {
 
 /// Optional facts from a signed webhook. They only save queries, and are never recorded.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct WebhookDetails {
     /// The order that the payment belongs to.
     pub order: Option<OrderId>,
@@ -249,7 +247,6 @@ pub struct WebhookDetails {
 
 /// Why a provider webhook is rejected.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-#[non_exhaustive]
 pub enum InvalidWebhook {
     /// The webhook has no valid signature for this account.
     #[error("the webhook is not signed with a secret of this account")]

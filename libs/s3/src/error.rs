@@ -4,7 +4,6 @@ use vestibule_outbound::OutboundError;
 
 /// Why an operation failed. The text contains no secret.
 #[derive(Debug, thiserror::Error)]
-#[non_exhaustive]
 pub enum Error {
     /// The settings cannot be used.
     #[error("{0}")]

@@ -26,7 +26,6 @@ const ROLE_VARIABLES: [(&str, AmazonS3ConfigKey); 8] = [
 
 /// How to reach the object storage. It holds secrets, so it has no `Debug`.
 #[derive(Default, Clone)]
-#[non_exhaustive]
 pub struct Settings {
     /// The server's URL, without a path. `None` is Amazon S3.
     pub endpoint: Option<String>,

@@ -24,7 +24,6 @@ const WITH_I_AND_O: &str = "the range includes I or O: if the venue has no such 
 
 /// A parsed seat list.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct SeatList {
     /// The plan of the venue, as seating-plan JSON. If there are problems, it has only the seats that were understood.
     pub plan: String,
@@ -42,7 +41,6 @@ pub struct SeatList {
 
 /// A category and what its seats cost.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct CategoryPrice {
     /// The category's name.
     pub category: String,

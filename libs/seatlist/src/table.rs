@@ -9,7 +9,6 @@ const INEXACT_MIN: f64 = 1e15;
 
 /// The rows of a table that are not blank.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Table {
     /// The rows, including any title and header.
     pub rows: Vec<TableRow>,
@@ -19,7 +18,6 @@ pub struct Table {
 
 /// A row of a [`Table`].
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct TableRow {
     /// The line number that an editor or spreadsheet shows.
     pub line: u64,
@@ -29,7 +27,6 @@ pub struct TableRow {
 
 /// The indexes of the columns that name seats.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct SeatColumns {
     /// The column of sections, if there is one.
     pub section: Option<usize>,

@@ -9,7 +9,6 @@ use vestibule_engine::{TICKET_TYPE_NAME_LEN_MAX, TICKET_TYPES_MAX, check_text};
 
 /// A ticket type that a seat list names.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ListedTicketType {
     /// The column's title, without words such as “price”.
     pub name: String,

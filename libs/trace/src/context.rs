@@ -5,7 +5,6 @@ use std::fmt;
 
 /// The ids of a sampled span. It is displayed as a `traceparent` header.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct SpanContext {
     /// The id that all spans of a trace share.
     pub trace_id: [u8; 16],

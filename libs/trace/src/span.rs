@@ -35,7 +35,6 @@ struct ActiveSpan {
 
 /// A finished span.
 #[derive(Debug, Clone)]
-#[non_exhaustive]
 pub struct SpanRecord {
     /// The span's own ids.
     pub context: SpanContext,
@@ -61,7 +60,6 @@ pub struct SpanRecord {
 
 /// The role of a span, as OpenTelemetry defines it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum SpanKind {
     /// Work within a process.
     Internal,
@@ -73,7 +71,6 @@ pub enum SpanKind {
 
 /// The value of an attribute.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Value {
     /// A string.
     Text(String),

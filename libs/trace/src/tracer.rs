@@ -22,7 +22,6 @@ pub trait Backend: Send + Sync + 'static {
 
 /// Which traces are recorded.
 #[derive(Debug, Clone, Copy)]
-#[non_exhaustive]
 pub struct Sampling {
     ratio: f64,
     pub(crate) trusts_callers: bool,

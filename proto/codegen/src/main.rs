@@ -25,13 +25,7 @@ fn generate_cluster(out_dir: &Path) -> Result<(), Box<dyn Error>> {
     ];
     let files = protox::compile(names, [SOURCES])?;
     std::fs::create_dir_all(out_dir)?;
-    // Released messages are closed. Later ones can get new fields.
-    let open = files.file.iter().filter(|file| file.name() == names[3]).flat_map(|file| &file.message_type);
-    let builder = open
-        .fold(tonic_prost_build::configure(), |builder, it| builder.message_attribute(it.name(), "#[non_exhaustive]"));
-    // The released message has these traits, which prost does not derive for one with a list of messages.
-    let builder = builder.message_attribute("LogPin", "#[derive(Eq, Hash)]");
-    Ok(builder.bytes(".").out_dir(out_dir).compile_fds(files)?)
+    Ok(tonic_prost_build::configure().bytes(".").out_dir(out_dir).compile_fds(files)?)
 }
 
 /// Writes the server, and the descriptor set for reflection, which includes the comments.

@@ -2952,7 +2952,6 @@ pub mod operations_server {
         const NAME: &'static str = SERVICE_NAME;
     }
 }
-#[non_exhaustive]
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct ReadLogRequest {
     /// Identifies the archive's destination.
@@ -2965,8 +2964,6 @@ pub struct ReadLogRequest {
     pub ranges: ::prost::alloc::vec::Vec<LogRange>,
 }
 /// What an archive has stored. A node keeps all later entries, like a PostgreSQL replication slot.
-#[non_exhaustive]
-#[derive(Eq, Hash)]
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct LogPin {
     /// The metadata group's history id. A node of another cluster ignores the pin.
@@ -2998,7 +2995,6 @@ pub struct LogPin {
     pub is_unverified: bool,
 }
 /// The last frame of a node's log, and the run of the node that wrote it.
-#[non_exhaustive]
 #[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct NodeFrames {
     #[prost(uint64, tag = "1")]
@@ -3008,7 +3004,6 @@ pub struct NodeFrames {
     #[prost(uint64, tag = "3")]
     pub frames: u64,
 }
-#[non_exhaustive]
 #[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct LogRange {
     #[prost(uint32, tag = "1")]
@@ -3019,7 +3014,6 @@ pub struct LogRange {
     #[prost(uint64, tag = "3")]
     pub wanted_index: u64,
 }
-#[non_exhaustive]
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct ReadLogResponse {
     #[prost(uint64, tag = "1")]
@@ -3049,7 +3043,6 @@ pub struct ReadLogResponse {
     #[prost(bool, tag = "10")]
     pub is_rolled_back: bool,
 }
-#[non_exhaustive]
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct ReplicaLog {
     #[prost(uint32, tag = "1")]
@@ -3068,7 +3061,6 @@ pub struct ReplicaLog {
     pub membership: ::prost::bytes::Bytes,
 }
 /// Consecutive committed entries of one group.
-#[non_exhaustive]
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct LogChunk {
     #[prost(uint32, tag = "1")]
@@ -3086,7 +3078,6 @@ pub struct LogChunk {
     pub watermark: u64,
 }
 /// One poll of all groups.
-#[non_exhaustive]
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct ArchiveObject {
     #[prost(uint64, tag = "1")]

@@ -90,11 +90,12 @@ impl LogPins {
     pub(crate) fn best_archive(&self, now: Timestamp) -> Option<ArchiveHealth> {
         let pins = self.live();
         let best = pins.values().max_by_key(|pin| pin.stored.watermark)?;
-        let mut health = ArchiveHealth::default();
-        // A watermark in the future means that the clocks went back, which stops the shipper.
-        health.lag_ms = (best.stored.watermark > 0).then(|| now.0.abs_diff(best.stored.watermark));
-        health.silent_ms = best.renewed_at.elapsed().as_millis() as u64;
-        health.is_unverified = best.stored.is_unverified;
+        let health = ArchiveHealth {
+            // A watermark in the future means that the clocks went back, which stops the shipper.
+            lag_ms: (best.stored.watermark > 0).then(|| now.0.abs_diff(best.stored.watermark)),
+            silent_ms: best.renewed_at.elapsed().as_millis() as u64,
+            is_unverified: best.stored.is_unverified,
+        };
         Some(health)
     }
 

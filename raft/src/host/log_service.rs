@@ -45,10 +45,12 @@ impl v1::log_service_server::LogService for LogService {
         }
         let detector = peers.rollback_detector();
         let directory = groups.get(GroupId::DIRECTORY)?.state.clone();
-        let mut response = v1::ReadLogResponse::default();
-        response.node = shared.node;
-        response.cluster = self.cluster.clone();
-        response.history = directory.progress().history;
+        let mut response = v1::ReadLogResponse {
+            node: shared.node,
+            cluster: self.cluster.clone(),
+            history: directory.progress().history,
+            ..v1::ReadLogResponse::default()
+        };
         if let Some(pin) = request.pin {
             let known = pin.nodes.iter().find(|it| it.node == shared.node);
             response.is_rolled_back = known.is_some_and(|it| detector.lacks_frame(it.run, it.frames));
@@ -108,9 +110,7 @@ async fn read_chunk(
     // After the deadline, the next poll gets the rest.
     let _ = timeout_at(deadline, group.state.watch().wait_for(|it| it.next_index >= range.wanted_index)).await;
     let (unapplied, checksum) = group.state.checksum();
-    let mut chunk = v1::LogChunk::default();
-    chunk.group = range.group;
-    chunk.next_index = range.first_index;
+    let mut chunk = v1::LogChunk { group: range.group, next_index: range.first_index, ..v1::LogChunk::default() };
     // Only an applied entry is known to be committed.
     for (position, body) in group.log.read(range.first_index.min(unapplied), unapplied, len_max).await? {
         // After a purge, the log returns later entries.

@@ -50,7 +50,6 @@ pub struct Applicant {
 
 /// A node's place in its cluster.
 #[derive(Debug, Clone, PartialEq)]
-#[non_exhaustive]
 pub struct Enrolment {
     /// Its id.
     pub id: NodeId,

@@ -2,7 +2,6 @@
 
 /// Why broker settings are invalid. Messages never quote values, because a secret may be under the wrong key.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-#[non_exhaustive]
 pub enum BrokerError {
     /// The program was built without this kind of broker.
     #[error("this program was built without {0}: build it with `--features {0}`")]

@@ -8,7 +8,6 @@ use std::path::PathBuf;
 
 /// All keys of a broker's table.
 #[derive(Clone, Deserialize)]
-#[non_exhaustive]
 pub struct BrokerTable {
     /// The certificates and credentials. This field is first, because `connection` refuses all keys that remain.
     #[serde(flatten)]
@@ -114,7 +113,6 @@ pub struct RabbitmqSettings {
 
 /// Further keys of a broker's table, for [`Broker::with_credentials`](crate::Broker::with_credentials).
 #[derive(Debug, Clone, Default, Deserialize)]
-#[non_exhaustive]
 pub struct BrokerCredentials {
     /// A PEM file with a client certificate and its chain. Requires TLS and `key_file`.
     pub cert_file: Option<PathBuf>,

@@ -63,7 +63,6 @@ pub struct Mail {
 
 /// A [`Mail`] with its optional headers.
 #[derive(Debug, Clone)]
-#[non_exhaustive]
 pub struct OutgoingMail {
     /// The email.
     pub mail: Mail,

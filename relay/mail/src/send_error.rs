@@ -66,7 +66,6 @@ const RATE_KEYWORDS: &[&str] = &[
 
 /// What a failure says about other emails.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum FailureScope {
     /// It concerns only this email or its recipient.
     Message,

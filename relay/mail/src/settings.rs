@@ -71,7 +71,6 @@ pub enum Security {
 
 /// Invalid settings, or a failure to read the mailbox. Never contains a password.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-#[non_exhaustive]
 pub enum MailError {
     /// A setting is invalid.
     #[error("`{key}` {problem}")]

@@ -12,8 +12,8 @@ use crate::visits::{Event as Step, HttpAction, Said};
 use sha2::{Digest, Sha256};
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{
-    DrawBundle, Entrants, Event, EventRecord, GroupId, Inclusion, Level, Method, Receipt, ShardAnswer, ShardCommand,
-    ShardQuery, ShowtimeId, TicketNumber, UserId,
+    DrawBundle, Entrants, Event, EventRecord, Inclusion, Method, Receipt, ShardAnswer, ShardCommand, ShardQuery,
+    ShowtimeId, TicketNumber, UserId,
 };
 
 type Hash = [u8; 32];

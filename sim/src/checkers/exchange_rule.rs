@@ -1,8 +1,8 @@
 //! Prices the discount of an exchange, without the engine's pricing code.
 
-use super::price_list::{Lines, PriceList, discount_on, spread, total_of};
+use super::price_list::{Lines, discount_on, spread, total_of};
 use std::collections::BTreeMap;
-use vestibule_engine::{LineId, PromoCode, PromoEffect, ShowtimeId};
+use vestibule_engine::{LineId, PromoCode, PromoEffect};
 
 /// How an order was discounted.
 pub(super) struct ExchangeRule {

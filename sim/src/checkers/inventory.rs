@@ -9,8 +9,8 @@ use crate::history::Ask;
 use crate::player::{CommandResult, Played};
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{
-    AreaId, CounterPayment, Event, EventRecord, GroupId, HoldId, Level, OrderId, Places, SeatId, ShardAnswer,
-    ShardCommand, ShardQuery, ShowtimeId, Timestamp, UserId,
+    AreaId, CounterPayment, Event, EventRecord, GroupId, HoldId, OrderId, Places, SeatId, ShardAnswer, ShardCommand,
+    ShardQuery, ShowtimeId, Timestamp, UserId,
 };
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

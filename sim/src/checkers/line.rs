@@ -23,8 +23,8 @@ use crate::player::{CommandResult, Played};
 use room::{BuyerActivity, Reports};
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{
-    Event, EventRecord, GroupId, HoldId, Level, Method, Outcome, Places, QueueState, Refusal, Sale, ShardAnswer,
-    ShardCommand, ShardQuery, ShowtimeId, TicketId, TicketNumber, TicketState, Timestamp, UserId,
+    Event, EventRecord, GroupId, HoldId, Method, Outcome, Places, QueueState, Refusal, Sale, ShardAnswer, ShardCommand,
+    ShardQuery, ShowtimeId, TicketId, TicketNumber, TicketState, Timestamp, UserId,
 };
 
 struct Ticket {

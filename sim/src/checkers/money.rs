@@ -8,14 +8,13 @@
 use super::exchange_rule::ExchangeRule;
 use super::price_list::{Line, Lines, PriceList, spread, total_of};
 use super::replica::Replica;
-use super::{Checker, Observation, accepted_command, ordered_hold, taken_back};
+use super::{Checker, Observation, ordered_hold, taken_back};
 use crate::history::Ask;
 use crate::player::{CommandResult, Played};
 use std::collections::{BTreeMap, BTreeSet};
-use vestibule_engine::Rules;
 use vestibule_engine::{
-    CounterPayment, Currency, Event, ExchangeSeats, GroupId, LineId, LineState, Money, OrderId, PaymentId, Places,
-    Settlement, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, TicketSelection,
+    CounterPayment, Currency, Event, ExchangeSeats, LineId, LineState, Money, OrderId, PaymentId, Places, Settlement,
+    ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, TicketSelection,
 };
 
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]

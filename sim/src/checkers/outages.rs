@@ -1,7 +1,7 @@
 //! Buyers' deadlines are suspended while a group has no leader. Checkers that replay the log use this module to
 //! validate expiry times.
 
-use vestibule_engine::{Event, EventRecord, GroupId, Level, Millis, ShowtimeId, Timestamp};
+use vestibule_engine::{Event, EventRecord, GroupId, Millis, ShowtimeId, Timestamp};
 
 /// A leader processes a deadline within this time. A later expiry implies that a new leader processed it after an
 /// outage.

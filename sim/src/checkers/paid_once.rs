@@ -2,10 +2,9 @@
 //! A charge of the wrong amount is refunded, so the buyer may pay again.
 
 use super::{Checker, Observation};
-use crate::history::Ask;
 use crate::visits::{self, Charged};
-use std::collections::{BTreeMap, BTreeSet};
-use vestibule_engine::{Event as Fact, GroupId, Money, OrderId, PaymentId, PaymentOutcome, ShardCommand};
+use std::collections::BTreeMap;
+use vestibule_engine::{Event as Fact, Money, OrderId, PaymentId, PaymentOutcome};
 
 /// Checks that no buyer is charged twice for one order.
 #[derive(Default)]
@@ -60,7 +59,7 @@ impl Checker for PaidOnce {
 mod tests {
     use super::super::stage::{PRICE, Stage, joined};
     use super::*;
-    use vestibule_engine::{RaiseLevel, SeatId, UserId};
+    use vestibule_engine::{SeatId, UserId};
 
     const ANN: UserId = UserId(7);
 

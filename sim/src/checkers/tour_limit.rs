@@ -154,7 +154,7 @@ mod tests {
         for (user, email, is_above) in
             [(1, "bob@example.org", true), (2, "ann@example.org", true), (2, "bob@example.org", false)]
         {
-            let mut tour = Tour { limit: TourLimit::new(Some(1), true), ..Tour::default() };
+            let mut tour = Tour { limit: TourLimit { seats_max: Some(1), counts_addresses: true }, ..Tour::default() };
             give(&mut tour, 0, 1, "ann@example.org").unwrap();
             assert_eq!(give(&mut tour, 1, user, email).is_err(), is_above, "{user} {email}");
         }

@@ -181,8 +181,7 @@ impl Cluster {
         };
         let incoming = net::listen(PORT, self.trace.clone(), Certificate::new(clock.clone(), Tally::default())).await?;
         // A rebalancing freeze would hide a controller that gives leadership back.
-        let mut options = NodeOptions::default();
-        options.calm = Duration::ZERO;
+        let mut options = NodeOptions { calm: Duration::ZERO, ..NodeOptions::default() };
         if matches!(self.mode, Mode::Disaster(_)) {
             // Logs are purged every few seconds, and an upgrade does not wait long for old clients.
             config.snapshot_entries = 20;

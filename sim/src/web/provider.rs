@@ -144,11 +144,8 @@ impl SimProvider {
 
 impl Provider for SimProvider {
     fn abilities(&self) -> Capabilities {
-        let mut abilities = Capabilities::default();
-        abilities.has_page = true;
-        abilities.takes_tokens = true;
-        abilities.refunds = true;
-        abilities
+        let abilities = Capabilities { has_page: true, takes_tokens: true, refunds: true, ..Capabilities::default() };
+        Capabilities { has_page: true, takes_tokens: true, refunds: true, ..Capabilities::default() }
     }
 
     fn begin<'a>(&'a self, begin: &'a BeginRequest) -> ProviderFuture<'a, BeginOutcome> {

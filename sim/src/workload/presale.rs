@@ -119,11 +119,15 @@ pub(super) async fn sell_shared_quota(
 ) -> Option<Vec<OrderId>> {
     let group = showtime.group();
     let apply = |id, changes| ShardCommand::ApplyChanges(ApplyChanges::new(id, ApplyChanges::NO_JOB, changes));
-    let mut limits = TypeLimits::default();
-    limits.quota = Some(3);
+    let limits = TypeLimits { quota: Some(3), ..TypeLimits::default() };
     let changes = vec![
         ShowtimeChange::LimitedTicketTypes(0, vec![(tier(catalogue.seat_map.categories.len()), limits)]),
-        ShowtimeChange::InheritedQuotas(vec![InheritedQuota::new(TicketTypeId(1), old, TicketTypeId(1), 0)]),
+        ShowtimeChange::InheritedQuotas(vec![InheritedQuota {
+            ticket_type: TicketTypeId(1),
+            former_sale: old,
+            former_type: TicketTypeId(1),
+            used: 0,
+        }]),
     ];
     client.shard(group, apply(showtime, changes)).await?.ok()?;
     client.shard(group, ShardCommand::OpenQueue(OpenQueue { showtime })).await?.ok()?;
@@ -153,10 +157,7 @@ fn schedule(now: Timestamp, categories: usize, dice: &mut Dice) -> Vec<ShowtimeC
     phase.name = "General sale".to_owned();
     phase.starts_at = soon();
     phase.prices = [(CategoryId(0), 7_777)].into();
-    let mut window = EntryWindow::default();
-    window.from = now;
-    window.until = soon() + Millis(500);
-    window.categories = [CategoryId(0)].into();
+    let window = EntryWindow { from: now, until: soon() + Millis(500), categories: [CategoryId(0)].into() };
     vec![
         ShowtimeChange::LimitedTicketTypes(0, vec![(tier(categories), limits)]),
         ShowtimeChange::Phases("Presale".to_owned(), vec![phase]),

@@ -121,7 +121,7 @@ fn round(method: Method, admits: SaleAudience, dice: &mut Dice) -> NewRound {
 
 impl Tour {
     async fn create(client: &Client, shop: &Shop, catalogue: Arc<SaleCatalogue>, dice: &mut Dice) -> Option<Self> {
-        let create = DirectoryCommand::CreateTour(CreateTour::new(catalogue.event, None));
+        let create = DirectoryCommand::CreateTour(CreateTour { event: catalogue.event, dedicated_until: None });
         let Outcome::TourCreated { tour: id } = client.directory(create).await?.ok()? else { return None };
         let mut map = layout(100);
         map.areas.clear();
@@ -151,7 +151,12 @@ impl Tour {
             presale.gate.admits = SaleAudience::Confirmed;
             presale.ballot_turn = Some(BALLOT_TURN);
         }
-        tour.change(TourChange::Create(organisation, TourLimit::new(Some(LIMIT), true), vec![presale])).await?;
+        tour.change(TourChange::Create(
+            organisation,
+            TourLimit { seats_max: Some(LIMIT), counts_addresses: true },
+            vec![presale],
+        ))
+        .await?;
         Some(tour)
     }
 
@@ -160,7 +165,7 @@ impl Tour {
     }
 
     async fn change(&self, change: TourChange) -> Option<Outcome> {
-        self.send(ShardCommand::ChangeTour(Box::new(ChangeTour::new(self.id, change)))).await
+        self.send(ShardCommand::ChangeTour(Box::new(ChangeTour { tour: self.id, change }))).await
     }
 
     async fn add_date(&self, day: u32) -> Option<ShowtimeId> {
@@ -185,7 +190,7 @@ impl Tour {
             is_hot: false,
             planned: Planned::Showtime(schedule),
         };
-        let request = ScheduleInTour::new(TourTarget::Existing(self.id), overlapping);
+        let request = ScheduleInTour { tour: TourTarget::Existing(self.id), schedule: overlapping };
         let scheduled = self.client.directory(DirectoryCommand::ScheduleInTour(Box::new(request))).await?.ok()?;
         let Outcome::ShowtimeStored { showtime: record } = scheduled else { return None };
         let showtime = record.showtime;
@@ -198,8 +203,8 @@ impl Tour {
             .directory(DirectoryCommand::ActivateShowtime(ActivateShowtime { showtime, expected_version: None }))
             .await;
         let terms = match day {
-            0 => PassTerms::new(TransferPolicy::Never, None, true),
-            _ => PassTerms::new(TransferPolicy::FromHours(1), Some(1), false),
+            0 => PassTerms { transfers: TransferPolicy::Never, code_hours: None, checks_names: true },
+            _ => PassTerms { transfers: TransferPolicy::FromHours(1), code_hours: Some(1), checks_names: false },
         };
         let start = ShowtimeChange::Start(starts_at, 1);
         self.apply(showtime, vec![ShowtimeChange::PassTerms(terms), start, ShowtimeChange::JoinTour]).await?;

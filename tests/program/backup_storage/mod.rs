@@ -116,9 +116,7 @@ fn backup_goes_to_a_pipe_or_a_directory() {
 }
 
 fn bucket_of(s3: &FakeS3) -> Bucket {
-    let mut settings = Settings::default();
-    settings.endpoint = Some(s3.url.clone());
-    settings.region = "here".to_owned();
+    let settings = Settings { endpoint: Some(s3.url.clone()), region: "here".to_owned(), ..Settings::default() };
     Bucket::new("books", settings).expect("the settings are valid")
 }
 

@@ -10,9 +10,9 @@ use std::collections::BTreeMap;
 use std::net::SocketAddr;
 use std::path::Path;
 use std::time::Duration;
-use vestibule_engine::{LEVEL_SERVED_MIN, 
-    Directory, DirectoryAnswer, DirectoryQuery, GroupId, OrderId, Shard, ShardAnswer, ShardQuery, ShowtimeRecord,
-    ShowtimeState, StateMachine, Timestamp, codec,
+use vestibule_engine::{
+    Directory, DirectoryAnswer, DirectoryQuery, GroupId, LEVEL_SERVED_MIN, OrderId, Shard, ShardAnswer, ShardQuery,
+    ShowtimeRecord, ShowtimeState, StateMachine, Timestamp, codec,
 };
 use vestibule_raft::checkpoint::Checkpoints;
 use vestibule_raft::data::DataDir;

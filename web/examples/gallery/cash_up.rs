@@ -28,9 +28,7 @@ fn add_cash_up(samples: &mut Vec<Sample>) {
         [("terminal", 61, 3_965), ("invoice", 28, 560), ("complimentary", 2, 0), ("none", 0, 0)]
             .map(|(method, tickets, received)| sum(clerk, method, tickets, received, 0))
     };
-    let mut empty = CashUpPage::default();
-    empty.day = "2027-03-13".to_owned();
-    empty.zone = "Europe/Dublin".to_owned();
+    let empty = CashUpPage { day: "2027-03-13".to_owned(), zone: "Europe/Dublin".to_owned(), ..CashUpPage::default() };
     let mut full = empty.clone();
     let maeve = Some("Maeve Doyle");
     full.by_clerk = vec![sum(None, "cash", 2, 84, 0), sum(maeve, "cash", 40, 2_310, 190)];

@@ -90,10 +90,7 @@ fn add<'a>(samples: &'a mut Vec<Sample>, name: &str, topic: Topic, values: &[(&s
 }
 
 fn current_member(role: &'static str, scopes: &[&'static str]) -> CurrentMember {
-    let mut colleague = CurrentMember::default();
-    colleague.who = Some(("Ann Byrne".to_owned(), role));
-    colleague.scopes = scopes.to_vec();
-    colleague
+    CurrentMember { who: Some(("Ann Byrne".to_owned(), role)), scopes: scopes.to_vec() }
 }
 
 fn listed(name: &str, role: &'static str, is_marked: bool) -> Listed {

@@ -11,12 +11,7 @@ use vestibule_web::views::{
 const KINDS: [&str; 8] = ["turn", "transfer", "lapsed", "tickets", "reminder", "moved", "canceled", "refund"];
 
 fn enabled_channels(mail: bool, sms: bool) -> EnabledChannels {
-    let mut relayed = EnabledChannels::default();
-    relayed.mail = mail;
-    relayed.sms = sms;
-    relayed.webhooks = mail;
-    relayed.mailbox = mail && sms;
-    relayed
+    EnabledChannels { mail, sms, webhooks: mail, mailbox: mail && sms, ..EnabledChannels::default() }
 }
 
 fn forms(values: &[(&str, &str)], wrong: &[(&str, &'static str)], done: Option<&str>) -> Forms {

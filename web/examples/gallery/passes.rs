@@ -93,8 +93,11 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     }
     let list = copy_sample(samples, "tickets", "passes-received-list");
     let Page::Tickets(tickets) = &list.page else { unreachable!("the sample is a list of tickets") };
-    let card =
-        |is_pending| ReceivedCard::new(tickets.orders[0].show.clone(), "/passes/pass_7/x".to_owned(), is_pending);
+    let card = |is_pending| ReceivedCard {
+        show: tickets.orders[0].show.clone(),
+        path: "/passes/pass_7/x".to_owned(),
+        is_pending,
+    };
     list.details.ticket.passes.received = vec![card(true), card(false)];
     add_organiser_pages(samples);
 }

@@ -18,8 +18,12 @@ pub(super) fn copy_sample<'a>(samples: &'a mut Vec<Sample>, base: &str, suffix: 
 pub(super) fn add_all(samples: &mut Vec<Sample>) {
     let place = Place { place: 842, ahead: 377, called: 464, number: None };
     let called = Turn::Called { show: show(), ticket: "ticket_13".to_owned(), left: 100 };
-    let unpaid =
-        |left| UnpaidOrder::new("/orders/order_8F3K22".to_owned(), euros(190), moment(OPENING + 7 * DAY), left);
+    let unpaid = |left| UnpaidOrder {
+        href: "/orders/order_8F3K22".to_owned(),
+        total: euros(190),
+        pay_by: moment(OPENING + 7 * DAY),
+        left,
+    };
     for (suffix, turn) in [
         ("unpaid", Turn::Unpaid { show: show(), order: unpaid(540) }),
         ("transfer", Turn::Unpaid { show: show(), order: unpaid(604_800) }),

@@ -13,7 +13,7 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         ("shortened", RoomExitKind::Shortened),
         ("ended", RoomExitKind::Ended),
     ] {
-        let exit = RoomExit::new(kind, "Summer sale".to_owned(), "https://shop.example/".to_owned());
+        let exit = RoomExit { kind, name: "Summer sale".to_owned(), url: "https://shop.example/".to_owned() };
         let page = Page::RoomExit(exit);
         let frame = samples[0].frame.clone();
         samples.push(Sample { name: format!("room-exit-{name}"), page, frame, details: PageDetails::default() });

@@ -63,14 +63,15 @@ fn add_queue_pages(samples: &mut Vec<Sample>) {
 }
 
 fn room(state: Option<&str>, has_ended: bool) -> RoomSummary {
-    let mut room = RoomSummary::default();
-    room.id = ROOM.to_owned();
-    room.name = NAME.to_owned();
-    room.run = "showtime_13".to_owned();
-    room.return_urls = vec!["https://shop.example.org/".to_owned()];
-    room.state = state.map(str::to_owned);
-    room.ends_at = (!has_ended).then(|| moment(OPENING));
-    room
+    RoomSummary {
+        id: ROOM.to_owned(),
+        name: NAME.to_owned(),
+        run: "showtime_13".to_owned(),
+        return_urls: vec!["https://shop.example.org/".to_owned()],
+        state: state.map(str::to_owned),
+        ends_at: (!has_ended).then(|| moment(OPENING)),
+        ..RoomSummary::default()
+    }
 }
 
 fn add_organiser_pages(samples: &mut Vec<Sample>) {
@@ -93,21 +94,21 @@ fn add_organiser_pages(samples: &mut Vec<Sample>) {
         forms
     };
     let states = [Some("scheduled"), Some("open"), Some("paused"), Some("closed"), None];
-    let mut list = RoomListPage::default();
-    list.rooms = states.map(|state| room(state, false)).to_vec();
-    list.forms = forms(Some("room-deleted"));
+    let list = RoomListPage {
+        rooms: states.map(|state| room(state, false)).to_vec(),
+        forms: forms(Some("room-deleted")),
+        ..RoomListPage::default()
+    };
     add("rooms", Page::RoomList(list));
     add("rooms-none", Page::RoomList(RoomListPage::default()));
 
-    let mut setup = RoomSetup::default();
-    setup.site_origin = "https://shop.example.org".to_owned();
-    setup.secret = "5f3a9c01d2e4b687".repeat(4);
-    setup.previous_secret_until = Some(moment(OPENING));
+    let setup = RoomSetup {
+        site_origin: "https://shop.example.org".to_owned(),
+        secret: "5f3a9c01d2e4b687".repeat(4),
+        previous_secret_until: Some(moment(OPENING)),
+    };
     let room_page = |room, forms| {
-        let mut page = RoomPage::default();
-        page.room = room;
-        page.setup = setup.clone();
-        page.forms = forms;
+        let page = RoomPage { room, setup: setup.clone(), forms };
         Page::Room(page)
     };
     for done in ["room-created", "room-saved", "room-secret", "room-run"] {

@@ -28,15 +28,17 @@ fn fields(pairs: &[(&str, &str)]) -> BTreeMap<String, String> {
 }
 
 fn schedules() -> BTreeMap<String, SaleSchedule> {
-    let mut schedule = SaleSchedule::default();
-    schedule.ends_at = Some(day(90));
-    schedule.phase = "Presale".to_owned();
-    schedule.next = Some(("General sale".to_owned(), day(2)));
-    schedule.tier = Some(("Early bird".to_owned(), euros(39), Some(day(7))));
-    schedule.sold_out_tiers = vec!["Friends".to_owned()];
-    schedule.later_price = Some(euros(48));
-    schedule.needs_code = true;
-    schedule.windows = vec![(day(88), day(89), vec!["Stalls".to_owned(), "Circle".to_owned()])];
+    let schedule = SaleSchedule {
+        ends_at: Some(day(90)),
+        phase: "Presale".to_owned(),
+        next: Some(("General sale".to_owned(), day(2))),
+        tier: Some(("Early bird".to_owned(), euros(39), Some(day(7)))),
+        sold_out_tiers: vec!["Friends".to_owned()],
+        later_price: Some(euros(48)),
+        needs_code: true,
+        windows: vec![(day(88), day(89), vec!["Stalls".to_owned(), "Circle".to_owned()])],
+        ..SaleSchedule::default()
+    };
     [(show().showtime, schedule)].into()
 }
 
@@ -114,10 +116,7 @@ fn add_corrections(samples: &mut Vec<Sample>) {
         ]);
     }
     let sample = copy_sample(samples, "settings-venue", "conflict");
-    let mut conflict = PlanConflict::default();
-    conflict.title = show().title;
-    conflict.starts_at = day(1);
-    conflict.seats = "Stalls A 1".to_owned();
+    let conflict = PlanConflict { title: show().title, starts_at: day(1), seats: "Stalls A 1".to_owned() };
     sample.details.organiser.plan_correction.conflicts = vec![conflict];
     if let Page::Settings(vestibule_web::views::SettingsPage::Venue { forms, .. }) = &mut sample.page {
         forms.wrong.extend(["fix-seats", "fix-numbers"].map(|field| (field.to_owned(), field)));
@@ -223,8 +222,7 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     run.dearer_types = vec!["Member".to_owned()];
     run.type_limits = vec![(37, Some(100), Some(day(7)))];
     let consent = "Email me about future events.".to_owned();
-    let mut given = MarketingConsent::default();
-    given.given_at = day(0);
+    let mut given = MarketingConsent { given_at: day(0), ..MarketingConsent::default() };
     given.text.clone_from(&consent);
     copy_sample(samples, "office-order", "consent").details.organiser.order.consent = Some(given);
     copy_sample(samples, "checkout", "consent").details.about.seller.get_or_insert_default().consent = consent.into();

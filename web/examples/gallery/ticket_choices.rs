@@ -11,8 +11,8 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     let sample = copy_sample(samples, "checkout", "checkout-types");
     let Page::Checkout(checkout) = &mut sample.page else { unreachable!("the sample is a checkout") };
     let options = vec![
-        TypeOption::new(1, "Concession".to_owned(), CONDITION.to_owned(), euros(70)),
-        TypeOption::new(2, "Child".to_owned(), String::new(), euros(40)),
+        TypeOption { number: 1, name: "Concession".to_owned(), condition: CONDITION.to_owned(), price: euros(70) },
+        TypeOption { number: 2, name: "Child".to_owned(), condition: String::new(), price: euros(40) },
     ];
     let mut choices = TicketChoices::default();
     let mut priced = PricedItems::default();

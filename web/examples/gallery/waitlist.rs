@@ -40,7 +40,7 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         event.details.waitlist.invitations = vec![view.showtimes[0].show.showtime.clone()];
     }
     let checkout = copy_sample(samples, "checkout", "offer");
-    checkout.details.waitlist.offer = Some(WaitlistOffer::new(ENTRY.to_owned(), moment(OPENING)));
+    checkout.details.waitlist.offer = Some(WaitlistOffer { entry: ENTRY.to_owned(), expires_at: moment(OPENING) });
     if let Page::Checkout(view) = &mut checkout.page {
         view.hold.left = 43_080;
         view.hold.extend_seconds = None;
@@ -80,12 +80,10 @@ fn add_buyer_pages(samples: &mut Vec<Sample>) {
 }
 
 fn add_organiser_pages(samples: &mut Vec<Sample>) {
-    let row = |(category, entries, seats): (Option<&str>, u64, u64)| {
-        let mut row = CategoryDemand::default();
-        row.category = category.map(str::to_owned);
-        row.entries = entries;
-        row.seats = seats;
-        row
+    let row = |(category, entries, seats): (Option<&str>, u64, u64)| CategoryDemand {
+        category: category.map(str::to_owned),
+        entries,
+        seats,
     };
     for (name, enabled, demand) in [
         ("organiser", "1", [(None, 31, 70), (Some("Stalls"), 12, 26)].map(row).to_vec()),

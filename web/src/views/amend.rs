@@ -6,7 +6,6 @@ use std::collections::BTreeMap;
 
 /// The fields of all forms on a page.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct Forms {
     /// The displayed values, by field name.
     pub values: BTreeMap<String, String>,
@@ -69,7 +68,6 @@ pub struct DescribeShow {
 
 /// The header and the form state of a page about one showtime.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct ShowtimeForm {
     /// Event, time and venue.
     pub show: Show,

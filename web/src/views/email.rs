@@ -41,7 +41,6 @@ pub struct EmailView {
 
 /// The content ids of an email's inline images, and the captions of its tickets' codes.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct EmailImages {
     /// The seller's logo.
     pub logo: Option<&'static str>,

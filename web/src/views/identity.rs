@@ -18,7 +18,6 @@ pub struct IdentityPage {
 /// The content of an [`IdentityPage`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(tag = "topic", rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Topic {
     /// A headline, a sentence and at most one short form. Uses the form values `email`, `house`, `role`, `program` and
     /// `url`.
@@ -252,7 +251,6 @@ pub struct EntryRequirements {
 
 /// The member viewing an organiser page.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct CurrentMember {
     /// The member's name and role. `None` after signing in with an operator's link.
     pub who: Option<(String, &'static str)>,

@@ -17,7 +17,6 @@ pub struct PaymentOptions {
 /// The payment step that an unpaid order is waiting for.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(tag = "what", rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Awaited {
     /// The buyer is being redirected to the provider.
     Leaving {

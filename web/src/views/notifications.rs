@@ -5,7 +5,6 @@ use serde::Serialize;
 
 /// The notification channels that relays deliver. Pages mention only these.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct EnabledChannels {
     /// Email.
     pub mail: bool,

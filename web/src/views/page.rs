@@ -16,7 +16,6 @@ use serde::Serialize;
 ///
 /// A new page needs no variant: it has a [`PageView`], a template, and a sample in `examples/gallery`.
 #[derive(Debug, Clone, PartialEq)]
-#[non_exhaustive]
 pub enum Page {
     /// The list of events (`/`).
     Home(Home),

@@ -79,7 +79,7 @@ let erasure = Erasure::Account(user);
             Register(args), Change(user, AccountChange::Close), Address(key, AddressStep::Try), SetGate(show, gate.clone()), AddCodes(show, vec![7]),
             Qualify { showtime: show, user, credentials: shown, joins: false }, Adopt { former: user, heir: UserId(7), showtimes: vec![show] },
             Erase(organisation, exact, at), Forget(show, ErasureLevel::All, 7), WithdrawCodes(show, vec![7]), Notify(key, AccountNotice::Changed(user, SecurityChange::Password)),
-            ReleaseCode(show, 7), RevokeCode(show, 7), SetSharedCode(show, Some(crate::SharedCode::new(text(), 7, Some(8)))),
+            ReleaseCode(show, 7), RevokeCode(show, 7), SetSharedCode(show, Some(crate::SharedCode { text: text(), fingerprint: 7, orders_max: Some(8) })),
         ]) },
         { use IdentityQuery::*; format_all_variants([Account(user), Address(key), Gate(show), Acting(user, ResourceId::Showtime(show)), Traces(user), Orders(exact), Unforgotten(vec![organisation]), UnusedCodes(show, 7, 8), AccountDetails(user), AccessCode(show, 7), SharedCode(show)]) },
         { use IdentityAnswer::*; format_all_variants([

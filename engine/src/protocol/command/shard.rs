@@ -285,7 +285,7 @@ impl ShardCommand {
             Self::ChangeTour(args) => {
                 let crate::TourChange::AddRound(round) = &args.change else { return None };
                 let change = crate::TourChange::AddRound(crate::NewRound { draw_secret: [0; 32], ..round.clone() });
-                Some(Self::ChangeTour(Box::new(crate::ChangeTour::new(args.tour, change))))
+                Some(Self::ChangeTour(Box::new(crate::ChangeTour { tour: args.tour, change })))
             }
             _ => None,
         }

@@ -57,7 +57,6 @@ impl AddressKey {
 
 /// A user account.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Account {
     /// The email address. Accounts created through an identity provider may have none.
     pub email: Option<String>,
@@ -206,7 +205,6 @@ pub enum AuthLevel {
 
 /// A login session and its refresh token family.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Session {
     /// The session id, derived from a secret that all of its refresh tokens share.
     pub id: u64,
@@ -261,7 +259,6 @@ pub enum Purpose {
 
 /// The secret of a single-use link.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Link {
     /// The purpose.
     pub purpose: Purpose,
@@ -302,7 +299,6 @@ pub(crate) fn consume_quota(full_at: Timestamp, now: Timestamp, per_hour: u64) -
 
 /// The ownership and rate limits of an address.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct AddressRecord {
     /// The account that claimed the address, and when. The account itself records whether the claim was completed.
     pub owner: Option<(UserId, Timestamp)>,

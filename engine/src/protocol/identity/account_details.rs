@@ -11,7 +11,6 @@ const FORMER_ADDRESSES_MAX: usize = 10;
 
 /// An account's credential ids and former addresses.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct AccountDetails {
     /// The credential ids of the account's passkeys, except those that were added below level 4.
     pub credential_ids: Vec<Vec<u8>>,

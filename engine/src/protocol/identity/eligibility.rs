@@ -40,7 +40,6 @@ pub struct Gate {
 
 /// A gate, with its invitation codes.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct GateView {
     /// The requirements.
     pub gate: Gate,
@@ -54,7 +53,6 @@ pub struct GateView {
 
 /// An access code that admits any number of buyers, such as the readers of a newsletter.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct SharedCode {
     /// The code as the organiser typed it. It is published, so it is no secret.
     pub text: String,
@@ -64,16 +62,8 @@ pub struct SharedCode {
     pub orders_max: Option<u32>,
 }
 
-impl SharedCode {
-    /// Creates the code.
-    pub const fn new(text: String, fingerprint: Fingerprint, orders_max: Option<u32>) -> Self {
-        Self { text, fingerprint, orders_max }
-    }
-}
-
 /// A sale's shared code and its use.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct SharedCodeView {
     /// The code, if the sale has one.
     pub code: Option<SharedCode>,
@@ -83,7 +73,6 @@ pub struct SharedCodeView {
 
 /// What the holder of a personal access code has in a sale, and in the sales that share its codes.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct AccessCodeView {
     /// Whether a buyer has entered the code.
     pub is_entered: bool,

@@ -11,7 +11,6 @@ pub const RETIRED_FOR: Millis = Millis::from_secs(400 * 24 * 60 * 60);
 
 /// A retired signing key.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct FormerKey {
     /// The key. The key for codes is derived from its private part.
     pub key: TokenKey,
@@ -34,7 +33,6 @@ pub struct OperatorKey {
 
 /// The keys that a gateway needs to sign and verify tokens.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct KeySet {
     /// 1 for the first keys, incremented on every change.
     pub version: u64,

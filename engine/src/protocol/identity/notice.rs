@@ -11,7 +11,6 @@ pub const TICKET_LINKS_MAX: usize = 50;
 
 /// An email that a relay sends about an account or the tickets of an address.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum AccountNotice {
     /// Tells the owner of an account how its credentials have changed.
     Changed(UserId, SecurityChange),
@@ -56,7 +55,6 @@ impl AccountNotice {
 
 /// Tickets that have a link of their own.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum TicketRef {
     /// The tickets of an order.
     Order(OrderId),
@@ -66,7 +64,6 @@ pub enum TicketRef {
 
 /// A change of an account's credentials.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum SecurityChange {
     /// The password was set or reset.
     Password,

@@ -5,7 +5,6 @@ use serde::{Deserialize, Serialize};
 
 /// The latest restore of a cluster.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct RestoreStatus {
     /// The backup includes everything that was acknowledged before this time.
     pub complete_until: Timestamp,
@@ -26,7 +25,6 @@ impl RestoreStatus {
 
 /// An activity that a restore pauses.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum PausedActivity {
     /// Refunds through payment providers.
     Refunds,

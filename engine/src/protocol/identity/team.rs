@@ -59,7 +59,6 @@ impl MemberRole {
 
 /// A member of an organisation's team.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Member {
     /// The name at the time of joining. It is fixed so that names in the audit log can be trusted.
     pub name: String,
@@ -75,7 +74,6 @@ pub struct Member {
 
 /// A pending invitation.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Invitation {
     /// The invited address.
     pub email: String,
@@ -132,7 +130,6 @@ pub enum KeyOwner {
 
 /// An organisation's members, invitations and API keys.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Team {
     /// The members, at most 500.
     pub members: BTreeMap<UserId, Member>,
@@ -160,7 +157,6 @@ pub enum Actor {
 /// An entry in an organisation's audit log. The oldest entries are evicted once the number of entries plus the number
 /// of their subjects exceeds 200,000.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct AuditEntry {
     /// The time.
     pub at: Timestamp,
@@ -323,7 +319,6 @@ pub enum StaffQuery {
 
 /// A summary of a team.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct TeamSummary {
     /// The number of members.
     pub members: u64,
@@ -372,7 +367,6 @@ pub enum StaffAnswer {
 
 /// An entry of the suppression list.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum Suppression {
     /// The address does not exist. The entry applies to all organisations, for 180 days.
     Bounced(ExactAddress),

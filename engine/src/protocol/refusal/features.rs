@@ -54,7 +54,6 @@ pub enum Denial {
 
 /// Why a sale cannot be voided, or seats cannot be exchanged.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
-#[non_exhaustive]
 pub enum CounterRefusal {
     /// The order was not sold at the counter.
     #[error("the order was not sold at the counter")]
@@ -78,7 +77,6 @@ pub enum CounterRefusal {
 
 /// Why a pass cannot be transferred or returned.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum PassRefusal {
     /// The order has no such line or transfer.
     NotFound,
@@ -127,7 +125,6 @@ impl std::fmt::Display for PassRefusal {
 
 /// Why a selection cannot be ordered.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
-#[non_exhaustive]
 pub enum PricingRefusal {
     /// The selection names a place that the hold does not have.
     #[error("the selection names a place that the hold does not have")]

@@ -40,7 +40,7 @@ pub(super) async fn checkout(
     // An order without ticket types costs the full price. `add_choices` replaces it with a quote.
     let mut hold_view = hold_view(context, hold, &PriceList::default());
     if let Some((entry, _)) = context.offer() {
-        let offer = WaitlistOffer::new(entry.view.entry.to_string(), context.moment(hold.expires_at));
+        let offer = WaitlistOffer { entry: entry.view.entry.to_string(), expires_at: context.moment(hold.expires_at) };
         visit.details.waitlist.offer = Some(offer);
         hold_view.extend_seconds = None;
         let is_typed = refused.is_some() || visit.saved_buyer.as_ref().is_some_and(|saved| !saved.email.is_empty());

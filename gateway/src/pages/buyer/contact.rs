@@ -26,8 +26,7 @@ pub(crate) async fn show_page(Id(id): Id<ShowtimeId>, visit: Visit, query: Query
     let Some(ticket) = ticket.filter(|_| visit.caller.is_some()) else {
         return visit.redirect(&path_of(id), None, None);
     };
-    let mut forms = Forms::default();
-    forms.done = query.text("done").map(str::to_owned);
+    let forms = Forms { done: query.text("done").map(str::to_owned), ..Forms::default() };
     render_page(ticket, visit, forms, None).await
 }
 
@@ -41,8 +40,10 @@ pub(crate) async fn save(Id(id): Id<ShowtimeId>, visit: Visit, form: Form) -> Re
         .ok_or_else(no_such_ticket)?;
     let typed = |name| Some(form.text(name)).filter(|text| !text.is_empty() && !form.has("remove"));
     let methods = ContactMethods { email: typed("email"), phone: typed("phone"), push: None };
-    let mut forms = Forms::default();
-    forms.values = ["email", "phone"].map(|name| (name.to_owned(), form.text(name).to_owned())).into();
+    let mut forms = Forms {
+        values: ["email", "phone"].map(|name| (name.to_owned(), form.text(name).to_owned())).into(),
+        ..Forms::default()
+    };
     if methods.email.or(methods.phone).is_none() && !form.has("remove") {
         forms.wrong.insert(if form.has("email") { "email" } else { "phone" }.to_owned(), "needed");
         return render_page(ticket, visit, forms, None).await;

@@ -151,13 +151,14 @@ fn live_queue(context: &ShowtimeContext) -> Option<LiveQueue> {
     let is_waiting = matches!(ticket.state, TicketState::Prequeue | TicketState::Waiting)
         && ticket.place.is_none_or(|place| place > status.cursor);
     let is_running = status.state != QueueState::Closed && status.method() != Method::Reject;
-    let mut live = LiveQueue::default();
-    live.version = context.status.details_version;
-    live.sequence = status.sequence;
-    live.history = history_name(context.status.history);
-    live.cursor = status.cursor;
-    live.opens_at = status.sale.opens_at.map(|at| at.0);
-    live.claim_seconds = status.sale.admission.claim_ttl.0 / 1_000;
+    let live = LiveQueue {
+        version: context.status.details_version,
+        sequence: status.sequence,
+        history: history_name(context.status.history),
+        cursor: status.cursor,
+        opens_at: status.sale.opens_at.map(|at| at.0),
+        claim_seconds: status.sale.admission.claim_ttl.0 / 1_000,
+    };
     (is_waiting && is_running && context.status.stale_age().is_none() && context.standing.entry.is_none())
         .then_some(live)
 }

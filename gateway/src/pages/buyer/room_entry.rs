@@ -191,6 +191,6 @@ async fn render(visit: Visit, room: &Room, kind: RoomExitKind, url: String) -> R
         RoomExitKind::Ended => StatusCode::GONE,
         _ => StatusCode::BAD_REQUEST,
     };
-    let page = Page::RoomExit(RoomExit::new(kind, room.record.settings.name.clone(), url));
+    let page = Page::RoomExit(RoomExit { kind, name: room.record.settings.name.clone(), url });
     visit.render(status, &page, FrameSettings::default()).await
 }

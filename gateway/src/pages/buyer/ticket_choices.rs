@@ -58,10 +58,12 @@ pub(super) async fn add_choices(
     let mut line_ids = hold.places.line_ids();
     selection.types.retain(|(line_id, _)| line_ids.contains(line_id));
 
-    let mut choices = TicketChoices::default();
-    choices.promo_code = selection.promo_code.clone().unwrap_or_default();
-    choices.takes_code = options.has_promo_codes || selection.promo_code.is_some();
-    choices.refusal = refused.and_then(pricing_refusal).filter(|refusal| *refusal == "amount_changed");
+    let mut choices = TicketChoices {
+        promo_code: selection.promo_code.clone().unwrap_or_default(),
+        takes_code: options.has_promo_codes || selection.promo_code.is_some(),
+        refusal: refused.and_then(pricing_refusal).filter(|refusal| *refusal == "amount_changed"),
+        ..TicketChoices::default()
+    };
     let now = visit.app.ctx.clock.now();
     let mut limits = showtime.options().await.unwrap_or_default();
     // In a rush, a tier sells out faster than the cache expires.
@@ -113,7 +115,12 @@ pub(super) async fn add_choices(
                 TicketAudience::Counter => false,
             };
             let amount = (*it.prices.get(usize::from(category.0))?).filter(|_| is_offered && !it.is_retired)?;
-            Some(TypeOption::new(number, it.name.clone(), it.condition.clone(), money(Money { amount, ..full })))
+            Some(TypeOption {
+                number,
+                name: it.name.clone(),
+                condition: it.condition.clone(),
+                price: money(Money { amount, ..full }),
+            })
         };
         let offered: Vec<TypeOption> = options.types.iter().zip(1..=u8::MAX).filter_map(option).collect();
         let item = line_item(layout, line_id, full).filter(|_| !offered.is_empty())?;

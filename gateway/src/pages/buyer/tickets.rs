@@ -129,7 +129,7 @@ pub(super) async fn list(mut visit: Visit, headers: &HeaderMap, status: StatusCo
         let is_pending = state == PassTransferState::Pending;
         cards.push((
             showtime.starts_at(),
-            ReceivedCard::new(show(&showtime, cached_event.as_deref()), path, is_pending),
+            ReceivedCard { show: show(&showtime, cached_event.as_deref()), path, is_pending },
         ));
         cached_events.extend(cached_event);
     }

@@ -31,8 +31,10 @@ pub(crate) async fn show_page(Id(id): Id<ShowtimeId>, visit: Visit, query: Query
         Some("ended") => Some(WaitlistPage::OfferEnded),
         _ => None,
     };
-    let mut forms = Forms::default();
-    forms.values = [("quantity", "1"), ("together", "1")].map(|(name, value)| (name.into(), value.into())).into();
+    let forms = Forms {
+        values: [("quantity", "1"), ("together", "1")].map(|(name, value)| (name.into(), value.into())).into(),
+        ..Forms::default()
+    };
     render_page(id, visit, message, forms, None).await
 }
 
@@ -68,8 +70,8 @@ pub(crate) async fn join(
         Err(problem) if problem.code() == Code::NotEligible => return visit.redirect(&entry_path_of(id), None, None),
         Err(problem) => problem,
     };
-    let mut forms = Forms::default();
-    forms.values = FIELDS.map(|name| (name.to_owned(), form.text(name).to_owned())).into();
+    let mut forms =
+        Forms { values: FIELDS.map(|name| (name.to_owned(), form.text(name).to_owned())).into(), ..Forms::default() };
     forms.values.extend(form.suggested_email().map(|meant| ("meant".to_owned(), meant)));
     let error = match (problem.code(), problem.member("field").and_then(|field| field.as_str())) {
         (Code::SeatsFit, _) => Some(("seats", "available")),

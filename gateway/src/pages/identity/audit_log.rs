@@ -80,13 +80,12 @@ fn changes(audit_entry: &AuditEntry, words: Words, zone: &str) -> Vec<AuditChang
         formatted.unwrap_or_else(|| text.to_owned())
     };
     let notes = audit_entry.subjects.iter().filter_map(|subject| Note::parse(subject));
-    let changes = notes.filter(|note| note.field != audit_notes::ACTION).map(|note| {
-        let mut change = AuditChange::default();
-        change.field = note.field.to_owned();
-        change.label = note.label.to_owned();
-        change.before = value(note.field, note.before);
-        change.after = value(note.field, note.after);
-        change
+    let changes = notes.filter(|note| note.field != audit_notes::ACTION).map(|note| AuditChange {
+        field: note.field.to_owned(),
+        label: note.label.to_owned(),
+        before: value(note.field, note.before),
+        after: value(note.field, note.after),
+        ..AuditChange::default()
     });
     let (reasons, mut changes): (Vec<AuditChange>, Vec<_>) = changes.partition(|it| it.field == "reason");
     if let Some(mut reason) = reasons.first().cloned() {

@@ -53,16 +53,15 @@ pub(super) fn with_next_param(path: &str, next: &str) -> String {
 
 /// Builds form state with these values.
 pub(super) fn form_with_values(values: &[(&str, &str)]) -> Forms {
-    let mut forms = Forms::default();
-    forms.values = values.iter().map(|&(name, value)| (name.to_owned(), value.to_owned())).collect();
-    forms
+    Forms {
+        values: values.iter().map(|&(name, value)| (name.to_owned(), value.to_owned())).collect(),
+        ..Forms::default()
+    }
 }
 
 /// Builds empty form state with the confirmation message from `?done=`.
 pub(super) fn form_with_confirmation(query: &Query) -> Forms {
-    let mut forms = Forms::default();
-    forms.done = query.text("done").filter(|written| DONE.contains(written)).map(str::to_owned);
-    forms
+    Forms { done: query.text("done").filter(|written| DONE.contains(written)).map(str::to_owned), ..Forms::default() }
 }
 
 /// Builds form state with the submitted values of the `kept` fields and one error. The field name `page` marks an error

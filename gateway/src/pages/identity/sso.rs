@@ -106,11 +106,8 @@ pub(crate) async fn show_consent(visit: Visit, query: Query) -> PageResult {
 pub(crate) async fn submit_consent(visit: Visit, query: Query, form: Form) -> PageResult {
     let asked = visit.app.organisations.parse_authorization_request(|name| query.text(name)).await?;
     let Some(caller) = visit.signed_in() else { return visit.redirect_via(SIGN_IN) };
-    let url = visit
-        .app
-        .organisations
-        .authorization_redirect_url(&asked, (!form.has("refuse")).then_some(caller))
-        .await?;
+    let url =
+        visit.app.organisations.authorization_redirect_url(&asked, (!form.has("refuse")).then_some(caller)).await?;
     visit.render_step("leaving", form_with_values(&[("url", &url)])).await
 }
 

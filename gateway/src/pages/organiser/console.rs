@@ -290,8 +290,10 @@ pub(crate) async fn set_admission_rate(
         // The room keeps the limits for its next runs.
         Some(room) => {
             let (rate_per_minute, max_active) = wanted;
-            let mut input = RoomInput::default();
-            input.admission = Some(AdmissionInput { rate_per_minute, max_active, ..AdmissionInput::default() });
+            let input = RoomInput {
+                admission: Some(AdmissionInput { rate_per_minute, max_active, ..AdmissionInput::default() }),
+                ..RoomInput::default()
+            };
             with_retry(|| app.rooms.update_room(caller, room, &form.key, &input, None)).await.map(|room| room.index)
         }
         None => with_retry(|| app.sales.update_sale(caller, id, &form.key, patch.clone())).await.map(|sale| sale.index),

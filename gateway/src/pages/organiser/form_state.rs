@@ -17,10 +17,7 @@ pub(super) fn form_state(
     refused: Option<RejectedForm<'_>>,
     written: Option<&str>,
 ) -> Forms {
-    let mut forms = Forms::default();
-    forms.values = saved.clone();
-    forms.saved = saved;
-    forms.done = written.map(str::to_owned);
+    let mut forms = Forms { values: saved.clone(), saved, done: written.map(str::to_owned), ..Forms::default() };
     if let Some(RejectedForm { form, errors }) = refused {
         let reader = FormReader::new(form);
         for (name, _) in form.fields_with_prefix("") {

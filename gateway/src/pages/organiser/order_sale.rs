@@ -40,8 +40,10 @@ pub(super) fn sale_view(
     // The order's history already has its payouts.
     let is_payout = |it: &CounterEntry| matches!(it.kind, CounterEntryKind::Refund | CounterEntryKind::Reversal);
     let entries = lines.counter.entries.iter().filter(|entry| !is_payout(entry));
-    let mut view = OrderSaleDetails::default();
-    view.entries = entries.map(|entry| counter_row(entry, clerks, zone)).collect();
+    let mut view = OrderSaleDetails {
+        entries: entries.map(|entry| counter_row(entry, clerks, zone)).collect(),
+        ..OrderSaleDetails::default()
+    };
     view.reason.clone_from(&lines.counter.reason);
     view.promo_code.clone_from(&lines.promo_code);
     view.ticket_types = count_ticket_types(&lines.lines);

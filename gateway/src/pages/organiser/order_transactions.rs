@@ -100,12 +100,13 @@ pub(super) fn corrections_view(found: &OrderPaymentStatus) -> OrderCorrections {
         std::iter::once(order.refund_due).chain(foreign).filter(|it| it.amount > 0 && Some(it.currency) != next);
     let is_reversible = |it: &&Transaction| is_staff_entry(it) && it.state == TransactionState::Done;
     let last_refund = all.iter().rfind(|it| it.kind == TransactionKind::Refund && !is_staff_entry(it));
-    let mut view = OrderCorrections::default();
-    view.other_debts = debts.map(money).collect();
-    view.reversible = all.iter().map(|it| Some(it).filter(is_reversible).map(|it| it.id.to_string())).collect();
-    view.failure = last_refund.filter(|it| it.state == TransactionState::Failed).map(|it| it.memo.clone());
-    view.has_provider = all.iter().any(|it| !it.is_manual() && !it.reference.is_empty());
-    view
+    OrderCorrections {
+        other_debts: debts.map(money).collect(),
+        reversible: all.iter().map(|it| Some(it).filter(is_reversible).map(|it| it.id.to_string())).collect(),
+        failure: last_refund.filter(|it| it.state == TransactionState::Failed).map(|it| it.memo.clone()),
+        has_provider: all.iter().any(|it| !it.is_manual() && !it.reference.is_empty()),
+        ..OrderCorrections::default()
+    }
 }
 
 fn row(order: OrderId, it: &Transaction, zone: Option<&str>) -> MoneyRow {

@@ -131,21 +131,25 @@ async fn render(
     let starts: BTreeMap<_, _> =
         listed.items.iter().map(|it| (it.showtime, moment(it.starts_at, event.zone(it.venue)))).collect();
     let mut settings = with_retry(|| app.runs.list_differences(caller, id, &previewed)).await?;
-    let mut page = RunPage::default();
-    page.scope = Some(SerialisedView::part(&PreviewScope {
-        previewed: previewed.iter().map(ToString::to_string).collect(),
-        total,
-        is_running: status.is_running,
-        omitted_count: status.omitted.count(),
-        shows_omitted,
-    }));
+    let mut page = RunPage {
+        scope: Some(SerialisedView::part(&PreviewScope {
+            previewed: previewed.iter().map(ToString::to_string).collect(),
+            total,
+            is_running: status.is_running,
+            omitted_count: status.omitted.count(),
+            shows_omitted,
+        })),
+        ..RunPage::default()
+    };
     let mut differing = BTreeSet::new();
     settings.sort_by_key(|it| !chosen.contains(&it.name));
     for setting in settings.into_iter().take(SETTINGS_MAX) {
-        let mut preview = SettingPreview::default();
-        preview.version = setting.version();
-        preview.is_chosen = chosen.contains(&setting.name);
-        preview.name = setting.name;
+        let mut preview = SettingPreview {
+            version: setting.version(),
+            is_chosen: chosen.contains(&setting.name),
+            name: setting.name,
+            ..SettingPreview::default()
+        };
         for (date, it) in setting.dates {
             let (Some(start), mut change) = (starts.get(&date).cloned(), SettingChange::default()) else { continue };
             change.parts = [it.current, it.new].map(|facts| parts(facts, &showtime.layout, start.zone.as_deref()));

@@ -106,8 +106,7 @@ fn read_phase(reader: &mut FormReader<'_>, row: usize, sale: &CurrentSale, other
     let parse_start = |text: &str| sale.zone.parse_earlier(text).filter(is_possible_start);
     let up_to = |max: u32| move |text: &str| positive(text).filter(|number| *number <= max);
 
-    let mut phase = SalePhase::default();
-    phase.name = reader.text(&field("name")).to_owned();
+    let mut phase = SalePhase { name: reader.text(&field("name")).to_owned(), ..SalePhase::default() };
     phase.starts_at = reader.optional(&field("starts"), "phase-start", parse_start).unwrap_or_default();
     let admits = reader.optional(&field("admits"), "choice", parse_admits);
     phase.gate = admits.map(|admits| Gate { admits, needs_work: sale.needs_work });

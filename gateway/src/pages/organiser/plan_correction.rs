@@ -95,10 +95,11 @@ pub(crate) async fn save(
     match checked {
         Ok(it) if !it.conflicts.is_empty() => {
             for (showtime, seats) in it.conflicts.iter().take(20) {
-                let mut conflict = PlanConflict::default();
-                conflict.title = app.ctx.cached_event(showtime.info.event).await?.event.details.title.clone();
-                conflict.starts_at = moment(showtime.starts_at(), venue.time_zone.as_deref());
-                conflict.seats = format_seats(seats, &layout).join("; ");
+                let conflict = PlanConflict {
+                    title: app.ctx.cached_event(showtime.info.event).await?.event.details.title.clone(),
+                    starts_at: moment(showtime.starts_at(), venue.time_zone.as_deref()),
+                    seats: format_seats(seats, &layout).join("; "),
+                };
                 page.conflicts.push(conflict);
             }
         }

@@ -195,10 +195,12 @@ async fn render(id: ShowtimeId, caller: Caller, mut visit: Visit, state: PageSta
             .map(|view| code_values(&view.promo, currency, &VenueTimeZone::of(zone))),
     };
     let edited = if saved.is_some() { edited.to_owned() } else { String::new() };
-    let mut forms = Forms::default();
-    forms.values = match state.submitted {
-        Some(form) => form.to_resend().into_iter().collect(),
-        None => saved.unwrap_or_default(),
+    let mut forms = Forms {
+        values: match state.submitted {
+            Some(form) => form.to_resend().into_iter().collect(),
+            None => saved.unwrap_or_default(),
+        },
+        ..Forms::default()
     };
     if state.submitted.is_none() {
         forms.values.extend(

@@ -133,12 +133,13 @@ pub(super) fn parse_code(
     let effect = read_effect(&mut reader, currency);
     let uses_max = reader.optional("promo-max", "number", positive);
     let until = reader.optional_time("promo-until", clock);
-    let mut limits = PromoLimits::default();
-    limits.tickets_max = reader.optional("promo-tickets", "number", positive);
-    limits.excluded_types = (0..=vestibule_engine::TICKET_TYPES_MAX as u8)
-        .filter(|it| form.has(&format!("promo-exclude-{it}")))
-        .map(TicketTypeId)
-        .collect();
+    let limits = PromoLimits {
+        tickets_max: reader.optional("promo-tickets", "number", positive),
+        excluded_types: (0..=vestibule_engine::TICKET_TYPES_MAX as u8)
+            .filter(|it| form.has(&format!("promo-exclude-{it}")))
+            .map(TicketTypeId)
+            .collect(),
+    };
     let Some(effect) = effect else { return Err(reader.into_errors()) };
     let code = normalise_promo_code(form.text("promo-code"));
     reader.finish((PromoCode { code, effect, uses_max, until }, limits))

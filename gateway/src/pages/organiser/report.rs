@@ -86,10 +86,7 @@ fn revenue_tables(movements: &RevenueReport) -> ReportDetails {
         channels: channels.into_iter().map(|(name, sums)| row("channels", SoldBy::Channel { name }, sums)).collect(),
         total: row("total", SoldBy::Channel { name: None }, movements.total()),
     };
-    let mut details = ReportDetails::default();
-    details.revenue = Some(tables);
-    details.outstanding = held;
-    details
+    ReportDetails { revenue: Some(tables), outstanding: held, ..ReportDetails::default() }
 }
 
 /// Leaves a table empty if it would only repeat the totals.
@@ -113,10 +110,11 @@ fn breakdown_tables(ShowtimeBreakdown { showtime, sales, pricing }: &ShowtimeBre
     if sales.at_counter.quantity > 0 {
         let all = sales.by_type.values();
         let counter = &sales.at_counter;
-        let mut online = TypeSales::default();
-        online.quantity = all.clone().map(|it| it.quantity).sum::<u64>().saturating_sub(counter.quantity);
-        online.revenue = all.clone().map(|it| it.revenue).fold(-counter.revenue, i64::saturating_add);
-        online.discount = all.map(|it| it.discount).fold(-counter.discount, i64::saturating_add);
+        let online = TypeSales {
+            quantity: all.clone().map(|it| it.quantity).sum::<u64>().saturating_sub(counter.quantity),
+            revenue: all.clone().map(|it| it.revenue).fold(-counter.revenue, i64::saturating_add),
+            discount: all.map(|it| it.discount).fold(-counter.discount, i64::saturating_add),
+        };
         tables.outlets = vec![row("online", None, &online), row("counter", None, counter)];
     }
     tables.taxes.extend(

@@ -80,7 +80,7 @@ fn parse_terms(form: &Form) -> Result<PassTerms, FieldErrors> {
     if form.has("names") && transfers != Some(TransferPolicy::Never) {
         reader.reject("names", "resale-names");
     }
-    reader.finish(PassTerms::new(transfers.unwrap_or_default(), code_hours, form.has("names")))
+    reader.finish(PassTerms { transfers: transfers.unwrap_or_default(), code_hours, checks_names: form.has("names") })
 }
 
 /// The error for a term that the engine has refused to make stricter.

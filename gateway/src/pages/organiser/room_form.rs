@@ -122,11 +122,12 @@ pub(super) fn parse_room(form: &Form) -> Result<RoomInput, FieldErrors> {
 
 pub(super) fn parse_run(form: &Form) -> Result<RoomRunInput, FieldErrors> {
     let mut reader = FormReader::with_prefix(form, RUN).for_new_record();
-    let mut input = RoomRunInput::default();
-    input.method = read_method(&reader);
-    input.prequeue_at = read_time(&mut reader, "prequeue").flatten();
-    input.opens_at = read_time(&mut reader, "opens").flatten();
-    input.closes_at = read_time(&mut reader, "closes").flatten();
+    let input = RoomRunInput {
+        method: read_method(&reader),
+        prequeue_at: read_time(&mut reader, "prequeue").flatten(),
+        opens_at: read_time(&mut reader, "opens").flatten(),
+        closes_at: read_time(&mut reader, "closes").flatten(),
+    };
     reader.finish(input)
 }
 

@@ -126,15 +126,15 @@ async fn render(
     let now = app.ctx.clock.now();
     let (status, page, organisation) = if let Some(id) = id {
         let room = with_retry(|| app.rooms.get_room(caller, id)).await?;
-        let mut page = RoomPage::default();
-        page.room = summary(&room, now);
-        page.setup = setup(&room, now);
+        let mut page = RoomPage { room: summary(&room, now), setup: setup(&room, now), ..RoomPage::default() };
         page.forms.saved = saved_values(&room);
         page.forms.values.clone_from(&page.forms.saved);
         (apply_feedback(feedback, &mut page.forms), Page::Room(page), room.record.organisation)
     } else {
-        let mut page = RoomListPage::default();
-        page.rooms = with_retry(|| app.rooms.list_rooms(caller)).await?.iter().map(|room| summary(room, now)).collect();
+        let mut page = RoomListPage {
+            rooms: with_retry(|| app.rooms.list_rooms(caller)).await?.iter().map(|room| summary(room, now)).collect(),
+            ..RoomListPage::default()
+        };
         page.forms.values = default_values();
         (apply_feedback(feedback, &mut page.forms), Page::RoomList(page), caller.organiser()?.organisation()?)
     };
@@ -166,21 +166,24 @@ fn apply_feedback(feedback: Feedback<'_>, forms: &mut Forms) -> StatusCode {
 
 fn summary(room: &Room, now: Timestamp) -> RoomSummary {
     let record = &room.record;
-    let mut summary = RoomSummary::default();
-    summary.id = record.room.to_string();
-    summary.run = record.run.to_string();
-    summary.name = record.settings.name.clone();
-    summary.return_urls = record.settings.return_urls.clone();
-    summary.ends_at = (record.ends_at() > now).then(|| moment(record.ends_at(), None));
-    summary.is_open_ended = room.is_open_ended();
-    summary.is_off = !room.options.enabled;
-    summary.state = room.state.map(|state| state.to_string());
-    summary
+    RoomSummary {
+        id: record.room.to_string(),
+        run: record.run.to_string(),
+        name: record.settings.name.clone(),
+        return_urls: record.settings.return_urls.clone(),
+        ends_at: (record.ends_at() > now).then(|| moment(record.ends_at(), None)),
+        is_open_ended: room.is_open_ended(),
+        is_off: !room.options.enabled,
+        state: room.state.map(|state| state.to_string()),
+        ..RoomSummary::default()
+    }
 }
 
 fn setup(room: &Room, now: Timestamp) -> RoomSetup {
-    let mut setup = RoomSetup::default();
-    setup.site_origin = room.return_urls().first().map(|url| url.origin().ascii_serialization()).unwrap_or_default();
+    let mut setup = RoomSetup {
+        site_origin: room.return_urls().first().map(|url| url.origin().ascii_serialization()).unwrap_or_default(),
+        ..RoomSetup::default()
+    };
     setup.secret.clone_from(&room.secret);
     setup.previous_secret_until = room.previous_secret(now).map(|(_, until)| moment(until, None));
     setup

@@ -85,7 +85,7 @@ pub(crate) async fn save_limit(
 ) -> Result<Response, Problem> {
     let mut reader = FormReader::new(&form);
     let max = reader.optional("tour-limit", "number", |text| positive(text).filter(|max| *max <= 10_000));
-    let saved = match reader.finish(TourLimit::new(max, form.has("addresses"))) {
+    let saved = match reader.finish(TourLimit { seats_max: max, counts_addresses: form.has("addresses") }) {
         Ok(limit) => {
             with_retry(|| visit.app.tours.set_limit(caller, tour, &form.key, limit)).await.map_err(Rejection::Refused)
         }

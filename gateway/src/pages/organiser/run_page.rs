@@ -21,11 +21,7 @@ pub(super) fn form_values(
     done: Option<&str>,
 ) -> Forms {
     let (values, wrong) = submitted.map_or((saved, FieldErrors::new()), |(form, wrong)| (form.to_resend(), wrong));
-    let mut forms = Forms::default();
-    forms.values = values.into_iter().collect();
-    forms.wrong = wrong;
-    forms.done = done.map(str::to_owned);
-    forms
+    Forms { values: values.into_iter().collect(), wrong, done: done.map(str::to_owned), ..Forms::default() }
 }
 
 /// Where a saved form leads: back to its page or, if it should apply to other dates, to the preview of these settings.

@@ -103,12 +103,13 @@ pub(crate) fn seller(cached_event: &CachedEvent, language: Language) -> Seller {
 
 pub(crate) fn event_facts(cached_event: &CachedEvent) -> Facts {
     let number = |name| cached_event.text(ProfileOf::Event(cached_event.event.event), name)?.parse().ok();
-    let mut facts = Facts::default();
-    facts.length = number("lengthMinutes");
-    facts.interval = number("intervalMinutes");
-    facts.doors = number("doorsMinutes");
-    facts.age = number("ageMin");
-    facts
+    Facts {
+        length: number("lengthMinutes"),
+        interval: number("intervalMinutes"),
+        doors: number("doorsMinutes"),
+        age: number("ageMin"),
+        ..Facts::default()
+    }
 }
 
 pub(crate) fn venue_directions(cached_event: &CachedEvent, showtime: &Showtime) -> VenueAccess {

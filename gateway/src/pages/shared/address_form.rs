@@ -10,12 +10,7 @@ const FIELDS: [&str; 5] = ["line1", "line2", "postalCode", "city", "country"];
 pub(crate) fn parse(form: &Form, prefix: &str) -> Option<PostalAddress> {
     let [line1, line2, postal_code, city, country] =
         FIELDS.map(|name| form.text(&format!("{prefix}-{name}")).to_owned());
-    let mut it = PostalAddress::default();
-    it.line1 = line1;
-    it.line2 = line2;
-    it.postal_code = postal_code;
-    it.city = city;
-    it.country = country;
+    let it = PostalAddress { line1, line2, postal_code, city, country };
     (it != PostalAddress::default()).then_some(it)
 }
 

@@ -40,7 +40,12 @@ pub(crate) fn next_unpaid_order(standing: &BuyerState) -> Option<&OrderView> {
 
 pub(crate) fn unpaid_order_view(order: &OrderView, show: &Show, now: Timestamp) -> UnpaidOrder {
     let pay_by = moment(order.pay_by, show.starts_at.zone.as_deref());
-    UnpaidOrder::new(format!("/orders/{}", order.order), money(order.total), pay_by, secs_until(order.pay_by, now))
+    UnpaidOrder {
+        href: format!("/orders/{}", order.order),
+        total: money(order.total),
+        pay_by,
+        left: secs_until(order.pay_by, now),
+    }
 }
 
 /// Loads the visitor's status in each showtime; `None` where there is nothing to show. `seen` is the visitor's last

@@ -176,14 +176,15 @@ pub(crate) fn priced_items(
     promo_code: Option<String>,
 ) -> PricedItems {
     lines.sort_by_cached_key(|line| line_sort_key(layout, line.0));
-    let mut priced = PricedItems::default();
-    priced.lines = lines
-        .into_iter()
-        .filter_map(|(line_id, price, name)| Some((line_item(layout, line_id, price)?, name)))
-        .collect();
-    priced.discount = (discount.amount > 0).then(|| money(discount));
-    priced.promo_code = promo_code;
-    priced
+    PricedItems {
+        lines: lines
+            .into_iter()
+            .filter_map(|(line_id, price, name)| Some((line_item(layout, line_id, price)?, name)))
+            .collect(),
+        discount: (discount.amount > 0).then(|| money(discount)),
+        promo_code,
+        ..PricedItems::default()
+    }
 }
 
 /// A pass with the name and price of its place, and the name of the guest.

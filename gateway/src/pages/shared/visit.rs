@@ -418,8 +418,7 @@ impl Visit {
 
 /// The signed-in staff member as shown on back office pages. The name is omitted if the directory is unavailable.
 async fn staff_member_view(app: &AppState, caller: Caller) -> CurrentMember {
-    let mut colleague = CurrentMember::default();
-    colleague.scopes = caller.scopes.names();
+    let mut colleague = CurrentMember { scopes: caller.scopes.names(), ..CurrentMember::default() };
     if let Ok((Actor::Person(_, name), Some(rank))) = app.organisations.audit_actor(caller).await {
         colleague.who = Some((name, rank.as_str()));
     }

@@ -290,7 +290,7 @@ impl BackOfficeService {
                 if keeps_codes && self.ctx.level.supports(Feature::Reissue).await? {
                     options.push(CorrectionOption::KeepCodes);
                 }
-                let correction = CorrectEmail::new(id, email, options);
+                let correction = CorrectEmail { order: id, email, options };
                 self.ctx.correct_email(caller, correction, key).await?
             }
             (None, Some(name)) => {

@@ -16,8 +16,8 @@ use jiff::{Span, Timestamp as Instant};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use vestibule_api::bodies::orders::contact_email;
-use vestibule_cluster::succession::SOLD_BEFORE;
 use vestibule_cluster::Consistency;
+use vestibule_cluster::succession::SOLD_BEFORE;
 use vestibule_engine::{
     BlockView, BoughtView, Calls, ENDED_BLOCK_REASON, Money, OrderFilter, OrderId, OrderLine, OrderState,
     PLAN_BLOCK_REASON, PassHolder, Places, PricingOptions, SEAT_WHEELCHAIR, SalesBreakdown, SalesView, ShardAnswer,

@@ -58,7 +58,7 @@ impl BankTransferService {
         job: u64,
     ) -> Result<(), ServiceError> {
         for group in self.ctx.organisation_groups(organisation).await? {
-            let fence = ShardCommand::FenceBookings(FenceBookings::new(organisation, job));
+            let fence = ShardCommand::FenceBookings(FenceBookings { organisation, job });
             self.ctx.cluster.shard_idempotent(group, fence).await?.outcome()?;
         }
         self.ctx.finish_job(organisation, job).await;
@@ -72,8 +72,11 @@ impl BankTransferService {
         transfer: RecordTransfer,
     ) -> Result<Applied, ServiceError> {
         let group = transfer.order.group();
-        let command =
-            ShardCommand::BookStatementLine(Box::new(BookStatementLine::new(lock.organisation, lock.job, transfer)));
+        let command = ShardCommand::BookStatementLine(Box::new(BookStatementLine {
+            organisation: lock.organisation,
+            job: lock.job,
+            transfer,
+        }));
         let is_fenced = |applied: &Applied| matches!(applied.result, Err(Refusal::VersionMismatch { .. }));
         let mut applied = self.ctx.cluster.shard(group, request, command.clone()).await?;
         if is_fenced(&applied) && applied.replayed {

@@ -18,9 +18,9 @@ use vestibule_api::rights::Scope;
 use vestibule_api::time::time_text;
 use vestibule_cluster::{Applied, Consistency};
 use vestibule_engine::{
-    AwaitTransferUntil, BoughtView, Money, MoneyView, OfferTransfer, OrderId, OrderState,
-    OrganisationId, PaymentId, Profile, ProfileOf, RecordOwnRefund, RecordTransfer, RefundAtCounter,
-    Refusal, RequestId, SetTransferDeadline, ShardCommand, ShowtimeId, Timestamp, TransferTerms,
+    AwaitTransferUntil, BoughtView, Money, MoneyView, OfferTransfer, OrderId, OrderState, OrganisationId, PaymentId,
+    Profile, ProfileOf, RecordOwnRefund, RecordTransfer, RefundAtCounter, Refusal, RequestId, SetTransferDeadline,
+    ShardCommand, ShowtimeId, Timestamp, TransferTerms,
 };
 use vestibule_payments::bank::payee::Payee;
 use vestibule_payments::bank::reference;

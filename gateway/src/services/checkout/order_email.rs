@@ -38,7 +38,7 @@ impl CheckoutService {
         if !is_checked && !self.can_correct_email(&order).await? {
             return Err(out_of_bounds("order", "only the box office can change this order's email address"));
         }
-        let correction = CorrectEmail::new(id, email, vec![CorrectionOption::ByBuyer]);
+        let correction = CorrectEmail { order: id, email, options: vec![CorrectionOption::ByBuyer] };
         Ok(self.ctx.correct_email(caller, correction, key).await?.index)
     }
 }

@@ -11,8 +11,8 @@ use crate::services::notifications::emails::to_language_code;
 use crate::services::payments::card_payments::payment_id;
 use crate::tokens::Caller;
 use vestibule_engine::{
-    CreateOrder, HoldId, Money, OrderOption, OrderState, OrderView, PaymentId, PaymentOutcome, PlaceOrder,
-    RequestId, ResourceId, ShardCommand, TicketSelection,
+    CreateOrder, HoldId, Money, OrderOption, OrderState, OrderView, PaymentId, PaymentOutcome, PlaceOrder, RequestId,
+    ResourceId, ShardCommand, TicketSelection,
 };
 use vestibule_trace::Span;
 use vestibule_web::Language;
@@ -77,7 +77,8 @@ impl CheckoutService {
         }
         validation::check_line("marketingConsent", new.consent.unwrap_or_default())?;
 
-        let create = CreateOrder::new(PlaceOrder { hold, user, email }, new.options(name.clone(), request));
+        let create =
+            CreateOrder { order: PlaceOrder { hold, user, email }, options: new.options(name.clone(), request) };
         let applied = self.ctx.cluster.shard(hold.group(), request, ShardCommand::CreateOrder(create)).await?;
         let written = applied.into_write_result(None, extract_order)?;
         // A replayed response may refer to a hold that has since ended, so its showtime was not checked above.

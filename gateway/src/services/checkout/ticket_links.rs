@@ -40,7 +40,10 @@ impl CheckoutService {
         let link_key = self.ctx.link_key().await?;
         let request = key.request_id(&*self.ctx.ids, caller.user);
         let command = match reissues_codes {
-            true => ShardCommand::AmendOrder(Box::new(AmendOrder::new(id, OrderAmendment::RenewLinkAndCodes))),
+            true => ShardCommand::AmendOrder(Box::new(AmendOrder {
+                order: id,
+                amendment: OrderAmendment::RenewLinkAndCodes,
+            })),
             false => ShardCommand::RenewLink(RenewLink { order: id }),
         };
         let applied = self.ctx.cluster.shard(id.group(), request, command).await?;

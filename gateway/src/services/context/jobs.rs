@@ -155,8 +155,12 @@ impl Task {
         first: Option<FirstCommand>,
         options: Vec<JobOption>,
     ) -> Result<BeginJob, ServiceError> {
-        let mut begin =
-            BeginJob::new(organisation, first, serde_json::to_string(self).map_err(ServiceError::internal)?);
+        let mut begin = BeginJob {
+            organisation,
+            first,
+            payload: serde_json::to_string(self).map_err(ServiceError::internal)?,
+            options: Vec::new(),
+        };
         begin.options = options;
         Ok(begin)
     }
@@ -248,7 +252,7 @@ pub(in crate::services) async fn delete_job(
     organisation: OrganisationId,
     number: u64,
 ) -> Result<(), ServiceError> {
-    let finish = DirectoryCommand::FinishJob(FinishJob::new(organisation, number));
+    let finish = DirectoryCommand::FinishJob(FinishJob { organisation, job: number });
     ctx.cluster.directory(RequestId(ctx.ids.draw()), finish).await?.outcome()?;
     Ok(())
 }

@@ -11,8 +11,8 @@ use futures::stream::{self, StreamExt};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use vestibule_engine::{
-    BoughtView, BuyerHoldings, CorrectEmail, GroupId, OrderAccount, OrderId, OrderView,
-    Outcome, Places, ShardCommand, ShopData,
+    BoughtView, BuyerHoldings, CorrectEmail, GroupId, OrderAccount, OrderId, OrderView, Outcome, Places, ShardCommand,
+    ShopData,
 };
 
 /// An order with its showtime, which provides seat labels. For its prices, see [`Context::get_priced_lines`].

@@ -90,7 +90,7 @@ impl CounterService {
         request: RequestId,
         amendment: OrderAmendment,
     ) -> Result<WriteResult<OrderWithShowtime>, ServiceError> {
-        let command = ShardCommand::AmendOrder(Box::new(AmendOrder::new(loaded.order.order, amendment)));
+        let command = ShardCommand::AmendOrder(Box::new(AmendOrder { order: loaded.order.order, amendment }));
         let applied = self.ctx.cluster.shard(loaded.showtime.group(), request, command).await?;
         Ok(applied.into_write_result(None, extract_order)?.map(|order| OrderWithShowtime { order, ..loaded }))
     }

@@ -87,7 +87,7 @@ impl CounterService {
                 Some(reduced_max) => OrderAmendment::ExchangeWithReductionLimit(command, limit, reduced_max),
                 None => OrderAmendment::Exchange(command, limit),
             };
-            ShardCommand::AmendOrder(Box::new(AmendOrder::new(order.order.order, amendment)))
+            ShardCommand::AmendOrder(Box::new(AmendOrder { order: order.order.order, amendment }))
         } else {
             ShardCommand::ExchangeSeats(command)
         };

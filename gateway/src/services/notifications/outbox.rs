@@ -45,12 +45,14 @@ impl NotificationService {
     pub(crate) async fn fetch_relay_capabilities(&self, group: GroupId) -> Result<EnabledChannels, ServiceError> {
         let view = self.ctx.cluster.sinks(group, None, Consistency::AppliedMin(0)).await?;
         let has = |name| view.sinks.iter().any(|sink| sink.sink == name);
-        let mut relayed = EnabledChannels::default();
-        relayed.mail = has(sinks::MAIL);
-        relayed.sms = has(sinks::SMS);
-        relayed.push = has(sinks::PUSH);
-        relayed.webhooks = has(sinks::WEBHOOKS);
-        relayed.mailbox = self.mailbox.get().is_some();
+        let mut relayed = EnabledChannels {
+            mail: has(sinks::MAIL),
+            sms: has(sinks::SMS),
+            push: has(sinks::PUSH),
+            webhooks: has(sinks::WEBHOOKS),
+            mailbox: self.mailbox.get().is_some(),
+            ..EnabledChannels::default()
+        };
         let now = self.ctx.clock.now();
         let is_stalled =
             |sink: &SinkView| sink.leased_until < now && sink.waits_since.is_some_and(|at| at + STALLED_AFTER < now);

@@ -13,9 +13,9 @@ use std::collections::BTreeSet;
 use vestibule_api::pass_id::PassId;
 use vestibule_cluster::Applied;
 use vestibule_engine::{
-    LineId, Money, OrderId, OrderLine, OrderLines, OrderView, PassRefusal, PricingRefusal, RefundPasses,
-    Refusal, ReturnPasses, ReturnTerms, SEAT_WHEELCHAIR, SetReturnTerms, ShardCommand, ShardQuery, ShowtimeId,
-    TicketAudience, Timestamp,
+    LineId, Money, OrderId, OrderLine, OrderLines, OrderView, PassRefusal, PricingRefusal, RefundPasses, Refusal,
+    ReturnPasses, ReturnTerms, SEAT_WHEELCHAIR, SetReturnTerms, ShardCommand, ShardQuery, ShowtimeId, TicketAudience,
+    Timestamp,
 };
 
 const PASSES_MAX: usize = 1_000;

@@ -58,7 +58,7 @@ async fn reconcile_once(payments: &PaymentService, day: u64) -> Result<(), Servi
     if !payments
         .ctx
         .cluster
-        .directory(request, DirectoryCommand::FinishJob(FinishJob::new(OrganisationId(0), 0)))
+        .directory(request, DirectoryCommand::FinishJob(FinishJob { organisation: OrganisationId(0), job: 0 }))
         .await?
         .replayed
     {

@@ -11,8 +11,8 @@ use crate::services::context::orders::OrderWithShowtime;
 use std::sync::Arc;
 use std::time::Duration;
 use vestibule_engine::{
-    Millis, MoneyView, NoteTransaction, OrderState, OrderView, PaymentId, PaymentOutcome, Refusal,
-    RequestId, TransactionState,
+    Millis, MoneyView, NoteTransaction, OrderState, OrderView, PaymentId, PaymentOutcome, Refusal, RequestId,
+    TransactionState,
 };
 use vestibule_payments::{ProviderError, Status};
 use vestibule_trace::{Span, SpanKind};

@@ -23,7 +23,6 @@ const LIST_TIMEOUT: Duration = Duration::from_secs(60 * 60);
 
 /// The result of comparing payment accounts with the cluster.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Reconciliation {
     /// The payments, refunds and disputes, oldest first.
     pub items: Vec<ReconciledItem>,
@@ -33,7 +32,6 @@ pub struct Reconciliation {
 
 /// A payment, refund or dispute at a provider.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ReconciledItem {
     /// When it began.
     pub at: Timestamp,
@@ -55,7 +53,6 @@ pub struct ReconciledItem {
 
 /// What an operator or organiser must do about a [`ReconciledItem`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum ReconcileAction {
     /// The item is recorded, or was settled at the provider.
     None,

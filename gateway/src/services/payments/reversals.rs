@@ -47,9 +47,10 @@ impl PaymentService {
         };
 
         let reverse = match is_recall {
-            true => {
-                ShardCommand::AmendOrder(Box::new(AmendOrder::new(order, OrderAmendment::Recall(id, memo, pay_by))))
-            }
+            true => ShardCommand::AmendOrder(Box::new(AmendOrder {
+                order,
+                amendment: OrderAmendment::Recall(id, memo, pay_by),
+            })),
             false => ShardCommand::ReverseEntry(ReverseEntry { order, id, memo, pay_by }),
         };
         audit_notes::amount(if entry.kind == TransactionKind::Refund { "refund" } else { "payment" }, entry.amount);

@@ -12,9 +12,8 @@ use std::collections::BTreeMap;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
     ApplyChanges, DirectoryAnswer, DirectoryCommand, DirectoryQuery, EventId, InheritedQuota, Millis, OrganisationId,
-    PROMO_CODES_MAX, PromoCodeView, PutSetting, RequestId, Setting, ShowtimeChange, ShowtimeId,
-    ShowtimeOptions, ShowtimeRecord, ShowtimeState, TicketType, TicketTypeId, Timestamp, TypeLimits, TypeSettings,
-    VenueId,
+    PROMO_CODES_MAX, PromoCodeView, PutSetting, RequestId, Setting, ShowtimeChange, ShowtimeId, ShowtimeOptions,
+    ShowtimeRecord, ShowtimeState, TicketType, TicketTypeId, Timestamp, TypeLimits, TypeSettings, VenueId,
 };
 
 /// The prefix of the settings that hold [`PendingTypes`].
@@ -85,7 +84,7 @@ impl PricingService {
                 // The tickets of the replaced sale stay valid, so they still use the quota.
                 let used = details.options.quota_used.get(&id).copied().unwrap_or(0);
                 if used > 0 {
-                    inherited.push(InheritedQuota::new(own_id, old, id, used));
+                    inherited.push(InheritedQuota { ticket_type: own_id, former_sale: old, former_type: id, used });
                 }
             }
             for PromoCodeView { promo, uses, .. } in own {
@@ -105,8 +104,10 @@ impl PricingService {
         }
         let codes =
             codes.into_values().take(PROMO_CODES_MAX).map(|(promo, uses)| ShowtimeChange::PromoCode(promo, uses));
-        let mut options = ShowtimeOptions::default();
-        options.type_limits = (1..=u8::MAX).map(TicketTypeId).zip(limits).collect();
+        let options = ShowtimeOptions {
+            type_limits: (1..=u8::MAX).map(TicketTypeId).zip(limits).collect(),
+            ..ShowtimeOptions::default()
+        };
         let is_plain = tiers.is_empty() && options.type_limits.values().all(|it| *it == TypeLimits::default());
         let types = (!types.is_empty()).then(|| match is_plain {
             true => ShowtimeChange::TicketTypes(types),

@@ -53,7 +53,7 @@ impl TicketTypeSpec {
 
     /// Adds the other settings to the type that [`Self::resolve`] has returned.
     pub(crate) fn settings(&self, resolved: TicketType) -> TypeSettings {
-        TypeSettings::new(resolved, self.limits(), self.is_tier)
+        TypeSettings { ticket_type: resolved, limits: self.limits(), is_tier: self.is_tier }
     }
 
     /// Whether buyers would get this type without choosing it, if the sale opened now.
@@ -64,10 +64,7 @@ impl TicketTypeSpec {
     }
 
     pub(crate) fn limits(&self) -> TypeLimits {
-        let mut limits = TypeLimits::default();
-        limits.quota = self.quota;
-        limits.until = self.until;
-        limits
+        TypeLimits { quota: self.quota, until: self.until, ..TypeLimits::default() }
     }
 
     fn of(settings: &TypeSettings, map: &SeatMap, currency: Currency) -> Self {

@@ -207,7 +207,11 @@ impl AccessCodeService {
         if self.find_code(id, text).await?.is_some() {
             return Err(out_of_bounds("code", "the sale has this code as a personal one"));
         }
-        Ok(SharedCode::new(text.to_owned(), invitation_code_id(self.queue.code_salt(id).await?, text), orders_max))
+        Ok(SharedCode {
+            text: text.to_owned(),
+            fingerprint: invitation_code_id(self.queue.code_salt(id).await?, text),
+            orders_max,
+        })
     }
 }
 

@@ -81,7 +81,7 @@ impl QueueService {
     /// Gives a new sale its shared access code.
     pub(in crate::services) async fn store_shared_code(&self, id: ShowtimeId, text: &str) -> Result<(), ServiceError> {
         let fingerprint = invitation_code_id(self.code_salt(id).await?, text);
-        let code = vestibule_engine::SharedCode::new(text.to_owned(), fingerprint, None);
+        let code = vestibule_engine::SharedCode { text: text.to_owned(), fingerprint, orders_max: None };
         self.sessions.send_identity_command(id.group(), IdentityCommand::SetSharedCode(id, Some(code))).await.map(drop)
     }
 

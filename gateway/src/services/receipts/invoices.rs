@@ -32,10 +32,10 @@ impl ReceiptService {
         }
         let order = order.order;
         let command = match fields {
-            Some(fields) => ShardCommand::AmendOrder(Box::new(AmendOrder::new(
+            Some(fields) => ShardCommand::AmendOrder(Box::new(AmendOrder {
                 order,
-                OrderAmendment::BillingAddress(billing, fields),
-            ))),
+                amendment: OrderAmendment::BillingAddress(billing, fields),
+            })),
             None => ShardCommand::SetBillingAddress(SetBillingAddress { order, billing }),
         };
         self.ctx

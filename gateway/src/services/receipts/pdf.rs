@@ -164,10 +164,12 @@ impl Wording {
             (ReceiptKind::Sale, Some(_)) => "invoice",
             (ReceiptKind::Sale, None) => "receipt",
         };
-        let mut receipt = Receipt::default();
-        receipt.heading = self.text(kind);
-        receipt.number = stored.number.clone();
-        receipt.seller = self.party(&terms.seller, &terms.address, &terms.tax_id);
+        let mut receipt = Receipt {
+            heading: self.text(kind),
+            number: stored.number.clone(),
+            seller: self.party(&terms.seller, &terms.address, &terms.tax_id),
+            ..Receipt::default()
+        };
         let facts =
             [("number", stored.number.clone()), ("date", self.day(stored.at)), ("order", order_number(stored.order))];
         receipt.facts.extend(facts.map(|(label, value)| (self.text(label), value)));

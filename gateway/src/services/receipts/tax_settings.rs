@@ -120,7 +120,8 @@ impl ReceiptService {
 
     /// The only showtimes that are worth comparing. `None` if a group cannot say, so that each showtime is asked.
     async fn find_tax_gaps(&self, organisation: OrganisationId, tax: &OrganisationTax) -> Option<BTreeSet<ShowtimeId>> {
-        let filter = TaxGapFilter::new(organisation, tax.terms.clone(), tax.exemption_note.is_empty());
+        let filter =
+            TaxGapFilter { organisation, terms: tax.terms.clone(), includes_exempt: tax.exemption_note.is_empty() };
         let mut gaps = BTreeSet::new();
         for group in self.ctx.organisation_groups(organisation).await.ok()? {
             gaps.extend(self.ctx.cluster.tax_gaps(group, filter.clone()).await.ok()?);

@@ -33,12 +33,13 @@ impl RoomService {
         let (stored, version): (Stored, _) = self.ctx.read_setting(room.organisation, SETTING, consistency).await?;
         let [enabled, renew, cross_site, auto_admit, open_ended] =
             NAMES.map(|name| Some(stored.get(&room.room.0)?.get(name)?.1));
-        let mut options = RoomOptions::default();
-        options.enabled = enabled.unwrap_or(true);
-        options.renew_on_activity = renew.unwrap_or(false);
-        options.cross_site_cookie = cross_site.unwrap_or(false);
-        options.auto_admit = auto_admit.unwrap_or(false);
-        options.is_open_ended = open_ended;
+        let options = RoomOptions {
+            enabled: enabled.unwrap_or(true),
+            renew_on_activity: renew.unwrap_or(false),
+            cross_site_cookie: cross_site.unwrap_or(false),
+            auto_admit: auto_admit.unwrap_or(false),
+            is_open_ended: open_ended,
+        };
         Ok((options, version))
     }
 

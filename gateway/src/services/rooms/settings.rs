@@ -33,11 +33,12 @@ pub(super) fn new_room(input: &RoomInput, now: Timestamp) -> Result<(RoomSetting
     let mut sale = Sale::default();
     sale.admission.session_ttl = Millis::from_secs(SESSION_SECS_DEFAULT);
     sale.hold_total_max = Millis::from_secs(session_secs.saturating_mul(SESSIONS_TOTAL_DEFAULT).min(DAY_SECS));
-    let mut schedule = RoomRunInput::default();
-    schedule.method = input.method;
-    schedule.prequeue_at = input.prequeue_at.flatten();
-    schedule.opens_at = input.opens_at;
-    schedule.closes_at = input.closes_at.flatten();
+    let schedule = RoomRunInput {
+        method: input.method,
+        prequeue_at: input.prequeue_at.flatten(),
+        opens_at: input.opens_at,
+        closes_at: input.closes_at.flatten(),
+    };
     Ok((settings, new_run(&limits_patch(&sale, input)?.apply(&sale), &schedule, now)?))
 }
 

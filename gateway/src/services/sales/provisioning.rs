@@ -129,7 +129,11 @@ impl SalesService {
             let hours = initial_opens_hours(layout, accessible);
             let overlapping = ScheduleOverlapping { beside, replaced, names_all, original, hours, is_hot, planned };
             if let Some(target) = target {
-                return send(FirstCommand::ScheduleInTour(Box::new(ScheduleInTour::new(target, overlapping)))).await;
+                return send(FirstCommand::ScheduleInTour(Box::new(ScheduleInTour {
+                    tour: target,
+                    schedule: overlapping,
+                })))
+                .await;
             }
             return send(FirstCommand::ScheduleOverlapping(overlapping)).await;
         }

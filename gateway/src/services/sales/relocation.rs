@@ -26,8 +26,8 @@ use vestibule_api::Code;
 use vestibule_cluster::{Applied, Consistency};
 use vestibule_engine::{
     AwaitOpening, CloseUnused, DirectoryCommand, Gate, Job, JobOption, OpenQueue, OrganisationId, Planned, PutSetting,
-    QueueState, Refusal, RequestId, ScheduleShowtime, Setting, ShardAnswer, ShardCommand, ShardQuery,
-    ShowtimeId, ShowtimeState, ShowtimeView, UserId,
+    QueueState, Refusal, RequestId, ScheduleShowtime, Setting, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId,
+    ShowtimeState, ShowtimeView, UserId,
 };
 
 /// The prefix of the settings in which releases without jobs stored intents.

@@ -14,8 +14,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    JobOption, Money, RefundProgress, SaleAmendment, SetPrices, ShardCommand, ShowtimeChange,
-    ShowtimeId, UserId,
+    JobOption, Money, RefundProgress, SaleAmendment, SetPrices, ShardCommand, ShowtimeChange, ShowtimeId, UserId,
 };
 
 const REASON_LEN_MAX: usize = 200;

@@ -321,8 +321,10 @@ mod tests {
             let opening = start - (30 + self.below(60)) * DAY;
             it.opens_at = Some(Timestamp(opening));
             for number in 1..=self.below(4) {
-                let mut phase = SalePhase::default();
-                phase.starts_at = Timestamp(opening + number * 2 * DAY + self.below(24) * HOUR);
+                let phase = SalePhase {
+                    starts_at: Timestamp(opening + number * 2 * DAY + self.below(24) * HOUR),
+                    ..SalePhase::default()
+                };
                 it.phases.push(phase);
             }
             it.closes_at = Some(Timestamp(start - self.below(72) * HOUR));

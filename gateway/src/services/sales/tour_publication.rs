@@ -77,7 +77,7 @@ impl TourPlan {
     /// Creates the tour and its rounds in their shard. Idempotent.
     pub(super) async fn create(&self, ctx: &Context, tour: TourId, owner: OrganisationId) -> Result<(), ServiceError> {
         let rounds = self.rounds.iter().map(|round| round.with_secret(generate_draw_secret(ctx))).collect();
-        let create = ChangeTour::new(tour, TourChange::Create(owner, self.limit, rounds));
+        let create = ChangeTour { tour, change: TourChange::Create(owner, self.limit, rounds) };
         ctx.cluster.shard_idempotent(tour.group(), ShardCommand::ChangeTour(Box::new(create))).await?.outcome()?;
         (0..).zip(&self.rounds).for_each(|(index, _)| ctx.cache.record_created(tour.round(index)));
         Ok(())

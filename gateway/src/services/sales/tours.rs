@@ -109,7 +109,7 @@ impl TourService {
         plan.rounds.iter().try_for_each(|round| self.sales.queue.check_provider(&round.gate))?;
 
         let dedicated_until = demand.is_hot().then(|| plan.dedicated_until(self.ctx.clock.now()));
-        let first = FirstCommand::CreateTour(CreateTour::new(event, dedicated_until));
+        let first = FirstCommand::CreateTour(CreateTour { event, dedicated_until });
         let task = Task::Publish(Publication { tour: Some(plan), ..Publication::default() });
         let request = key.request_id(&*self.ctx.ids, organiser.user);
         let begun = self.ctx.begin_job(request, task.begin(entry.organisation, Some(first), Vec::new())?).await?;
@@ -195,7 +195,7 @@ impl TourService {
         change: TourChange,
     ) -> Result<Applied, ServiceError> {
         let (organiser, first_round) = self.ctx.get_own_queue(caller, tour.first_round()).await?;
-        let command = ShardCommand::ChangeTour(Box::new(ChangeTour::new(tour, change)));
+        let command = ShardCommand::ChangeTour(Box::new(ChangeTour { tour, change }));
         let applied =
             self.ctx.cluster.shard(tour.group(), key.request_id(&*self.ctx.ids, organiser.user), command).await?;
         first_round.record_change(applied.position.index);

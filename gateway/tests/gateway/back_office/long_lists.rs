@@ -33,7 +33,7 @@ async fn give_away(world: &World, showtime: ShowtimeId, number: u32) {
     let Outcome::Held { hold } = held else { panic!("{held:?}") };
     let order = PlaceOrder { hold: hold.hold, user, email: format!("fan{number}@example.org") };
     let free = OrderOption::CompleteIfFree(PaymentId(number.into()));
-    propose(ShardCommand::CreateOrder(CreateOrder::new(order, vec![free]))).await;
+    propose(ShardCommand::CreateOrder(CreateOrder { order, options: vec![free] })).await;
 }
 
 #[tokio::test(start_paused = true)]

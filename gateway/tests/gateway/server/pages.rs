@@ -353,8 +353,7 @@ struct Slow {
 impl PaymentProvider for Slow {
     fn charge<'a>(&'a self, charge: Charge<'a>) -> BoxFuture<'a, Result<PaymentOutcome, ChargeError>> {
         self.charged.lock().insert(charge.payment);
-        let is_silent =
-            self.silent.try_update(Ordering::SeqCst, Ordering::SeqCst, |left| left.checked_sub(1)).is_ok();
+        let is_silent = self.silent.try_update(Ordering::SeqCst, Ordering::SeqCst, |left| left.checked_sub(1)).is_ok();
         Box::pin(async move { if is_silent { Err(ChargeError::NoAnswer) } else { Ok(PaymentOutcome::Succeeded) } })
     }
 }

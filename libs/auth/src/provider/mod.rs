@@ -74,7 +74,6 @@ pub struct Identity {
 
 /// An [`Identity`], and the address that it lacks if the provider has not verified it.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Profile {
     /// The user.
     pub identity: Identity,

@@ -22,7 +22,6 @@ pub enum BadFile {
 
 /// Why a statement or payout report cannot be parsed. Unlike [`BadFile`], it names the cell and says what would resolve the error.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-#[non_exhaustive]
 pub enum StatementError {
     /// The file as a whole, or the structure of a line, is unusable.
     #[error(transparent)]
@@ -32,7 +31,6 @@ pub enum StatementError {
         "line {line}, column {column}{} has {cell:?}: expected {expected}",
         if heading.is_empty() { String::new() } else { format!(" ({heading})") }
     )]
-    #[non_exhaustive]
     Cell {
         /// The line number, counted from 1.
         line: usize,
@@ -49,7 +47,6 @@ pub enum StatementError {
 
 /// The form that a cell should have.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-#[non_exhaustive]
 pub enum Expected {
     /// A date in the mapping's format.
     #[error("a date such as 2026-12-31 or 31.12.2026, or another date format in the mapping")]

@@ -87,5 +87,5 @@ fn listed(
     read: fn(RefundOrDispute) -> Result<Option<Return>, ProviderError>,
 ) -> Result<Option<ListedReturn>, ProviderError> {
     let Some(of) = object["payment_intent"].as_str() else { return Ok(None) };
-    Ok(read(parse(object)?)?.map(|details| ListedReturn::new(of.to_owned(), details, created_at(object))))
+    Ok(read(parse(object)?)?.map(|details| ListedReturn { of: of.to_owned(), details, begun_at: created_at(object) }))
 }

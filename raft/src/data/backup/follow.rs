@@ -229,12 +229,13 @@ impl Shipper {
             .zip(&groups)
             .any(|(old, new)| old.watermark <= self.entries_at && old.watermark != new.watermark);
         if is_news || self.entries_at == now || now - self.pin.stored_at >= IDLE_INTERVAL_MS {
-            let mut object = ArchiveObject::default();
-            object.history = self.pin.history;
-            object.polled_at = now;
-            object.timeline = self.pin.timeline;
-            object.previous = Some(self.pin.stored_at);
-            object.chunks = chunks;
+            let object = ArchiveObject {
+                history: self.pin.history,
+                polled_at: now,
+                timeline: self.pin.timeline,
+                previous: Some(self.pin.stored_at),
+                chunks,
+            };
             put_hedged(store, &object).await?;
             self.pin.stored_at = now;
             self.pin.next_indexes = object.chunks.iter().map(|it| it.next_index).collect();
@@ -252,10 +253,8 @@ impl Shipper {
         for ((progress, next_index), group) in self.groups.iter_mut().zip(&mut self.pin.next_indexes).zip(0..) {
             let Some(replicas) = poll.replicas.get(&group) else { continue };
             let source = self.reader.source(replicas, *next_index);
-            let mut range = LogRange::default();
-            range.group = group;
-            range.first_index = *next_index;
-            range.wanted_index = bounds.get(&group).copied().unwrap_or(0);
+            let range =
+                LogRange { group, first_index: *next_index, wanted_index: bounds.get(&group).copied().unwrap_or(0) };
             progress.missing_polls =
                 if source.is_none() && bounds.contains_key(&group) { progress.missing_polls + 1 } else { 0 };
             if let Some(node) = source.filter(|_| replicas.unapplied_index().max(range.wanted_index) > *next_index) {
@@ -275,9 +274,7 @@ impl Shipper {
         self.add_groups(shards);
         let mut read: BTreeMap<u32, LogChunk> = read.into_iter().map(|chunk| (chunk.group, chunk)).collect();
         let chunk = |(next_index, group): (&u64, u32)| {
-            let mut empty = LogChunk::default();
-            empty.group = group;
-            empty.next_index = *next_index;
+            let empty = LogChunk { group, next_index: *next_index, ..LogChunk::default() };
             read.remove(&group).unwrap_or(empty)
         };
         self.pin.next_indexes.iter().zip(0..).map(chunk).collect()

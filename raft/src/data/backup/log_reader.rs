@@ -94,10 +94,7 @@ impl LogReader {
         ranges: Vec<LogRange>,
         limit: Duration,
     ) -> Result<ReadLogResponse, Status> {
-        let mut request = ReadLogRequest::default();
-        request.archive = self.archive;
-        request.pin = pin.cloned();
-        request.ranges = ranges;
+        let request = ReadLogRequest { archive: self.archive, pin: pin.cloned(), ranges };
         let mut client = LogServiceClient::new(channel.clone()).max_decoding_message_size(MESSAGE_LEN_MAX);
         let answer = timeout(self.cluster.scale_timeout(limit), client.read_log(with_level(request))).await;
         match answer.map_err(|_| Status::deadline_exceeded("the node gave no answer in time"))??.into_inner() {
@@ -189,9 +186,7 @@ mod tests {
         let voters = configs.iter().map(|it| it.iter().copied().collect()).collect();
         let membership = membership_to_proto(&StoredMembership::new(None, Membership::new_with_defaults(voters, [])));
         let replica = |&(node, end): &(NodeId, u64)| {
-            let mut log = ReplicaLog::default();
-            log.next_index = Some(end);
-            log.membership = membership.clone();
+            let log = ReplicaLog { next_index: Some(end), membership: membership.clone(), ..ReplicaLog::default() };
             (node, log)
         };
         Replicas(ends.iter().map(replica).collect()).acknowledged_bound()

@@ -246,9 +246,7 @@ mod tests {
     }
 
     fn inherited_pin() -> LogPin {
-        let mut pin = LogPin::default();
-        pin.backup_at = 1;
-        pin
+        LogPin { backup_at: 1, ..LogPin::default() }
     }
 
     fn failed_check(error: CheckError) -> Finished {

@@ -221,7 +221,6 @@ fn restored_log_position(head: &GroupHead) -> LogPosition {
 
 /// The choices of a restore. They must be the same for every node.
 #[derive(Debug, Clone, Copy)]
-#[non_exhaustive]
 pub struct RestoreOptions {
     /// Whether online sales start paused: see [`Shard::mark_restored`].
     pub pauses_sales: bool,

@@ -23,7 +23,6 @@ const END_TOLERANCE: Duration = Duration::from_secs(3);
 
 /// Where a replay ends.
 #[derive(Debug, Clone, Copy)]
-#[non_exhaustive]
 pub enum ReplayTarget<'a> {
     /// At the end of the archive.
     Latest,
@@ -35,7 +34,6 @@ pub enum ReplayTarget<'a> {
 
 /// The result of a replay.
 #[derive(Debug, Clone)]
-#[non_exhaustive]
 pub struct Replayed {
     /// The new backup has everything that was acknowledged before this time.
     pub complete_until: Timestamp,
@@ -53,7 +51,6 @@ impl Replayed {
 
 /// A group whose archived entries end early.
 #[derive(Debug, Clone, Copy)]
-#[non_exhaustive]
 pub struct IncompleteGroup {
     /// The group.
     pub group: GroupId,

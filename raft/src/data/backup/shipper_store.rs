@@ -30,7 +30,6 @@ pub trait ShipperStore {
 
 /// How closely a check looks at each file.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum CheckDepth {
     /// Compares its name and size, which a listing has.
     Listing,
@@ -40,7 +39,6 @@ pub enum CheckDepth {
 
 /// Why a store could not be checked.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-#[non_exhaustive]
 pub enum CheckError {
     /// The credentials lack the permission, as those of a write-only key do.
     #[error("{0}")]

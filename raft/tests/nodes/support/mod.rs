@@ -238,9 +238,11 @@ pub(crate) async fn start(
         owner: data.owner(),
     };
     let incoming = TcpListenerStream::new(listener);
-    let mut options = vestibule_raft::node::NodeOptions::default();
-    options.meter = Arc::new(memory);
-    options.version = version;
+    let options = vestibule_raft::node::NodeOptions {
+        meter: Arc::new(memory),
+        version,
+        ..vestibule_raft::node::NodeOptions::default()
+    };
     let node = Node::start_with(options, config, seams, incoming).await;
     let node = node.expect("the node starts");
     RunningNode { node, is_disk_dead, _data: data }

@@ -22,7 +22,6 @@ pub const KINDS: [&str; 12] = [
 
 /// Optional data about the events on a page.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct About {
     /// The seller, if the page has only one. Its name is shown in the header.
     pub seller: Option<Seller>,
@@ -50,7 +49,6 @@ pub struct About {
 
 /// Optional data about an event in a list.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct CardDetails {
     /// The performers.
     pub performers: Vec<String>,
@@ -64,7 +62,6 @@ pub struct CardDetails {
 
 /// The seller's public profile.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct Seller {
     /// The name of the organisation.
     pub name: String,
@@ -104,7 +101,6 @@ pub struct Change {
 
 /// Practical information about an event.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct Facts {
     /// The running time, in minutes.
     pub length: Option<u32>,
@@ -118,7 +114,6 @@ pub struct Facts {
 
 /// A venue's location and accessibility information.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct VenueAccess {
     /// Street and number.
     pub address: Option<String>,
@@ -130,7 +125,6 @@ pub struct VenueAccess {
 
 /// Optional data for the order page and the order list.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct TicketDetails {
     /// The order's receipts, if it has or will get any.
     #[serde(skip_serializing_if = "Option::is_none")]

@@ -4,7 +4,6 @@ use serde::Serialize;
 
 /// Optional data for the audit log page.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct AuditLogDetails {
     /// The amounts and changed values of each row.
     pub changes: Vec<Vec<AuditChange>>,
@@ -16,7 +15,6 @@ pub struct AuditLogDetails {
 
 /// An amount, or a value before and after an action. Values are formatted, and empty if not set.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct AuditChange {
     /// The identifier of the field, such as `price`.
     pub field: String,

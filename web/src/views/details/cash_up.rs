@@ -6,7 +6,6 @@ use std::collections::BTreeMap;
 
 /// One day at the counter.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct CashUpPage {
     /// The day, as in `2027-03-13`.
     pub day: String,
@@ -66,7 +65,6 @@ pub struct CashUpRow {
 
 /// How an order was sold.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct OrderSaleDetails {
     /// The sale, exchanges and void at the counter, oldest first.
     pub entries: Vec<CashUpRow>,
@@ -90,7 +88,6 @@ pub struct OrderSaleDetails {
 
 /// The tables of the sales report that only some showtimes have.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct BreakdownTables {
     /// By ticket type and price band. The full price has an empty name.
     pub types: Vec<BreakdownRow>,

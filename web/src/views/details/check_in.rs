@@ -69,7 +69,6 @@ pub struct ScannerRow {
 
 /// What the scanner needs besides its showtime.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct ScannerDetails {
     /// The ids that the sale had before it was relocated. A device keeps its pairing and its scans under one of them.
     pub former_ids: Vec<String>,

@@ -6,7 +6,6 @@ use std::collections::BTreeMap;
 
 /// Optional data for the cluster status page. The messages are those of `ctl status`, in English.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct ClusterDetails {
     /// Availability zones by node id, where configured.
     pub zones: BTreeMap<u64, String>,

@@ -42,7 +42,6 @@ pub const COUNTER_ERRORS: &[&str] = &[
 /// A page of the box office.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(untagged)]
-#[non_exhaustive]
 pub enum CounterPage {
     /// The choice of a performance (`/organiser/box-office`).
     Performances {

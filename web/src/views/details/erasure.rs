@@ -4,7 +4,6 @@ use serde::Serialize;
 
 /// What an erasure would affect.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct ErasureDetails {
     /// The numbers of the person's orders. `None` if they could not be listed.
     pub order_numbers: Option<Vec<String>>,

@@ -10,7 +10,6 @@ use std::collections::BTreeMap;
 
 /// Optional data for the organiser pages. Each page reads only its own field.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct OrganiserDetails {
     /// For the live sale console.
     pub console: ConsoleDetails,
@@ -54,7 +53,6 @@ pub struct OrganiserDetails {
 
 /// A change of a showtime that awaits confirmation.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct ChangeDetails {
     /// The new start.
     pub new_start: Option<Moment>,
@@ -72,7 +70,6 @@ pub struct ChangeDetails {
 
 /// Optional data for the live sale console.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct ConsoleDetails {
     /// For a tour's round: the figures of each date.
     pub tour_dates: Option<crate::views::SerialisedView>,
@@ -97,7 +94,6 @@ pub struct ConsoleDetails {
 
 /// Optional data for the sale settings page.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct TermsDetails {
     /// Whether the per-buyer limit also applies per email address.
     pub has_email_limit: bool,
@@ -119,7 +115,6 @@ pub struct TermsDetails {
 
 /// Optional data for the blocked seats page.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct BlockedSeatsDetails {
     /// The blocks that were just released, for undo.
     pub undo: Vec<SeatsUndo>,
@@ -144,7 +139,6 @@ pub struct BlockedSeatsDetails {
 
 /// Optional data for the order list.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct OrderListDetails {
     /// The selected orders.
     pub selection: OrderSelection,
@@ -154,7 +148,6 @@ pub struct OrderListDetails {
 
 /// The size of an order list, with its further filters and columns.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct OrderListSummary {
     /// The number of orders on all pages.
     pub count: u64,
@@ -180,7 +173,6 @@ pub struct OrderListSummary {
 
 /// Optional data for the organiser's view of one order.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct OrderDetails {
     /// The order's audit log entries.
     pub audit_entries: Vec<AuditEntryRow>,
@@ -222,7 +214,6 @@ pub struct OrderDetails {
 
 /// What staff need to correct an order's transactions.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct OrderCorrections {
     /// The amounts owed in other currencies than that of [`OrderFinances::owes`].
     pub other_debts: Vec<crate::views::Money>,
@@ -240,7 +231,6 @@ pub struct OrderCorrections {
 
 /// Optional data for the guest list.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct GuestListDetails {
     /// The highlighted last name and the number of wheelchair spaces for each row.
     pub marks: Vec<GuestMarks>,
@@ -256,7 +246,6 @@ pub struct GuestListDetails {
 
 /// Optional data for the sales report.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct ReportDetails {
     /// Revenue and refunds.
     pub revenue: Option<RevenueTables>,
@@ -268,7 +257,6 @@ pub struct ReportDetails {
 
 /// Optional data for the finance page.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct FinanceDetails {
     /// The receipts in the ledger's date range, if there are any.
     pub receipts: Option<Box<super::ReceiptJournalView>>,
@@ -299,7 +287,6 @@ pub struct UnmatchedPaymentRow {
 
 /// Optional data for the statistics pages.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct StatisticsDetails {
     /// The ids of the event's showtimes, for comparison.
     pub dates: Vec<String>,
@@ -311,7 +298,6 @@ pub struct StatisticsDetails {
 
 /// Optional data for the new sale wizard.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct PlannerDetails {
     /// Venue step: the form field for standing capacity.
     pub standing_capacity: String,
@@ -363,7 +349,6 @@ pub struct PlannerDetails {
 
 /// A buyer's marketing consent.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct MarketingConsent {
     /// When it was given.
     pub given_at: Moment,

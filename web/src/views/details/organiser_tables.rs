@@ -199,7 +199,6 @@ pub struct RevenueTables {
 
 /// Money of one currency that an organisation has received but cannot count as its own.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct Outstanding {
     /// Refunds that are not paid yet.
     pub refund_due: Money,

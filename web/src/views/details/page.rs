@@ -9,7 +9,6 @@ use serde::Serialize;
 
 /// Optional page data, which templates read as `details`.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct PageDetails {
     /// Event and seller information.
     pub about: About,
@@ -108,7 +107,6 @@ impl PageDetails {
 
 /// The branding of the page's seller, or of the site's only seller.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct Brand {
     /// The seller's name.
     pub name: Option<String>,
@@ -120,7 +118,6 @@ pub struct Brand {
 
 /// The buyer's seat selection session.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct SessionDetails {
     /// The id of the queue ticket whose session can be extended.
     pub ticket: Option<String>,
@@ -132,7 +129,6 @@ pub struct SessionDetails {
 
 /// The state that forms use to detect concurrent edits, and to report on a submitted list.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct FormState {
     /// The displayed state, encoded by the gateway. Forms send it back unchanged.
     pub version: String,

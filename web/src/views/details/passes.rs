@@ -25,7 +25,6 @@ pub const PASS_REFUSALS: [&str; 13] = [
 
 /// Optional data about transferring and returning tickets.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct PassDetails {
     /// The path of the page with the visitor's tickets, below which the forms are. `None` if the visitor may not use them.
     pub base: Option<String>,
@@ -47,7 +46,6 @@ pub struct PassDetails {
 
 /// A received ticket in a list.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct ReceivedCard {
     /// Event, time and venue.
     pub show: Show,
@@ -57,16 +55,8 @@ pub struct ReceivedCard {
     pub is_pending: bool,
 }
 
-impl ReceivedCard {
-    /// A ticket for `show`, whose page is at `path`.
-    pub const fn new(show: Show, path: String, is_pending: bool) -> Self {
-        Self { show, path, is_pending }
-    }
-}
-
 /// The state of one ticket.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct PassRow {
     /// The pass's id.
     pub id: String,
@@ -107,7 +97,6 @@ pub struct PassRow {
 /// A page about the tickets in [`PassDetails::rows`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(tag = "page", rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum PassPage {
     /// The form that sends a ticket.
     Send {

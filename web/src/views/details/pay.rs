@@ -5,7 +5,6 @@ use serde::Serialize;
 
 /// Optional data for the payment pages.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct PayDetails {
     /// When the hold ends, in milliseconds since 1970. The form sends it back.
     pub until: u64,
@@ -52,7 +51,6 @@ pub struct PayDetails {
 
 /// An order that is awaiting payment, as other pages mention it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct UnpaidOrder {
     /// The URL of the order's page.
     pub href: String,
@@ -64,16 +62,8 @@ pub struct UnpaidOrder {
     pub left: u64,
 }
 
-impl UnpaidOrder {
-    /// An order whose page is at `href`.
-    pub const fn new(href: String, total: Money, pay_by: Moment, left: u64) -> Self {
-        Self { href, total, pay_by, left }
-    }
-}
-
 /// The state of the form that corrects an order's email address.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct OrderEmailForm {
     /// Whether the visitor may use the form.
     pub is_offered: bool,
@@ -96,7 +86,6 @@ impl OrderEmailForm {
 /// Why seats are no longer held.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Loss {
     /// The hold expired.
     Time,
@@ -109,7 +98,6 @@ pub enum Loss {
 /// Whether seats that are no longer held can be taken again.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Retake {
     /// All of the seats are available.
     Free,

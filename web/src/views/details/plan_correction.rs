@@ -6,7 +6,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// The state of that form.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct PlanCorrectionDetails {
     /// The venue's price bands.
     pub bands: Vec<String>,
@@ -28,7 +27,6 @@ pub struct PlanCorrectionDetails {
 
 /// A date on which seats of a correction are taken.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct PlanConflict {
     /// The event's title.
     pub title: String,

@@ -17,7 +17,6 @@ pub const PRICING_REFUSALS: [&str; 8] = [
 
 /// The lines of a quote or an order, if they do not simply cost the list prices.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct PricedItems {
     /// Each place with its price before the discount, and the name of its type, which is empty for the full price.
     pub lines: Vec<(HoldItem, String)>,
@@ -29,7 +28,6 @@ pub struct PricedItems {
 
 /// The checkout's fields for ticket types and a promo code.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct TicketChoices {
     /// The places that have a choice of types.
     pub places: Vec<PlaceChoice>,
@@ -49,7 +47,6 @@ pub struct TicketChoices {
 
 /// The choice of a type for one place.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct PlaceChoice {
     /// The name of the form field.
     pub field: String,
@@ -72,7 +69,6 @@ impl PlaceChoice {
 
 /// A ticket type that a buyer can choose.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct TypeOption {
     /// The type's number.
     pub number: u8,
@@ -82,11 +78,4 @@ pub struct TypeOption {
     pub condition: String,
     /// Its price for this place.
     pub price: Money,
-}
-
-impl TypeOption {
-    /// A type with its price for one place.
-    pub const fn new(number: u8, name: String, condition: String, price: Money) -> Self {
-        Self { number, name, condition, price }
-    }
 }

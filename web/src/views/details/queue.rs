@@ -5,7 +5,6 @@ use serde::Serialize;
 
 /// Optional data about a queue and the visitor's position in it.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct QueuePageDetails {
     /// Whether positions are drawn among all buyers who join before the opening.
     pub draw: bool,
@@ -50,7 +49,6 @@ pub struct QueuePageDetails {
 
 /// What scripts need to compare the public status with a waiting page, and to show its later states.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct LiveQueue {
     /// The status's `detailsVersion`.
     pub version: u32,
@@ -69,7 +67,6 @@ pub struct LiveQueue {
 /// Why a queue moves slowly, or not at all.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(tag = "is", rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Delay {
     /// The limit on concurrent buyers is low.
     Slow {
@@ -83,7 +80,6 @@ pub enum Delay {
 /// The visitor's status in one queue, shown in a banner on every buyer page.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(tag = "state", rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Turn {
     /// The sale has not opened.
     Before {
@@ -155,7 +151,6 @@ pub struct Lots {
 
 /// Optional data for the draw page.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct DrawDetails {
     /// When the list of entrants was closed, if known.
     pub closed_at: Option<Moment>,

@@ -20,7 +20,6 @@ pub struct ReceiptRow {
 
 /// The documents of an order, and the form that requests an invoice.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct OrderReceiptsView {
     /// The path of the order's page.
     pub base: String,
@@ -36,7 +35,6 @@ pub struct OrderReceiptsView {
 
 /// The receipts and credit notes in the ledger's date range.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct ReceiptJournalView {
     /// The query string that selects the date range.
     pub query: String,

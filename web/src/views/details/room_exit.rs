@@ -4,7 +4,6 @@ use serde::Serialize;
 
 /// A page with a link to a room's site.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct RoomExit {
     /// What the page says.
     pub kind: RoomExitKind,
@@ -14,17 +13,9 @@ pub struct RoomExit {
     pub url: String,
 }
 
-impl RoomExit {
-    /// Creates the page's data.
-    pub fn new(kind: RoomExitKind, name: String, url: String) -> Self {
-        Self { kind, name, url }
-    }
-}
-
 /// Whether the visitor gets in, or why not.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
-#[non_exhaustive]
 pub enum RoomExitKind {
     /// The visitor is on their way to the site.
     Admitted,

@@ -5,7 +5,6 @@ use serde::Serialize;
 
 /// The list of rooms, with the form for a new one.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct RoomListPage {
     /// The rooms.
     pub rooms: Vec<RoomSummary>,
@@ -17,7 +16,6 @@ pub struct RoomListPage {
 
 /// The setup of one room.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct RoomPage {
     /// The room.
     pub room: RoomSummary,
@@ -29,7 +27,6 @@ pub struct RoomPage {
 
 /// A room and the state of its run.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct RoomSummary {
     /// The room's id.
     pub id: String,
@@ -51,7 +48,6 @@ pub struct RoomSummary {
 
 /// The values that an organiser copies into a proxy or connector, besides the room's id.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct RoomSetup {
     /// The origin of the first return URL.
     pub site_origin: String,

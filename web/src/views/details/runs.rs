@@ -6,7 +6,6 @@ use std::collections::BTreeMap;
 
 /// The pages for a performance's phases, entry days and other dates.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct RunPage {
     /// The price bands with their current prices.
     pub bands: Vec<(String, Money)>,
@@ -26,7 +25,6 @@ pub struct RunPage {
 
 /// A setting that can be applied to other dates.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct SettingPreview {
     /// The kind, and after a colon the name of the band, type, code, hold or area.
     pub name: String,
@@ -40,7 +38,6 @@ pub struct SettingPreview {
 
 /// What would happen to a setting.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct SettingChange {
     /// The labelled parts of the current and of the new value.
     pub parts: [Vec<(&'static str, SettingPart)>; 2],
@@ -53,7 +50,6 @@ pub struct SettingChange {
 /// One part of a setting's value.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(tag = "kind", content = "value", rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum SettingPart {
     /// A user's text.
     Text(String),
@@ -71,7 +67,6 @@ pub enum SettingPart {
 
 /// What buyers learn of a performance's schedule.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct SaleSchedule {
     /// The end, if the organiser has given one.
     pub ends_at: Option<Moment>,
@@ -103,7 +98,6 @@ pub struct SaleSchedule {
 
 /// What other pages show of runs, presales and festivals.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct RunDetails {
     /// By showtime.
     pub schedules: BTreeMap<String, SaleSchedule>,

@@ -6,7 +6,6 @@ use std::collections::BTreeMap;
 
 /// Optional data for the seat selection page.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct SeatDetails {
     /// The page's wheelchair spaces and companion seats by id, for labelling held seats.
     pub kinds: BTreeMap<String, SeatKind>,
@@ -31,7 +30,6 @@ pub struct SeatDetails {
 /// The kind of an accessible seat.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum SeatKind {
     /// A wheelchair space.
     Wheelchair,
@@ -41,7 +39,6 @@ pub enum SeatKind {
 
 /// Suggested seats, which are not held.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct SeatOffer {
     /// The reason for the suggestion, or for the lack of one.
     pub reason: OfferReason,
@@ -67,7 +64,6 @@ impl SeatOffer {
 /// The reason for a seat suggestion, or for the lack of one.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum OfferReason {
     /// The seats match the search.
     AsWished,

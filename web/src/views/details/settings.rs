@@ -8,7 +8,6 @@ use std::collections::BTreeMap;
 /// A page under `/organiser/settings`.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(untagged)]
-#[non_exhaustive]
 pub enum SettingsPage {
     /// The organisation's contact details, policies, time zone and currency.
     Organisation {
@@ -72,7 +71,6 @@ impl SettingsPage {
 
 /// The settings page for the logo and the colour.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct BrandingPage {
     /// The form field `colour`, and the path of the saved logo as `logo`.
     pub forms: Forms,
@@ -80,7 +78,6 @@ pub struct BrandingPage {
 
 /// The labels of a [`Drawing`](crate::views::Drawing). Each position is in the drawing's units.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct PlanLabels {
     /// Each section's name, with the point that it is centred above.
     pub sections: Vec<(String, [i64; 2])>,

@@ -6,7 +6,6 @@ use std::collections::BTreeMap;
 
 /// Optional data for the bank statement page.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct StatementDetails {
     /// Set while nothing is booked yet.
     pub preview: Option<StatementPreview>,
@@ -26,7 +25,6 @@ pub struct StatementDetails {
 
 /// The form that changes a statement's mapping or confirms its import.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct StatementPreview {
     /// The encoded file, which the form sends back.
     pub file: String,
@@ -48,7 +46,6 @@ pub struct StatementPreview {
 
 /// The part of a table that is unclear.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct StatementQuestion {
     /// The suffix of the Fluent key `statement-ask-`.
     pub about: &'static str,
@@ -62,7 +59,6 @@ pub struct StatementQuestion {
 
 /// More about a line of a statement.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct StatementRowNote {
     /// Why the line needs review: the suffix of the Fluent key `statement-why-`.
     pub reason: Option<&'static str>,

@@ -5,7 +5,6 @@ use serde::Serialize;
 
 /// Optional data about waitlists.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct WaitlistDetails {
     /// The ids of the page's showtimes whose waitlists the visitor is invited to join.
     pub invitations: Vec<String>,
@@ -26,7 +25,6 @@ pub struct WaitlistDetails {
 /// A waitlist page.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(tag = "kind", rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum WaitlistPage {
     /// The form for joining, with the fields `quantity`, `category`, `together`, `email` and `phone`.
     Join {
@@ -86,7 +84,6 @@ impl WaitlistPage {
 
 /// The waiting entries of one price category.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct CategoryDemand {
     /// The category's name; `None` for entries that accept any category.
     pub category: Option<String>,
@@ -98,7 +95,6 @@ pub struct CategoryDemand {
 
 /// A waitlist offer at checkout.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct WaitlistOffer {
     /// The entry's id.
     pub entry: String,
@@ -106,17 +102,9 @@ pub struct WaitlistOffer {
     pub expires_at: Moment,
 }
 
-impl WaitlistOffer {
-    /// An offer for the entry with this id.
-    pub fn new(entry: String, expires_at: Moment) -> Self {
-        Self { entry, expires_at }
-    }
-}
-
 /// A record that is stored under an email address.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(tag = "kind", content = "show", rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum AddressRecord {
     /// A waitlist entry for this showtime.
     Entry(Show),

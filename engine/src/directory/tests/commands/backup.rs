@@ -7,7 +7,7 @@ fn record(begun_at: u64) -> DirectoryCommand {
 }
 
 fn expect_continuous(is_expected: bool) -> DirectoryCommand {
-    DirectoryCommand::ExpectContinuousBackup(ExpectContinuousBackup::new(is_expected))
+    DirectoryCommand::ExpectContinuousBackup(ExpectContinuousBackup { is_expected })
 }
 
 pub(super) fn entries() -> Vec<Entry> {

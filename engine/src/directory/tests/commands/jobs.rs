@@ -9,7 +9,7 @@ pub(super) fn entries() -> Vec<Entry> {
 fn begin(organisation: u64, first: Option<FirstCommand>, payload: String, options: Vec<JobOption>) -> DirectoryCommand {
     DirectoryCommand::BeginJob(Box::new(BeginJob {
         options,
-        ..BeginJob::new(OrganisationId(organisation), first, payload)
+        ..BeginJob { organisation: OrganisationId(organisation), first, payload, options: Vec::new() }
     }))
 }
 
@@ -108,7 +108,7 @@ fn begin_job() -> Entry {
 
 fn finish_job() -> Entry {
     fn finish(organisation: u64, job: u64) -> DirectoryCommand {
-        DirectoryCommand::FinishJob(FinishJob::new(OrganisationId(organisation), job))
+        DirectoryCommand::FinishJob(FinishJob { organisation: OrganisationId(organisation), job })
     }
     Entry {
         verb: "finish",

@@ -4,12 +4,12 @@ use super::showtimes::{fill_with_showtimes, planned_showtime, schedule_overlappi
 use super::*;
 
 fn create(event: u64, dedicated_until: Option<Timestamp>) -> DirectoryCommand {
-    DirectoryCommand::CreateTour(CreateTour::new(EventId(event), dedicated_until))
+    DirectoryCommand::CreateTour(CreateTour { event: EventId(event), dedicated_until })
 }
 
 fn in_tour(tour: TourTarget, command: DirectoryCommand) -> DirectoryCommand {
     let DirectoryCommand::ScheduleOverlapping(schedule) = command else { unreachable!("another command") };
-    DirectoryCommand::ScheduleInTour(Box::new(ScheduleInTour::new(tour, schedule)))
+    DirectoryCommand::ScheduleInTour(Box::new(ScheduleInTour { tour, schedule }))
 }
 
 fn dedicated_until(words: &LineArgs) -> Option<Timestamp> {

@@ -405,7 +405,7 @@ fn exchange_seats() -> Entry {
 
 fn amend_order() -> Entry {
     fn amend(order: OrderId, amendment: OrderAmendment) -> ShardCommand {
-        ShardCommand::AmendOrder(Box::new(AmendOrder::new(order, amendment)))
+        ShardCommand::AmendOrder(Box::new(AmendOrder { order, amendment }))
     }
     fn collect(id: PaymentId, amount: Money) -> OrderAmendment {
         OrderAmendment::PayAtCounter(CLERK, id, Tender::Cash, amount)

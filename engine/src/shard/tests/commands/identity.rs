@@ -53,7 +53,8 @@ fn parse_identity_command(Line { words, who, user, showtime, .. }: Line<'_>) -> 
         ["shared", "none"] => IdentityCommand::SetSharedCode(showtime, None),
         ["shared", code, ..] => {
             let orders_max = value_of(words, "orders").map(|max| max.parse().expect("a limit is a number"));
-            let code = SharedCode::new(code.into(), code.parse().expect("a code is a number"), orders_max);
+            let code =
+                SharedCode { text: code.into(), fingerprint: code.parse().expect("a code is a number"), orders_max };
             IdentityCommand::SetSharedCode(showtime, Some(code))
         }
         ["qualify", ..] => {
@@ -132,7 +133,7 @@ fn random_identity_command(
         33 => IdentityCommand::RevokeCode(showtime, number),
         34..37 => {
             let orders_max = dice.pick(&[None, Some(0), Some(1), Some(1), Some(2)]);
-            let code = SharedCode::new(dice.pick(&["", "NEWS", "NEWS", "NEWS"]).into(), 3, orders_max);
+            let code = SharedCode { text: dice.pick(&["", "NEWS", "NEWS", "NEWS"]).into(), fingerprint: 3, orders_max };
             IdentityCommand::SetSharedCode(showtime, (!dice.one_in(6)).then_some(code))
         }
         _ => {

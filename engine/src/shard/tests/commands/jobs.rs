@@ -31,7 +31,11 @@ fn change(word: &str) -> ShowtimeChange {
             let hours = |name: &str| terms.iter().find_map(|it| it.strip_prefix(name)?.parse().ok());
             let later = hours("from").map_or(TransferPolicy::Always, TransferPolicy::FromHours);
             let transfers = if terms.contains(&"never") { TransferPolicy::Never } else { later };
-            ShowtimeChange::PassTerms(PassTerms::new(transfers, hours("codes"), terms.contains(&"names")))
+            ShowtimeChange::PassTerms(PassTerms {
+                transfers,
+                code_hours: hours("codes"),
+                checks_names: terms.contains(&"names"),
+            })
         }
         ("replace", _) => ShowtimeChange::Replace,
         ("reset", _) => ShowtimeChange::ResetScans,
@@ -62,7 +66,12 @@ fn random_option(dice: &mut SeededRng, model: &Model, id: ShowtimeId) -> Option<
             let elsewhere = ShowtimeId::new(GroupId(id.group().0 + 1), 1);
             let sales = Vec::from_iter(model.shows.keys().copied().chain([elsewhere]));
             let ticket_type = |dice: &mut SeededRng| TicketTypeId(1 + dice.below(2) as u8);
-            let mut quota = || InheritedQuota::new(ticket_type(dice), dice.pick(&sales), ticket_type(dice), 1);
+            let mut quota = || InheritedQuota {
+                ticket_type: ticket_type(dice),
+                former_sale: dice.pick(&sales),
+                former_type: ticket_type(dice),
+                used: 1,
+            };
             ShowtimeChange::InheritedQuotas(vec![quota(), quota()])
         }
         0 => {
@@ -71,7 +80,11 @@ fn random_option(dice: &mut SeededRng, model: &Model, id: ShowtimeId) -> Option<
                 quota: (!dice.one_in(4)).then(|| dice.below(4) as u32),
                 until: dice.one_in(4).then(|| later(dice)),
             };
-            let mut types = Vec::from_iter(pricing.types.into_iter().map(|it| TypeSettings::new(it, limits(), None)));
+            let mut types = Vec::from_iter(pricing.types.into_iter().map(|it| TypeSettings {
+                ticket_type: it,
+                limits: limits(),
+                is_tier: None,
+            }));
             if model.level >= 6 {
                 types.iter_mut().for_each(|it| it.is_tier = dice.pick(&[None, None, Some(false), Some(true)]));
             }
@@ -142,7 +155,7 @@ fn apply_changes() -> Entry {
 }
 
 fn create(order: PlaceOrder, options: &[OrderOption]) -> ShardCommand {
-    ShardCommand::CreateOrder(CreateOrder::new(order, options.to_vec()))
+    ShardCommand::CreateOrder(CreateOrder { order, options: options.to_vec() })
 }
 
 fn create_order() -> Entry {
@@ -201,7 +214,7 @@ fn create_order() -> Entry {
 
 fn correct(order: OrderId, email: &str, name: Option<&str>, option: Option<CorrectionOption>) -> ShardCommand {
     let options = name.map(|name| CorrectionOption::Name(name.into())).into_iter().chain(option);
-    ShardCommand::CorrectEmail(CorrectEmail::new(order, email.into(), options.collect()))
+    ShardCommand::CorrectEmail(CorrectEmail { order, email: email.into(), options: options.collect() })
 }
 
 const BY_BUYER: Option<CorrectionOption> = Some(CorrectionOption::ByBuyer);
@@ -245,7 +258,7 @@ fn correct_email() -> Entry {
 
 fn book(job: u64, transfer: ShardCommand) -> ShardCommand {
     let ShardCommand::RecordTransfer(transfer) = transfer else { unreachable!("another command") };
-    ShardCommand::BookStatementLine(Box::new(BookStatementLine::new(ORGANISATION, job, transfer)))
+    ShardCommand::BookStatementLine(Box::new(BookStatementLine { organisation: ORGANISATION, job, transfer }))
 }
 
 fn book_statement_line() -> Entry {
@@ -279,7 +292,7 @@ fn book_statement_line() -> Entry {
 
 fn fence_bookings() -> Entry {
     fn fence(job: u64) -> ShardCommand {
-        ShardCommand::FenceBookings(FenceBookings::new(ORGANISATION, job))
+        ShardCommand::FenceBookings(FenceBookings { organisation: ORGANISATION, job })
     }
     Entry {
         verb: "fence",

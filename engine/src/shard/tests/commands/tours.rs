@@ -5,7 +5,7 @@ use super::*;
 pub(in crate::shard::tests) const TOUR: TourId = TourId::new(GROUP, 1);
 
 fn tour_command(tour: TourId, change: TourChange) -> ShardCommand {
-    ShardCommand::ChangeTour(Box::new(ChangeTour::new(tour, change)))
+    ShardCommand::ChangeTour(Box::new(ChangeTour { tour, change }))
 }
 
 pub(in crate::shard::tests) fn join_command(showtime: ShowtimeId) -> ShardCommand {
@@ -32,11 +32,18 @@ fn as_ballot(round: NewRound, turn: Millis) -> NewRound {
 }
 
 fn parse_limit(words: &[&str]) -> TourLimit {
-    TourLimit::new(value_of(words, "limit").map(|it| it.parse().unwrap()), words.contains(&"addresses"))
+    TourLimit {
+        seats_max: value_of(words, "limit").map(|it| it.parse().unwrap()),
+        counts_addresses: words.contains(&"addresses"),
+    }
 }
 
 fn creation() -> TourChange {
-    TourChange::Create(OrganisationId(1), TourLimit::new(Some(4), true), vec![parse_round(&["fifo", "invited"])])
+    TourChange::Create(
+        OrganisationId(1),
+        TourLimit { seats_max: Some(4), counts_addresses: true },
+        vec![parse_round(&["fifo", "invited"])],
+    )
 }
 
 fn random_round(dice: &mut SeededRng, opens_at: u64) -> NewRound {
@@ -48,7 +55,7 @@ fn random_round(dice: &mut SeededRng, opens_at: u64) -> NewRound {
 }
 
 fn random_limit(dice: &mut SeededRng) -> TourLimit {
-    TourLimit::new(dice.pick(&[None, Some(2), Some(4), Some(4), Some(7)]), dice.one_in(2))
+    TourLimit { seats_max: dice.pick(&[None, Some(2), Some(4), Some(4), Some(7)]), counts_addresses: dice.one_in(2) }
 }
 
 pub(in crate::shard::tests) fn random_creation(dice: &mut SeededRng) -> ShardCommand {
@@ -63,7 +70,7 @@ pub(in crate::shard::tests) fn random_ballot_creation(dice: &mut SeededRng) -> S
     ballot.sale = Sale { method: Method::Draw, prequeue_at: None, beacon: None, ..ballot.sale };
     let general = random_round(dice, 60_000);
     let rounds = if dice.one_in(3) { vec![ballot] } else { vec![ballot, general] };
-    let limit = TourLimit::new(Some(dice.pick(&[1, 2, 4, 7, 40])), dice.one_in(2));
+    let limit = TourLimit { seats_max: Some(dice.pick(&[1, 2, 4, 7, 40])), counts_addresses: dice.one_in(2) };
     tour_command(TOUR, TourChange::Create(OrganisationId(1), limit, rounds))
 }
 
@@ -73,7 +80,7 @@ pub(in crate::shard::tests) fn random_pass_terms(dice: &mut SeededRng) -> PassTe
         [TransferPolicy::Always, TransferPolicy::FromHours(1), TransferPolicy::FromHours(24), TransferPolicy::Never];
     let transfers = dice.pick(&transfers);
     let checks_names = if transfers == TransferPolicy::Never { dice.one_in(2) } else { dice.one_in(30) };
-    PassTerms::new(transfers, dice.pick(&[None, Some(1), Some(1), Some(1), Some(24), Some(0)]), checks_names)
+    PassTerms { transfers, code_hours: dice.pick(&[None, Some(1), Some(1), Some(1), Some(24), Some(0)]), checks_names }
 }
 
 fn random_ballot_change(dice: &mut SeededRng, model: &Model, round: ShowtimeId) -> TourChange {

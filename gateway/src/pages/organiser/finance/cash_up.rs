@@ -33,10 +33,12 @@ pub(crate) async fn show_page(caller: Caller, visit: Visit, query: Query) -> Res
 }
 
 fn page_view(cash_up: &CashUp) -> CashUpPage {
-    let mut page = CashUpPage::default();
-    page.day = cash_up.day.to_string();
-    page.zone = cash_up.zone.clone();
-    page.count = cash_up.entries.len() as u64;
+    let mut page = CashUpPage {
+        day: cash_up.day.to_string(),
+        zone: cash_up.zone.clone(),
+        count: cash_up.entries.len() as u64,
+        ..CashUpPage::default()
+    };
     for sum in cash_up.sums() {
         if sum.clerk.is_none() && sum.adjustments.rounding != 0 {
             page.rounding.push(money(Money { amount: sum.adjustments.rounding, ..sum.amounts[0] }));

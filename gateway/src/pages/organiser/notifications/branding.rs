@@ -68,7 +68,8 @@ async fn render_page(
     let (form, wrong) = refused.unzip();
     let colour = colour_text(form.and_then(|form| parse_colour(form.text("colour"))).unwrap_or(organisation.colour));
     let logo = logo_name(&organisation.profile).map(|name| name.path(organisation.id, "small")).unwrap_or_default();
-    let mut page = BrandingPage::default();
-    page.forms = form_state([("colour", colour.as_str()), ("logo", logo.as_str())], wrong.unwrap_or_default(), written);
+    let page = BrandingPage {
+        forms: form_state([("colour", colour.as_str()), ("logo", logo.as_str())], wrong.unwrap_or_default(), written),
+    };
     render_notifications_page(visit, &organisation, PATH.to_owned(), form.is_some(), &Page::Branding(page)).await
 }

@@ -43,11 +43,12 @@ fn unvalidated_template(form: &Form) -> EmailTemplate {
 
 /// Builds a page's form state from these values and errors.
 fn form_state<const N: usize>(values: [(&str, &str); N], wrong: FieldErrors, written: Option<&str>) -> Forms {
-    let mut forms = Forms::default();
-    forms.values = values.map(|(name, value)| (name.to_owned(), value.to_owned())).into();
-    forms.wrong = wrong;
-    forms.done = written.map(str::to_owned);
-    forms
+    Forms {
+        values: values.map(|(name, value)| (name.to_owned(), value.to_owned())).into(),
+        wrong,
+        done: written.map(str::to_owned),
+        ..Forms::default()
+    }
 }
 
 /// Renders a notification page or the branding page.

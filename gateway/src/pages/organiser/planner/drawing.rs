@@ -78,8 +78,10 @@ fn move_behind_stage(dots: &mut [Dot], seats: Range<usize>) -> Option<f64> {
 
 /// Names the sections, rows and price bands of a venue whose seats are drawn at `points`.
 fn label(map: &SeatMap, points: &[[i64; 2]]) -> PlanLabels {
-    let mut labels = PlanLabels::default();
-    labels.bands = map.categories.iter().map(|category| category.name.clone()).collect();
+    let mut labels = PlanLabels {
+        bands: map.categories.iter().map(|category| category.name.clone()).collect(),
+        ..PlanLabels::default()
+    };
     let occupied = points.iter().map(|&[x, y]| (y, x)).collect();
     for (section, seats) in section_ranges(map) {
         let mut points = &points[seats];

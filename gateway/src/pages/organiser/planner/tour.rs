@@ -44,7 +44,10 @@ pub(super) async fn parse_choice(
     }
     let sale = Sale { closes_at: None, waitlist: false, ..context.outline.sale.clone() };
     let has_total = form.has("together") || form.has("ballot");
-    let limit = TourLimit::new(has_total.then_some(sale.seats_per_buyer_max), !context.outline.ignores_addresses);
+    let limit = TourLimit {
+        seats_max: has_total.then_some(sale.seats_per_buyer_max),
+        counts_addresses: !context.outline.ignores_addresses,
+    };
     let general = if has_first_round { parse_general_sale(context, form, &sale, errors)? } else { None };
     let general = general.map(|sale| open_round(words.word("round-general"), sale));
     let mut first = open_round(String::new(), sale);

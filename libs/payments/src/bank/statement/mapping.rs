@@ -12,7 +12,6 @@ const SAMPLE_ROWS_MAX: usize = 5;
 /// Columns are counted from 1. Column 0 says that the file has no such column.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
-#[non_exhaustive]
 pub struct Mapping {
     /// The booking date.
     pub date_column: Option<usize>,
@@ -42,7 +41,6 @@ pub struct Mapping {
 
 /// The order of the numbers in a date. A four-digit year at the start and a month name are understood in any format.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum DateFormat {
     /// `31/12/2026`
     DayFirst,
@@ -54,7 +52,6 @@ pub enum DateFormat {
 
 /// The start of a CSV statement, with long cells shortened.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Sample {
     /// A key that is equal for all files with these headings, under which a [`Mapping`] can be stored.
     pub layout: String,

@@ -27,7 +27,6 @@ use vestibule_engine::{Currency, Money, OrderId};
 
 /// The lines of a bank statement.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ParsedStatement {
     /// The booked lines, in file order.
     pub entries: Vec<Entry>,
@@ -39,7 +38,6 @@ pub struct ParsedStatement {
 
 /// A line that the bank has booked.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Entry {
     /// What the line means for the account.
     pub kind: EntryKind,
@@ -70,7 +68,6 @@ pub struct Entry {
 
 /// The kind of an [`Entry`]. Only a `Credit` may be booked without review.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum EntryKind {
     /// An incoming payment.
     Credit,
