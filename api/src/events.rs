@@ -83,7 +83,7 @@ pub const TRIAL_TYPE: &str = "webhooks.test";
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Audience {
     /// The organisation that owns the showtime.
-    House,
+    Organisation,
     /// The public, who see seat and queue events but no buyer, hold, order or payment data.
     Public,
 }
@@ -353,21 +353,19 @@ fn event_payload<'a>(event: &Event, map: &'a SeatMap, index: &'a SeatIndex) -> O
         Event::WaitlistOffered { entry, user, places, expires_at, .. } => {
             Data { expires_at: Some(Time(*expires_at)), ..about(waiting(entry.to_string(), user), Some(named(places))) }
         }
-        Event::PassScanned { order, spot: line_id, verdict, scan, .. } => {
+        Event::PassScanned { order, line_id, verdict, scan, .. } => {
             let door = Some(scan.door.clone());
             let scanned_at = Some(Time(scan.at));
             let result = (*verdict != ScanVerdict::Valid).then(|| (*verdict).into());
             about(PrivateData { door, scanned_at, result, ..PrivateData::passes(*order, &[*line_id]) }, None)
         }
-        Event::PassTransferChanged { order, spot: line_id, .. } => {
-            about(PrivateData::passes(*order, &[*line_id]), None)
-        }
-        Event::PassesReturned { order, spots: line_ids, amount } => {
+        Event::PassTransferChanged { order, line_id, .. } => about(PrivateData::passes(*order, &[*line_id]), None),
+        Event::PassesReturned { order, line_ids, amount } => {
             let currency = Some(amount.currency.to_string());
             let amount = Some(amount.amount);
             about(PrivateData { amount, currency, ..PrivateData::passes(*order, line_ids) }, None)
         }
-        Event::PassesVoided { order, spots: line_ids, places } => {
+        Event::PassesVoided { order, line_ids, places } => {
             about(PrivateData::passes(*order, line_ids), Some(named(places)))
         }
         Event::OrderRefunded { order, user, amount } => {

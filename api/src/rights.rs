@@ -10,9 +10,9 @@ pub enum Who {
     /// Any authenticated caller, for their own resources. Other users' resources appear not to exist.
     Owner,
     /// The resource's owner, and organisers of the organisation that owns the showtime.
-    OwnerOrHouse,
+    OwnerOrOrganisation,
     /// Organisers, for their own organisation's resources.
-    House,
+    Organisation,
     /// Operators.
     Admin,
 }

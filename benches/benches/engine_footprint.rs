@@ -459,7 +459,7 @@ fn accounts() {
     };
     for count in [100_000, 1_000_000] {
         while made < count {
-            let commands = (made..made + 1_000).flat_map(of).map(|command| ShardCommand::People(Box::new(command)));
+            let commands = (made..made + 1_000).flat_map(of).map(|command| ShardCommand::Identity(Box::new(command)));
             // Use realistic timestamps, because small ones encode to fewer bytes.
             apply_commands(&mut shard, 20_000 * DAY + made, commands.collect());
             shard.drain_dirty();

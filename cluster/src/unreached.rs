@@ -13,7 +13,7 @@ pub enum Unreached {
     /// The host name cannot be looked up.
     NoSuchHost,
     /// There is no route to the address.
-    NoWay,
+    NoRoute,
     /// No answer came in time.
     Silent,
     /// The connection closed before an answer came.
@@ -58,7 +58,7 @@ impl Unreached {
     fn from_io_error(error: &io::Error) -> Option<Self> {
         match error.kind() {
             io::ErrorKind::ConnectionRefused => Some(Self::Refused),
-            io::ErrorKind::HostUnreachable | io::ErrorKind::NetworkUnreachable => Some(Self::NoWay),
+            io::ErrorKind::HostUnreachable | io::ErrorKind::NetworkUnreachable => Some(Self::NoRoute),
             io::ErrorKind::TimedOut => Some(Self::Silent),
             _ => None,
         }
@@ -91,7 +91,7 @@ impl Unreached {
         match self {
             Self::Refused => "the connection is refused",
             Self::NoSuchHost => "there is no such host",
-            Self::NoWay => "no route to host",
+            Self::NoRoute => "no route to host",
             Self::Silent => "there is no answer",
             Self::Closed => "the connection was closed",
             Self::AsksForCertificates | Self::SpeaksPlainText | Self::Certificate(_) => "the TLS settings do not match",
@@ -105,7 +105,7 @@ impl fmt::Display for Unreached {
         match self {
             Self::Refused => out.write_str("the connection is refused: no node listens there"),
             Self::NoSuchHost => out.write_str("there is no such host: DNS lookup failed"),
-            Self::NoWay => out.write_str("no route to host"),
+            Self::NoRoute => out.write_str("no route to host"),
             Self::Silent => out.write_str("the request timed out"),
             Self::Closed => out.write_str("the connection was closed before a response"),
             Self::AsksForCertificates => out.write_str(

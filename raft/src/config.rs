@@ -57,7 +57,7 @@ pub struct NodeConfig {
     pub tls: Option<Tls>,
     /// How long a showtime may stay partly created before the controller assumes that its gateway has failed and
     /// completes the creation.
-    pub showtime_patience: Duration,
+    pub showtime_timeout: Duration,
     /// How many commands may wait for a group's proposer, and how many share an entry.
     pub proposals: Bounds,
     /// How many bytes of rows are read from a checkpoint, or sent in a snapshot, at a time.
@@ -178,7 +178,7 @@ impl NodeConfig {
             snapshot_entries: 5_000,
             segments_max: 4,
             tls: None,
-            showtime_patience: Duration::from_secs(10),
+            showtime_timeout: Duration::from_secs(10),
             // Commands that create venues contain whole seat plans, so allow for a few long ones.
             proposals: Bounds { len_max: 8_192, bytes_max: 32 << 20, batch_len_max: 1_024, batch_bytes_max: 1 << 20 },
             checkpoint_page_bytes: 256 << 10,

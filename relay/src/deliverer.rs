@@ -105,7 +105,7 @@ pub struct Delivery {
     /// The delivery id: `{history}-{sequence}`, followed by `-{part}` if the event has parts.
     pub id: String,
     /// The message to deliver.
-    pub parcel: OutboxMessage,
+    pub outbox_message: OutboxMessage,
 }
 
 /// The outcome of sending a batch.

@@ -59,7 +59,7 @@ pub struct SettingsError {
 /// The components built from the settings. None has opened a connection yet.
 pub struct Outlets {
     /// The deliverers to pass to a [`Relay`](crate::Relay).
-    pub couriers: Vec<Arc<dyn Deliverer>>,
+    pub deliverers: Vec<Arc<dyn Deliverer>>,
     /// How long a lane may fail before it is dead-lettered.
     pub park_after: Duration,
     /// The bounce poller, to be run alongside the relay.
@@ -171,7 +171,7 @@ impl Settings {
             .map_err(invalid_setting("[bounces]"))?;
         let bounces = inbox.map(|inbox| Bounces { inbox, composer: Arc::clone(composer), poll_interval });
         Ok(Outlets {
-            couriers: deliverers,
+            deliverers,
             park_after: parse_seconds("park_after_seconds", self.park_after_seconds, PARK_AFTER)?,
             bounces,
         })

@@ -456,7 +456,7 @@ fn config(id: NodeId, options: &Options) -> NodeConfig {
         snapshot_bytes_per_second: options.tuning.snapshot_bytes_per_second,
         checkpoint_page_bytes: options.tuning.checkpoint_page_bytes,
         segments_max: options.tuning.segments_max,
-        showtime_patience: options.tuning.showtime_patience,
+        showtime_timeout: options.tuning.showtime_timeout,
         checkpoint_interval: options.checkpoint_interval,
         checkpoint_bytes: options.checkpoint_bytes,
         snapshot_entries: options.snapshot_entries,

@@ -17,12 +17,12 @@ pub struct Arrival {
     /// The id with which the receiver detects duplicates.
     pub id: String,
     /// The delivered message.
-    pub parcel: OutboxMessage,
+    pub outbox_message: OutboxMessage,
 }
 
 /// The lanes for an event. The first receiver gets all showtime events and jobs. The second gets no queue events.
 pub(crate) fn lanes_of(record: &EventRecord) -> impl Iterator<Item = Lane> {
-    let is_wanted = record.showtime.is_some() || matches!(record.event, Event::ErrandAsked { .. });
+    let is_wanted = record.showtime.is_some() || matches!(record.event, Event::JobRequested { .. });
     let wants = move |receiver: &u64| is_wanted && (*receiver == 1 || !record.event.kind().starts_with("queue."));
     RECEIVERS.into_iter().filter(wants).map(|receiver| Lane { receiver, showtime: record.showtime, key: 0 })
 }

@@ -264,7 +264,7 @@ pub struct Visit {
     /// The target gateway and its start count when the request began, or `None` if any gateway may have answered.
     pub through: Option<(usize, u64)>,
     /// The requested action.
-    pub deed: HttpAction,
+    pub action: HttpAction,
     /// When the request began, in simulated time.
     pub at: Duration,
 }
@@ -349,7 +349,7 @@ impl Visits {
         inner.count += 1;
         inner.events.push(Event::Began(visit.clone()));
         drop(inner);
-        let mut what = format!("@{} {:?}", visit.number, visit.deed);
+        let mut what = format!("@{} {:?}", visit.number, visit.action);
         if let Some((gateway, _)) = visit.through {
             what += &format!(" at gateway {gateway}");
         }

@@ -193,7 +193,6 @@ fn config(args: &NodeArgs) -> NodeConfig {
 
 /// The options of a node that measures its memory with `memory`.
 pub(crate) fn options(memory: ProcessMemory, calm: Duration) -> NodeOptions {
-    let options = NodeOptions { meter: Arc::new(memory), calm, ..NodeOptions::default() };
     NodeOptions { meter: Arc::new(memory), calm, ..NodeOptions::default() }
 }
 

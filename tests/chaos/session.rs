@@ -52,7 +52,7 @@ impl Session {
     fn send(&mut self, group: u64, body: v1::request::Body) {
         self.sent += 1;
         let group = group.try_into().expect("the group number fits in a group id");
-        let request = v1::Request { id: self.sent, group, patience_ms: 2_000, body: Some(body), ..Default::default() };
+        let request = v1::Request { id: self.sent, group, timeout_ms: 2_000, body: Some(body), ..Default::default() };
         self.requests.try_send(pack_requests(&[request])).expect("there is room for what a test asks");
     }
 

@@ -191,7 +191,7 @@ async fn certificates_determine_identity_and_permissions() {
         let request = v1::Request {
             id: 1,
             group: elsewhere as u32,
-            patience_ms: 5_000,
+            timeout_ms: 5_000,
             body,
             forward: true,
             sender,

@@ -115,7 +115,7 @@ impl TransactionBody {
                 TransactionState::Failed => State::Failed,
                 TransactionState::Ended => State::Ended,
             },
-            way: transaction.way.clone(),
+            way: transaction.payment_method.clone(),
             amount: transaction.amount.into(),
             begun_at: Time(transaction.begun_at),
             moved_at: transaction.moved_at.map(Time),

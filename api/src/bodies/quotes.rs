@@ -77,8 +77,8 @@ impl QuoteBody {
     pub fn new(quote: &Quote, seating: Seating<'_>) -> Self {
         let money = |amount| Money { amount, ..quote.total }.into();
         let ticket = |line: &QuotedLine| QuotedTicketBody {
-            seat: line.spot.as_seat().and_then(|seat| seating.index.label(seat)).map(str::to_owned),
-            area: line.spot.as_standing().and_then(|(area, _)| seating.map.area(area)).map(|area| area.name.clone()),
+            seat: line.line_id.as_seat().and_then(|seat| seating.index.label(seat)).map(str::to_owned),
+            area: line.line_id.as_standing().and_then(|(area, _)| seating.map.area(area)).map(|area| area.name.clone()),
             category: seating.map.category(line.category).map(|it| it.name.clone()).unwrap_or_default(),
             ticket_type: line.ticket_type.0,
             price: money(line.price),

@@ -69,9 +69,9 @@ impl PlacesBody {
         for line in lines {
             let price = Some(MoneyBody::from(line.price));
             let category = seating.map.category(line.category).map(|it| it.name.clone()).unwrap_or_default();
-            if let Some(label) = line.spot.as_seat().and_then(|seat| seating.index.label(seat)) {
+            if let Some(label) = line.line_id.as_seat().and_then(|seat| seating.index.label(seat)) {
                 body.seats.push(SeatBody { id: label.to_owned(), category, price });
-            } else if let Some(area) = line.spot.as_standing().and_then(|(area, _)| seating.map.area(area)) {
+            } else if let Some(area) = line.line_id.as_standing().and_then(|(area, _)| seating.map.area(area)) {
                 match body.areas.iter_mut().find(|it| it.area == area.name && it.price == price) {
                     Some(listed) => listed.quantity += 1,
                     None => body.areas.push(AreaBody { area: area.name.clone(), quantity: 1, category, price }),

@@ -77,7 +77,7 @@ fn envelope_identifies_event_and_showtime() {
           "showtimeId": "showtime_0008000000001",
           "type": "queue.opened"
         }"#]]
-    .assert_eq(&serde_json::to_string_pretty(&published_events(Audience::House)[0]).expect("JSON"));
+    .assert_eq(&serde_json::to_string_pretty(&published_events(Audience::Organisation)[0]).expect("JSON"));
 }
 
 #[test]
@@ -95,7 +95,7 @@ fn organisation_events_include_private_fields() {
         "inventory.seats.blocked" {"reason":"Press","seatIds":["Stalls-A-1"],"showtimeId":"showtime_0008000000001"}
         "inventory.seats.released" {"reason":"Ill","seatIds":["Stalls-A-2"],"showtimeId":"showtime_0008000000001"}
         "waitlist.offered" {"entryId":"offer_0008000000006","expiresAt":"2026-11-20T09:05:00Z","seatIds":["Stalls-A-2"],"showtimeId":"showtime_0008000000001","userId":"user_00000000000000000000000007"}
-    "#]].assert_eq(&lines(Audience::House));
+    "#]].assert_eq(&lines(Audience::Organisation));
 }
 
 #[test]

@@ -288,8 +288,8 @@ impl Call {
         match who {
             Who::Anybody => {}
             Who::Owner => codes.extend([Code::WrongToken]),
-            Who::OwnerOrHouse => codes.extend([Code::WrongToken, Code::WrongRole]),
-            Who::House => codes.extend([Code::WrongRole, Code::WrongOrganisation]),
+            Who::OwnerOrOrganisation => codes.extend([Code::WrongToken, Code::WrongRole]),
+            Who::Organisation => codes.extend([Code::WrongRole, Code::WrongOrganisation]),
             Who::Admin => codes.extend([Code::WrongRole]),
         }
         codes.sort_by_key(|code| code.as_str());
@@ -303,10 +303,10 @@ const fn describe_callers(who: Who) -> &'static str {
     match who {
         Who::Anybody => "Anybody, without a token",
         Who::Owner => "Any authenticated caller, for their own resources",
-        Who::OwnerOrHouse => {
+        Who::OwnerOrOrganisation => {
             "The buyer who owns the resource, and its organisation's members and API keys with the required scope"
         }
-        Who::House => "Members and API keys with the required scope, for their own organisation",
+        Who::Organisation => "Members and API keys with the required scope, for their own organisation",
         Who::Admin => "Operators of the cluster",
     }
 }
@@ -315,8 +315,8 @@ const fn security_schemes(who: Who) -> &'static [&'static str] {
     match who {
         Who::Anybody => &[],
         Who::Owner => &[TOKEN, BUYER],
-        Who::OwnerOrHouse => &[TOKEN, BUYER, ORGANISER],
-        Who::House | Who::Admin => &[TOKEN, ORGANISER],
+        Who::OwnerOrOrganisation => &[TOKEN, BUYER, ORGANISER],
+        Who::Organisation | Who::Admin => &[TOKEN, ORGANISER],
     }
 }
 

@@ -64,7 +64,7 @@ async fn enter(cluster: &ClusterCalls, showtime: ShowtimeId, number: u64) {
     let address = Some(AddressKey::of_mail(&format!("fan{number}@example.org")));
     let credentials = Credentials { address, ..Credentials::default() };
     let command = IdentityCommand::Qualify { showtime, user, credentials, joins: true };
-    cluster.people(showtime.group(), next_request(), command).await.expect("the entry is accepted");
+    cluster.identity(showtime.group(), next_request(), command).await.expect("the entry is accepted");
 }
 
 /// Reports each invitation as sent, until `count` winners have one.

@@ -158,10 +158,11 @@ impl Shop {
         let Outcome::Ordered { order } = self.send(ShardCommand::PlaceOrder(place)).await else { panic!("no order") };
         let amount = order.total;
         let order = order.order;
-        self.send(ShardCommand::OpenPayment(OpenPayment { order, user, payment, way: account.to_owned() })).await;
+        self.send(ShardCommand::OpenPayment(OpenPayment { order, user, payment, payment_method: account.to_owned() }))
+            .await;
         let reference = reference(order, amount);
         let poll_at = Some(Timestamp(if is_due { 0 } else { 1 << 60 }));
-        let note = NoteTransaction { order, id: payment, reference, look_at: poll_at, ..NoteTransaction::default() };
+        let note = NoteTransaction { order, id: payment, reference, poll_at, ..NoteTransaction::default() };
         self.send(ShardCommand::NoteTransaction(note)).await;
         (order, amount)
     }

@@ -54,8 +54,8 @@ impl ClusterCalls {
 
     /// How many other showtimes share this showtime's group. `None` if there is no such showtime.
     pub async fn group_occupancy(&self, id: ShowtimeId) -> Result<Option<vestibule_engine::GroupOccupancy>, CallError> {
-        let answer = self.ask_directory(&DirectoryQuery::Company(id), Consistency::Linearizable).await?;
-        expect_answer!(answer, DirectoryAnswer::Company(occupancy) => occupancy)
+        let answer = self.ask_directory(&DirectoryQuery::GroupOccupancy(id), Consistency::Linearizable).await?;
+        expect_answer!(answer, DirectoryAnswer::GroupOccupancy(occupancy) => occupancy)
     }
 
     /// The reservation of a group, if it has one (linearizable read).

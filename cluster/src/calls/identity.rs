@@ -13,13 +13,13 @@ use vestibule_engine::{
 
 impl ClusterCalls {
     /// Sends an identity command to a shard.
-    pub async fn people(
+    pub async fn identity(
         &self,
         group: GroupId,
         request: RequestId,
         command: IdentityCommand,
     ) -> Result<Outcome, CallError> {
-        self.shard(group, request, ShardCommand::People(Box::new(command))).await?.outcome()
+        self.shard(group, request, ShardCommand::Identity(Box::new(command))).await?.outcome()
     }
 
     /// Sends an identity or key command to the directory.
@@ -28,14 +28,14 @@ impl ClusterCalls {
     }
 
     /// Sends an identity query to a shard.
-    pub async fn ask_people(
+    pub async fn ask_identity(
         &self,
         group: GroupId,
         query: IdentityQuery,
         consistency: Consistency,
     ) -> Result<IdentityAnswer, CallError> {
-        let answer = self.read_shard_at(group, ShardQuery::People(query), consistency).await?;
-        expect_answer!(answer, ShardAnswer::People(answer) => answer)
+        let answer = self.read_shard_at(group, ShardQuery::Identity(query), consistency).await?;
+        expect_answer!(answer, ShardAnswer::Identity(answer) => answer)
     }
 
     /// Sends an identity or key query to the directory.
@@ -58,14 +58,15 @@ impl ClusterCalls {
     /// Reads an account. The caller must have checked that the account's home group exists.
     pub async fn account(&self, user: UserId, consistency: Consistency) -> Result<Option<Box<Account>>, CallError> {
         let Some(home) = user.home() else { return Ok(None) };
-        let answer = self.ask_people(home, IdentityQuery::Account(user), consistency).await?;
+        let answer = self.ask_identity(home, IdentityQuery::Account(user), consistency).await?;
         expect_answer!(answer, IdentityAnswer::Account(account) => account)
     }
 
     /// The record of an email address (linearizable read).
     pub async fn address(&self, key: AddressKey) -> Result<AddressRecord, CallError> {
         let groups @ 1.. = self.account_groups().await? else { return Ok(AddressRecord::default()) };
-        let answer = self.ask_people(key.home(groups), IdentityQuery::Address(key), Consistency::Linearizable).await?;
+        let answer =
+            self.ask_identity(key.home(groups), IdentityQuery::Address(key), Consistency::Linearizable).await?;
         expect_answer!(answer, IdentityAnswer::Address(record) => record)
     }
 

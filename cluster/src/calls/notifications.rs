@@ -37,9 +37,13 @@ impl ClusterCalls {
     /// A receiver's delivery attempts in one group, oldest first, from any replica.
     pub async fn tries(&self, group: GroupId, sink: &str, receiver: u64) -> Result<Vec<DeliveryAttempt>, CallError> {
         let answer = self
-            .read_shard_at(group, ShardQuery::Tries { sink: sink.to_owned(), receiver }, Consistency::AppliedMin(0))
+            .read_shard_at(
+                group,
+                ShardQuery::DeliveryAttempts { sink: sink.to_owned(), receiver },
+                Consistency::AppliedMin(0),
+            )
             .await?;
-        expect_answer!(answer, ShardAnswer::Tries(attempts) => attempts)
+        expect_answer!(answer, ShardAnswer::DeliveryAttempts(attempts) => attempts)
     }
 
     /// The buyers in this range of queue positions who left contact details (linearizable read).

@@ -37,8 +37,8 @@ impl ClusterCalls {
 
     /// A user's holdings in all showtimes of a group.
     pub async fn holdings(&self, group: GroupId, user: UserId) -> Result<Box<BuyerHoldings>, CallError> {
-        let answer = self.read_shard(group, ShardQuery::Belongings(user)).await?;
-        expect_answer!(answer, ShardAnswer::Belongings(found) => found)
+        let answer = self.read_shard(group, ShardQuery::Holdings(user)).await?;
+        expect_answer!(answer, ShardAnswer::Holdings(found) => found)
     }
 
     /// Whether a buyer missed their turn but keeps their queue position.

@@ -35,8 +35,8 @@ impl ClusterCalls {
         id: ShowtimeId,
         consistency: Consistency,
     ) -> Result<Option<Box<ShowtimeSchedule>>, CallError> {
-        let answer = self.ask_directory(&DirectoryQuery::Billing(id), consistency).await?;
-        expect_answer!(answer, DirectoryAnswer::Billing(schedule) => schedule)
+        let answer = self.ask_directory(&DirectoryQuery::Schedule(id), consistency).await?;
+        expect_answer!(answer, DirectoryAnswer::Schedule(schedule) => schedule)
     }
 
     /// The directory's level. Every gateway in use supports this level.
@@ -67,8 +67,8 @@ impl ClusterCalls {
         id: ShowtimeId,
         consistency: Consistency,
     ) -> Result<Option<Box<ShowtimeTerms>>, CallError> {
-        let answer = self.read_shard_at(id.group(), ShardQuery::Particulars(id), consistency).await?;
-        expect_answer!(answer, ShardAnswer::Particulars(terms) => terms)
+        let answer = self.read_shard_at(id.group(), ShardQuery::Terms(id), consistency).await?;
+        expect_answer!(answer, ShardAnswer::Terms(terms) => terms)
     }
 
     /// The progress of refunds to a showtime's buyers (linearizable read).
@@ -83,8 +83,8 @@ impl ClusterCalls {
         showtime: ShowtimeId,
         days: Vec<Timestamp>,
     ) -> Result<Option<(SalesView, Vec<Money>)>, CallError> {
-        let answer = self.read_shard(showtime.group(), ShardQuery::Takings { showtime, days }).await?;
-        expect_answer!(answer, ShardAnswer::Takings(sales) => sales)
+        let answer = self.read_shard(showtime.group(), ShardQuery::SalesValues { showtime, days }).await?;
+        expect_answer!(answer, ShardAnswer::SalesValues(sales) => sales)
     }
 
     /// The generation of an order's access link (linearizable read). `None` if there is no such order.

@@ -309,8 +309,7 @@ impl GrpcCluster {
         let timeout_ms = u32::try_from(timeout.as_millis()).unwrap_or(u32::MAX);
         let request_id = request_id();
         let body = Some(body);
-        let request =
-            v1::Request { id: 0, group: group.0, patience_ms: timeout_ms, request_id, body, forward, sender: None };
+        let request = v1::Request { id: 0, group: group.0, timeout_ms, request_id, body, forward, sender: None };
         let answer = session.send(request, begun + timeout + Duration::from_millis(100)).await;
         if forward {
             self.record_forwarding(group, address, answer.as_ref().is_ok_and(|it| !it.forwarded_to.is_empty()));

@@ -101,9 +101,9 @@ impl Directory {
             }
             DirectoryQuery::LastBackup => DirectoryAnswer::LastBackup(self.last_backup.get()),
             DirectoryQuery::GroupPlan => DirectoryAnswer::GroupPlan(self.group_plan()),
-            DirectoryQuery::Company(id) => DirectoryAnswer::Company(self.group_occupancy(*id)),
+            DirectoryQuery::GroupOccupancy(id) => DirectoryAnswer::GroupOccupancy(self.group_occupancy(*id)),
             DirectoryQuery::Level => DirectoryAnswer::Level(self.state.level()),
-            DirectoryQuery::Billing(id) => DirectoryAnswer::Billing(self.showtime_schedule(*id).map(Box::new)),
+            DirectoryQuery::Schedule(id) => DirectoryAnswer::Schedule(self.showtime_schedule(*id).map(Box::new)),
             DirectoryQuery::Profiles(wanted) => {
                 let found =
                     wanted.iter().take(PROFILES_MAX).filter_map(|of| Some((*of, self.profiles.get(of)?.clone())));

@@ -22,7 +22,7 @@ impl Directory {
                 has_organisation,
             },
         )?;
-        if let StaffCommand::TurnKeys(args) = command {
+        if let StaffCommand::RotateKeys(args) = command {
             self.store_keys(args.keys.clone(), events);
         }
         Ok(outcome)

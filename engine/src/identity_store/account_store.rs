@@ -31,7 +31,7 @@ const MAILS_PER_HOUR: u64 = 3;
 type Mail = Option<Event>;
 
 fn mail_event((user, mail): (UserId, AccountMail)) -> Event {
-    Event::ErrandAsked { organisation: OrganisationId(0), errand: Box::new(RelayJob::AccountMail(user, mail)) }
+    Event::JobRequested { organisation: OrganisationId(0), relay_job: Box::new(RelayJob::AccountMail(user, mail)) }
 }
 
 fn notice_event(notice: AccountNotice) -> Event {

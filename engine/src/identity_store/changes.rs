@@ -116,7 +116,7 @@ impl Account {
             }
             AccountChange::RemoveLogin(key) => {
                 self.logins.retain(|login| login.key != *key);
-                self.require_verified().map_err(|_| Denial::LastWay)?;
+                self.require_verified().map_err(|_| Denial::LastSignInMethod)?;
             }
             AccountChange::SetAuthenticator(authenticator, session) => {
                 self.check_session(*session)?;

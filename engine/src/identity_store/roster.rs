@@ -139,7 +139,7 @@ impl Roster {
         self.restore.begin(status, keys);
     }
 
-    /// Executes a command. After [`TurnKeys`] the caller installs the new keys.
+    /// Executes a command. After [`RotateKeys`] the caller installs the new keys.
     pub(crate) fn execute(
         &mut self,
         command: &StaffCommand,
@@ -194,13 +194,13 @@ impl Roster {
                 }
                 (common, 0)
             }
-            StaffCommand::TurnKeys(args) => (self.with_rotated_keys(args, context)?, context.keys_version + 1),
+            StaffCommand::RotateKeys(args) => (self.with_rotated_keys(args, context)?, context.keys_version + 1),
         };
         self.common.insert([], common);
         Ok(Outcome::Stored { version })
     }
 
-    fn with_rotated_keys(&self, args: &TurnKeys, context: &DirectoryContext<'_>) -> Result<Common, Refusal> {
+    fn with_rotated_keys(&self, args: &RotateKeys, context: &DirectoryContext<'_>) -> Result<Common, Refusal> {
         let mut common = self.common();
         let now = context.now;
         let (private, public) = &args.operator;
@@ -379,16 +379,16 @@ impl Roster {
                         .collect(),
                 )
             }
-            StaffQuery::Deeds { house: organisation, before, subject, limit } => {
-                StaffAnswer::Deeds(self.audit_log.page(*organisation, *before, subject.as_deref(), *limit))
+            StaffQuery::AuditEntries { organisation, before, subject, limit } => {
+                StaffAnswer::AuditEntries(self.audit_log.page(*organisation, *before, subject.as_deref(), *limit))
             }
-            StaffQuery::Houses => {
+            StaffQuery::TeamSummaries => {
                 let short = |Team { members, retention_months, is_closed, .. }: &Team| TeamSummary {
                     members: members.len() as u64,
                     retention_months: *retention_months,
                     is_closed: *is_closed,
                 };
-                StaffAnswer::Houses(
+                StaffAnswer::TeamSummaries(
                     self.teams
                         .iter()
                         .map(|(&[organisation], team)| (OrganisationId(organisation), short(team)))

@@ -42,7 +42,7 @@ pub(crate) fn api_key(ends_at: Timestamp) -> ApiKey {
 }
 
 /// A key rotation from `version`. The new keys' names are derived from that version.
-pub(crate) fn key_rotation(version: u64, overlap: Option<Millis>) -> TurnKeys {
+pub(crate) fn key_rotation(version: u64, overlap: Option<Millis>) -> RotateKeys {
     let key = |name, algorithm| TokenKey {
         kid: format!("{name}{version}"),
         algorithm,
@@ -51,7 +51,7 @@ pub(crate) fn key_rotation(version: u64, overlap: Option<Millis>) -> TurnKeys {
     };
     let public = OperatorKey { kid: format!("o{version}"), modulus: vec![3], exponent: vec![4], trusted_until: None };
     let keys = vec![key("r", KeyAlgorithm::Rs256), key("e", KeyAlgorithm::Ed25519)];
-    TurnKeys { expected_version: version, keys, operator: (key("o", KeyAlgorithm::Rs256), public), overlap }
+    RotateKeys { expected_version: version, keys, operator: (key("o", KeyAlgorithm::Rs256), public), overlap }
 }
 
 fn password(salt: u8) -> PasswordHash {
@@ -118,7 +118,7 @@ fn global_keys_and_roles_are_operator_only() {
     let revoke = |organisation| DirectoryCommand::RevokeRole(RevokeRole { by, user, expected_version, organisation });
     let org = OrganisationId(1);
     for (command, is_for_operators) in [
-        (staff(StaffCommand::TurnKeys(key_rotation(0, None))), true),
+        (staff(StaffCommand::RotateKeys(key_rotation(0, None))), true),
         (staff(StaffCommand::PutOperatorKey(private, public)), true),
         (DirectoryCommand::RotateTokenKey(RotateTokenKey { expected_version, add: None, retire: None }), true),
         (staff(StaffCommand::Resume(PausedActivity::Refunds)), true),

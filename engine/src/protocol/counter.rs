@@ -244,7 +244,7 @@ pub struct Exchange {
     /// The order.
     pub order: OrderId,
     /// The 1 to 100 lines to void. The buyer must have them, unused.
-    pub spots: Vec<LineId>,
+    pub line_ids: Vec<LineId>,
     /// A counter hold in the same showtime.
     pub hold: HoldId,
     /// Its owner.

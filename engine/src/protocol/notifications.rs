@@ -113,14 +113,14 @@ pub enum RelayJob {
     AccountMail(UserId, crate::AccountMail),
 }
 
-/// Enqueues a relay job by emitting [`ErrandAsked`](crate::Event::ErrandAsked). Returns
+/// Enqueues a relay job by emitting [`JobRequested`](crate::Event::JobRequested). Returns
 /// [`Outcome::Stored`](crate::Outcome::Stored) with the event's sequence number.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct AskErrand {
+pub struct RequestJob {
     /// The organisation.
     pub organisation: OrganisationId,
     /// The job.
-    pub errand: RelayJob,
+    pub relay_job: RelayJob,
 }
 
 /// The maximum number of queue positions that one [`Reachable`] query scans.

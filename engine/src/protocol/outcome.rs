@@ -163,7 +163,7 @@ pub enum Outcome {
         parked: Vec<bool>,
     },
     /// Dead-lettered deliveries are retried or dropped.
-    Mended {
+    DeadLettersResolved {
         /// How many lanes were retried, or how many messages dropped.
         count: u64,
         /// Whether repeating the command would process more.

@@ -65,7 +65,7 @@ pub struct PassTransfer {
     /// Its index among the order's transfers.
     pub number: u32,
     /// The line.
-    pub spot: LineId,
+    pub line_id: LineId,
     /// The sender.
     pub from: PassHolder,
     /// The recipient's address, or [`ERASED_ADDRESS`](crate::ERASED_ADDRESS).
@@ -95,7 +95,7 @@ pub struct CheckIn {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct OrderLine {
     /// The id within the order.
-    pub spot: LineId,
+    pub line_id: LineId,
     /// The price category.
     pub category: CategoryId,
     /// The price at which it was sold, after any discount.
@@ -174,7 +174,7 @@ pub struct Scan {
     /// The order in the code.
     pub order: OrderId,
     /// The line in the code.
-    pub spot: LineId,
+    pub line_id: LineId,
     /// The generation in the code; `None` if staff found the pass by name.
     pub generation: Option<u16>,
     /// What to record.
@@ -228,7 +228,7 @@ pub struct ScanConflict {
     /// The order.
     pub order: OrderId,
     /// The line.
-    pub spot: LineId,
+    pub line_id: LineId,
     /// The offline check-in.
     pub scan: CheckIn,
     /// Why it would have been refused.
@@ -273,7 +273,7 @@ pub struct ListedPass {
     /// The order.
     pub order: OrderId,
     /// The line.
-    pub spot: LineId,
+    pub line_id: LineId,
     /// The current generation.
     pub generation: u16,
     /// The state.
@@ -322,7 +322,7 @@ pub struct TransferPass {
     /// The order.
     pub order: OrderId,
     /// The line.
-    pub spot: LineId,
+    pub line_id: LineId,
     /// The sender, who must have the pass.
     pub from: PassHolder,
     /// The recipient's address.
@@ -371,7 +371,7 @@ pub struct ReturnPasses {
     /// The order's buyer.
     pub user: UserId,
     /// 1 to 1,000 lines.
-    pub spots: Vec<LineId>,
+    pub line_ids: Vec<LineId>,
 }
 
 /// Refunds particular passes on the organiser's behalf, even used or transferred ones, and puts their places on sale
@@ -381,7 +381,7 @@ pub struct RefundPasses {
     /// The order.
     pub order: OrderId,
     /// 1 to 1,000 lines.
-    pub spots: Vec<LineId>,
+    pub line_ids: Vec<LineId>,
     /// At most 200 characters.
     pub reason: String,
 }

@@ -135,7 +135,7 @@ pub struct OpenPayment {
     /// The id under which the payment will be recorded.
     pub payment: PaymentId,
     /// The payment account: 1 to [`PAYMENT_METHOD_LEN_MAX`](crate::PAYMENT_METHOD_LEN_MAX) bytes.
-    pub way: String,
+    pub payment_method: String,
 }
 
 /// Records that all or part of an order's planned refund is about to be requested from the provider. Staff can then no
@@ -150,7 +150,7 @@ pub struct OpenRefund {
     /// The payment to refund. `None` lets the provider choose.
     pub of: Option<PaymentId>,
     /// The payment account.
-    pub way: String,
+    pub payment_method: String,
     /// The amount, at most that of the planned refund.
     pub amount: Money,
 }
@@ -173,13 +173,13 @@ pub struct NoteTransaction {
     /// leaves it to the organisation.
     pub state: Option<TransactionState>,
     /// When a gateway should next poll the provider.
-    pub look_at: Option<Timestamp>,
+    pub poll_at: Option<Timestamp>,
 }
 
 /// Compare-and-swap on a transaction's memo. Returns [`Outcome::Transacted`](crate::Outcome::Transacted) whether or not
 /// the memo matched `from`.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct SwapMemo {
+pub struct CompareAndSwapMemo {
     /// The order.
     pub order: OrderId,
     /// The transaction.
@@ -279,7 +279,7 @@ pub struct RecordOwnRefund {
     /// The amount, at most what is due.
     pub amount: Money,
     /// The payment method.
-    pub way: String,
+    pub payment_method: String,
     /// When the refund was paid. A future time is clamped to now.
     pub at: Timestamp,
     /// The organisation's own reference.
@@ -369,7 +369,7 @@ pub struct MoneyView {
     /// The order.
     pub order: OrderView,
     /// Its transactions.
-    pub dealings: PaymentHistory,
+    pub payment_history: PaymentHistory,
     /// The pending payment and the time of its latest attempt.
     pub payment: Option<(PaymentId, Timestamp)>,
     /// The next refund.
@@ -379,7 +379,7 @@ pub struct MoneyView {
 impl MoneyView {
     /// A hash of the order's money, for [`ParkRefund`](crate::ParkRefund).
     pub fn fingerprint(&self) -> u64 {
-        let money = (&self.order.payments, self.order.refund_due, &self.dealings, self.refund);
+        let money = (&self.order.payments, self.order.refund_due, &self.payment_history, self.refund);
         Sha256::digest(crate::codec::encode(&money)).iter().take(8).fold(0, |hash, &byte| hash << 8 | u64::from(byte))
     }
 }
@@ -470,7 +470,7 @@ pub struct LedgerLine {
     /// The amount, positive if the organisation received it.
     pub amount: Money,
     /// The payment method or account.
-    pub way: String,
+    pub payment_method: String,
     /// The provider's reference.
     pub reference: String,
     /// The provider's charge id.

@@ -156,7 +156,7 @@ pub struct QuoteRequest {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct QuotedLine {
     /// The place.
-    pub spot: LineId,
+    pub line_id: LineId,
     /// Its category.
     pub category: CategoryId,
     /// Its type.

@@ -4,7 +4,7 @@
 //!   log ──▶ relay ──▶ receiver             LeaseSink, then AcknowledgeLeased repeatedly
 //!             │ fails    ▲
 //!             ▼          │ retry
-//!           parked lane ─┘                 ParkDeliveries; MendLanes to retry or drop manually
+//!           parked lane ─┘                 ParkDeliveries; ResolveDeadLetters to retry or drop manually
 //! ```
 
 use crate::{EventRecord, Sequence, ShowtimeId, Timestamp};
@@ -101,7 +101,7 @@ pub struct LaneProgress {
     /// The delivered messages. They leave the lane and reset its failure count. An empty lane is removed.
     pub delivered: Vec<OutboxMessageId>,
     /// Set if the next message failed.
-    pub setback: Option<DeliveryFailure>,
+    pub delivery_failure: Option<DeliveryFailure>,
 }
 
 /// A delivery attempt. A group retains the latest attempts for each receiver.
@@ -110,7 +110,7 @@ pub struct DeliveryAttempt {
     /// The receiver.
     pub receiver: u64,
     /// The message.
-    pub parcel: OutboxMessage,
+    pub outbox_message: OutboxMessage,
     /// The time of the attempt, by the relay's clock.
     pub at: Timestamp,
     /// How long it took, in milliseconds.
@@ -140,9 +140,9 @@ pub struct ParkDelivery {
     /// The lane.
     pub lane: Lane,
     /// The messages, at least one.
-    pub parcels: Vec<OutboxMessage>,
+    pub outbox_messages: Vec<OutboxMessage>,
     /// The failure. A lane that is already dead-lettered keeps its existing failure.
-    pub setback: DeliveryFailure,
+    pub delivery_failure: DeliveryFailure,
 }
 
 /// Selects dead-lettered lanes of a sink.
@@ -168,9 +168,9 @@ pub enum DeadLetterAction {
 }
 
 /// Retries or drops dead letters. One command changes a bounded number of lanes or messages, and returns
-/// [`Outcome::Mended`](crate::Outcome::Mended).
+/// [`Outcome::DeadLettersResolved`](crate::Outcome::DeadLettersResolved).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct MendLanes {
+pub struct ResolveDeadLetters {
     /// The sink.
     pub sink: String,
     /// The lanes.
@@ -188,7 +188,7 @@ pub struct Redeliver {
     /// The receiver.
     pub receiver: u64,
     /// The message.
-    pub parcel: OutboxMessageId,
+    pub outbox_message: OutboxMessageId,
 }
 
 /// A sink lease, with the position from which the relay resumes.
@@ -275,14 +275,14 @@ pub struct LaneView {
     /// The number of failures since the lane was dead-lettered.
     pub failures: u32,
     /// The last failure and the next retry time.
-    pub setback: DeliveryFailure,
+    pub delivery_failure: DeliveryFailure,
 }
 
 /// The messages at the front of a dead-lettered lane.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ParkedView {
     /// The messages in delivery order. Empty if the lane is not dead-lettered.
-    pub parcels: Vec<OutboxMessage>,
+    pub outbox_messages: Vec<OutboxMessage>,
     /// As in [`LaneView`].
     pub failures: u32,
 }

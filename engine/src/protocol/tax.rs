@@ -56,7 +56,7 @@ pub enum ReceiptKind {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ReceiptLine {
     /// The ticket. `None` for a refund that names no ticket.
-    pub spot: Option<LineId>,
+    pub line_id: Option<LineId>,
     /// The name of the ticket type at that time. Empty for the full price.
     pub type_name: String,
     /// The amount including tax, in minor units.

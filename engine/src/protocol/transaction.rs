@@ -40,7 +40,7 @@ pub struct Transaction {
     /// The current state.
     pub state: TransactionState,
     /// The name of the provider account, or the organisation's manual payment method.
-    pub way: String,
+    pub payment_method: String,
     /// The requested amount or, once the transaction is done, the actual amount.
     pub amount: Money,
     /// The original payment of a refund or dispute.
@@ -71,7 +71,7 @@ impl Transaction {
             id,
             kind,
             state,
-            way: payment_method,
+            payment_method,
             amount,
             of: Default::default(),
             begun_at,
@@ -92,7 +92,7 @@ impl Transaction {
     /// Whether this is a bank transfer, or a refund that no provider knows.
     pub fn is_manual(&self) -> bool {
         match self.kind {
-            TransactionKind::Payment => self.way == BY_TRANSFER,
+            TransactionKind::Payment => self.payment_method == BY_TRANSFER,
             TransactionKind::Refund => self.of.is_none() && self.reference.is_empty(),
             TransactionKind::Dispute | TransactionKind::OutsideRefund => false,
         }

@@ -309,7 +309,7 @@ impl Shard {
             let mut transactions = self.transactions.of(order.order).into_iter().flat_map(|it| &it.transactions);
             let is_covered = order.captured.amount >= order.total.amount;
             let has_added_up = transactions.any(|it| {
-                [BY_TRANSFER, crate::BY_CASH, crate::BY_TERMINAL].contains(&&*it.way)
+                [BY_TRANSFER, crate::BY_CASH, crate::BY_TERMINAL].contains(&&*it.payment_method)
                     && (is_covered || it.is_reversed())
             });
             let is_within_total = order.total.amount >= price.amount || self.has_exchanged_lines(order.order);

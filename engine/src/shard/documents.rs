@@ -93,7 +93,7 @@ impl Shard {
         let issued = self.receipts.of(id);
         let mut sums = BTreeMap::<_, i64>::new();
         for line in issued.iter().flat_map(|it| &it.lines) {
-            *sums.entry((line.rate, line.spot, &line.type_name)).or_default() += line.gross;
+            *sums.entry((line.rate, line.line_id, &line.type_name)).or_default() += line.gross;
         }
         let mut lines = Vec::new();
         for total in self.receipts.balance_of(id).into_iter().filter(|it| it.gross > 0) {
@@ -102,12 +102,12 @@ impl Shard {
                 .filter(|(key, sum)| key.0 == total.rate && **sum > 0)
                 .map(|(key, sum)| (*key, *sum))
                 .unzip();
-            for ((rate, spot, name), gross) in tickets.into_iter().zip(allocate(total.gross, &weights)) {
-                lines.push(ReceiptLine { spot, type_name: name.clone(), gross, rate });
+            for ((rate, line_id, name), gross) in tickets.into_iter().zip(allocate(total.gross, &weights)) {
+                lines.push(ReceiptLine { line_id, type_name: name.clone(), gross, rate });
             }
         }
         let sold_by = |line: &ReceiptLine| {
-            let is_same = |it: &ReceiptLine| (it.spot, it.rate) == (line.spot, line.rate);
+            let is_same = |it: &ReceiptLine| (it.line_id, it.rate) == (line.line_id, line.rate);
             issued.iter().rposition(|it| it.kind == ReceiptKind::Sale && it.lines.iter().any(is_same))
         };
         let sales: BTreeSet<usize> = lines.iter().filter_map(sold_by).collect();

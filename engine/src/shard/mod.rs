@@ -472,7 +472,7 @@ impl StateMachine for Shard {
         // original reply.
         let has_ticket = match &args.command {
             ShardCommand::JoinQueue(join) => self.showtime(join.showtime).ok()?.queue.ticket_of(join.user).is_some(),
-            ShardCommand::People(args) => match **args {
+            ShardCommand::Identity(args) => match **args {
                 crate::IdentityCommand::Qualify { showtime, user, .. } => {
                     self.showtime(showtime).ok()?.queue.ticket_of(user).is_some()
                 }

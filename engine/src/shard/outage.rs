@@ -144,7 +144,7 @@ impl Shard {
                 ShardAnswer::Ticket(Some(ticket)) => shift.apply_to_ticket(ticket),
                 ShardAnswer::Order(Some(order)) => shift.apply_to_order(order),
                 ShardAnswer::Bought(Some(bought)) => shift.apply_to_order(&mut bought.order),
-                ShardAnswer::Belongings(found) => found.orders.iter_mut().for_each(|order| shift.apply_to_order(order)),
+                ShardAnswer::Holdings(found) => found.orders.iter_mut().for_each(|order| shift.apply_to_order(order)),
                 _ => {}
             }
         }

@@ -24,14 +24,14 @@ impl Shard {
         let queue_of = |id: &ShowtimeId| self.showtimes.get(&self.queue_of(*id));
         QueryStep::Answer(match query {
             ShardQuery::Report(id) => return self.report(*id),
-            ShardQuery::Belongings(user) => {
+            ShardQuery::Holdings(user) => {
                 return self.holdings(
                     self.identity.with_merged_guests(*user).collect(),
                     None,
                     BuyerHoldings::default(),
                 );
             }
-            ShardQuery::People(query) => return self.query_identity(query),
+            ShardQuery::Identity(query) => return self.query_identity(query),
             &ShardQuery::Openings(until) => return self.openings(until, None, Vec::new()),
             ShardQuery::Beacons => return self.planned_beacons(None, Vec::new()),
             ShardQuery::Orders(filter) => return self.find_orders(filter, OrderKey::default(), |_, _| true),
@@ -44,9 +44,9 @@ impl Shard {
                 ShardAnswer::OrderChanges(self.order_changes(organisation, after, limit))
             }
             ShardQuery::Sales { showtime, days } => return self.sales(*showtime, days),
-            ShardQuery::Takings { showtime, days } => return self.sales_with_revenue(*showtime, days),
+            ShardQuery::SalesValues { showtime, days } => return self.sales_with_revenue(*showtime, days),
             ShardQuery::Repayment(id) => return self.refund_progress(*id),
-            ShardQuery::Particulars(id) => ShardAnswer::Particulars(of(id).map(|showtime| Box::new(showtime.terms()))),
+            ShardQuery::Terms(id) => ShardAnswer::Terms(of(id).map(|showtime| Box::new(showtime.terms()))),
             &ShardQuery::Link(order) => ShardAnswer::Link(self.link_generation(order).ok()),
             &ShardQuery::Picture(organisation, event) => {
                 ShardAnswer::Picture(self.pictures.get(organisation, event).cloned())
@@ -62,8 +62,8 @@ impl Shard {
             ShardQuery::Sinks(only) => ShardAnswer::Sinks(self.sinks_view(only.as_deref())),
             ShardQuery::Lanes(filter) => ShardAnswer::Lanes(self.lane_views(filter)),
             ShardQuery::Parked { sink, lane, limit } => ShardAnswer::Parked(self.parked_view(sink, *lane, *limit)),
-            ShardQuery::Tries { sink, receiver } => {
-                ShardAnswer::Tries(self.relays.attempts_of(sink, *receiver).to_vec())
+            ShardQuery::DeliveryAttempts { sink, receiver } => {
+                ShardAnswer::DeliveryAttempts(self.relays.attempts_of(sink, *receiver).to_vec())
             }
             &ShardQuery::Reachable { showtime, from, to } => return self.reachable(showtime, from, to),
             &ShardQuery::BuyerContact(id, user) => {
@@ -308,7 +308,7 @@ impl Shard {
         }
         found.places.sort_unstable();
         found.places.dedup();
-        QueryStep::Answer(ShardAnswer::Belongings(Box::new(found)))
+        QueryStep::Answer(ShardAnswer::Holdings(Box::new(found)))
     }
 
     /// Adds a buyer's holdings in one showtime, and returns the query cost.

@@ -143,7 +143,7 @@ impl Shard {
             let ticket_type = price.ticket_type.find_in(self.pricing.types_of(order.showtime));
             let type_name = self.sold_type(order, line_id, price.ticket_type).name.to_owned();
             let rate = ticket_type.and_then(|it| it.tax_rate).or(own_rate).unwrap_or(terms.rate);
-            ReceiptLine { spot: Some(line_id), type_name, gross, rate }
+            ReceiptLine { line_id: Some(line_id), type_name, gross, rate }
         });
         let lines = lines.collect();
         self.store_line_prices(id);
@@ -171,7 +171,7 @@ impl Shard {
         if self.undocumented(id) > 0 {
             let lines = self.receipts.of(id).iter().flat_map(|it| &it.lines);
             let of_tickets: i64 =
-                lines.filter(|line| tickets.iter().any(|it| Some(it.id) == line.spot)).map(|it| it.gross).sum();
+                lines.filter(|line| tickets.iter().any(|it| Some(it.id) == line.line_id)).map(|it| it.gross).sum();
             let without_receipt =
                 (amount - of_tickets.clamp(0, self.receipts.gross_of(id))).clamp(0, self.undocumented(id));
             self.attributes_mut(id).undocumented -= without_receipt;
@@ -189,7 +189,7 @@ impl Shard {
         let mut rest = amount;
         for &CreditedLine { id: line_id, price } in tickets {
             let mut all = sales().rev().flat_map(|receipt| receipt.lines.iter().map(move |line| (receipt, line)));
-            let Some((receipt, line)) = all.find(|(_, line)| line.spot == Some(line_id)) else { continue };
+            let Some((receipt, line)) = all.find(|(_, line)| line.line_id == Some(line_id)) else { continue };
             let left = left.entry(line.rate).or_default();
             let gross = price.min(*left).min(rest);
             *left -= gross;
@@ -199,7 +199,7 @@ impl Shard {
         }
         let shares = allocate(rest, &left.values().copied().collect::<Vec<_>>());
         for (&rate, gross) in left.keys().zip(shares).filter(|(_, gross)| *gross > 0) {
-            lines.push(ReceiptLine { spot: None, type_name: String::new(), gross: -gross, rate });
+            lines.push(ReceiptLine { line_id: None, type_name: String::new(), gross: -gross, rate });
             corrects.extend(sales().rfind(|it| it.taxes.iter().any(|it| it.rate == rate)).map(|it| &it.number));
         }
         let corrects = corrects.into_iter().cloned().collect();

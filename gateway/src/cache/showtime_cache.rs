@@ -347,7 +347,7 @@ impl ShowtimeCache {
                 feeds.insert(group, feed);
             }
         }
-        showtime.seats_ready(self.config.read_patience).await?;
+        showtime.seats_ready(self.config.read_timeout).await?;
         Ok(showtime)
     }
 

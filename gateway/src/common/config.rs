@@ -25,9 +25,9 @@ pub struct GatewayConfig {
     /// Where to run CPU-heavy work, such as RSA signing and parsing large seating plans.
     pub heavy_work: HeavyWork,
     /// Timeout for a command, including finding the leader.
-    pub write_patience: Duration,
+    pub command_timeout: Duration,
     /// Timeout for a query.
-    pub read_patience: Duration,
+    pub read_timeout: Duration,
     /// Timeout for any request, including reading its body. [`provider_timeout`](Self::provider_timeout) is derived
     /// from it.
     pub request_timeout: Duration,
@@ -101,8 +101,8 @@ impl Default for GatewayConfig {
             token_leeway: Duration::from_secs(5),
             first_token_keys: None,
             heavy_work: HeavyWork::Pool(std::thread::available_parallelism().map_or(2, |cores| cores.get().max(2))),
-            write_patience: Duration::from_secs(5),
-            read_patience: Duration::from_secs(2),
+            command_timeout: Duration::from_secs(5),
+            read_timeout: Duration::from_secs(2),
             request_timeout: Duration::from_secs(20),
             requests_max: 4_096,
             connections_max: 20_000,

@@ -14,7 +14,7 @@ pub(crate) fn dead_letters_body(found: DeadLetters) -> DeadLettersBody {
         given_up,
     };
     let lanes = found.lanes.into_iter().map(|DeadLetterLane { sink, id, view }| {
-        let LaneView { lane, len, kind, since, setback: failure, .. } = view;
+        let LaneView { lane, len, kind, since, delivery_failure: failure, .. } = view;
         let is_of_order = [sinks::MAIL, sinks::MAIL_NEWS].contains(&sink.as_str()) && lane.showtime.is_some();
         LaneBody {
             lane_id: id.to_string(),

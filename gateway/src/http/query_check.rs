@@ -45,7 +45,7 @@ pub(super) fn require_valid_query(parts: &Parts) -> Result<(), Problem> {
 /// payment providers have parameters that others define.
 pub(super) fn warns(path: &str, who: Who) -> bool {
     let unchecked = ["/queue", "/holds", "/seats", "/live", "/auth/", "/webhooks/"];
-    let is_for_buyers = matches!(who, Who::Anybody | Who::Owner | Who::OwnerOrHouse);
+    let is_for_buyers = matches!(who, Who::Anybody | Who::Owner | Who::OwnerOrOrganisation);
     is_for_buyers && path.starts_with("/api/v1/") && !unchecked.iter().any(|part| path.contains(part))
 }
 

@@ -55,10 +55,9 @@ macro_rules! table {
         }
     };
     // A release fixed the names of these two variants.
-    (@who Organisation) => { vestibule_api::rights::Who::House };
-    (@who OwnerOrOrganisation) => { vestibule_api::rights::Who::OwnerOrHouse };
-    (@who House) => { compile_error!("write `Organisation(scope)`") };
-    (@who OwnerOrHouse) => { compile_error!("write `OwnerOrOrganisation(scope)`") };
+    (@who Organisation) => { vestibule_api::rights::Who::Organisation };
+    (@who OwnerOrOrganisation) => { vestibule_api::rights::Who::OwnerOrOrganisation };
+    (@who OwnerOrOrganisation) => { compile_error!("write `OwnerOrOrganisation(scope)`") };
     (@who $who:ident) => { vestibule_api::rights::Who::$who };
     (@need Organisation) => { compile_error!("an organisation route needs a scope") };
     (@need OwnerOrOrganisation) => { compile_error!("an organisation route needs a scope") };
@@ -136,7 +135,7 @@ async fn guard(
 ) -> Result<Response, Problem> {
     let (mut parts, body) = request.into_parts();
     // On the routes of an order, the buyer's cookie counts. Ticket types take the organiser's too.
-    let signed_in = if who == Who::OwnerOrHouse && !matches!(need, Some((Scope::Sales, _))) {
+    let signed_in = if who == Who::OwnerOrOrganisation && !matches!(need, Some((Scope::Sales, _))) {
         None
     } else {
         session::organiser(&app, &parts).await?
@@ -146,7 +145,7 @@ async fn guard(
         None => (Caller::from_request_parts(&mut parts, &app).await?, None),
     };
     let caller = match (who, need) {
-        (Who::OwnerOrHouse, Some((scope, _)))
+        (Who::OwnerOrOrganisation, Some((scope, _)))
             if caller.require_scope(scope).is_err() && !matches!(caller.via, AuthSource::Key(_)) =>
         {
             if caller.organiser().is_ok() { caller.as_customer() } else { caller }
@@ -160,7 +159,7 @@ async fn guard(
         (_, Some((scope, _))) => caller.require_scope(scope).map(|_| caller)?,
         _ => caller.admin().map(|()| caller)?,
     };
-    if who != Who::OwnerOrHouse || caller.organiser().is_ok() {
+    if who != Who::OwnerOrOrganisation || caller.organiser().is_ok() {
         query_check::require_valid_query(&parts)?;
     }
     parts.extensions.insert(caller);

@@ -71,7 +71,7 @@ pub(super) async fn show_part(
 async fn render_page(mailbox: &Mailbox, visit: Visit, open: Option<(String, Arc<Email>)>) -> Result<Response, Problem> {
     let row = |(id, letter): &(String, Arc<Email>)| MailRow {
         id: id.clone(),
-        from: letter.house.clone(),
+        from: letter.from_name.clone(),
         to: letter.to.clone(),
         subject: letter.subject.clone(),
         at: moment(letter.written_at, None),

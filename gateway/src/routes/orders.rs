@@ -179,7 +179,7 @@ pub(super) fn pass_body(
         let price = received.is_none().then(|| line.price.into());
         SeatBody { price, ..listed }
     };
-    let (seat, area) = match pass.spot {
+    let (seat, area) = match pass.place {
         PassPlace::Seat(id) => {
             let seat = layout.index.label(id).zip(layout.index.category(id));
             (seat.map(|(label, category)| named(label, category)), None)

@@ -25,7 +25,7 @@ pub(super) async fn transfer(
     Body(input): Body<PassTransferInput>,
 ) -> Result<Response, Problem> {
     let access = app.passes.access_to_pass(caller, id).await?;
-    let written = app.passes.transfer_pass(&access, id.spot, (&input.email, language), &key).await?;
+    let written = app.passes.transfer_pass(&access, id.line_id, (&input.email, language), &key).await?;
     pass_response(&app, &access, id, written).await
 }
 
@@ -38,7 +38,7 @@ pub(super) async fn cancel_transfer(
     _: NoBody,
 ) -> Result<Response, Problem> {
     let access = app.passes.access_to_pass(caller, id).await?;
-    let written = app.passes.cancel_pass_transfer(&access, id.spot, &key).await?;
+    let written = app.passes.cancel_pass_transfer(&access, id.line_id, &key).await?;
     pass_response(&app, &access, id, written).await
 }
 
@@ -63,7 +63,7 @@ pub(super) async fn forward(
     Body(input): Body<PassForwardInput>,
 ) -> Result<Response, Problem> {
     let access = app.passes.access_as_recipient(id, &input.token).await?;
-    let written = app.passes.transfer_pass(&access, id.spot, (&input.email, language), &key).await?;
+    let written = app.passes.transfer_pass(&access, id.line_id, (&input.email, language), &key).await?;
     pass_response(&app, &access, id, written).await
 }
 
@@ -75,7 +75,7 @@ pub(super) async fn cancel_forward(
     Body(input): Body<PassTokenInput>,
 ) -> Result<Response, Problem> {
     let access = app.passes.access_as_recipient(id, &input.token).await?;
-    let written = app.passes.cancel_pass_transfer(&access, id.spot, &key).await?;
+    let written = app.passes.cancel_pass_transfer(&access, id.line_id, &key).await?;
     pass_response(&app, &access, id, written).await
 }
 
@@ -87,7 +87,7 @@ async fn pass_response(
     written: WriteResult<()>,
 ) -> Result<Response, Problem> {
     let (here, found) = app.passes.get_passes(access).await?;
-    let pass = found.passes.into_iter().find(|it| it.pass.spot.id() == id.spot);
+    let pass = found.passes.into_iter().find(|it| it.pass.place.id() == id.line_id);
     let pass = pass.ok_or_else(|| Problem::new(vestibule_api::Code::NoSuchPass, "the order has no such pass"))?;
     Ok(replayed(json(StatusCode::OK, &pass_body(pass, &here, access.received()))?, written.replayed))
 }

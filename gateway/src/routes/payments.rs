@@ -133,7 +133,7 @@ pub(super) async fn transactions(
     let here = app.checkout.get_order(caller, id).await?;
     let money = app.bank_transfers.get_order_payment_status(&here, false).await?;
     let is_staff = caller.is_staff_of(here.showtime.info.organisation);
-    let items = money.view.dealings.transactions.iter().map(|it| TransactionBody::new(it, is_staff)).collect();
+    let items = money.view.payment_history.transactions.iter().map(|it| TransactionBody::new(it, is_staff)).collect();
     json(StatusCode::OK, &TransactionList { items, transfer: money.transfer.and_then(transfer_body) })
 }
 

@@ -65,7 +65,6 @@ async fn difference_list(
             new: describe(&it.new, layout),
             conflict: it.conflict.map(str::to_owned),
             possible: it.is_possible,
-            ..DifferenceBody::default()
         })
     });
     let mut list = DifferenceList::from_iter(bodies);

@@ -45,7 +45,6 @@ fn flow_control_body(flow: WebhookFlow) -> FlowControlBody {
         ordering: if flow.is_ordered_per_order { WebhookOrdering::Order } else { WebhookOrdering::Showtime },
         per_second: flow.per_second,
         max_connections: flow.max_connections,
-        ..FlowControlBody::default()
     }
 }
 

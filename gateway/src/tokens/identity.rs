@@ -13,7 +13,7 @@ use serde::{Serialize, de::DeserializeOwned};
 use std::sync::Arc;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    Millis, RequestId, Role, StaffAnswer, StaffCommand, StaffQuery, Timestamp, TokenKey, TurnKeys, UserId, codec,
+    Millis, RequestId, Role, RotateKeys, StaffAnswer, StaffCommand, StaffQuery, Timestamp, TokenKey, UserId, codec,
     fingerprint,
 };
 
@@ -99,7 +99,7 @@ impl Tokens {
         }
         let made = self.pool.run(move || Ok((generate_keys(now)?, generate_operator_key(now)?))).await?;
         let (keys, operator) = made.map_err(|error: super::key_ring::KeyError| ServiceError::internal(error))?;
-        let command = StaffCommand::TurnKeys(TurnKeys { expected_version: set.version, keys, operator, overlap });
+        let command = StaffCommand::RotateKeys(RotateKeys { expected_version: set.version, keys, operator, overlap });
         self.cluster.staff(RequestId(self.ids.draw()), command).await?;
         self.reload().await.map(|_| true)
     }

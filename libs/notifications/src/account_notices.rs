@@ -83,7 +83,7 @@ impl Composer {
                 TicketRef::Transfer(id, number) => {
                     let Some(lines) = self.cluster().order_lines(id).await? else { continue };
                     let Some(transfer) = lines.transfers.get(number as usize) else { continue };
-                    let path = received_pass_path(id, transfer.spot, &keys.1.transfer_token(id, transfer));
+                    let path = received_pass_path(id, transfer.line_id, &keys.1.transfer_token(id, transfer));
                     let email = transfer.email.clone();
                     let showtime = lines.showtime;
                     links.push(TicketLink { email, showtime, path, is_unpaid: false });

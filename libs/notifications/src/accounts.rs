@@ -69,7 +69,7 @@ impl Composer {
             let (token, secret) = self.generate_token(&user.0.to_be_bytes());
             let change =
                 IdentityCommand::Change(user, AccountChange::PutLink(purpose, secret, AddressKey::of_mail(to)));
-            if !is_stored(self.cluster().people(home, self.request(), change).await)? {
+            if !is_stored(self.cluster().identity(home, self.request(), change).await)? {
                 return Ok(None);
             }
             path = format!("{path}/{token}");

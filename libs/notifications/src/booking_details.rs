@@ -161,7 +161,7 @@ impl Adjustments {
         let void = lines.filter(|line| line.state == vestibule_engine::LineState::Void);
         Self {
             discount: label.map(|label| (label, words.money_column(&money_view(Money { amount, ..order.total })))),
-            void_places: void.filter_map(|line| Some(place_of(line.spot.into(), seating, words)?.0)).collect(),
+            void_places: void.filter_map(|line| Some(place_of(line.line_id.into(), seating, words)?.0)).collect(),
         }
     }
 }
@@ -198,10 +198,10 @@ pub(crate) fn tickets(
 ) -> Vec<Ticket> {
     let ShowtimeSeats { map, index, .. } = seating;
     let words = Words::of(language);
-    let seat_of = |pass: &Pass| if let PassPlace::Seat(seat) = pass.spot { Some(seat) } else { None };
+    let seat_of = |pass: &Pass| if let PassPlace::Seat(seat) = pass.place { Some(seat) } else { None };
     passes.sort_by_cached_key(|it| seat_of(&it.pass).map(|seat| seats::listed_at(map, index, seat)));
     let ticket = |OrderPass { pass, number, line, .. }| {
-        let (place, category) = place_of(pass.spot, seating, words)?;
+        let (place, category) = place_of(pass.place, seating, words)?;
         let kind = seat_of(&pass).and_then(|seat| seats::kind_of(map, index, seat));
         let mark = kind
             .map(|kind| words.word(if kind == SeatKind::Wheelchair { "pass-wheelchair" } else { "pass-companion" }));

@@ -115,7 +115,7 @@ impl Composer {
         let has_sent_tickets = passes.iter().any(|it| it.is_valid() && it.sent.is_some());
         let had_tickets = order.state == OrderState::Completed || bought.refunded != Default::default();
         Ok(BookingDetails {
-            organisation: reader.organisation(seating.house).await?,
+            organisation: reader.organisation(seating.organisation).await?,
             language,
             now: self.now(),
             show,

@@ -52,7 +52,7 @@ pub struct Email {
     /// The recipient's name.
     pub to_name: Option<String>,
     /// The name of the sender.
-    pub house: String,
+    pub from_name: String,
     /// The organisation's email address.
     pub reply_to: Option<String>,
     /// Its language.
@@ -353,7 +353,7 @@ impl Email {
         Ok(Self {
             to,
             to_name: None,
-            house: organisation.name.clone(),
+            from_name: organisation.name.clone(),
             reply_to: organisation.text("email").map(str::to_owned),
             language: view.language,
             subject: view.subject.clone(),

@@ -39,7 +39,7 @@ impl Composer {
             Event::TicketsRequested { .. }
             | Event::TicketsReleased { .. }
             | Event::BuyerInformed { news: News::Reminder | News::Message(_), .. } => PaymentHistory::default(),
-            _ => self.cluster().order_payments(id).await?.map(|view| view.dealings).unwrap_or_default(),
+            _ => self.cluster().order_payments(id).await?.map(|view| view.payment_history).unwrap_or_default(),
         };
         // Most unpaid orders and card refunds need no email, so return before loading more data.
         let has_paid = order.payments.iter().any(|it| it.outcome == PaymentOutcome::Succeeded && it.at <= record.at);
@@ -130,9 +130,9 @@ impl Composer {
 
 /// A refund that staff have paid themselves, unless they have reversed the entry since.
 fn manual_refund(history: &PaymentHistory, id: PaymentId) -> Option<&Transaction> {
-    history
-        .get(id)
-        .filter(|it| it.state == TransactionState::Done && [BY_TRANSFER, BY_CASH, BY_TERMINAL].contains(&&*it.way))
+    history.get(id).filter(|it| {
+        it.state == TransactionState::Done && [BY_TRANSFER, BY_CASH, BY_TERMINAL].contains(&&*it.payment_method)
+    })
 }
 
 /// An order as it is now, and the time of the event that the email is about.
@@ -192,7 +192,7 @@ impl OrderFacts<'_> {
                 None => self.notice("order-canceled", vec![words.word("email-do-not-pay")]),
             },
             Event::PaymentRefunded { refund, amount, .. } => {
-                let key = match manual_refund(self.history, refund)?.way.as_str() {
+                let key = match manual_refund(self.history, refund)?.payment_method.as_str() {
                     BY_CASH => "email-sent-cash",
                     BY_TERMINAL => "email-sent-terminal",
                     _ => "email-sent",
@@ -307,9 +307,11 @@ impl OrderFacts<'_> {
         let mut live = all.filter(|it| !matches!(it.state, TransactionState::Failed | TransactionState::Ended));
         if live.clone().any(|it| matches!(it.kind, TransactionKind::Dispute | TransactionKind::OutsideRefund)) {
             RepaymentRoute::Withdrawn
-        } else if live.clone().any(|it| it.kind == TransactionKind::Payment && it.way == BY_TRANSFER) {
+        } else if live.clone().any(|it| it.kind == TransactionKind::Payment && it.payment_method == BY_TRANSFER) {
             RepaymentRoute::Manual
-        } else if live.any(|it| it.kind == TransactionKind::Payment && [BY_CASH, BY_TERMINAL].contains(&&*it.way)) {
+        } else if live
+            .any(|it| it.kind == TransactionKind::Payment && [BY_CASH, BY_TERMINAL].contains(&&*it.payment_method))
+        {
             RepaymentRoute::Counter
         } else {
             RepaymentRoute::Provider

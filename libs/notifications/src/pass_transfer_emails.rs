@@ -34,8 +34,8 @@ impl TransferFacts {
 
     /// Whether the pass is valid, and the recipient has it or can accept it.
     fn is_live(&self) -> bool {
-        let PassTransfer { number, spot: line_id, .. } = self.transfer;
-        self.lines.lines.iter().find(|line| line.spot == line_id).is_some_and(|line| {
+        let PassTransfer { number, line_id, .. } = self.transfer;
+        self.lines.lines.iter().find(|line| line.line_id == line_id).is_some_and(|line| {
             line.state.is_valid()
                 && (line.holder == PassHolder::Recipient(number) || line.pending_transfer == Some(number))
         })
@@ -60,13 +60,13 @@ impl Composer {
         let info = reader.showtime_info(lines.showtime).await?;
         let keys = reader.keys().await?;
         // An invitation has no ticket yet, but must name a day ticket's own day.
-        let categories = lines.lines.iter().filter(|it| it.spot == transfer.spot).map(|it| it.category);
+        let categories = lines.lines.iter().filter(|it| it.line_id == transfer.line_id).map(|it| it.category);
         let show = Show::new(&info, format!("{order}@{}", self.host())).for_places(&info, categories);
         let passes = keys.0.of_lines(lines, PassHolder::Recipient(transfer.number))?;
         let passes = passes.into_iter().filter(|_| !show.is_canceled).collect();
-        let path = received_pass_path(order, transfer.spot, &keys.1.transfer_token(order, transfer));
+        let path = received_pass_path(order, transfer.line_id, &keys.1.transfer_token(order, transfer));
         let booking = BookingDetails {
-            organisation: reader.organisation(seating.house).await?,
+            organisation: reader.organisation(seating.organisation).await?,
             language,
             now: self.now(),
             show,
@@ -125,7 +125,8 @@ impl Composer {
         };
         let place = self.place_name(&facts, booking.language).await?;
         let say = |key| vec![booking.words().say(key, &[("email", &transfer.email), ("seat", &place)])];
-        let has_code = lines.lines.iter().any(|line| line.spot == transfer.spot && line.shows_code_to(transfer.from));
+        let has_code =
+            lines.lines.iter().any(|line| line.line_id == transfer.line_id && line.shows_code_to(transfer.from));
         let notice = match transfer.state {
             PassTransferState::Accepted => notice("pass-accepted", say("email-pass-accepted-by"), false),
             PassTransferState::Cancelled if has_code && booking.has_tickets() => {
@@ -149,7 +150,8 @@ impl Composer {
 
     async fn place_name(&self, facts: &TransferFacts, language: Language) -> Result<String, ComposeError> {
         let seating = self.reader().showtime_seats(facts.lines.showtime).await?;
-        let place = booking_details::place_of(facts.transfer.spot.into(), &seating, vestibule_web::Words::of(language));
+        let place =
+            booking_details::place_of(facts.transfer.line_id.into(), &seating, vestibule_web::Words::of(language));
         Ok(place.map(|(name, _)| name).unwrap_or_default())
     }
 }
@@ -189,7 +191,7 @@ fn recipient_reason(
             Some(email("pass-taken-back", vec![Some(seat)], None, false))
         }
         Event::TransferredPassVoided { .. } => {
-            match facts.lines.lines.iter().find(|it| it.spot == facts.transfer.spot)?.state {
+            match facts.lines.lines.iter().find(|it| it.line_id == facts.transfer.line_id)?.state {
                 LineState::Void => Some(email("pass-voided", vec![Some(seat)], None, false)),
                 LineState::Unpaid => Some(email("pass-unpaid", vec![Some(seat)], None, false)),
                 LineState::Valid | LineState::RefundedButKept => None,

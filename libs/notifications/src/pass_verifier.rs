@@ -20,7 +20,7 @@ pub struct VerifiedCode {
     /// The order.
     pub order: OrderId,
     /// The order's line.
-    pub spot: LineId,
+    pub line_id: LineId,
     /// The pass's generation when the code was signed.
     pub generation: u16,
 }
@@ -56,7 +56,7 @@ impl PassVerifier {
         Some(VerifiedCode {
             showtime: ShowtimeId(u64::from_be_bytes(*showtime)),
             order: OrderId(u64::from_be_bytes(*order)),
-            spot: LineId(u32::from_be_bytes(*line_id)),
+            line_id: LineId(u32::from_be_bytes(*line_id)),
             generation: u16::from_be_bytes(generation.try_into().ok()?),
         })
     }

@@ -59,7 +59,7 @@ pub struct Pass {
     /// `pass_` followed by the order and the place.
     pub id: String,
     /// The seat or standing place.
-    pub spot: PassPlace,
+    pub place: PassPlace,
     /// The pass's generation, which is 1 if the pass was never transferred.
     pub generation: u16,
     /// The entry code scanned at the door; `None` if the pass is void, the viewer has sent it to somebody else, or the
@@ -146,17 +146,19 @@ impl PassKeys {
     pub fn of_lines(&self, all: &OrderLines, viewer: PassHolder) -> Result<Vec<OrderPass>, ComposeError> {
         let is_visible = |(line, _): &(&OrderLine, usize)| match viewer {
             PassHolder::Buyer => true,
-            PassHolder::Recipient(number) => all.transfers.get(number as usize).is_some_and(|it| it.spot == line.spot),
+            PassHolder::Recipient(number) => {
+                all.transfers.get(number as usize).is_some_and(|it| it.line_id == line.line_id)
+            }
         };
         let pass = |(line, position): (&OrderLine, usize)| {
-            let pass_place = PassPlace::from(line.spot);
+            let pass_place = PassPlace::from(line.line_id);
             let generation = line.generation;
             let is_held = line.shows_code_to(viewer);
             let is_withheld = is_held && all.rules.withholds_codes;
             let code = (is_held && !is_withheld).then(|| self.code(all.showtime, all.order, pass_place, generation));
             let pass =
-                Pass { id: pass_id(all.order, pass_place), spot: pass_place, generation, code: code.transpose()? };
-            let sent = all.transfers.iter().rfind(|it| it.spot == line.spot && it.from == viewer);
+                Pass { id: pass_id(all.order, pass_place), place: pass_place, generation, code: code.transpose()? };
+            let sent = all.transfers.iter().rfind(|it| it.line_id == line.line_id && it.from == viewer);
             let sent = sent.filter(|it| it.state != PassTransferState::Cancelled).cloned();
             let code_available_at = if is_withheld { all.rules.codes_at() } else { None };
             let number = ticket_number(all.order, position);
@@ -175,7 +177,7 @@ impl PassKeys {
         let pass = |pass_place: PassPlace, is_valid: bool| {
             let generation = FIRST_GENERATION;
             let code = is_valid.then(|| self.code(order.showtime, order.order, pass_place, generation)).transpose()?;
-            Ok(Pass { id: pass_id(order.order, pass_place), spot: pass_place, generation, code })
+            Ok(Pass { id: pass_id(order.order, pass_place), place: pass_place, generation, code })
         };
         let valid = (order.state == OrderState::Completed).then_some(&order.places);
         let kept = |area| valid.iter().flat_map(|it| &it.areas).find(|it| it.0 == area).map_or(0, |it| it.1 as u16);

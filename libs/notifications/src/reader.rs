@@ -44,7 +44,7 @@ pub struct CachedReader {
 #[derive(Debug)]
 pub struct ShowtimeSeats {
     /// The organisation that sells the seats.
-    pub house: OrganisationId,
+    pub organisation: OrganisationId,
     /// The layout.
     pub map: Arc<SeatMap>,
     /// Lookup tables for the layout.
@@ -110,7 +110,7 @@ impl CachedReader {
             let organisation = self.organisation_of(id).await?;
             match self.cluster.ask_shard(id.group(), &ShardQuery::SeatMap(id), Linearizable).await?.0 {
                 ShardAnswer::SeatMap(Some(map)) => {
-                    Ok(Arc::new(ShowtimeSeats { house: organisation, index: SeatIndex::new(&map), map }))
+                    Ok(Arc::new(ShowtimeSeats { organisation, index: SeatIndex::new(&map), map }))
                 }
                 _ => Err(missing(id)),
             }

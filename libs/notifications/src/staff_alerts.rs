@@ -28,7 +28,8 @@ impl Composer {
             },
             // Without a planned refund, staff have already paid it.
             Event::RefundNeedsAttention { refund, amount, .. } if view.refund.is_some() => {
-                let reason = view.dealings.get(refund).map(|it| it.memo.as_str()).filter(|memo| !memo.is_empty());
+                let reason =
+                    view.payment_history.get(refund).map(|it| it.memo.as_str()).filter(|memo| !memo.is_empty());
                 ("email-refund-failed", amount, reason.unwrap_or("–"))
             }
             _ => return Ok(None),

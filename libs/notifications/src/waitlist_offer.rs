@@ -85,7 +85,7 @@ impl Composer {
             let priced = prices.price_places(places.clone(), info.terms.prices_of(hold.hold), &[]);
             total.amount = priced.iter().map(|(_, it)| it.price.amount).sum();
         }
-        let organisation = reader.organisation(seating.house).await?;
+        let organisation = reader.organisation(seating.organisation).await?;
         let show = Show::new(&info, String::new()).for_places(&info, places.iter().map(|(_, category)| *category));
         let booking = BookingDetails::without_order(organisation, language, self.now(), show, &link);
         if booking.show.is_canceled {

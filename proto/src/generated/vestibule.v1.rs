@@ -1265,7 +1265,7 @@ pub struct Request {
     pub group: u32,
     /// The request timeout, in milliseconds.
     #[prost(uint32, tag = "3")]
-    pub patience_ms: u32,
+    pub timeout_ms: u32,
     /// The gateway's request id, if any, for correlating logs. In a sampled trace, a space and a W3C `traceparent` follow.
     #[prost(string, tag = "6")]
     pub request_id: ::prost::alloc::string::String,

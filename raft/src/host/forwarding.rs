@@ -78,7 +78,7 @@ impl Forwarding {
         self.instruments.requests_forwarded.fetch_add(1, Ordering::Relaxed);
         let is_command = matches!(request.body, Some(v1::request::Body::Propose(_)));
         let timeout_ms = u32::try_from(timeout.saturating_sub(TIMEOUT_MARGIN).as_millis()).unwrap_or(u32::MAX);
-        let request = v1::Request { patience_ms: timeout_ms, forward: false, sender: Some(sender), ..request };
+        let request = v1::Request { timeout_ms, forward: false, sender: Some(sender), ..request };
         let answered = tokio::select! {
             answered = session.ask(request, timeout) => answered,
             // The old leader may never answer. The caller finds the new one.

@@ -373,7 +373,7 @@ fn spawn_tasks(
     let settings = Settings {
         founders: founders.clone(),
         group_count: config.groups,
-        showtime_timeout: config.showtime_patience,
+        showtime_timeout: config.showtime_timeout,
         freeze_window: options.calm,
         replace_dead_after: options.replace_dead_after,
     };

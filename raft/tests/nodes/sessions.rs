@@ -15,7 +15,7 @@ use vestibule_proto::v1::request::Body;
 
 fn tick(id: u64) -> v1::Request {
     let command = codec::encode(&Envelope { request: None, command: ShardCommand::Tick });
-    v1::Request { id, group: 1, patience_ms: 30_000, body: Some(Body::Propose(command.into())), ..Default::default() }
+    v1::Request { id, group: 1, timeout_ms: 30_000, body: Some(Body::Propose(command.into())), ..Default::default() }
 }
 
 /// Sends batches to node 1 and ends the requests.
@@ -68,7 +68,7 @@ async fn commands_of_a_batch_share_an_entry_and_bad_ones_fail_alone() {
 async fn each_command_has_its_own_deadline() {
     let world = single_node().await;
     world.delays[&1].store(500, Ordering::SeqCst);
-    let responses = exchange(&world, vec![tick(0), v1::Request { patience_ms: 20, ..tick(1) }]).await;
+    let responses = exchange(&world, vec![tick(0), v1::Request { timeout_ms: 20, ..tick(1) }]).await;
     let failures: Vec<_> = responses.expect("the session is served").iter().map(failure_of).collect();
     assert_eq!(failures, [None, Some(Kind::UnknownOutcome)]);
     world.delays[&1].store(0, Ordering::SeqCst);

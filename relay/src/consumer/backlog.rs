@@ -295,7 +295,7 @@ impl Backlog {
             let messages: Vec<OutboxMessage> = fitting.cloned().collect();
             let Some(failure) = state.failure.clone().filter(|_| !messages.is_empty()) else { break };
             state.job = state.job.map(|_| InFlight::Parked { has_more: true });
-            all.push(ParkDelivery { lane: *lane, parcels: messages, setback: failure });
+            all.push(ParkDelivery { lane: *lane, outbox_messages: messages, delivery_failure: failure });
         }
         all
     }

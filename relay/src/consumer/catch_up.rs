@@ -130,12 +130,12 @@ impl<'a> MissedEvents<'a> {
 fn synthesise_transfer_events(
     view: &OrderView,
     lines: &OrderLines,
-    &PassTransfer { number: transfer, spot: line_id, state, changed_at, .. }: &PassTransfer,
+    &PassTransfer { number: transfer, line_id, state, changed_at, .. }: &PassTransfer,
     cancellation: Option<&Cancellation>,
 ) -> [Option<(Timestamp, Event)>; 2] {
     let order = view.order;
     let line = lines.lines.iter().find(|line| {
-        line.spot == line_id
+        line.line_id == line_id
             && (line.holder == PassHolder::Recipient(transfer) || line.pending_transfer == Some(transfer))
     });
     let lost = line.and_then(|line| match cancellation {
@@ -145,7 +145,7 @@ fn synthesise_transfer_events(
             Some((refund.at, Event::TransferredPassVoided { order, transfer }))
         }
     });
-    [Some((changed_at, Event::PassTransferChanged { order, spot: line_id, transfer, state })), lost]
+    [Some((changed_at, Event::PassTransferChanged { order, line_id, transfer, state })), lost]
 }
 
 /// Synthesises an order's events: final state, refund due, refund paid and showtime cancelled. Timestamps are

@@ -41,8 +41,7 @@ pub(super) async fn read(target: GroupSink, gap: Option<Gap>, acknowledged: Sequ
                 match item {
                     Ok(record) => {
                         next = record.sequence + 1;
-                        read.dead_letters_changed |=
-                            matches!(&record.event, Event::LanesMended { sink } if sink == target.deliverer.sink());
+                        read.dead_letters_changed |= matches!(&record.event, Event::DeadLettersResolved { sink } if sink == target.deliverer.sink());
                         let lanes = route(&target, &record).await.into_iter();
                         read.messages
                             .extend(lanes.map(|(lane, part)| (lane, OutboxMessage { record: record.clone(), part })));

@@ -82,7 +82,7 @@ async fn work(target: &GroupSink, lease_state: &LeaseState, job: Job) -> JobRepo
             match context.cluster.parked(target.group, deliverer.sink(), lane, JOB_LEN_MAX as u32).await {
                 Ok(view) => {
                     report.parked = Some(view.failures);
-                    break view.parcels;
+                    break view.outbox_messages;
                 }
                 Err(_) => tokio::time::sleep(crate::context::RETRY_DELAY).await,
             }
@@ -95,7 +95,7 @@ async fn work(target: &GroupSink, lease_state: &LeaseState, job: Job) -> JobRepo
     }
     let deliveries: Vec<_> = messages
         .into_iter()
-        .map(|message| Delivery { id: lease_state.delivery_id(&message), parcel: message })
+        .map(|message| Delivery { id: lease_state.delivery_id(&message), outbox_message: message })
         .collect();
     let begun = Instant::now();
     for batch in deliveries.chunks(options.batch.max(1)) {
@@ -111,7 +111,7 @@ async fn work(target: &GroupSink, lease_state: &LeaseState, job: Job) -> JobRepo
             Err(Some(Paused { why, .. })) if has_failed_retry => {
                 return JobReport {
                     failure: Some(Failure::Later(why)),
-                    failed: Some(batch[0].parcel.clone()),
+                    failed: Some(batch[0].outbox_message.clone()),
                     ..report
                 };
             }
@@ -129,17 +129,17 @@ async fn work(target: &GroupSink, lease_state: &LeaseState, job: Job) -> JobRepo
             Sent::Moot => (batch.len(), None),
             Sent::Until(count, failure) => ((*count).min(batch.len() - 1), Some(failure.why())),
         };
-        report.delivered.extend(batch[..count].iter().map(|delivery| delivery.parcel.id()));
+        report.delivered.extend(batch[..count].iter().map(|delivery| delivery.outbox_message.id()));
         if let Some(said) = said {
             let arrived = if matches!(sent, Sent::Lost(_)) { 0 } else { count };
             context.metrics.record_sent(deliverer.sink(), arrived, arrived < batch.len());
             let took = u32::try_from(called_at.elapsed().as_millis()).unwrap_or(u32::MAX);
             let tried = batch.iter().take(count + 1).enumerate().filter(|_| options.is_shared);
-            report.attempts.extend(tried.map(|(index, Delivery { parcel: message, .. })| {
+            report.attempts.extend(tried.map(|(index, Delivery { outbox_message: message, .. })| {
                 let is_delivered = index < arrived;
                 DeliveryAttempt {
                     receiver: lane.receiver,
-                    parcel: message.clone(),
+                    outbox_message: message.clone(),
                     at,
                     took,
                     is_delivered,
@@ -149,7 +149,7 @@ async fn work(target: &GroupSink, lease_state: &LeaseState, job: Job) -> JobRepo
         }
         if let Sent::Until(_, failure) = sent {
             report.failure = Some(failure);
-            report.failed = Some(batch[count].parcel.clone());
+            report.failed = Some(batch[count].outbox_message.clone());
         }
         if report.failure.is_some() || begun.elapsed() >= JOB_TIME {
             break;

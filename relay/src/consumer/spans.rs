@@ -10,7 +10,7 @@ pub(super) fn start(sink: &str, batch: &[Delivery]) -> Vec<Span> {
         return Vec::new();
     }
     let start = |delivery: &Delivery| {
-        let event = &delivery.parcel.record.event;
+        let event = &delivery.outbox_message.record.event;
         let mut span = Span::for_order(order_of(event)?, format_args!("deliver {sink}"), SpanKind::Client);
         span.set_text("vestibule.event", event.kind());
         Some(span)

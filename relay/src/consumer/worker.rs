@@ -233,10 +233,10 @@ impl SinkWorker {
             }
             if let Some(id) = retry.as_ref().and_then(|retry| self.set_aside(lane, failed, retry)) {
                 self.backlog.set_failed_retry(lane, false);
-                return self.removals.push(LaneProgress { lane, delivered: vec![id], setback: None });
+                return self.removals.push(LaneProgress { lane, delivered: vec![id], delivery_failure: None });
             }
             self.backlog.set_failed_retry(lane, retry.is_some());
-            return self.progress.push_back(LaneProgress { lane, delivered, setback: retry });
+            return self.progress.push_back(LaneProgress { lane, delivered, delivery_failure: retry });
         }
 
         self.backlog.remove_completed(lane, delivered.len());
@@ -394,7 +394,7 @@ impl SinkWorker {
             if lanes.is_empty() {
                 break;
             }
-            let counts: Vec<_> = lanes.iter().map(|it| (it.lane, it.parcels.len())).collect();
+            let counts: Vec<_> = lanes.iter().map(|it| (it.lane, it.outbox_messages.len())).collect();
             let request = ParkDeliveries { sink: self.target.sink(), owner: self.owner, lanes };
             let Outcome::Parked { parked } = self.submit(ShardCommand::ParkDeliveries(request)).await? else {
                 return Err(CallError::Bug("unexpected outcome from ParkDeliveries".to_owned()));
@@ -489,7 +489,7 @@ impl SinkWorker {
         self.renewed_at = requested_at;
         *self.lease_state.until.lock() = requested_at + lease.saturating_sub(CLOCK_DRIFT_MARGIN);
         self.gap = self.gap.filter(|_| !closes_gap);
-        for LaneProgress { lane, setback: retry, .. } in self.progress.drain(..reported) {
+        for LaneProgress { lane, delivery_failure: retry, .. } in self.progress.drain(..reported) {
             let due = retry.map_or(Some(requested_at), |it| it.next_at.map(|at| self.target.context.instant_of(at)));
             self.backlog.finish_job(lane, due);
         }
@@ -508,12 +508,12 @@ impl SinkWorker {
             after = lanes.last().filter(|_| lanes.len() == PARKED_PER_ANSWER_MAX as usize).map(|last| last.lane);
             for view in lanes {
                 missing.remove(&view.lane);
-                let mut due = view.setback.next_at.map(|at| context.instant_of(at));
+                let mut due = view.delivery_failure.next_at.map(|at| context.instant_of(at));
                 if due.is_none() && self.target.deliverer.skips_abandoned() && abandoned_lane(view.lane).is_some() {
-                    self.given_up.insert(view.lane, (view.first, view.setback.why.clone()));
+                    self.given_up.insert(view.lane, (view.first, view.delivery_failure.why.clone()));
                     due = Some(Instant::now());
                 }
-                self.backlog.park(view.lane, view.setback, due);
+                self.backlog.park(view.lane, view.delivery_failure, due);
                 self.backlog.set_failed_retry(view.lane, view.failures > 0);
             }
             if after.is_none() {

@@ -53,10 +53,12 @@ impl BrokerDeliverer {
             return Ok(Sent::Moot);
         };
         let source = self.composer.url(&format!("/showtimes/{showtime}"));
-        let message = |Delivery { id, parcel: outbox_message }: &Delivery| {
-            let envelope = EventEnvelope::of(&outbox_message.record, 0, &seating.map, &seating.index, Audience::House)?;
+        let message = |Delivery { id, outbox_message }: &Delivery| {
+            let envelope =
+                EventEnvelope::of(&outbox_message.record, 0, &seating.map, &seating.index, Audience::Organisation)?;
             let body =
-                serde_json::to_vec(&envelope.with_id(id).in_cloud(&source, &self.type_prefix, seating.house)).ok()?;
+                serde_json::to_vec(&envelope.with_id(id).in_cloud(&source, &self.type_prefix, seating.organisation))
+                    .ok()?;
             Some(Message {
                 id: id.clone(),
                 name: outbox_message.record.event.kind().to_owned(),

@@ -115,7 +115,7 @@ impl MailDeliverer {
                 // Lists of ticket links need no order.
                 _ => vestibule_engine::fingerprint(&[&vestibule_engine::codec::encode(notice)]) as u64,
             }),
-            (stream, Event::ErrandAsked { organisation, errand: job }) => match (stream, &**job) {
+            (stream, Event::JobRequested { organisation, relay_job: job }) => match (stream, &**job) {
                 (Stream::Orders, RelayJob::TrialMail { .. } | RelayJob::EndpointOff(_)) => Some(organisation.0),
                 // These bits of the user id are random.
                 (Stream::Accounts, RelayJob::AccountMail(user, _)) => Some(user.0 as u64),
@@ -128,7 +128,7 @@ impl MailDeliverer {
 
     /// Composes the email from the current state. Returns `None` if it is no longer needed.
     async fn compose(&self, group: GroupId, lane: Lane, delivery: &Delivery) -> Result<Option<Email>, Failure> {
-        let record = &delivery.parcel.record;
+        let record = &delivery.outbox_message.record;
         let id = &delivery.id;
         if let Some(transfer) = pass_transfers::transfer_of(&record.event) {
             return pass_transfers::compose(&self.composer, &self.unconfirmed, transfer, delivery).await;
@@ -164,7 +164,7 @@ impl MailDeliverer {
                 }
                 notice => self.composer.about_notice(notice).await?,
             },
-            (Event::ErrandAsked { organisation, errand: job }, _) => {
+            (Event::JobRequested { organisation, relay_job: job }, _) => {
                 self.compose_for_job(*organisation, job, id).await?
             }
             (Event::TicketsRequested { .. }, _) if !self.resent.allows(&format!("{:?}", lane.showtime), id) => {
@@ -201,7 +201,7 @@ impl MailDeliverer {
     }
 
     async fn deliver(&self, group: GroupId, lane: Lane, delivery: &Delivery) -> Result<Sent, Failure> {
-        let invited = ballots::invited_ticket(lane, &delivery.parcel.record.event);
+        let invited = ballots::invited_ticket(lane, &delivery.outbox_message.record.event);
         if let Some(entry) = self.ballot_entry(invited).await? {
             return self.invite_winner(group, lane, delivery, &entry).await;
         }
@@ -249,7 +249,7 @@ impl MailDeliverer {
         email: Option<Email>,
     ) -> Result<Sent, Failure> {
         let Some(email) = email.filter(|email| email.to != ERASED_ADDRESS) else { return Ok(Sent::Moot) };
-        if suppression::skips(&self.composer, &delivery.parcel.record.event, &email).await? {
+        if suppression::skips(&self.composer, &delivery.outbox_message.record.event, &email).await? {
             return Ok(Sent::Moot);
         }
         let smtp = match &self.transport {
@@ -303,19 +303,8 @@ fn build_mail(id: String, tag: Option<String>, email: Email) -> Result<OutgoingM
     };
     let [inline, attachments] =
         [email.pictures()?, email.attachments()?].map(|files| files.into_iter().map(part).collect::<Vec<_>>());
-    let Email {
-        to,
-        to_name,
-        house: organisation,
-        reply_to,
-        language,
-        subject,
-        text,
-        html,
-        unsubscribe_url,
-        written_at,
-        ..
-    } = email;
+    let Email { to, to_name, from_name, reply_to, language, subject, text, html, unsubscribe_url, written_at, .. } =
+        email;
     let date_secs = written_at.0 / 1_000;
     let language = language.code().to_owned();
     let mut outgoing = OutgoingMail::from(Mail {
@@ -323,7 +312,7 @@ fn build_mail(id: String, tag: Option<String>, email: Email) -> Result<OutgoingM
         tag,
         date_secs,
         language,
-        from_name: organisation,
+        from_name,
         reply_to,
         to_name,
         to,

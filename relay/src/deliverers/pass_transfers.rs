@@ -47,10 +47,10 @@ pub(super) async fn compose(
     delivery: &Delivery,
 ) -> Result<Option<Email>, Failure> {
     // Catch-up renumbers the parts, but keeps their parity.
-    if delivery.parcel.part % 2 == SENDER_PART {
+    if delivery.outbox_message.part % 2 == SENDER_PART {
         return Ok(composer.to_pass_sender(order, number).await?);
     }
-    let event = &delivery.parcel.record.event;
+    let event = &delivery.outbox_message.record.event;
     let Some(email) = composer.to_pass_recipient(order, number, event).await? else { return Ok(None) };
     let is_allowed = || unconfirmed.allows(&email.to, &delivery.id);
     match event {

@@ -53,7 +53,7 @@ impl TurnComposer {
         lane: Lane,
         delivery: &Delivery,
     ) -> Result<Option<TurnNotification>, ComposeError> {
-        let record = &delivery.parcel.record;
+        let record = &delivery.outbox_message.record;
         let (showtime, length) = match (&record.event, lane.showtime) {
             (Event::WaitlistOffered { entry, .. }, _) => return composer.waitlist_offer(*entry).await,
             (Event::WaitlistInformed { .. }, _) => return composer.waitlist_news(record).await,

@@ -16,7 +16,7 @@ use std::time::Duration;
 use vestibule_api::events::{Audience, EventEnvelope, TRIAL_TYPE, published_event_types};
 use vestibule_api::time::time_text;
 use vestibule_cluster::CallError;
-use vestibule_engine::{AskErrand, Event, EventRecord, GroupId, Lane, Millis, OrganisationId, RelayJob, ShardCommand};
+use vestibule_engine::{Event, EventRecord, GroupId, Lane, Millis, OrganisationId, RelayJob, RequestJob, ShardCommand};
 use vestibule_notifications::{
     Composer, DisabledReason, Endpoint, PrivateHostAllowlist, WebhookFlow, endpoint_name, sinks,
 };
@@ -65,7 +65,7 @@ fn signature<'a>(secrets: impl Iterator<Item = &'a str>, id: &str, seconds: u64,
 
 /// Returns the organisation and endpoint if the event requests a test webhook.
 fn test_webhook_target(event: &Event) -> Option<(OrganisationId, u64)> {
-    let Event::ErrandAsked { organisation, errand: job } = event else { return None };
+    let Event::JobRequested { organisation, relay_job: job } = event else { return None };
     if let RelayJob::TrialWebhook(endpoint) = **job { Some((*organisation, endpoint)) } else { None }
 }
 
@@ -88,7 +88,7 @@ impl WebhookDeliverer {
         &self,
         group: GroupId,
         lane: Lane,
-        Delivery { id, parcel: message }: &Delivery,
+        Delivery { id, outbox_message: message }: &Delivery,
     ) -> Result<Sent, Failure> {
         let reader = self.composer.reader();
         let record = &message.record;
@@ -104,13 +104,14 @@ impl WebhookDeliverer {
                 let Some(seating) = unless_missing(reader.showtime_seats(showtime).await)? else {
                     return Ok(Sent::Moot);
                 };
-                let Some(envelope) = EventEnvelope::of(record, 0, &seating.map, &seating.index, Audience::House) else {
+                let Some(envelope) = EventEnvelope::of(record, 0, &seating.map, &seating.index, Audience::Organisation)
+                else {
                     return Ok(Sent::Moot);
                 };
-                let mut organisation = reader.organisation(seating.house).await?;
+                let mut organisation = reader.organisation(seating.organisation).await?;
                 // Bypass the cache: the endpoint may have just been enabled.
                 if organisation.endpoint(lane.receiver).is_none_or(|endpoint| endpoint.off.is_some()) {
-                    organisation = reader.organisation_uncached(seating.house).await?;
+                    organisation = reader.organisation_uncached(seating.organisation).await?;
                 }
                 (organisation, serde_json::to_vec(&envelope.with_id(id)))
             }
@@ -188,8 +189,8 @@ impl WebhookDeliverer {
         let mut endpoint = endpoint.clone();
         endpoint.switch(Some(why), self.composer.now());
         if cluster.directory(self.composer.request(), endpoint.stored(organisation)).await?.result.is_ok() {
-            let job = AskErrand { organisation, errand: RelayJob::EndpointOff(id) };
-            cluster.shard(group, self.composer.request(), ShardCommand::AskErrand(job)).await?;
+            let job = RequestJob { organisation, relay_job: RelayJob::EndpointOff(id) };
+            cluster.shard(group, self.composer.request(), ShardCommand::RequestJob(job)).await?;
         }
         Ok(())
     }

@@ -61,8 +61,8 @@ pub(super) async fn at_rest(staff: &Staff<'_>) -> Outcome<()> {
 }
 
 async fn is_cancelled(staff: &Staff<'_>, id: ShowtimeId) -> Outcome<bool> {
-    match staff.ask_shard(id.group(), ShardQuery::Particulars(id)).await? {
-        ShardAnswer::Particulars(Some(terms)) => Ok(terms.cancellation.is_some()),
+    match staff.ask_shard(id.group(), ShardQuery::Terms(id)).await? {
+        ShardAnswer::Terms(Some(terms)) => Ok(terms.cancellation.is_some()),
         _ => Err(format!("{id} is missing from its shard").into()),
     }
 }

@@ -43,7 +43,7 @@ impl Checker for AddressLimit {
         }
         for event in &observation.visits {
             if let Event::Ended { visit, said: Said::Refused(_, code), .. } = event
-                && let HttpAction::Order(hold) = visit.deed
+                && let HttpAction::Order(hold) = visit.action
                 && code == "address_limit"
                 && !self.refused.contains(&hold)
             {

@@ -79,7 +79,7 @@ impl Checker for Admitted {
         for event in &observation.visits {
             let Event::Ended { visit, said, at, .. } = event else { continue };
             let Some(user) = visit.user else { continue };
-            match (&visit.deed, said) {
+            match (&visit.action, said) {
                 (HttpAction::Claim(ticket), Said::Admitted(until)) => {
                     self.admissions.entry((ticket.showtime, user)).or_default().push(Admission {
                         ticket: ticket.number,

@@ -34,7 +34,7 @@ pub trait Checker {
 pub(super) fn undoes_turns(command: &ShardCommand) -> Option<ShowtimeId> {
     match command {
         ShardCommand::AwaitOpening(request) => Some(request.showtime),
-        ShardCommand::People(request) => match **request {
+        ShardCommand::Identity(request) => match **request {
             IdentityCommand::ReleaseCode(showtime, _) => Some(showtime),
             _ => None,
         },
@@ -63,13 +63,13 @@ pub(super) fn taken_back(command: &ShardCommand) -> Option<(OrderId, Option<Vec<
             OrderPart::Area { .. } => Some((request.order, Some(Vec::new()))),
             OrderPart::Amount(_) => None,
         },
-        ShardCommand::ReturnPasses(ReturnPasses { order, spots: line_ids, .. })
-        | ShardCommand::RefundPasses(RefundPasses { order, spots: line_ids, .. }) => {
+        ShardCommand::ReturnPasses(ReturnPasses { order, line_ids, .. })
+        | ShardCommand::RefundPasses(RefundPasses { order, line_ids, .. }) => {
             Some((*order, Some(line_ids.iter().filter_map(|line_id| line_id.as_seat()).collect())))
         }
         ShardCommand::VoidSale(request) => Some((request.order, None)),
         ShardCommand::ExchangeSeats(request) => {
-            let seats = request.exchange.spots.iter().filter_map(|line_id| line_id.as_seat());
+            let seats = request.exchange.line_ids.iter().filter_map(|line_id| line_id.as_seat());
             Some((request.exchange.order, Some(seats.collect())))
         }
         _ => None,
@@ -139,7 +139,7 @@ pub(super) fn joined_waitlist(command: &ShardCommand) -> Option<&JoinWaitlist> {
 
 /// Whether the provider accepted a refund that then failed or bounced, and no other refund is under way.
 pub(crate) fn is_left_to_staff(view: &MoneyView) -> bool {
-    let mut refunds = view.dealings.transactions.iter().filter(|it| it.kind == TransactionKind::Refund);
+    let mut refunds = view.payment_history.transactions.iter().filter(|it| it.kind == TransactionKind::Refund);
     !refunds.clone().any(|it| it.is_under_way())
         && refunds.any(|it| it.state == TransactionState::Failed && !it.reference.is_empty())
 }

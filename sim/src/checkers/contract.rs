@@ -42,15 +42,16 @@ impl Checker for Contract {
     fn observe(&mut self, observation: &Observation) -> Result<(), String> {
         for event in &observation.visits {
             let Event::Ended { visit, said, .. } = event else { continue };
-            let asked = || format!("visit @{} ({:?})", visit.number, visit.deed);
+            let asked = || format!("visit @{} ({:?})", visit.number, visit.action);
             match said {
                 Said::Unfit(what) => return Err(format!("{} got an invalid response: {what}", asked())),
-                Said::Done if matches!(visit.deed, HttpAction::Notify { is_forged: true, .. }) => {
+                Said::Done if matches!(visit.action, HttpAction::Notify { is_forged: true, .. }) => {
                     return Err(format!("{} was accepted despite being forged", asked()));
                 }
                 // `address_limit` checks this refusal against the log.
-                Said::Refused(422, code) if matches!(visit.deed, HttpAction::Order(_)) && code == "address_limit" => {}
-                Said::Refused(status, code) if !may_refuse(&visit.deed, *status) => {
+                Said::Refused(422, code) if matches!(visit.action, HttpAction::Order(_)) && code == "address_limit" => {
+                }
+                Said::Refused(status, code) if !may_refuse(&visit.action, *status) => {
                     return Err(format!("{} was refused with {status} {code}", asked()));
                 }
                 _ => {}

@@ -55,13 +55,13 @@ impl Group {
     }
 
     fn take(&mut self, arrival: &Arrival) -> Result<(), String> {
-        let Arrival { lane, id, parcel: message, .. } = arrival;
+        let Arrival { lane, id, outbox_message: message, .. } = arrival;
         let sequence = message.record.sequence;
         let receiver = lane.receiver;
         if let Some(first) = self.first.get(&(*lane, message.id())) {
             let is_same = match message.part {
-                0 => first.parcel == *message,
-                _ => first.parcel.record.event.kind() == message.record.event.kind(),
+                0 => first.outbox_message == *message,
+                _ => first.outbox_message.record.event.kind() == message.record.event.kind(),
             };
             if first.id != *id || !is_same {
                 return Err(format!(
@@ -80,7 +80,7 @@ impl Group {
     }
 
     fn finish(&self) -> Result<(), String> {
-        for Arrival { lane, parcel: message, .. } in self.first.values() {
+        for Arrival { lane, outbox_message: message, .. } in self.first.values() {
             let record = &message.record;
             let is_real = match message.part {
                 0 => self.log.get(&record.sequence) == Some(record),
@@ -118,7 +118,7 @@ impl Checker for Delivered {
         }
         for arrival in &observation.arrivals {
             let group = arrival.group;
-            let meant = (arrival.group, arrival.parcel.id());
+            let meant = (arrival.group, arrival.outbox_message.id());
             if let Some(other) = self.ids.insert(arrival.id.clone(), meant).filter(|other| *other != meant) {
                 return Err(format!("two events have the id {}: {other:?} and {meant:?}", arrival.id));
             }
@@ -156,7 +156,7 @@ mod tests {
                 group,
                 lane,
                 id: id.clone(),
-                parcel: message.clone(),
+                outbox_message: message.clone(),
             }));
         }
         arrivals.sort_by_key(|arrival| arrival.lane);
@@ -180,9 +180,9 @@ mod tests {
         is_noticed("overtaken", |all| all.swap(0, 1));
         is_noticed("redelivery differs", |all| all.push(Arrival { id: "another".to_owned(), ..all[0].clone() }));
         is_noticed("two events", |all| all[1].id = all[0].id.clone());
-        is_noticed("matches no subscribed event", |all| all[0].parcel.record.at.0 += 1);
+        is_noticed("matches no subscribed event", |all| all[0].outbox_message.record.at.0 += 1);
         is_noticed("matches no subscribed event", |all| {
-            all[0].parcel.part = 4;
+            all[0].outbox_message.part = 4;
             all[0].id = "a stand-in".to_owned();
         });
     }

@@ -275,7 +275,7 @@ impl Checker for Draw {
     fn observe(&mut self, observation: &Observation) -> Result<(), String> {
         observation.played.iter().try_for_each(|played| self.entry(played))?;
         observation.visits.iter().try_for_each(|step| match step {
-            Step::Ended { visit, said, .. } => check_visit(&mut self.lines, &visit.deed, visit.user, said)
+            Step::Ended { visit, said, .. } => check_visit(&mut self.lines, &visit.action, visit.user, said)
                 .map_err(|what| format!("visit @{}: {what}", visit.number)),
             Step::Began(_) | Step::Charged(_) | Step::Refunded(_) => Ok(()),
         })

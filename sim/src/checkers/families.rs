@@ -182,7 +182,7 @@ mod tests {
     use vestibule_engine::{Credentials, Gate, SeatId};
 
     fn people(stage: &mut Stage, command: IdentityCommand) -> Observation {
-        stage.run(ShardCommand::People(Box::new(command)))
+        stage.run(ShardCommand::Identity(Box::new(command)))
     }
 
     /// Imitates a faulty engine: the gate requires nothing, and the merge is not applied.

@@ -119,7 +119,7 @@ impl Checker for Kept {
     fn observe(&mut self, observation: &Observation) -> Result<(), String> {
         for event in &observation.visits {
             if let Event::Ended { visit, said, .. } = event {
-                let noted = self.record_response(&visit.deed, visit.user, said);
+                let noted = self.record_response(&visit.action, visit.user, said);
                 noted.map_err(|what| format!("visit @{}: {what}", visit.number))?;
             }
         }

@@ -85,7 +85,7 @@ impl MoneyAtRest {
     fn exchange(&mut self, request: &ExchangeSeats, added: &[LineId], difference: Money) -> Result<(), String> {
         let id = request.exchange.order;
         let places = added.iter().copied().collect();
-        let old = self.lines(id, &request.exchange.spots)?;
+        let old = self.lines(id, &request.exchange.line_ids)?;
         let selection = TicketSelection { types: request.exchange.types.clone(), promo_code: None };
         let mut new = self.prices.quote(request.exchange.hold, &places, &selection, true)?.lines;
         let listed = total_of(&new);
@@ -128,7 +128,7 @@ impl MoneyAtRest {
             return Err(format!("{id} has no lines"));
         };
         let stored = all.lines.iter().filter(|it| it.state != LineState::Void).map(|it| {
-            (it.spot, Line { ticket_type: it.ticket_type, price: it.price.amount, discount: it.discount.amount })
+            (it.line_id, Line { ticket_type: it.ticket_type, price: it.price.amount, discount: it.discount.amount })
         });
         let stored: Lines = stored.collect();
         let expected = self.lines(id, &stored.keys().copied().collect::<Vec<_>>())?;
@@ -193,7 +193,7 @@ impl MoneyAtRest {
             }
             Event::PassesVoided { .. } | Event::SeatsReleased { .. } if exchange.is_some() => {}
             // Standing places of one area can differ in price, and only this event says which ones are taken back.
-            Event::PassesVoided { order, spots: line_ids, .. } if !self.order(*order)?.lines.is_empty() => {
+            Event::PassesVoided { order, line_ids, .. } if !self.order(*order)?.lines.is_empty() => {
                 self.take_back(*order, total_of(&self.lines(*order, line_ids)?))?;
             }
             Event::OrderPlaced { order, places, total, .. } => {

@@ -100,7 +100,7 @@ impl Checker for OneAnswer {
         for event in &observation.visits {
             let Event::Ended { visit, said, at, .. } = event else { continue };
             if let (Some(user), Some(key)) = (visit.user, &visit.key) {
-                self.record_response(user, key, &visit.deed, said, (visit.at, *at))
+                self.record_response(user, key, &visit.action, said, (visit.at, *at))
                     .map_err(|what| format!("visit @{}: {what}", visit.number))?;
             }
         }
@@ -132,9 +132,7 @@ mod tests {
             let user = Some(UserId(*user));
             let key = Some((*key).to_owned());
             let action = HttpAction::Hold(SHOWTIME, (*wish).to_owned());
-            observation
-                .visits
-                .extend(visit_of(Visit { number, user, key, deed: action, ..blank_visit() }, said.clone()));
+            observation.visits.extend(visit_of(Visit { number, user, key, action, ..blank_visit() }, said.clone()));
         }
         OneAnswer::default().observe(&observation)
     }

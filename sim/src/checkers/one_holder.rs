@@ -132,12 +132,12 @@ impl Checker for OneHolder {
                     if let Some(key) = &visit.key {
                         self.keys.entry((visit.user, key.clone())).or_insert(visit.at);
                     }
-                    self.begin(&visit.deed, visit.user, visit.at);
+                    self.begin(&visit.action, visit.user, visit.at);
                 }
                 Event::Ended { visit, said, at, .. } => {
                     let first = visit.key.as_ref().and_then(|key| self.keys.get(&(visit.user, key.clone())));
                     let called = first.copied().unwrap_or(visit.at);
-                    self.end(&visit.deed, visit.user, called, said, *at);
+                    self.end(&visit.action, visit.user, called, said, *at);
                 }
                 Event::Charged(_) | Event::Refunded(_) => {}
             }

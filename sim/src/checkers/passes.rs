@@ -92,7 +92,7 @@ impl Passes {
         }
         let scans = if let ShardCommand::RecordScans(request) = &**command { &request.scans[..] } else { &[] };
         for scan in scans {
-            let pass = self.passes.entry((scan.order, scan.spot)).or_default();
+            let pass = self.passes.entry((scan.order, scan.line_id)).or_default();
             pass.has_offline_scan |= scan.offline_at.is_some();
             pass.has_exit |= scan.action != ScanAction::In;
         }
@@ -102,7 +102,7 @@ impl Passes {
         match (&**command, outcome) {
             (_, Outcome::Scanned { results }) => {
                 for (scan, result) in scans.iter().zip(results) {
-                    let pass = self.passes.entry((scan.order, scan.spot)).or_default();
+                    let pass = self.passes.entry((scan.order, scan.line_id)).or_default();
                     pass.conflicts.retain(|nonce| scan.action != ScanAction::Undo(Some(*nonce)));
                     let is_in_effect = pass.nonces.contains(&scan.nonce) && !pass.undone.contains(&scan.nonce);
                     if scan.action == ScanAction::In
@@ -113,8 +113,8 @@ impl Passes {
                     }
                 }
             }
-            (ShardCommand::ReturnPasses(ReturnPasses { order, spots: line_ids, .. }), _)
-            | (ShardCommand::RefundPasses(RefundPasses { order, spots: line_ids, .. }), _) => {
+            (ShardCommand::ReturnPasses(ReturnPasses { order, line_ids, .. }), _)
+            | (ShardCommand::RefundPasses(RefundPasses { order, line_ids, .. }), _) => {
                 self.void(*order, line_ids.clone())
             }
             (command, _) => {
@@ -132,14 +132,14 @@ impl Passes {
 
     fn event(&mut self, event: &Event, scans: &[Scan]) -> Result<(), &'static str> {
         match event {
-            Event::PassScanned { order, spot: line_id, verdict: ScanVerdict::Valid, scan, .. } => {
+            Event::PassScanned { order, line_id, verdict: ScanVerdict::Valid, scan, .. } => {
                 let scan = scans.iter().find(|it| it.nonce == scan.nonce).ok_or("no door sent this scan")?;
                 self.passes.entry((*order, *line_id)).or_default().record(scan)?;
             }
-            Event::PassScanned { order, spot: line_id, scan, .. } => {
+            Event::PassScanned { order, line_id, scan, .. } => {
                 self.passes.entry((*order, *line_id)).or_default().conflicts.insert(scan.nonce);
             }
-            &Event::PassTransferChanged { order, spot: line_id, state, .. } => {
+            &Event::PassTransferChanged { order, line_id, state, .. } => {
                 let pass = self.passes.entry((order, line_id)).or_default();
                 let is_sent = state == PassTransferState::Pending;
                 if is_sent == pass.is_pending {
@@ -152,8 +152,7 @@ impl Passes {
                 pass.renewals += u16::from(is_sent);
                 pass.is_given_away |= state == PassTransferState::Accepted;
             }
-            Event::PassesReturned { order, spots: line_ids, .. }
-            | Event::SeatsExchanged { order, voided: line_ids, .. }
+            Event::PassesReturned { order, line_ids, .. } | Event::SeatsExchanged { order, voided: line_ids, .. }
                 if !line_ids
                     .iter()
                     .filter_map(|line_id| self.passes.get(&(*order, *line_id)))
@@ -195,7 +194,7 @@ impl Checker for Passes {
                 let ShardAnswer::OrderLines(Some(all)) = replica.ask(&ShardQuery::OrderLines(order))? else {
                     return Err(format!("node {node}: {order} has no lines"));
                 };
-                let stored = all.lines.iter().find(|line| line.spot == line_id);
+                let stored = all.lines.iter().find(|line| line.line_id == line_id);
                 if stored.is_some_and(|it| it.generation != pass.renewals + 1 || !pass.allows(it.inside.as_ref())) {
                     return Err(format!("node {node}: {stored:?} of {order} differs from the log: {pass:?}"));
                 }
@@ -231,7 +230,8 @@ mod tests {
     }
 
     fn scan(stage: &Stage, order: OrderId, nonce: u64) -> ShardCommand {
-        let scan = Scan { order, spot: LINE_ID, generation: Some(1), action: ScanAction::In, nonce, offline_at: None };
+        let scan =
+            Scan { order, line_id: LINE_ID, generation: Some(1), action: ScanAction::In, nonce, offline_at: None };
         ShardCommand::RecordScans(RecordScans { showtime: stage.showtime(), door: "North".into(), scans: vec![scan] })
     }
 
@@ -242,7 +242,7 @@ mod tests {
             vec![
                 ShardCommand::TransferPass(TransferPass {
                     order,
-                    spot: LINE_ID,
+                    line_id: LINE_ID,
                     from: PassHolder::Buyer,
                     email: "bob@example.org".into(),
                     language: LanguageCode::USUAL,
@@ -252,7 +252,7 @@ mod tests {
         });
         let scanned = |nonce| after_sale(|stage, order| vec![scan(stage, order, nonce), scan(stage, order, nonce)]);
         let returned = after_sale(|_, order| {
-            vec![ShardCommand::ReturnPasses(ReturnPasses { order, user: UserId(7), spots: vec![LINE_ID] })]
+            vec![ShardCommand::ReturnPasses(ReturnPasses { order, user: UserId(7), line_ids: vec![LINE_ID] })]
         });
         for (first, second, wanted) in [
             (&transferred, &scanned(1), "not the newest"),

@@ -90,8 +90,8 @@ fn contains_record(answer: &DirectoryAnswer) -> bool {
         DirectoryAnswer::VenueDetails(details) => details.is_some(),
         DirectoryAnswer::Draft(draft) => draft.is_some(),
         DirectoryAnswer::AccessibleHours(hours) => hours.is_some(),
-        DirectoryAnswer::Billing(billing) => billing.is_some(),
-        DirectoryAnswer::Company(company) => company.is_some(),
+        DirectoryAnswer::Schedule(billing) => billing.is_some(),
+        DirectoryAnswer::GroupOccupancy(company) => company.is_some(),
         DirectoryAnswer::Tour(tour) => tour.is_some(),
         DirectoryAnswer::Events { .. }
         | DirectoryAnswer::Profiles(_)

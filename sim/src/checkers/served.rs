@@ -14,7 +14,7 @@ impl Checker for Served {
     fn observe(&mut self, observation: &Observation) -> Result<(), String> {
         for event in &observation.visits {
             let Event::Ended { visit, said: Said::Endured(endured), .. } = event else { continue };
-            let asked = format!("visit @{} ({:?})", visit.number, visit.deed);
+            let asked = format!("visit @{} ({:?})", visit.number, visit.action);
             if let Some((borne, limit)) = endured.borne
                 && borne > limit
             {

@@ -25,7 +25,7 @@ pub struct Sessions {
 /// Extracts the identity command, if the request is one.
 pub(super) fn identity_command(request: &Ask) -> Option<&IdentityCommand> {
     let Ask::Shard(command) = request else { return None };
-    if let ShardCommand::People(request) = &**command { Some(request) } else { None }
+    if let ShardCommand::Identity(request) = &**command { Some(request) } else { None }
 }
 
 fn begun(request: &Ask) -> Option<(UserId, &NewSession)> {
@@ -97,8 +97,8 @@ impl Checker for Sessions {
         for (&user, sessions) in &self.accounts {
             let wanted: Vec<_> = sessions.iter().filter_map(|(id, token)| Some((*id, (*token)?))).collect();
             for ((node, _), replica) in last.replicas.iter().filter(|((_, group), _)| Some(*group) == user.home()) {
-                let mut found = match replica.ask(&ShardQuery::People(IdentityQuery::Account(user)))? {
-                    ShardAnswer::People(IdentityAnswer::Account(Some(account))) => {
+                let mut found = match replica.ask(&ShardQuery::Identity(IdentityQuery::Account(user)))? {
+                    ShardAnswer::Identity(IdentityAnswer::Account(Some(account))) => {
                         account.sessions.iter().map(|session| (session.id, session.secret)).collect()
                     }
                     _ => Vec::new(),
@@ -137,7 +137,7 @@ mod tests {
             refresh(12),
             change(AccountChange::SignIn(Proof::Password([1; 16]), None, session)),
         ]
-        .map(|command| stage.run(ShardCommand::People(Box::new(command))));
+        .map(|command| stage.run(ShardCommand::Identity(Box::new(command))));
         let check =
             |observations: &[&Observation]| Sessions::default().observe(&joined(observations.iter().copied().cloned()));
         check(&[&registered, &first, &retried, &reused]).expect("token reuse ends the session");

@@ -92,7 +92,7 @@ impl Stage {
         let order = OrderId::new(GROUP, 1);
         let line_ids = vec![LineId::seat(SeatId(4))];
         let exchange = ExchangeSeats {
-            exchange: Exchange { order, spots: line_ids, hold: HoldId::new(GROUP, 2), customer, types: Vec::new() },
+            exchange: Exchange { order, line_ids, hold: HoldId::new(GROUP, 2), customer, types: Vec::new() },
             clerk,
             expected_difference: PRICE,
             settlement: Settlement::Now(Tender::Terminal),
@@ -259,7 +259,7 @@ pub(super) fn joined(observations: impl IntoIterator<Item = Observation>) -> Obs
 pub(super) fn visited(visits: &[(Option<UserId>, HttpAction, Said)]) -> Observation {
     let mut observation = Observation::default();
     for (number, (user, action, said)) in visits.iter().enumerate() {
-        let visit = Visit { number, user: *user, deed: action.clone(), ..blank_visit() };
+        let visit = Visit { number, user: *user, action: action.clone(), ..blank_visit() };
         observation.visits.extend(visit_of(visit, said.clone()));
     }
     observation
@@ -269,7 +269,7 @@ pub(super) fn visited(visits: &[(Option<UserId>, HttpAction, Said)]) -> Observat
 pub(super) fn blank_visit() -> Visit {
     let by = "visitor-11".to_owned();
     let action = HttpAction::SeeHealth;
-    Visit { number: 0, by, user: None, key: None, through: None, deed: action, at: Duration::ZERO }
+    Visit { number: 0, by, user: None, key: None, through: None, action, at: Duration::ZERO }
 }
 
 /// The start and end events of an HTTP request. Their times derive from the request's number.

@@ -166,7 +166,7 @@ impl Checker for Tickets {
         self.track_openings(observation);
         for event in &observation.visits {
             let Event::Ended { visit, said, through, .. } = event else { continue };
-            let checked = match (&visit.deed, said, visit.user) {
+            let checked = match (&visit.action, said, visit.user) {
                 (HttpAction::SeeTicket(asked), Said::Ticket(seen), _) if *asked != seen.ticket => {
                     Err(format!("the request for {asked} returned a different ticket, {}", seen.ticket))
                 }
@@ -282,7 +282,7 @@ mod tests {
                 let action = HttpAction::SeeLine(SHOWTIME);
                 observation
                     .visits
-                    .extend(visit_of(Visit { number, through, deed: action, ..blank_visit() }, Said::Line(line)));
+                    .extend(visit_of(Visit { number, through, action, ..blank_visit() }, Said::Line(line)));
             }
             Tickets::default().observe(&observation)
         };

@@ -86,7 +86,7 @@ impl Checker for Views {
         }
         for event in &observation.visits {
             let Event::Ended { visit, said: Said::Seats(seen), .. } = event else { continue };
-            if let HttpAction::SeeSeats(_, Some(since)) = visit.deed
+            if let HttpAction::SeeSeats(_, Some(since)) = visit.action
                 && seen.sequence < since
             {
                 return Err(format!(

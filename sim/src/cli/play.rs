@@ -147,7 +147,7 @@ impl Program {
             let shown = at_panic(Some(&format!("panic: {}", panic.to_string().replacen('\n', " ", 1))));
             // Standard error may be closed.
             let _ = writeln!(io::stderr(), "{backtrace}{}", shown.err().unwrap_or_default());
-            conclude(false);
+            let _ = conclude(false);
             std::process::exit(1);
         }));
         // The operating system's random numbers come from the seed, and its clocks show simulated time.

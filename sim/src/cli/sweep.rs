@@ -77,7 +77,7 @@ pub(super) fn main(args: &Args, program: &Program) -> Result<ExitCode, String> {
     let deadline = args.minutes.map(|minutes| now() + Duration::from_secs(60 * minutes));
     let timeout = Duration::from_secs(args.seed_seconds);
     if let Some(folder) = &args.into {
-        let seeds = Some(args.seeds).filter(|_| !args.forever);
+        let seeds = (!args.forever).then_some(args.seeds);
         let jobs = args.jobs.max(1);
         let bounds = resume_sweep::Bounds { seeds, deadline, jobs, timeout, shrink_minutes: args.shrink_minutes };
         return resume_sweep::main(folder, args.first, &bounds)

@@ -47,7 +47,7 @@ pub struct Tuning {
     /// The number of log segments above which groups must purge.
     pub segments_max: usize,
     /// How long a showtime may stay partly created before the controller completes it.
-    pub showtime_patience: Duration,
+    pub showtime_timeout: Duration,
 }
 
 impl Default for Tuning {
@@ -60,7 +60,7 @@ impl Default for Tuning {
             snapshot_bytes_per_second: node.snapshot_bytes_per_second,
             checkpoint_page_bytes: node.checkpoint_page_bytes,
             segments_max: node.segments_max,
-            showtime_patience: node.showtime_patience,
+            showtime_timeout: node.showtime_timeout,
         }
     }
 }
@@ -96,7 +96,7 @@ impl Tuning {
             tuning.segments_max = *dice.pick(&[1, 2]);
         }
         if tight[8] {
-            tuning.showtime_patience = dice.millis(1..=2_000);
+            tuning.showtime_timeout = dice.millis(1..=2_000);
         }
         tuning
     }
@@ -436,7 +436,7 @@ impl fmt::Display for Options {
             self.tuning.snapshot_bytes_per_second,
             self.tuning.checkpoint_page_bytes,
             self.tuning.segments_max,
-            self.tuning.showtime_patience
+            self.tuning.showtime_timeout
         )?;
         if let Some(SetLimits { request_age_max, event_age_min, tickets_max, .. }) = &self.retention {
             let millis = |span: &Option<Millis>| span.map_or(0, |span| span.0);

@@ -38,8 +38,8 @@ impl WebOptions {
         let gateway = GatewayConfig {
             first_token_keys: Some(crate::keys::token_keys()),
             heavy_work: HeavyWork::Inline,
-            write_patience: dice.millis(1_000..=4_000),
-            read_patience: dice.millis(500..=2_000),
+            command_timeout: dice.millis(1_000..=4_000),
+            read_timeout: dice.millis(500..=2_000),
             request_timeout: dice.millis(3_000..=10_000),
             requests_max: places + dice.within(4..=24) as usize,
             connections_max: 512,
@@ -93,8 +93,8 @@ impl fmt::Display for WebOptions {
             f,
             "  gateways: commands take {:?}, reads {:?}, bodies have {} bytes at most, status is {:?} old, seats {:?}; \
              clocks off by up to {} ms",
-            gateway.write_patience,
-            gateway.read_patience,
+            gateway.command_timeout,
+            gateway.read_timeout,
             gateway.body_len_max,
             gateway.status_age_max,
             gateway.seats_age_max,

@@ -95,7 +95,7 @@ impl SimDeliverer {
             sleep(thaw - self.trace.now()).await;
         }
         self.trace.note(self.host, format!("{} of {group} arrives at receiver {}", delivery.id, lane.receiver));
-        let arrival = Arrival { group, lane, id: delivery.id.clone(), parcel: delivery.parcel.clone() };
+        let arrival = Arrival { group, lane, id: delivery.id.clone(), outbox_message: delivery.outbox_message.clone() };
         lock(&self.outside).arrivals.push(arrival);
         match fault {
             Some(RelayFault::CrashAfter) => return self.crash(RelayFault::CrashAfter).await,

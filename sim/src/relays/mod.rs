@@ -187,7 +187,7 @@ impl Relays {
 
     /// Updates the relay counters.
     pub(crate) fn observe(&mut self, observation: &Observation) {
-        for Arrival { lane, id, parcel: message, .. } in &observation.arrivals {
+        for Arrival { lane, id, outbox_message: message, .. } in &observation.arrivals {
             let is_first = self.arrived.insert((lane.receiver, id.clone()));
             self.count(match (is_first, message.part) {
                 (false, _) => "repeated",
@@ -213,7 +213,9 @@ impl Relays {
             }
             (ShardCommand::AcknowledgeLeased(request), _) if request.seconds == 0 => _ = self.leased.remove(&group),
             (ShardCommand::ParkDeliveries(_), _) => self.count("parked"),
-            (ShardCommand::MendLanes(_), Outcome::Mended { count: 1.., .. }) => self.count("retried"),
+            (ShardCommand::ResolveDeadLetters(_), Outcome::DeadLettersResolved { count: 1.., .. }) => {
+                self.count("retried")
+            }
             _ => {}
         }
     }

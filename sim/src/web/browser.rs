@@ -163,7 +163,7 @@ impl Browser {
             user: self.user,
             key: key.map(|key| key.as_str().to_owned()),
             through,
-            deed: action,
+            action,
             at: Duration::ZERO,
         })
     }

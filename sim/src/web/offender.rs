@@ -55,7 +55,7 @@ impl Offender<'_> {
             user: None,
             key: None,
             through: Some((gateway, life)),
-            deed: HttpAction::Offend(offence),
+            action: HttpAction::Offend(offence),
             at: Duration::ZERO,
         });
         let host = gateway_name(gateway);

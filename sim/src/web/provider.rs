@@ -144,7 +144,6 @@ impl SimProvider {
 
 impl Provider for SimProvider {
     fn abilities(&self) -> Capabilities {
-        let abilities = Capabilities { has_page: true, takes_tokens: true, refunds: true, ..Capabilities::default() };
         Capabilities { has_page: true, takes_tokens: true, refunds: true, ..Capabilities::default() }
     }
 

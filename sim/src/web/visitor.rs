@@ -488,7 +488,7 @@ fn hash(value: &Value) -> Option<[u8; 32]> {
 
 /// Decodes a hexadecimal string.
 fn bytes(value: &Value) -> Option<Vec<u8>> {
-    let pairs = value.as_str()?.as_bytes().chunks_exact(2);
+    let pairs = value.as_str()?.as_bytes().as_chunks::<2>().0.iter();
     if !pairs.remainder().is_empty() {
         return None;
     }

@@ -48,7 +48,7 @@ struct Caller {
 }
 
 fn people(command: IdentityCommand) -> ShardCommand {
-    ShardCommand::People(Box::new(command))
+    ShardCommand::Identity(Box::new(command))
 }
 
 impl Caller {
@@ -195,7 +195,7 @@ impl Person<'_> {
                 10 => _ = caller.change(user, AccountChange::Refresh { session, used: token - 1, next: 0 }).await?,
                 11 => _ = caller.change(user, AccountChange::SignOut(session)).await?,
                 12 if caller.is_running() => {
-                    caller.client.read(home, ShardQuery::People(IdentityQuery::Account(user)), true).await;
+                    caller.client.read(home, ShardQuery::Identity(IdentityQuery::Account(user)), true).await;
                 }
                 13 if caller.is_running() => {
                     let release = people(IdentityCommand::ReleaseCode(self.showtime, self.code));

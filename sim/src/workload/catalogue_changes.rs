@@ -193,7 +193,7 @@ impl CatalogueEditor {
             let request = MoveShowtime { by: BY, showtime, starts_at, reason, may_overlap: false };
             self.propose(DirectoryCommand::MoveShowtime(request)).await;
             if options.grows {
-                let until = Some(starts_at).filter(|_| self.dice.percent(80));
+                let until = self.dice.percent(80).then_some(starts_at);
                 self.propose(DirectoryCommand::KeepGroup(KeepGroup { showtime, until })).await;
             }
             // At the end of a run, outstanding refunds are paid only in the groups of the main sale.

@@ -181,15 +181,15 @@ impl Buyer {
         let answer = self.client.read(group, ShardQuery::OrderLines(id), true).await;
         let Some(ShardAnswer::OrderLines(Some(all))) = answer else { return None };
         let (void, valid): (Vec<_>, Vec<_>) = all.lines.iter().partition(|line| line.state == LineState::Void);
-        let line_ids = valid.iter().take(self.box_office.within(1..=2) as usize).map(|line| line.spot).collect();
-        let choice = match void.iter().find_map(|line| line.spot.as_seat()) {
+        let line_ids = valid.iter().take(self.box_office.within(1..=2) as usize).map(|line| line.line_id).collect();
+        let choice = match void.iter().find_map(|line| line.line_id.as_seat()) {
             Some(seat) if self.box_office.percent(50) => SeatChoice::Named(vec![seat]),
             _ => self.choose_at_counter(order.showtime, 50).await?,
         };
         let request = self.new_customer(order.showtime, choice);
         let hold = self.hold_at_counter(request).await?;
         let types = self.choose_types(&hold, false);
-        let exchange = Exchange { order: id, spots: line_ids, hold: hold.hold, customer: hold.user, types };
+        let exchange = Exchange { order: id, line_ids, hold: hold.hold, customer: hold.user, types };
         let command = match self.client.read(group, ShardQuery::ExchangeQuote(Box::new(exchange.clone())), true).await {
             Some(ShardAnswer::ExchangeQuote(quote)) => {
                 // A refused exchange is sent anyway, so that the command must refuse it too.

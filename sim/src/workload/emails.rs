@@ -7,8 +7,8 @@ use crate::post::{RECEIVERS, SINK};
 use std::sync::atomic::Ordering;
 use tokio::time::sleep;
 use vestibule_engine::{
-    AskErrand, Contact, DeadLetterAction, DirectoryCommand, GroupId, JoinQueue, Lanes, LanguageCode, MendLanes,
-    NoteMailBounce, OrderId, OrganisationId, PutContact, PutSetting, Redeliver, RelayJob, ResendTickets, Secret,
+    Contact, DeadLetterAction, DirectoryCommand, GroupId, JoinQueue, Lanes, LanguageCode, NoteMailBounce, OrderId,
+    OrganisationId, PutContact, PutSetting, Redeliver, RelayJob, RequestJob, ResendTickets, ResolveDeadLetters, Secret,
     SetLanguage, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, UserId, WriteToHolders,
 };
 
@@ -32,8 +32,8 @@ pub async fn correspond(client: Client, options: Options, shop: Shop, mut dice: 
 async fn retry(client: &Client, group: GroupId) {
     let Some(ShardAnswer::Sinks(view)) = client.read(group, ShardQuery::Sinks(None), false).await else { return };
     if view.sinks.iter().any(|sink| sink.given_up > 0) {
-        let request = MendLanes { sink: SINK.to_owned(), lanes: Lanes::All, remedy: DeadLetterAction::Retry };
-        client.shard(group, ShardCommand::MendLanes(request)).await;
+        let request = ResolveDeadLetters { sink: SINK.to_owned(), lanes: Lanes::All, remedy: DeadLetterAction::Retry };
+        client.shard(group, ShardCommand::ResolveDeadLetters(request)).await;
     }
 }
 
@@ -66,15 +66,20 @@ async fn request_email(client: &Client, organisation: OrganisationId, showtime: 
             let value = dice.percent(80).then(|| Secret("a key".to_owned()));
             let setting = PutSetting { organisation, name, expected_version: None, value };
             client.directory(DirectoryCommand::PutSetting(setting)).await;
-            request(ShardCommand::AskErrand(AskErrand { organisation, errand: RelayJob::TrialWebhook(receiver) }))
+            request(ShardCommand::RequestJob(RequestJob { organisation, relay_job: RelayJob::TrialWebhook(receiver) }))
                 .await;
         }
         _ => {
-            let query = ShardQuery::Tries { sink: SINK.to_owned(), receiver };
-            let Some(ShardAnswer::Tries(tries)) = client.read(group, query, false).await else { return };
+            let query = ShardQuery::DeliveryAttempts { sink: SINK.to_owned(), receiver };
+            let Some(ShardAnswer::DeliveryAttempts(tries)) = client.read(group, query, false).await else { return };
             if !tries.is_empty() {
-                let message = dice.pick(&tries).parcel.id();
-                request(ShardCommand::Redeliver(Redeliver { sink: SINK.to_owned(), receiver, parcel: message })).await;
+                let message = dice.pick(&tries).outbox_message.id();
+                request(ShardCommand::Redeliver(Redeliver {
+                    sink: SINK.to_owned(),
+                    receiver,
+                    outbox_message: message,
+                }))
+                .await;
             }
         }
     }

@@ -22,10 +22,10 @@ impl Buyer {
             let request = SetReturnTerms { showtime: order.showtime, terms };
             self.client.shard(group, ShardCommand::SetReturnTerms(request)).await;
         }
-        let line_ids = vec![line.spot];
+        let line_ids = vec![line.line_id];
         let give_back =
-            ShardCommand::ReturnPasses(ReturnPasses { order: id, user: order.user, spots: line_ids.clone() });
-        let refund = ShardCommand::RefundPasses(RefundPasses { order: id, spots: line_ids, reason: "ill".to_owned() });
+            ShardCommand::ReturnPasses(ReturnPasses { order: id, user: order.user, line_ids: line_ids.clone() });
+        let refund = ShardCommand::RefundPasses(RefundPasses { order: id, line_ids, reason: "ill".to_owned() });
         let scan = self.scan(order, &line, ScanAction::In);
         let rival = match self.dice.within(0..=9) {
             0..=3 => return self.transfer_pass(order, &line).await,
@@ -49,7 +49,8 @@ impl Buyer {
         let from = PassHolder::Buyer;
         let email = "friend@example.org".to_owned();
         let language = LanguageCode::USUAL;
-        let request = ShardCommand::TransferPass(TransferPass { order: id, spot: line.spot, from, email, language });
+        let request =
+            ShardCommand::TransferPass(TransferPass { order: id, line_id: line.line_id, from, email, language });
         let Some(Ok(Outcome::PassTransfer { transfer })) = self.client.shard(group, request).await else { return };
         let transfer = transfer.number;
         let accept = ShardCommand::AcceptPassTransfer(AcceptPassTransfer { order: id, transfer });
@@ -73,7 +74,7 @@ impl Buyer {
         let generation = Some(line.generation);
         let nonce = self.dice.number();
         let offline_at = self.dice.percent(25).then_some(order.placed_at);
-        let scans = vec![Scan { order: order.order, spot: line.spot, generation, action, nonce, offline_at }];
+        let scans = vec![Scan { order: order.order, line_id: line.line_id, generation, action, nonce, offline_at }];
         let door = (*self.dice.pick(&["North", "South", "East"])).to_owned();
         ShardCommand::RecordScans(RecordScans { showtime: order.showtime, door, scans })
     }

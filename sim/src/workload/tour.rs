@@ -234,7 +234,7 @@ impl Tour {
         let first = self.add_date(0).await;
         let second = self.add_date(1).await;
         let presale = self.id.first_round();
-        self.send(ShardCommand::People(Box::new(IdentityCommand::AddCodes(presale, (0..CODES).collect())))).await;
+        self.send(ShardCommand::Identity(Box::new(IdentityCommand::AddCodes(presale, (0..CODES).collect())))).await;
         self.change(TourChange::AddRound(round(Method::Draw, SaleAudience::Anybody, dice))).await;
 
         let buyers: Vec<_> = (0..BUYERS).map(|number| self.buy(number, Dice::new(dice.number(), "fan"))).collect();
@@ -299,7 +299,7 @@ impl Tour {
             false => Credentials { code, ..Credentials::default() },
         };
         let join =
-            ShardCommand::People(Box::new(IdentityCommand::Qualify { showtime, user, credentials, joins: true }));
+            ShardCommand::Identity(Box::new(IdentityCommand::Qualify { showtime, user, credentials, joins: true }));
         let Outcome::Queued { ticket, .. } = self.send(join.clone()).await? else {
             return None;
         };
@@ -356,7 +356,7 @@ impl Tour {
         self.send(ShardCommand::RecordPayment(paid)).await;
         let gift = TransferPass {
             order: order.order,
-            spot: LineId::seat(SeatId(first)),
+            line_id: LineId::seat(SeatId(first)),
             from: PassHolder::Buyer,
             email: "friend@example.org".to_owned(),
             language: LanguageCode::USUAL,

@@ -4,8 +4,8 @@
 use super::buyers::Buyer;
 use super::closing::due;
 use vestibule_engine::{
-    AwaitTransfer, BY_TRANSFER, Millis, Money, NoteWithdrawal, OfferTransfer, OrderId, OrderView, Outcome, PaymentId,
-    RecordOwnRefund, RecordTransfer, ShardCommand, SwapMemo, Timestamp, TransactionKind, TransactionState,
+    AwaitTransfer, BY_TRANSFER, CompareAndSwapMemo, Millis, Money, NoteWithdrawal, OfferTransfer, OrderId, OrderView,
+    Outcome, PaymentId, RecordOwnRefund, RecordTransfer, ShardCommand, Timestamp, TransactionKind, TransactionState,
     TransferTerms,
 };
 
@@ -34,8 +34,7 @@ impl Buyer {
         for amount in owed {
             let refund = PaymentId(self.dice.number());
             let payment_method = BY_TRANSFER.to_owned();
-            let request =
-                RecordOwnRefund { order: id, refund, amount, way: payment_method, at: NOW, memo: String::new() };
+            let request = RecordOwnRefund { order: id, refund, amount, payment_method, at: NOW, memo: String::new() };
             self.client.shard(group, ShardCommand::RecordOwnRefund(request)).await;
         }
     }
@@ -53,8 +52,8 @@ impl Buyer {
         }
         if self.dice.percent(30) {
             // Neither a memo nor a dispute changes the order.
-            let request = SwapMemo { order, id: payment, from: String::new(), to: "Ann Byrne".to_owned() };
-            self.client.shard(group, ShardCommand::SwapMemo(request)).await;
+            let request = CompareAndSwapMemo { order, id: payment, from: String::new(), to: "Ann Byrne".to_owned() };
+            self.client.shard(group, ShardCommand::CompareAndSwapMemo(request)).await;
             let id = PaymentId(self.dice.number());
             let kind = TransactionKind::Dispute;
             let state = TransactionState::Pending;

@@ -52,7 +52,7 @@ pub struct Summary {
     /// Answered HTTP requests, by kind.
     pub visits: BTreeMap<String, u64>,
     /// The number of HTTP requests that changed state during the sale.
-    pub deeds: u64,
+    pub actions: u64,
     /// Changes over HTTP during the sale, by request kind.
     pub sold_online: BTreeMap<String, u64>,
     /// HTTP requests with no response or an unknown outcome.
@@ -116,7 +116,7 @@ impl World {
 
     /// Describes the missing coverage that makes the run inconclusive, if any.
     pub(super) fn missing_coverage(&self) -> Option<String> {
-        let Summary { sold, commands, deeds: http_changes, .. } = &self.summary;
+        let Summary { sold, commands, actions: http_changes, .. } = &self.summary;
         // A scenario may have no RPC buyers or no HTTP buyers.
         let has_buyers = self.options.buyers > 0;
         let has_visitors = self.options.web.visitors > 0;
@@ -167,7 +167,7 @@ impl World {
 
     pub(super) fn count_visit(&mut self, event: &visits::Event) {
         let visits::Event::Ended { visit, said, .. } = event else { return };
-        if let (HttpAction::Offend(offence), Said::Endured(_)) = (&visit.deed, said) {
+        if let (HttpAction::Offend(offence), Said::Endured(_)) = (&visit.action, said) {
             let kind = if *offence == Offence::Rush { Kind::GatewayRush } else { Kind::SlowClients };
             self.plant.tally.happened(kind);
         }
@@ -177,14 +177,16 @@ impl World {
                 let broke_off = !matches!(said, Said::NotDone(_)) && self.was_stopped_during(visit);
                 self.summary.broken_off += u64::from(broke_off);
             }
-            Said::Refused(..) => *self.summary.visits.entry(format!("{}-refused", visit.deed.name())).or_default() += 1,
+            Said::Refused(..) => {
+                *self.summary.visits.entry(format!("{}-refused", visit.action.name())).or_default() += 1
+            }
             _ => {
                 self.summary.drained += u64::from(self.was_stopped_during(visit));
-                if self.shop.stage() == Stage::Selling && visit.deed.is_business() {
-                    self.summary.deeds += 1;
-                    *self.summary.sold_online.entry(visit.deed.name()).or_default() += 1;
+                if self.shop.stage() == Stage::Selling && visit.action.is_business() {
+                    self.summary.actions += 1;
+                    *self.summary.sold_online.entry(visit.action.name()).or_default() += 1;
                 }
-                *self.summary.visits.entry(visit.deed.name()).or_default() += 1;
+                *self.summary.visits.entry(visit.action.name()).or_default() += 1;
             }
         }
     }

@@ -26,7 +26,7 @@ fn page_is_current() {
     let envelope = |event: Event| {
         let record = EventRecord { sequence: 42, at: NOW, showtime: Some(showtime), event, chain: [0xab; 32] };
         // The relay assigns the id.
-        EventEnvelope::of(&record, 0, &map, &index, Audience::House).expect("a published event").with_id("…")
+        EventEnvelope::of(&record, 0, &map, &index, Audience::Organisation).expect("a published event").with_id("…")
     };
 
     let mut page = Page::new("Events");
@@ -106,9 +106,9 @@ fn example(kind: &str) -> (Event, &'static str) {
     let line_id = LineId::seat(SeatId(0));
     let scanned = |action, verdict| {
         let scan = Box::new(CheckIn { door: "North".into(), at: NOW, nonce: 1 });
-        Event::PassScanned { order, spot: line_id, action, verdict, scan }
+        Event::PassScanned { order, line_id: line_id, action, verdict, scan }
     };
-    let transfer = |state| Event::PassTransferChanged { order, spot: line_id, transfer: 0, state };
+    let transfer = |state| Event::PassTransferChanged { order, line_id: line_id, transfer: 0, state };
     let examples = [
         (Event::SeatsHeld { hold, user, places: seat(), expires_at: NOW }, "Seats were held for a buyer."),
         (
@@ -148,12 +148,15 @@ fn example(kind: &str) -> (Event, &'static str) {
         (transfer(PassTransferState::Pending), "A pass was sent to somebody. Its old code is void."),
         (transfer(PassTransferState::Accepted), "The recipient accepted a pass."),
         (transfer(PassTransferState::Cancelled), "The sender took a pass back, and has a new code."),
-        (Event::PassesReturned { order, spots: vec![line_id], amount: total }, "A buyer returned passes for `amount`."),
+        (
+            Event::PassesReturned { order, line_ids: vec![line_id], amount: total },
+            "A buyer returned passes for `amount`.",
+        ),
         (
             Event::EntryReversed { order, id: payment, kind: TransactionKind::Payment, amount: total },
             "Staff reversed the bank transfer or manual refund `paymentId`.",
         ),
-        (Event::PassesVoided { order, spots: vec![line_id], places: seat() }, "Passes were refunded or withdrawn."),
+        (Event::PassesVoided { order, line_ids: vec![line_id], places: seat() }, "Passes were refunded or withdrawn."),
         (Event::OrderRefunded { order, user, amount: total }, "An order has no seats left and is owed nothing."),
         (
             Event::OrderReopened { order, hold, places: seat(), pay_by: NOW },

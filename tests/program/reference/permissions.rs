@@ -8,8 +8,8 @@ use vestibule_gateway::{Right, Scope, Scopes, Who, rights, route_permissions};
 const CALLERS: [(Who, &str); 5] = [
     (Who::Anybody, "public"),
     (Who::Owner, "owner"),
-    (Who::OwnerOrHouse, "owner or organisation"),
-    (Who::House, "organisation"),
+    (Who::OwnerOrOrganisation, "owner or organisation"),
+    (Who::Organisation, "organisation"),
     (Who::Admin, "operator"),
 ];
 

@@ -59,13 +59,13 @@ impl Model {
                 DirectoryQuery::Showtime(id),
                 DirectoryQuery::AccessibleHours(id),
                 DirectoryQuery::Succession(id),
-                DirectoryQuery::Billing(id),
+                DirectoryQuery::Schedule(id),
             ]
         }));
         questions.extend(self.sign_ins.keys().map(|hash| DirectoryQuery::Staff(StaffQuery::OperatorSession(*hash))));
         questions.extend(self.renamed.iter().map(|(draft, _)| DirectoryQuery::Succession(*draft)));
         let any = self.showtimes.get(dice.below(self.showtimes.len() as u64 + 1) as usize);
-        questions.push(DirectoryQuery::Company(any.map_or(unknown, |record| record.showtime)));
+        questions.push(DirectoryQuery::GroupOccupancy(any.map_or(unknown, |record| record.showtime)));
         questions.extend([0, 1].map(|hours| DirectoryQuery::Overlapping {
             venue: VenueId(1),
             starts: vec![Timestamp(hours * 3_600_000), Timestamp(2 + hours)],
@@ -178,11 +178,11 @@ impl Model {
             }
             DirectoryQuery::LastBackup => DirectoryAnswer::LastBackup(self.backups.iter().max().copied()),
             DirectoryQuery::GroupPlan => DirectoryAnswer::GroupPlan(self.group_plan()),
-            DirectoryQuery::Company(id) => DirectoryAnswer::Company(self.group_occupancy(*id)),
+            DirectoryQuery::GroupOccupancy(id) => DirectoryAnswer::GroupOccupancy(self.group_occupancy(*id)),
             DirectoryQuery::Level => DirectoryAnswer::Level(self.level),
-            DirectoryQuery::Billing(id) => {
+            DirectoryQuery::Schedule(id) => {
                 let moved = self.moves.iter().rfind(|(of, _)| of == id).map(|(_, moved)| moved.clone());
-                DirectoryAnswer::Billing(self.showtimes.iter().find(|record| record.showtime == *id).map(|record| {
+                DirectoryAnswer::Schedule(self.showtimes.iter().find(|record| record.showtime == *id).map(|record| {
                     let venue = self.venue(record.venue).unwrap().details();
                     Box::new(ShowtimeSchedule { starts_at: record.starts_at, moved, venue })
                 }))

@@ -24,7 +24,7 @@ impl Model {
                 has_organisation,
             },
         )?;
-        if let StaffCommand::TurnKeys(args) = &**args {
+        if let StaffCommand::RotateKeys(args) = &**args {
             self.keys = args.keys.clone();
             self.keys_version = keys_version + 1;
             self.emit(Event::TokenKeysInstalled);

@@ -216,7 +216,7 @@ let organisation = organisation.0;
         DirectoryAnswer::Draft(found) => found.as_ref().map_or("none".into(), |found| show_draft(found)),
         DirectoryAnswer::Drafts(found) => show_list(found, show_draft),
         DirectoryAnswer::Venues(found) => show_list(found, |venue| format!("venue{} {}", venue.venue.0, venue.name)),
-        answer @ (DirectoryAnswer::Billing(_) | DirectoryAnswer::Profiles(_) | DirectoryAnswer::Level(_)) => format!("{answer:?}"),
+        answer @ (DirectoryAnswer::Schedule(_) | DirectoryAnswer::Profiles(_) | DirectoryAnswer::Level(_)) => format!("{answer:?}"),
         DirectoryAnswer::Settings(all) => {
             show_list(&Vec::from_iter(all), |(name, setting)| format!("{name}={} v{}", setting.value.0, setting.version))
         }
@@ -231,7 +231,7 @@ DirectoryAnswer::ExpectsContinuousBackup(is_expected) => is_expected.to_string()
         DirectoryAnswer::GroupPlan(GroupPlan { count, planned, kept }) => {
             format!("{count} of {planned}, kept: {}", show_list(&Vec::from_iter(kept.values()), |kept| show_reservation(kept)))
         }
-        DirectoryAnswer::Company(company) => company.map_or("none".into(), |GroupOccupancy { others, elsewhere, kept }| {
+        DirectoryAnswer::GroupOccupancy(company) => company.map_or("none".into(), |GroupOccupancy { others, elsewhere, kept }| {
             format!("{others} others, elsewhere {elsewhere:?}, kept: {}", show_list(kept.as_slice(), show_reservation))
         }),
         DirectoryAnswer::Catalogue(part) => format!("{part:?}"),
@@ -410,7 +410,7 @@ impl World {
             "continuous" => DirectoryQuery::ExpectsContinuousBackup,
             "backup" => DirectoryQuery::LastBackup,
             "plan" => DirectoryQuery::GroupPlan,
-            "company" => DirectoryQuery::Company(showtime_id(&words.plain[1])),
+            "company" => DirectoryQuery::GroupOccupancy(showtime_id(&words.plain[1])),
             "keys" => DirectoryQuery::TokenKeys,
             "passkeys" => DirectoryQuery::PassKeys,
             "organisations" => DirectoryQuery::Organisations,

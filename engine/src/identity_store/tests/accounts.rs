@@ -22,7 +22,7 @@ impl Harness<Shard> {
     }
 
     fn submit_identity(&mut self, command: IdentityCommand) -> Result<Outcome, Refusal> {
-        self.submit(ShardCommand::People(Box::new(command)))
+        self.submit(ShardCommand::Identity(Box::new(command)))
     }
 
     fn change_account(&mut self, number: u128, change: AccountChange) -> Result<Outcome, Refusal> {
@@ -46,8 +46,8 @@ impl Harness<Shard> {
     }
 
     fn account(&self) -> Option<Box<Account>> {
-        let answer = self.machine.query(&ShardQuery::People(IdentityQuery::Account(account_id(1))));
-        let ShardAnswer::People(IdentityAnswer::Account(account)) = answer else { panic!() };
+        let answer = self.machine.query(&ShardQuery::Identity(IdentityQuery::Account(account_id(1))));
+        let ShardAnswer::Identity(IdentityAnswer::Account(account)) = answer else { panic!() };
         account
     }
 
@@ -57,7 +57,7 @@ impl Harness<Shard> {
 
     fn queued_emails(&self) -> Vec<(UserId, AccountMail)> {
         let mail = |record: EventRecord| match record.event {
-            Event::ErrandAsked { errand: job, .. } => match *job {
+            Event::JobRequested { relay_job: job, .. } => match *job {
                 RelayJob::AccountMail(user, mail) => Some((user, mail)),
                 _ => None,
             },
@@ -236,8 +236,8 @@ impl Harness<Shard> {
     }
 
     fn details(&self) -> AccountDetails {
-        let answer = self.machine.query(&ShardQuery::People(IdentityQuery::AccountDetails(account_id(1))));
-        let ShardAnswer::People(IdentityAnswer::AccountDetails(details)) = answer else { panic!() };
+        let answer = self.machine.query(&ShardQuery::Identity(IdentityQuery::AccountDetails(account_id(1))));
+        let ShardAnswer::Identity(IdentityAnswer::AccountDetails(details)) = answer else { panic!() };
         details
     }
 

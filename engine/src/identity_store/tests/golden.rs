@@ -9,8 +9,6 @@ fn format_all_variants<T: Serialize + DeserializeOwned + std::fmt::Debug + Parti
     values: impl IntoIterator<Item = T>,
 ) -> Vec<String> {
     let name = std::any::type_name::<T>().rsplit("::").next().unwrap_or_default();
-    // The fixture has the names under which the types were released.
-    let name = &name.replace("Identity", "People");
     let lines: Vec<String> = values.into_iter().map(value_line).collect();
     check_complete::<T>(name, &lines);
     lines.iter().map(|line| format!("{name} {line}")).collect()
@@ -51,10 +49,10 @@ let erasure = Erasure::Account(user);
     let mut bench = Harness::organisation();
     bench.send_invitation(1, 2, rank);
     bench.team(1, TeamChange::AddKey(7, api_key(Timestamp(DAY)))).unwrap();
-    (0..2).for_each(|version| _ = bench.staff(StaffCommand::TurnKeys(key_rotation(version, Some(Millis(7))))).unwrap());
+    (0..2).for_each(|version| _ = bench.staff(StaffCommand::RotateKeys(key_rotation(version, Some(Millis(7))))).unwrap());
     let lines = [
         bench.machine.rows().iter().filter(|row| (0x27..=0x2b).contains(&row.key[0])).map(row_line).collect(),
-        { use Denial::*; format_all_variants([Credentials, SessionOver, TooOften(at), Taken, LastWay, LastAdmin, OtherAddress, Closed, NotEligible, NoSuchCode, Used, HasPlace, SharedCodeUsedUp, BallotDrawn]) },
+        { use Denial::*; format_all_variants([Credentials, SessionOver, TooOften(at), Taken, LastSignInMethod, LastAdmin, OtherAddress, Closed, NotEligible, NoSuchCode, Used, HasPlace, SharedCodeUsedUp, BallotDrawn]) },
         { use Purpose::*; format_all_variants([Confirm, SignIn, Reset, Move, Grant]) },
         format_all_variants([AuthLevel::Half, AuthLevel::Single, AuthLevel::Double]),
         format_all_variants([Origin::Typed(text(), hash()), Origin::Invited(text(), hash()), Origin::Login(login())]),
@@ -99,19 +97,19 @@ let erasure = Erasure::Account(user);
         format_all_variants([KeyOwner::Member(user), KeyOwner::Unknown, KeyOwner::Former]),
         { use StaffCommand::*; format_all_variants([
             FixAccountGroups, NoteIssuer(text()), NoteErasure(erasure, at, true), Team(organisation, Actor::Operator, TeamChange::UseKey(7)),
-            PutOperatorKey(private.clone(), public), TurnKeys(key_rotation(7, Some(Millis(8)))),
+            PutOperatorKey(private.clone(), public), RotateKeys(key_rotation(7, Some(Millis(8)))),
             Resume(PausedActivity::Email), RecordUnmatchedPayment(organisation, unmatched_payment()), ResolveUnmatchedPayment(organisation, 7),
             SetSuppressed(Suppression::Bounced(exact), true), AnnounceKeyReview(organisation, at),
         ]) },
         { use StaffQuery::*; format_all_variants([
             AccountGroups, Keys, OperatorKey, OperatorSession(7), Team(organisation), Excerpt(organisation, Some(user), Some(7)), Memberships(user),
-            Deeds { house: organisation, before: 7, subject: Some(text()), limit: 8 }, Houses, Erasures(Some((at, erasure)), true),
+            AuditEntries { organisation, before: 7, subject: Some(text()), limit: 8 }, TeamSummaries, Erasures(Some((at, erasure)), true),
             Restore, SuspendedKeys(organisation), UnmatchedPayments(organisation), IsSuppressed(Suppression::Unsubscribed(organisation, exact)),
             KeyOwners(organisation), KeyReviews,
         ]) },
         { use StaffAnswer::*; format_all_variants([
             AccountGroups(7), Keys(Box::new(keys)), OperatorKey(Some(private)), OperatorSession(Some(at)), Team(Box::default()),
-            Memberships(vec![(organisation, text(), rank)]), Deeds(vec![]), Houses([(organisation, summary)].into()), Erasures(vec![(at, erasure)]),
+            Memberships(vec![(organisation, text(), rank)]), AuditEntries(vec![]), TeamSummaries([(organisation, summary)].into()), Erasures(vec![(at, erasure)]),
             Restore(Some(RestoreStatus::new(at, Timestamp(4)))), SuspendedKeys(vec![7]), UnmatchedPayments(vec![]), IsSuppressed(true),
             KeyOwners([(7, KeyOwner::Former)].into()), KeyReviews(vec![(organisation, at)]),
         ]) },

@@ -11,7 +11,7 @@ fn restored() -> Harness<Directory> {
     let mut harness = Harness::organisation();
     harness.send_invitation(1, 2, MemberRole::Staff);
     (1..=3).for_each(|id| _ = harness.team(1, AddKey(id, api_key(Timestamp(DAY)))).unwrap());
-    (0..2).for_each(|it| _ = harness.staff(StaffCommand::TurnKeys(key_rotation(it, Some(Millis(DAY))))).unwrap());
+    (0..2).for_each(|it| _ = harness.staff(StaffCommand::RotateKeys(key_rotation(it, Some(Millis(DAY))))).unwrap());
     harness.machine.secure_restored(RestoreStatus::new(BACKED_UP_AT, BACKED_UP_AT));
     harness.submit(DirectoryCommand::Tick).unwrap();
     harness
@@ -48,8 +48,8 @@ fn api_key_is_suspended_until_it_is_confirmed_or_removed() {
     }
     assert_eq!([1, 2, 3, 4].map(|key| is_active(&harness, key)), [true, false, false, true]);
     assert_eq!(ask(&harness, StaffQuery::SuspendedKeys(ORGANISATION)), StaffAnswer::SuspendedKeys(vec![3]));
-    let query = StaffQuery::Deeds { house: ORGANISATION, before: u64::MAX, subject: None, limit: 4 };
-    let StaffAnswer::Deeds(entries) = ask(&harness, query) else { panic!() };
+    let query = StaffQuery::AuditEntries { organisation: ORGANISATION, before: u64::MAX, subject: None, limit: 4 };
+    let StaffAnswer::AuditEntries(entries) = ask(&harness, query) else { panic!() };
     let actions: Vec<&str> = entries.iter().map(|(_, entry)| &*entry.action).collect();
     assert_eq!(actions, ["add-key", "remove-key", "confirm-key", "add-key"]);
 }

@@ -54,9 +54,13 @@ impl Harness<Directory> {
     }
 
     fn audit_log(&self, subject: Option<&str>) -> Vec<String> {
-        let query =
-            StaffQuery::Deeds { house: ORGANISATION, before: u64::MAX, subject: subject.map(Into::into), limit: 9 };
-        let StaffAnswer::Deeds(audit_entries) = self.query_staff(query) else { panic!() };
+        let query = StaffQuery::AuditEntries {
+            organisation: ORGANISATION,
+            before: u64::MAX,
+            subject: subject.map(Into::into),
+            limit: 9,
+        };
+        let StaffAnswer::AuditEntries(audit_entries) = self.query_staff(query) else { panic!() };
         audit_entries
             .into_iter()
             .map(|(_, audit_entry)| [vec![audit_entry.action], audit_entry.subjects].concat().join(" "))
@@ -198,12 +202,12 @@ fn erasure_tombstone_is_retained_for_400_days() {
 #[test]
 fn key_rotation_overlap_only_shrinks() {
     let mut bench = Harness::organisation();
-    let mut turn_to = |args| bench.staff(StaffCommand::TurnKeys(args)).map(|_| bench.trusted_keys());
+    let mut turn_to = |args| bench.staff(StaffCommand::RotateKeys(args)).map(|_| bench.trusted_keys());
     let minutes = |count| Some(Millis(count * MINUTE));
     assert_eq!(turn_to(key_rotation(0, minutes(9))).unwrap(), "o0");
     assert_eq!(turn_to(key_rotation(1, minutes(9))).unwrap(), "r0:10 e0:10 o0:10 o1");
     assert_eq!(turn_to(key_rotation(1, minutes(9))), Err(Refusal::VersionMismatch { expected: 1, actual: 2 }));
-    assert_eq!(turn_to(TurnKeys { expected_version: 2, ..key_rotation(0, None) }), Err(Refusal::InUse));
+    assert_eq!(turn_to(RotateKeys { expected_version: 2, ..key_rotation(0, None) }), Err(Refusal::InUse));
     let mut empty = key_rotation(2, None);
     empty.keys[0].der.clear();
     assert!(matches!(turn_to(empty), Err(Refusal::OutOfBounds { .. })));

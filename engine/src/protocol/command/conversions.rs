@@ -61,7 +61,7 @@ impl ShowtimeChange {
             Self::TaxTerms(terms) => ShardCommand::SetTaxTerms(Box::new(SetTaxTerms { showtime, terms: *terms })),
             Self::Prices(prices) => ShardCommand::SetPrices(crate::SetPrices { showtime, prices }),
             Self::Sale(change) => ShardCommand::AmendSale(crate::AmendSale { showtime, expected_digest: None, change }),
-            Self::Gate(gate) => ShardCommand::People(Box::new(crate::IdentityCommand::SetGate(showtime, gate))),
+            Self::Gate(gate) => ShardCommand::Identity(Box::new(crate::IdentityCommand::SetGate(showtime, gate))),
             Self::NoTransfers => ShardCommand::OfferTransfer(OfferTransfer { showtime, terms: None }),
             Self::NoReturns => ShardCommand::SetReturnTerms(SetReturnTerms { showtime, terms: None }),
             Self::NoQueueMessage => ShardCommand::SetQueueMessage(SetQueueMessage { showtime, text: None }),

@@ -177,9 +177,9 @@ impl DirectoryCommand {
             // Gateways may create the first key.
             Self::PutPassKeys(args) => (operator_if(args.keys.iter().any(|key| key.number > 1)), Needs::level(2)),
             Self::Staff(args) => {
-                use StaffCommand::{PutOperatorKey, Resume, TurnKeys};
+                use StaffCommand::{PutOperatorKey, Resume, RotateKeys};
                 (
-                    operator_if(matches!(**args, PutOperatorKey(..) | TurnKeys(_) | Resume(_))),
+                    operator_if(matches!(**args, PutOperatorKey(..) | RotateKeys(_) | Resume(_))),
                     Needs::level(args.level()),
                 )
             }

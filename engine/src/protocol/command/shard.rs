@@ -2,17 +2,17 @@
 
 use super::Sender;
 use crate::{
-    AcceptPassTransfer, AcknowledgeEvents, AcknowledgeLeased, AcquirePollLease, AskErrand, AwaitOpening, AwaitTransfer,
+    AcceptPassTransfer, AcknowledgeEvents, AcknowledgeLeased, AcquirePollLease, AwaitOpening, AwaitTransfer,
     AwaitTransferUntil, BeginPayment, BlockSeats, CancelOrder, CancelPassTransfer, CancelShowtime, ChangeHold,
-    ClaimAdmission, CloseQueue, CloseUnused, CountAddresses, CreateShowtime, EnterWaitlist, ExtendHold, ExtendSession,
-    GiveUpPayment, Growth, HoldSeats, JoinQueue, JoinWaitlist, KeepAccessible, LeaseSink, LeaveQueue, LeaveWaitlist,
-    MendLanes, Needs, NoteMailBounce, NoteTransaction, NoteWithdrawal, OfferTransfer, OpenPayment, OpenQueue,
-    OpenRefund, ParkDeliveries, ParkRefund, PauseQueue, PlaceNamedOrder, PlaceOrder, PutContact, PutPicture,
+    ClaimAdmission, CloseQueue, CloseUnused, CompareAndSwapMemo, CountAddresses, CreateShowtime, EnterWaitlist,
+    ExtendHold, ExtendSession, GiveUpPayment, Growth, HoldSeats, JoinQueue, JoinWaitlist, KeepAccessible, LeaseSink,
+    LeaveQueue, LeaveWaitlist, Needs, NoteMailBounce, NoteTransaction, NoteWithdrawal, OfferTransfer, OpenPayment,
+    OpenQueue, OpenRefund, ParkDeliveries, ParkRefund, PauseQueue, PlaceNamedOrder, PlaceOrder, PutContact, PutPicture,
     RaiseLevel, ReaddressOrder, RecordBeacon, RecordOwnRefund, RecordPayment, RecordRefund, RecordScans,
     RecordTransfer, Redeliver, RefundOrder, RefundPart, RefundPasses, RegisterSink, ReleaseHold, RemoveSink,
-    RenameOrder, RenewLink, ReportPresence, ResendTickets, ResumeQueue, ReturnPasses, ReverseEntry, SetLanguage,
-    SetLimits, SetPrices, SetQueueMessage, SetReturnTerms, SetStart, SetTransferDeadline, SetWaitlistTerms, SizeArea,
-    SwapMemo, TransferPass, UnblockSeats, UpdateSale, WriteToHolders,
+    RenameOrder, RenewLink, ReportPresence, RequestJob, ResendTickets, ResolveDeadLetters, ResumeQueue, ReturnPasses,
+    ReverseEntry, SetLanguage, SetLimits, SetPrices, SetQueueMessage, SetReturnTerms, SetStart, SetTransferDeadline,
+    SetWaitlistTerms, SizeArea, TransferPass, UnblockSeats, UpdateSale, WriteToHolders,
 };
 use serde::{Deserialize, Serialize};
 
@@ -122,12 +122,12 @@ pub enum ShardCommand {
     OpenRefund(OpenRefund),
     /// See [`NoteTransaction`].
     NoteTransaction(NoteTransaction),
-    /// See [`SwapMemo`].
-    SwapMemo(SwapMemo),
+    /// See [`CompareAndSwapMemo`].
+    CompareAndSwapMemo(CompareAndSwapMemo),
     /// See [`NoteWithdrawal`].
     NoteWithdrawal(NoteWithdrawal),
     /// See [`AcquirePollLease`].
-    TakeLook(AcquirePollLease),
+    AcquirePollLease(AcquirePollLease),
     /// See [`OfferTransfer`].
     OfferTransfer(OfferTransfer),
     /// See [`AwaitTransfer`].
@@ -142,8 +142,8 @@ pub enum ShardCommand {
     AcknowledgeLeased(AcknowledgeLeased),
     /// See [`ParkDeliveries`].
     ParkDeliveries(ParkDeliveries),
-    /// See [`MendLanes`].
-    MendLanes(MendLanes),
+    /// See [`ResolveDeadLetters`].
+    ResolveDeadLetters(ResolveDeadLetters),
     /// See [`Redeliver`].
     Redeliver(Redeliver),
     /// See [`SetLanguage`].
@@ -158,12 +158,12 @@ pub enum ShardCommand {
     ResendTickets(ResendTickets),
     /// See [`NoteMailBounce`].
     NoteMailBounce(NoteMailBounce),
-    /// See [`AskErrand`].
-    AskErrand(AskErrand),
+    /// See [`RequestJob`].
+    RequestJob(RequestJob),
     /// See [`CloseUnused`].
     CloseUnused(CloseUnused),
     /// See [`IdentityCommand`](crate::IdentityCommand).
-    People(Box<crate::IdentityCommand>),
+    Identity(Box<crate::IdentityCommand>),
     /// See [`AwaitTransferUntil`].
     AwaitTransferUntil(AwaitTransferUntil),
     /// See [`SetTransferDeadline`].
@@ -255,7 +255,7 @@ impl ShardCommand {
                 Some(Growth::Line)
             }
             Self::PutPicture(PutPicture { picture: Some(_), .. }) => Some(Growth::Catalogue),
-            Self::People(args) => args.growth(),
+            Self::Identity(args) => args.growth(),
             _ => None,
         }
     }
@@ -304,11 +304,11 @@ impl ShardCommand {
             Self::CorrectEmail(args) if args.options.contains(&crate::CorrectionOption::KeepCodes) => {
                 (Sender::Any, Needs::level(7))
             }
-            Self::People(args) if args.is_level_7() => (Sender::Any, Needs::level(7)),
-            Self::People(args) if args.is_level_6() => (Sender::Any, Needs::level(6)),
+            Self::Identity(args) if args.is_level_7() => (Sender::Any, Needs::level(7)),
+            Self::Identity(args) if args.is_level_6() => (Sender::Any, Needs::level(6)),
             Self::AmendOrder(args) if args.amendment.is_level_6() => (Sender::Any, Needs::level(6)),
-            Self::People(args) if args.is_level_5() => (Sender::Any, Needs::level(5)),
-            Self::People(args) if args.is_level_4() => (Sender::Any, Needs::level(4)),
+            Self::Identity(args) if args.is_level_5() => (Sender::Any, Needs::level(5)),
+            Self::Identity(args) if args.is_level_4() => (Sender::Any, Needs::level(4)),
             Self::Tick
             | Self::UpdateSale(_)
             | Self::OpenQueue(_)
@@ -356,9 +356,9 @@ impl ShardCommand {
             | Self::OpenPayment(_)
             | Self::OpenRefund(_)
             | Self::NoteTransaction(_)
-            | Self::SwapMemo(_)
+            | Self::CompareAndSwapMemo(_)
             | Self::NoteWithdrawal(_)
-            | Self::TakeLook(_)
+            | Self::AcquirePollLease(_)
             | Self::OfferTransfer(_)
             | Self::AwaitTransfer(_)
             | Self::RecordTransfer(_)
@@ -366,7 +366,7 @@ impl ShardCommand {
             | Self::LeaseSink(_)
             | Self::AcknowledgeLeased(_)
             | Self::ParkDeliveries(_)
-            | Self::MendLanes(_)
+            | Self::ResolveDeadLetters(_)
             | Self::Redeliver(_)
             | Self::SetLanguage(_)
             | Self::PutContact(_)
@@ -374,8 +374,8 @@ impl ShardCommand {
             | Self::WriteToHolders(_)
             | Self::ResendTickets(_)
             | Self::NoteMailBounce(_)
-            | Self::AskErrand(_)
-            | Self::People(_)
+            | Self::RequestJob(_)
+            | Self::Identity(_)
             | Self::CloseUnused(_) => (Sender::Any, Needs::level(3)),
             Self::AwaitTransferUntil(_)
             | Self::SetTransferDeadline(_)

@@ -489,14 +489,14 @@ pub enum Event {
         order: OrderId,
     },
     /// `errands.asked`: a relay job was enqueued for an organisation.
-    ErrandAsked {
+    JobRequested {
         /// The organisation.
         organisation: OrganisationId,
         /// The job.
-        errand: Box<crate::RelayJob>,
+        relay_job: Box<crate::RelayJob>,
     },
     /// `sinks.mended`: a sink's dead-letter queue was changed manually, so its relay must reload it.
-    LanesMended {
+    DeadLettersResolved {
         /// The sink.
         sink: String,
     },
@@ -573,7 +573,7 @@ pub enum Event {
         /// The order.
         order: OrderId,
         /// The line.
-        spot: crate::LineId,
+        line_id: crate::LineId,
         /// What the scan recorded.
         action: crate::ScanAction,
         /// `Valid`, unless this is a conflict.
@@ -586,7 +586,7 @@ pub enum Event {
         /// The order.
         order: OrderId,
         /// The line.
-        spot: crate::LineId,
+        line_id: crate::LineId,
         /// The transfer's number.
         transfer: u32,
         /// The new state.
@@ -597,7 +597,7 @@ pub enum Event {
         /// The order.
         order: OrderId,
         /// The lines.
-        spots: Vec<crate::LineId>,
+        line_ids: Vec<crate::LineId>,
         /// The amount that became due, which may be zero.
         amount: Money,
     },
@@ -622,7 +622,7 @@ pub enum Event {
         /// The order.
         order: OrderId,
         /// The lines, in order of id.
-        spots: Vec<crate::LineId>,
+        line_ids: Vec<crate::LineId>,
         /// Their seats and standing places.
         places: Places,
     },

@@ -48,7 +48,7 @@ pub struct KeySet {
 
 /// Rotates all token signing keys. Returns [`Stored`](crate::Outcome::Stored) with the new key version.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct TurnKeys {
+pub struct RotateKeys {
     /// The version that the caller read.
     pub expected_version: u64,
     /// The new keys, one per algorithm.

@@ -5,7 +5,7 @@
 
 use crate::{
     ExactAddress, Fingerprint, KeySet, LanguageCode, Millis, OperatorKey, OrganisationId, PausedActivity,
-    RestoreStatus, ShowtimeId, Timestamp, TokenKey, TurnKeys, UnmatchedPayment, UserId,
+    RestoreStatus, RotateKeys, ShowtimeId, Timestamp, TokenKey, UnmatchedPayment, UserId,
 };
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -239,8 +239,8 @@ pub enum StaffCommand {
     Team(OrganisationId, Actor, TeamChange),
     /// Installs the first operator key. An existing key is kept.
     PutOperatorKey(TokenKey, OperatorKey),
-    /// See [`TurnKeys`].
-    TurnKeys(TurnKeys),
+    /// See [`RotateKeys`].
+    RotateKeys(RotateKeys),
     /// Resumes an activity that a restore has paused.
     Resume(PausedActivity),
     /// Records an unmatched payment of an organisation. Returns [`Stored`](crate::Outcome::Stored) with a version such as
@@ -289,9 +289,9 @@ pub enum StaffQuery {
     /// The organisations that a user is a member of.
     Memberships(UserId),
     /// A page of an organisation's audit log, newest first.
-    Deeds {
+    AuditEntries {
         /// The organisation.
-        house: OrganisationId,
+        organisation: OrganisationId,
         /// Only entries with a lower number.
         before: u64,
         /// Only entries with this subject.
@@ -300,7 +300,7 @@ pub enum StaffQuery {
         limit: u32,
     },
     /// All organisations that have a team.
-    Houses,
+    TeamSummaries,
     /// Up to 1,000 erasures after the cursor. The flag selects only unfinished ones.
     Erasures(Option<(Timestamp, Erasure)>, bool),
     /// The latest restore.
@@ -346,9 +346,9 @@ pub enum StaffAnswer {
     /// Each organisation with its name and the user's role.
     Memberships(Vec<(OrganisationId, String, MemberRole)>),
     /// Audit entries with their numbers.
-    Deeds(Vec<(u64, AuditEntry)>),
+    AuditEntries(Vec<(u64, AuditEntry)>),
     /// Team summaries by organisation.
-    Houses(BTreeMap<OrganisationId, TeamSummary>),
+    TeamSummaries(BTreeMap<OrganisationId, TeamSummary>),
     /// Erasures, oldest first.
     Erasures(Vec<(Timestamp, Erasure)>),
     /// `None` if the cluster was not restored from a backup.

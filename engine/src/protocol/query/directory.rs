@@ -87,8 +87,8 @@ pub enum DirectoryQuery {
         /// The cache's [`sequence`](CataloguePart::sequence).
         sequence: Sequence,
     },
-    /// When and where a showtime takes place: [`DirectoryAnswer::Billing`].
-    Billing(ShowtimeId),
+    /// When and where a showtime takes place: [`DirectoryAnswer::Schedule`].
+    Schedule(ShowtimeId),
     /// The profiles of the first 200 entities listed: [`DirectoryAnswer::Profiles`].
     Profiles(Vec<ProfileOf>),
     /// The directory's level, which every running gateway supports: [`DirectoryAnswer::Level`].
@@ -104,8 +104,8 @@ pub enum DirectoryQuery {
     },
     /// The planned group count and the reserved groups: [`DirectoryAnswer::GroupPlan`].
     GroupPlan,
-    /// The occupancy of a showtime's group: [`DirectoryAnswer::Company`].
-    Company(ShowtimeId),
+    /// The occupancy of a showtime's group: [`DirectoryAnswer::GroupOccupancy`].
+    GroupOccupancy(ShowtimeId),
     /// A query for teams, signing keys or erasures: [`DirectoryAnswer::Staff`].
     Staff(crate::StaffQuery),
     /// When the last successful backup began: [`DirectoryAnswer::LastBackup`].
@@ -202,8 +202,8 @@ pub enum DirectoryAnswer {
     /// The answer to [`DirectoryQuery::Catalogue`] and [`DirectoryQuery::CatalogueSince`]. `None` if the changes are no
     /// longer available, so the cache must be rebuilt.
     Catalogue(Option<Box<CataloguePart>>),
-    /// The answer to [`DirectoryQuery::Billing`].
-    Billing(Option<Box<ShowtimeSchedule>>),
+    /// The answer to [`DirectoryQuery::Schedule`].
+    Schedule(Option<Box<ShowtimeSchedule>>),
     /// The answer to [`DirectoryQuery::Profiles`], without those that are empty.
     Profiles(BTreeMap<ProfileOf, Profile>),
     /// The answer to [`DirectoryQuery::Level`].
@@ -214,8 +214,8 @@ pub enum DirectoryAnswer {
     Starts(crate::Starts),
     /// The answer to [`DirectoryQuery::GroupPlan`].
     GroupPlan(GroupPlan),
-    /// The answer to [`DirectoryQuery::Company`].
-    Company(Option<GroupOccupancy>),
+    /// The answer to [`DirectoryQuery::GroupOccupancy`].
+    GroupOccupancy(Option<GroupOccupancy>),
     /// The answer to [`DirectoryQuery::Staff`].
     Staff(crate::StaffAnswer),
     /// The answer to [`DirectoryQuery::LastBackup`].

@@ -73,8 +73,8 @@ pub enum ShardQuery {
     },
     /// The id of the group's event history, and its last event: [`ShardAnswer::History`].
     History,
-    /// The orders and tickets of a buyer in all showtimes of the group: [`ShardAnswer::Belongings`].
-    Belongings(UserId),
+    /// The orders and tickets of a buyer in all showtimes of the group: [`ShardAnswer::Holdings`].
+    Holdings(UserId),
     /// An order with its refunded places: [`ShardAnswer::Bought`].
     Bought(OrderId),
     /// Free seats that are blocked for everybody but one channel: [`ShardAnswer::KeptSeats`].
@@ -142,12 +142,12 @@ pub enum ShardQuery {
     SoldByChannel(ShowtimeId),
     /// Whether a request is in the idempotency cache: [`ShardAnswer::Remembers`].
     Remembers(RequestId),
-    /// A showtime's price history and cancellation status: [`ShardAnswer::Particulars`].
-    Particulars(ShowtimeId),
+    /// A showtime's price history and cancellation status: [`ShardAnswer::Terms`].
+    Terms(ShowtimeId),
     /// The refund progress of a showtime: [`ShardAnswer::Repayment`].
     Repayment(ShowtimeId),
-    /// Like [`Sales`](Self::Sales), with revenue: [`ShardAnswer::Takings`].
-    Takings {
+    /// Like [`Sales`](Self::Sales), with revenue: [`ShardAnswer::SalesValues`].
+    SalesValues {
         /// The showtime.
         showtime: ShowtimeId,
         /// When each day begins, in order.
@@ -183,8 +183,8 @@ pub enum ShardQuery {
         /// large.
         limit: u32,
     },
-    /// A receiver's delivery log: [`ShardAnswer::Tries`].
-    Tries {
+    /// A receiver's delivery log: [`ShardAnswer::DeliveryAttempts`].
+    DeliveryAttempts {
         /// The sink.
         sink: String,
         /// The receiver.
@@ -210,8 +210,8 @@ pub enum ShardQuery {
     Addressee(OrderId),
     /// The messages to the ticket holders of a showtime: [`ShardAnswer::Messages`].
     Messages(ShowtimeId),
-    /// An identity query: [`ShardAnswer::People`].
-    People(crate::IdentityQuery),
+    /// An identity query: [`ShardAnswer::Identity`].
+    Identity(crate::IdentityQuery),
     /// The queues in which a poll is due at this time: [`ShardAnswer::PollQueues`].
     PollQueues(Timestamp),
     /// The orders of a queue whose poll is due: [`ShardAnswer::PollsDue`].
@@ -385,8 +385,8 @@ pub enum ShardAnswer {
         /// The last event of the group.
         sequence: Sequence,
     },
-    /// The answer to [`ShardQuery::Belongings`].
-    Belongings(Box<BuyerHoldings>),
+    /// The answer to [`ShardQuery::Holdings`].
+    Holdings(Box<BuyerHoldings>),
     /// The answer to [`ShardQuery::Bought`].
     Bought(Option<Box<BoughtView>>),
     /// The answer to [`ShardQuery::KeptSeats`], in order.
@@ -433,12 +433,12 @@ pub enum ShardAnswer {
     AreaSizes(Vec<AreaSize>),
     /// The answer to [`ShardQuery::Remembers`].
     Remembers(bool),
-    /// The answer to [`ShardQuery::Particulars`].
-    Particulars(Option<Box<ShowtimeTerms>>),
+    /// The answer to [`ShardQuery::Terms`].
+    Terms(Option<Box<ShowtimeTerms>>),
     /// The answer to [`ShardQuery::Repayment`].
     Repayment(Option<Box<RefundProgress>>),
-    /// The answer to [`ShardQuery::Takings`]: the sales, and the revenue of each entry in `sold`.
-    Takings(Option<(SalesView, Vec<Money>)>),
+    /// The answer to [`ShardQuery::SalesValues`]: the sales, and the revenue of each entry in `sold`.
+    SalesValues(Option<(SalesView, Vec<Money>)>),
     /// The answer to [`ShardQuery::Link`].
     Link(Option<u8>),
     /// The answer to [`ShardQuery::Picture`].
@@ -467,8 +467,8 @@ pub enum ShardAnswer {
     Lanes(Vec<LaneView>),
     /// The answer to [`ShardQuery::Parked`].
     Parked(ParkedView),
-    /// The answer to [`ShardQuery::Tries`], the oldest first.
-    Tries(Vec<DeliveryAttempt>),
+    /// The answer to [`ShardQuery::DeliveryAttempts`], the oldest first.
+    DeliveryAttempts(Vec<DeliveryAttempt>),
     /// The answer to [`ShardQuery::Reachable`].
     Reachable(Reachable),
     /// The answer to [`ShardQuery::Contact`]. `None` if the ticket is unknown or its buyer gave no contact details.
@@ -477,8 +477,8 @@ pub enum ShardAnswer {
     Addressee(Option<Box<Addressee>>),
     /// The answer to [`ShardQuery::Messages`], the oldest first.
     Messages(Vec<HolderMessage>),
-    /// The answer to [`ShardQuery::People`].
-    People(crate::IdentityAnswer),
+    /// The answer to [`ShardQuery::Identity`].
+    Identity(crate::IdentityAnswer),
     /// The answer to [`ShardQuery::PollQueues`].
     PollQueues(PollQueues),
     /// The answer to [`ShardQuery::PollsDue`].

@@ -22,7 +22,7 @@ pub enum Denial {
     Taken,
     /// The change would remove the account's last sign-in method.
     #[error("this is the only way to sign in")]
-    LastWay,
+    LastSignInMethod,
     /// The change would leave the team without an admin.
     #[error("the last admin cannot leave: make somebody else an admin first")]
     LastAdmin,

@@ -90,7 +90,7 @@ impl Shard {
         let derived = sold.price + (sold.discount - discount).max(0);
         let price = stored.and_then(|it| it.unwaived_prices.get(&line_id).copied()).unwrap_or(derived);
         let category = self.showtimes[&order.showtime].category_of(line_id);
-        QuotedLine { spot: line_id, category, ticket_type: sold.ticket_type, price, discount }
+        QuotedLine { line_id, category, ticket_type: sold.ticket_type, price, discount }
     }
 
     /// Applies the rule by which an order was discounted to the lines that replace `old`. A waiver is no such rule.
@@ -134,8 +134,8 @@ impl Shard {
     fn quote_exchange(&self, args: &Exchange) -> Result<CheckedExchange, Refusal> {
         check_customer(args.customer)?;
         check_selection(&args.types, None)?;
-        if !(1..=SEATS_PER_HOLD_MAX as usize).contains(&args.spots.len()) {
-            let reason = format!("{} is not between 1 and {SEATS_PER_HOLD_MAX}", args.spots.len());
+        if !(1..=SEATS_PER_HOLD_MAX as usize).contains(&args.line_ids.len()) {
+            let reason = format!("{} is not between 1 and {SEATS_PER_HOLD_MAX}", args.line_ids.len());
             return Err(Refusal::out_of_bounds("spots", reason));
         }
         let hold = self.hold_of(args.hold, args.customer)?;
@@ -146,7 +146,7 @@ impl Shard {
             return Err(Refusal::HoldHasOrder);
         }
         self.require_not_withheld(order.showtime, &hold.places)?;
-        let replaced = self.line_prices(order).into_iter().filter(|(line_id, _)| args.spots.contains(line_id));
+        let replaced = self.line_prices(order).into_iter().filter(|(line_id, _)| args.line_ids.contains(line_id));
         let replaced = Vec::from_iter(replaced.map(|(_, price)| price.ticket_type));
         let types = self.keep_replaced_types(hold, &args.types, &replaced);
         let selection = TicketSelection { types, promo_code: None };
@@ -154,7 +154,7 @@ impl Shard {
         if order.state != OrderState::Completed {
             return Err(Refusal::WrongOrderState { state: order.state });
         }
-        let line_ids: Vec<LineId> = args.spots.iter().copied().collect::<BTreeSet<_>>().into_iter().collect();
+        let line_ids: Vec<LineId> = args.line_ids.iter().copied().collect::<BTreeSet<_>>().into_iter().collect();
         let prices = self.check_exchange(order, &line_ids, &hold.places)?;
 
         self.check_type_limits(order.showtime, &new, &Vec::from_iter(prices.iter().map(|it| it.1.ticket_type)))?;

@@ -166,7 +166,7 @@ impl Shard {
             order,
             refund,
             amount,
-            way: by.payment_method().to_owned(),
+            payment_method: by.payment_method().to_owned(),
             memo: memo.to_owned(),
             at: self.state.now,
         }
@@ -295,7 +295,9 @@ impl Shard {
                     CounterMethod::Tender(tender) if entry.amount.amount != 0 => {
                         let booked = self.transactions.get(order.order, entry.payment);
                         let amount = entry.amount.amount.checked_abs();
-                        booked.is_some_and(|it| it.way == tender.payment_method() && Some(it.amount.amount) == amount)
+                        booked.is_some_and(|it| {
+                            it.payment_method == tender.payment_method() && Some(it.amount.amount) == amount
+                        })
                     }
                     _ => true,
                 };

@@ -171,6 +171,6 @@ impl Shard {
             users.pop();
         }
         let newest = found.into_iter().rev().take(USER_SHOWTIMES_MAX).rev();
-        QueryStep::Answer(ShardAnswer::People(IdentityAnswer::Traces(newest.collect())))
+        QueryStep::Answer(ShardAnswer::Identity(IdentityAnswer::Traces(newest.collect())))
     }
 }

@@ -113,7 +113,7 @@ impl Shard {
     pub(super) fn query_identity(&self, query: &IdentityQuery) -> QueryStep<Self> {
         let people = &self.identity;
         let now = self.state.now;
-        QueryStep::Answer(ShardAnswer::People(match *query {
+        QueryStep::Answer(ShardAnswer::Identity(match *query {
             IdentityQuery::Account(user) => IdentityAnswer::Account(people.register.account(user, now).map(Box::new)),
             IdentityQuery::Address(key) => IdentityAnswer::Address(people.register.address(key, now)),
             IdentityQuery::AccountDetails(user) => IdentityAnswer::AccountDetails(people.register.details(user)),

@@ -70,7 +70,7 @@ impl Shard {
         mentioning.iter().for_each(|order| self.erase_from_history(*order, address));
         let others = self.erase_beyond_orders(organisation, address, until, events);
         let contacts = if erases_mentions { self.erase_queue_contacts(organisation, address, until) } else { 0 };
-        Outcome::Mended {
+        Outcome::DeadLettersResolved {
             count: (found.len() + mentioning.len() + others + contacts) as u64,
             has_more: has_more || others == BATCH_LEN || contacts == BATCH_LEN,
         }
@@ -178,7 +178,7 @@ impl Shard {
         // A round has no start, after which its contacts would expire.
         let has_contacts = self.tour_of_round(id).is_some() && self.erase_contacts(id);
         if keys.len() == BATCH_LEN || has_contacts {
-            return Ok(Outcome::Mended { count: from, has_more: true });
+            return Ok(Outcome::DeadLettersResolved { count: from, has_more: true });
         }
         let counters = if what == ErasureLevel::Entries { &[][..] } else { &self.showtimes[&id].orders };
         let from = usize::try_from(from).unwrap_or(usize::MAX).min(counters.len());
@@ -207,7 +207,7 @@ impl Shard {
                 .erasure_levels
                 .insert([id.0], what.max(self.identity.erasure_levels.get(&[id.0]).copied().unwrap_or(what)));
         }
-        Ok(Outcome::Mended { count: to as u64, has_more: to < len })
+        Ok(Outcome::DeadLettersResolved { count: to as u64, has_more: to < len })
     }
 
     fn anonymise_order(&mut self, id: OrderId) {

@@ -74,8 +74,8 @@ impl Model {
     /// The total of the new lines of an exchange, once the waivers of the old lines are taken into account.
     pub(super) fn total_after_waivers(&self, order: OrderId, old: &[OrderLine], total: i64) -> i64 {
         let without_waiver = |it: &OrderLine| {
-            let share = *self.books.promo_shares.get(&(order, it.spot)).unwrap_or(&it.discount.amount);
-            let stored = self.books.unwaived_prices.get(&(order, it.spot)).copied();
+            let share = *self.books.promo_shares.get(&(order, it.line_id)).unwrap_or(&it.discount.amount);
+            let stored = self.books.unwaived_prices.get(&(order, it.line_id)).copied();
             stored.unwrap_or(it.price.amount + (it.discount.amount - share).max(0))
         };
         let paid: i64 = old.iter().map(|it| it.price.amount).sum();
@@ -123,7 +123,7 @@ impl Model {
             return set_total(new, 0);
         }
         let Some(code) = self.pricing.order_codes.get(&id) else { return };
-        let share = |it: &OrderLine| *self.books.promo_shares.get(&(id, it.spot)).unwrap_or(&it.discount.amount);
+        let share = |it: &OrderLine| *self.books.promo_shares.get(&(id, it.line_id)).unwrap_or(&it.discount.amount);
         let used = others.iter().filter(|it| !it.is_exchanged).map(share).sum::<i64>();
         let stored = self.books.promo_effects.get(&id);
         let off = |price: i64| match *stored.unwrap_or(&self.pricing.codes[&(order.showtime, code.clone())].effect) {
@@ -145,21 +145,24 @@ impl Model {
         let mut lines = Vec::new();
         for (rate, gross) in self.gross_by_rate(id).into_iter().filter(|it| it.1 > 0) {
             let net = |key: &(Option<LineId>, &String)| {
-                all().filter(|it| it.rate == rate && (it.spot, &it.type_name) == *key).map(|it| it.gross).sum::<i64>()
+                all()
+                    .filter(|it| it.rate == rate && (it.line_id, &it.type_name) == *key)
+                    .map(|it| it.gross)
+                    .sum::<i64>()
             };
-            let tickets: BTreeSet<_> = all().map(|it| (it.spot, &it.type_name)).filter(|key| net(key) > 0).collect();
+            let tickets: BTreeSet<_> = all().map(|it| (it.line_id, &it.type_name)).filter(|key| net(key) > 0).collect();
             let shares = split(gross, &tickets.iter().map(net).collect::<Vec<_>>());
             lines.extend(tickets.iter().zip(shares).map(|(it, gross)| ReceiptLine {
-                spot: it.0,
+                line_id: it.0,
                 type_name: it.1.clone(),
                 gross,
                 rate,
             }));
         }
         let mut corrects = Vec::new();
-        let mut left = BTreeSet::from_iter(lines.iter().map(|it| (it.spot, it.rate)));
+        let mut left = BTreeSet::from_iter(lines.iter().map(|it| (it.line_id, it.rate)));
         for sale in issued.iter().rev().filter(|it| it.kind == ReceiptKind::Sale) {
-            if sale.lines.iter().filter(|it| left.remove(&(it.spot, it.rate))).count() > 0 {
+            if sale.lines.iter().filter(|it| left.remove(&(it.line_id, it.rate))).count() > 0 {
                 corrects.insert(0, sale.number.clone());
             }
         }

@@ -36,7 +36,7 @@ impl Model {
             .extend(map.seats().zip(0..).skip(old.seat_count()).filter(|it| it.0.is_removed()).map(|it| SeatId(it.1)));
 
         for order in self.orders.clone().iter().filter(|it| it.showtime == id) {
-            if self.lines(order).iter().filter_map(|it| it.spot.as_seat()).any(|seat| moved.contains(&seat)) {
+            if self.lines(order).iter().filter_map(|it| it.line_id.as_seat()).any(|seat| moved.contains(&seat)) {
                 self.fix_prices(order);
             }
         }

@@ -214,7 +214,7 @@ impl Model {
     ) -> Result<Outcome, Refusal> {
         let payment_method = by.payment_method().to_owned();
         let memo = memo.to_owned();
-        self.record_own_refund(&RecordOwnRefund { order, refund, amount, way: payment_method, memo, at: self.now })
+        self.record_own_refund(&RecordOwnRefund { order, refund, amount, payment_method, memo, at: self.now })
     }
 
     /// Checks that money can change hands under this id.
@@ -369,8 +369,8 @@ impl Model {
         let selection = TicketSelection { types: args.types.clone(), promo_code: None };
         check_customer(args.customer)?;
         check_selection(&selection)?;
-        if !(1..=100).contains(&args.spots.len()) {
-            return Err(bounds("spots", format!("{} is not between 1 and 100", args.spots.len())));
+        if !(1..=100).contains(&args.line_ids.len()) {
+            return Err(bounds("spots", format!("{} is not between 1 and 100", args.line_ids.len())));
         }
         let hold = self.hold_of(args.hold, args.customer)?;
         let order = self.orders.iter().find(|it| (it.order, it.showtime) == (args.order, hold.showtime));
@@ -381,26 +381,28 @@ impl Model {
         }
         self.require_not_withheld(order.showtime, &hold.places)?;
         let mut selection = selection;
-        let replaced =
-            self.lines(order).into_iter().filter(|it| args.spots.contains(&it.spot) && it.state != LineState::Void);
+        let replaced = self
+            .lines(order)
+            .into_iter()
+            .filter(|it| args.line_ids.contains(&it.line_id) && it.state != LineState::Void);
         self.keep_types(args.hold, &mut selection, &Vec::from_iter(replaced));
         let mut new = self.quote(args.hold, &selection, true)?;
         if order.state != OrderState::Completed {
             return Err(Refusal::WrongOrderState { state: order.state });
         }
-        args.spots
+        args.line_ids
             .iter()
             .collect::<BTreeSet<_>>()
             .into_iter()
             .try_for_each(|&line_id| self.check_unused(order, line_id))?;
         let (old, others): (Vec<_>, Vec<_>) =
-            self.lines(order).into_iter().partition(|it| args.spots.contains(&it.spot));
+            self.lines(order).into_iter().partition(|it| args.line_ids.contains(&it.line_id));
         if old.iter().any(|it| it.state == LineState::RefundedButKept) {
             return Err(CounterRefusal::TicketRefunded.into());
         }
         if others
             .iter()
-            .any(|it| !it.is_exchanged && it.spot.as_seat().is_some_and(|seat| hold.places.seats.contains(&seat)))
+            .any(|it| !it.is_exchanged && it.line_id.as_seat().is_some_and(|seat| hold.places.seats.contains(&seat)))
         {
             return Err(CounterRefusal::SeatRefundedBefore.into());
         }
@@ -451,7 +453,7 @@ impl Model {
             return Err(at_capacity("counter entries"));
         }
 
-        let voided: BTreeSet<LineId> = args.exchange.spots.iter().copied().collect();
+        let voided: BTreeSet<LineId> = args.exchange.line_ids.iter().copied().collect();
         let tickets: Vec<_> = voided.iter().map(|&it| (it, self.line(&order, it).unwrap().price.amount)).collect();
         let credited = old.amount.min(money_kept(&order));
         let documented = self.issue_credit_note(id, credited, &tickets);
@@ -501,7 +503,7 @@ impl Model {
         for quoted in &new.lines {
             let unused =
                 |area| (0..=u16::MAX).map(|number| LineId::standing(area, number)).find(|it| !lines.contains_key(it));
-            let line_id = quoted.spot.as_standing().and_then(|it| unused(it.0)).unwrap_or(quoted.spot);
+            let line_id = quoted.line_id.as_standing().and_then(|it| unused(it.0)).unwrap_or(quoted.line_id);
             let returns = lines.get(&line_id).map_or(0, |it| it.returns + 1);
             lines.insert(line_id, ModelPrice { returns, ..ModelPrice::of(quoted) });
             self.passes.void.remove(&(id, line_id));

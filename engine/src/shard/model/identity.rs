@@ -70,7 +70,7 @@ impl ModelShowtime {
 impl Model {
     /// Executes the command if this module handles it.
     pub(super) fn execute_identity(&mut self, command: &ShardCommand) -> Result<Option<Outcome>, Refusal> {
-        let ShardCommand::People(args) = command else { return Ok(None) };
+        let ShardCommand::Identity(args) = command else { return Ok(None) };
         let result = match **args {
             IdentityCommand::Register(_)
             | IdentityCommand::Change(..)
@@ -409,7 +409,7 @@ impl Model {
             });
             contacts += before - all.len();
         }
-        Outcome::Mended { count: (found.len() + contacts) as u64 + recipients + entries, has_more }
+        Outcome::DeadLettersResolved { count: (found.len() + contacts) as u64 + recipients + entries, has_more }
     }
 
     fn purge_showtime(&mut self, id: ShowtimeId, what: ErasureLevel, from: u64) -> Result<Outcome, Refusal> {
@@ -429,7 +429,7 @@ impl Model {
         let contacts = &mut self.show_mut(id).notifications.contacts;
         *contacts = std::mem::take(contacts).into_iter().skip(erased).collect();
         if keys.len() == BATCH_LEN_MAX || id.is_round() && !contacts.is_empty() {
-            return Ok(Outcome::Mended { count: from, has_more: true });
+            return Ok(Outcome::DeadLettersResolved { count: from, has_more: true });
         }
         let is_of_show = |index: &usize| self.orders[*index].showtime == id && what > ErasureLevel::Entries;
         let all: Vec<usize> = (0..self.orders.len()).filter(is_of_show).collect();
@@ -458,7 +458,7 @@ impl Model {
         if !has_more && !is_held && !is_left {
             self.people.purges.push((id, what));
         }
-        Ok(Outcome::Mended { count, has_more })
+        Ok(Outcome::DeadLettersResolved { count, has_more })
     }
 
     /// Tests never have enough traces or orders for an answer to be truncated.

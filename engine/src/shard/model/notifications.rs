@@ -102,13 +102,13 @@ impl Model {
                     self.note_change(args.order, OrderChanged::Bounced { address, why: args.why.clone() });
                 }
             }
-            ShardCommand::AskErrand(AskErrand { organisation, errand: job }) => {
+            ShardCommand::RequestJob(RequestJob { organisation, relay_job: job }) => {
                 if let RelayJob::TrialMail { kind, language, to } = job {
                     check_len("kind", kind, 1, 40)?;
                     check_language(*language)?;
                     check_email(to)?;
                 }
-                self.emit(None, Event::ErrandAsked { organisation: *organisation, errand: Box::new(job.clone()) });
+                self.emit(None, Event::JobRequested { organisation: *organisation, relay_job: Box::new(job.clone()) });
                 return Ok(Some(Outcome::Stored { version: self.last_sequence() }));
             }
             _ => return Ok(None),

@@ -91,7 +91,7 @@ impl Model {
     }
 
     fn transfers_of(&self, order: OrderId, line_id: LineId) -> Vec<&PassTransfer> {
-        self.passes.transfers.get(&order).into_iter().flatten().filter(|it| it.spot == line_id).collect()
+        self.passes.transfers.get(&order).into_iter().flatten().filter(|it| it.line_id == line_id).collect()
     }
 
     fn last_transfer(&self, order: OrderId, line_id: LineId, state: PassTransferState) -> Option<u32> {
@@ -104,7 +104,7 @@ impl Model {
     }
 
     pub(super) fn scans_of(&self, order: OrderId, line_id: LineId) -> Vec<&(Scan, CheckIn)> {
-        self.passes.scans.iter().filter(|(scan, _)| (scan.order, scan.spot) == (order, line_id)).collect()
+        self.passes.scans.iter().filter(|(scan, _)| (scan.order, scan.line_id) == (order, line_id)).collect()
     }
 
     pub(super) fn generation(&self, order: OrderId, line_id: LineId) -> u16 {
@@ -160,7 +160,7 @@ impl Model {
         let own = self.own_price(id, line_id).unwrap_or(ModelPrice { price, is_refunded, ..ModelPrice::default() });
         let named = self.books.sold_types.get(&(id, line_id)).or(self.ticket_type(order.showtime, own.ticket_type));
         let mut line = OrderLine {
-            spot: line_id,
+            line_id,
             category,
             price: Money { amount: own.price, ..order.total },
             discount: Money { amount: own.discount, ..order.total },
@@ -189,7 +189,7 @@ impl Model {
         let terms = self.passes.return_terms.get(&order.showtime);
         let has_begun = show.notifications.start.as_ref().is_some_and(|it| it.starts_at <= self.now);
         let is_its_conflict =
-            |(at, it): &(ShowtimeId, ScanConflict)| (*at, it.order, it.spot) == (order.showtime, id, line_id);
+            |(at, it): &(ShowtimeId, ScanConflict)| (*at, it.order, it.line_id) == (order.showtime, id, line_id);
         line.return_refusal = self.why_not_given_away(order, &line, PassHolder::Buyer).or(match terms {
             _ if self.passes.conflicts.iter().any(is_its_conflict) || visits.iter().any(|it| it.is_conflict) => {
                 Some(PassRefusal::Used)
@@ -249,7 +249,7 @@ impl Model {
         let line_ids = self.choose_lines(&order, back);
         self.passes.named = None;
         let voided = line_ids.iter().copied().collect();
-        self.emit_for(order.showtime, Event::PassesVoided { order: id, spots: voided, places: back.clone() });
+        self.emit_for(order.showtime, Event::PassesVoided { order: id, line_ids: voided, places: back.clone() });
         for line_id in line_ids {
             self.passes.void.insert((id, line_id));
             for transfer in self.recipients(id, line_id) {
@@ -298,7 +298,7 @@ impl Model {
         self.seated_show(args.showtime)?;
         let results = args.scans.iter().map(|scan| {
             let is_here = self.orders.iter().any(|it| (it.order, it.showtime) == (scan.order, args.showtime));
-            let price = if is_here { self.own_price(scan.order, scan.spot) } else { None };
+            let price = if is_here { self.own_price(scan.order, scan.line_id) } else { None };
             let ticket_type = price.unwrap_or_default().ticket_type;
             ScanResult { ticket_type, ..self.scan(args.showtime, &args.door, *scan) }
         });
@@ -306,7 +306,7 @@ impl Model {
     }
 
     fn scan(&mut self, showtime: ShowtimeId, door: &str, scan: Scan) -> ScanResult {
-        let Scan { order, spot: line_id, action, nonce, offline_at, .. } = scan;
+        let Scan { order, line_id, action, nonce, offline_at, .. } = scan;
         let valid = ScanResult { verdict: ScanVerdict::Valid, earlier: None, ticket_type: TicketTypeId(0) };
         let found = self.order_index(order).ok().map(|index| &self.orders[index]);
         let is_here = found.is_some_and(|it| it.showtime == showtime);
@@ -320,7 +320,7 @@ impl Model {
             return result;
         }
         let conflict = |nonce| {
-            let is_it = |it: &ScanConflict| (it.order, it.spot, it.scan.nonce) == (order, line_id, nonce);
+            let is_it = |it: &ScanConflict| (it.order, it.line_id, it.scan.nonce) == (order, line_id, nonce);
             self.passes.conflicts.iter().position(|(id, it)| *id == showtime && is_it(it))
         };
         if let (ScanAction::In, Some(index)) = (action, conflict(nonce)) {
@@ -374,13 +374,11 @@ impl Model {
         } else if is_in && offline_at.is_some() {
             let scan = check_in.clone();
             let result = result.clone();
-            self.passes
-                .conflicts
-                .push((showtime, ScanConflict { order, spot: line_id, scan, result, synced_at: self.now }));
+            self.passes.conflicts.push((showtime, ScanConflict { order, line_id, scan, result, synced_at: self.now }));
         } else {
             return result;
         }
-        self.emit_for(showtime, Event::PassScanned { order, spot: line_id, action, verdict, scan: Box::new(check_in) });
+        self.emit_for(showtime, Event::PassScanned { order, line_id, action, verdict, scan: Box::new(check_in) });
         result
     }
 
@@ -388,28 +386,21 @@ impl Model {
         check_email(&args.email)?;
         check_language(args.language)?;
         let order = &self.orders[self.order_index(args.order)?];
-        let line = self.line(order, args.spot).ok_or(PassRefusal::NotFound)?;
-        let too_many = (self.transfers_of(args.order, args.spot).len() == 10).then_some(PassRefusal::TooManyTransfers);
+        let line = self.line(order, args.line_id).ok_or(PassRefusal::NotFound)?;
+        let too_many =
+            (self.transfers_of(args.order, args.line_id).len() == 10).then_some(PassRefusal::TooManyTransfers);
         let forbidden = (!self.allows_transfers(order.showtime)).then_some(PassRefusal::TransfersNotAllowed);
         if let Some(refusal) = self.why_not_given_away(order, &line, args.from).or(forbidden).or(too_many) {
             return Err(refusal.into());
         }
-        let TransferPass { order: id, spot: line_id, from, email, language } = args.clone();
+        let TransferPass { order: id, line_id, from, email, language } = args.clone();
         let all = self.passes.transfers.entry(id).or_default();
         let number = all.len() as u32;
         let state = PassTransferState::Pending;
-        let transfer = PassTransfer {
-            number,
-            spot: line_id,
-            from,
-            email,
-            language,
-            state,
-            sent_at: self.now,
-            changed_at: self.now,
-        };
+        let transfer =
+            PassTransfer { number, line_id, from, email, language, state, sent_at: self.now, changed_at: self.now };
         all.push(transfer.clone());
-        self.emit_for(order.showtime, Event::PassTransferChanged { order: id, spot: line_id, transfer: number, state });
+        self.emit_for(order.showtime, Event::PassTransferChanged { order: id, line_id, transfer: number, state });
         Ok(Outcome::PassTransfer { transfer: Box::new(transfer) })
     }
 
@@ -419,8 +410,8 @@ impl Model {
         let found = self.passes.transfers.get(&id).and_then(|all| all.get(number as usize)).cloned();
         let mut transfer = found.filter(|it| sender.is_none_or(|by| by == it.from)).ok_or(PassRefusal::NotFound)?;
         let state = if sender.is_some() { PassTransferState::Cancelled } else { PassTransferState::Accepted };
-        let line_id = transfer.spot;
-        let line = self.line(&order, transfer.spot).unwrap();
+        let line_id = transfer.line_id;
+        let line = self.line(&order, transfer.line_id).unwrap();
         let is_invalid = self.why_not_given_away(&order, &line, transfer.from) == Some(PassRefusal::NotValid);
         match transfer.state {
             before if before == state => return Ok(Outcome::PassTransfer { transfer: Box::new(transfer) }),
@@ -433,12 +424,12 @@ impl Model {
             }
         }
         self.passes.transfers.get_mut(&id).unwrap()[number as usize] = transfer.clone();
-        self.emit_for(order.showtime, Event::PassTransferChanged { order: id, spot: line_id, transfer: number, state });
+        self.emit_for(order.showtime, Event::PassTransferChanged { order: id, line_id, transfer: number, state });
         Ok(Outcome::PassTransfer { transfer: Box::new(transfer) })
     }
 
     fn return_passes(&mut self, args: &ReturnPasses) -> Result<Outcome, Refusal> {
-        let line_ids = distinct(&args.spots)?;
+        let line_ids = distinct(&args.line_ids)?;
         let order = self.orders[self.order_index(args.order)?].clone();
         if order.user != args.user {
             return Err(Refusal::NoSuchOrder);
@@ -448,13 +439,13 @@ impl Model {
         }
         let (outcome, amount) = self.refund_lines(&order, &line_ids, "returned by the buyer")?;
         let line_ids = line_ids.into_iter().collect();
-        self.emit_for(order.showtime, Event::PassesReturned { order: args.order, spots: line_ids, amount });
+        self.emit_for(order.showtime, Event::PassesReturned { order: args.order, line_ids, amount });
         Ok(outcome)
     }
 
     fn refund_passes(&mut self, args: &RefundPasses) -> Result<Outcome, Refusal> {
         check_text_len("reason", &args.reason, 0, 200)?;
-        let line_ids = distinct(&args.spots)?;
+        let line_ids = distinct(&args.line_ids)?;
         let order = self.orders[self.order_index(args.order)?].clone();
         if order.state != OrderState::Completed {
             return Err(Refusal::WrongOrderState { state: order.state });

@@ -265,7 +265,7 @@ impl Model {
                 price = if at_counter || is_public || is_unlocked { it.prices[usize::from(category.0)] } else { None };
             }
             let price = price.ok_or(PricingRefusal::TypeNotAvailable(ticket_type))?;
-            lines.push(QuotedLine { spot: line_id, category, ticket_type, price, discount: 0 });
+            lines.push(QuotedLine { line_id, category, ticket_type, price, discount: 0 });
         }
         if !at_counter {
             self.check_type_limits(id, &lines)?;
@@ -297,7 +297,7 @@ impl Model {
         let mut companions = 0;
         for line in lines {
             let flags =
-                line.spot.as_seat().map_or(0, |seat| self.shows[&id].layout.seat_attributes[seat.0 as usize].flags);
+                line.line_id.as_seat().map_or(0, |seat| self.shows[&id].layout.seat_attributes[seat.0 as usize].flags);
             let audience = self.ticket_type(id, line.ticket_type).map(|it| it.audience);
             match (flags & SEAT_WHEELCHAIR != 0, audience == Some(TicketAudience::Companion)) {
                 (true, true) => return Err(PricingRefusal::CompanionNeedsWheelchairSpace),
@@ -334,7 +334,7 @@ impl Model {
     ) -> Result<OrderId, Refusal> {
         let id = self.insert_order(args, quote.total)?;
         self.names.extend(name.clone().map(|name| (id, name)));
-        self.pricing.lines.insert(id, quote.lines.iter().map(|it| (it.spot, ModelPrice::of(it))).collect());
+        self.pricing.lines.insert(id, quote.lines.iter().map(|it| (it.line_id, ModelPrice::of(it))).collect());
         self.books.promo_effects.extend(quote.promo.iter().map(|it| (id, it.effect)));
         if quote.uses_promo {
             self.pricing.order_codes.extend(quote.promo.clone().map(|it| (id, it.code)));
@@ -346,7 +346,7 @@ impl Model {
     pub(super) fn fix_prices(&mut self, order: &OrderView) {
         let price = |line: OrderLine| {
             let is_refunded = line.state == LineState::RefundedButKept;
-            (line.spot, ModelPrice { price: line.price.amount, is_refunded, ..ModelPrice::default() })
+            (line.line_id, ModelPrice { price: line.price.amount, is_refunded, ..ModelPrice::default() })
         };
         let lines = self.lines(order).into_iter().map(price).collect();
         self.pricing.lines.entry(order.order).or_insert(lines);

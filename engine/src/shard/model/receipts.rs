@@ -120,7 +120,7 @@ impl Model {
         let shares = split(amount, &sold.iter().map(|it| it.price.amount).collect::<Vec<_>>());
         let lines = sold.into_iter().zip(shares).map(|(it, gross)| {
             let rate = self.ticket_type(order.showtime, it.ticket_type).and_then(|it| it.tax_rate).unwrap_or(usual);
-            ReceiptLine { spot: Some(it.spot), type_name: it.type_name, gross, rate }
+            ReceiptLine { line_id: Some(it.line_id), type_name: it.type_name, gross, rate }
         });
         self.append_receipt(id, ReceiptKind::Sale, lines.collect(), Vec::new());
     }
@@ -131,7 +131,7 @@ impl Model {
         let documented = self.gross_by_rate(id).values().sum::<i64>();
         let kept = money_kept(&self.orders[self.order_index(id).unwrap()]);
         let of_tickets =
-            sales.iter().flat_map(|it| &it.lines).filter(|line| tickets.iter().any(|it| line.spot == Some(it.0)));
+            sales.iter().flat_map(|it| &it.lines).filter(|line| tickets.iter().any(|it| line.line_id == Some(it.0)));
         let amount = of_tickets
             .map(|it| it.gross)
             .sum::<i64>()
@@ -151,7 +151,7 @@ impl Model {
         let mut rest = amount;
         let mut credited = Vec::new();
         for &(line_id, price) in tickets {
-            if let Some((number, line)) = latest(&|it| it.spot == Some(line_id)) {
+            if let Some((number, line)) = latest(&|it| it.line_id == Some(line_id)) {
                 let gross = price.min(rest).min(left[&line.rate]);
                 rest -= gross;
                 *left.get_mut(&line.rate).unwrap() -= gross;
@@ -159,7 +159,7 @@ impl Model {
             }
         }
         for (&rate, share) in left.keys().zip(split(rest, &left.values().copied().collect::<Vec<_>>())) {
-            let line = ReceiptLine { spot: None, type_name: String::new(), gross: -share, rate };
+            let line = ReceiptLine { line_id: None, type_name: String::new(), gross: -share, rate };
             credited.extend((share > 0).then(|| (latest(&|it| it.rate == rate).unwrap().0, line)));
         }
         let (corrects, lines): (BTreeSet<_>, _) = credited.into_iter().unzip();

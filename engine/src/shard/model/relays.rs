@@ -73,7 +73,7 @@ impl Model {
             ShardCommand::LeaseSink(args) => self.lease(args),
             ShardCommand::AcknowledgeLeased(args) => self.acknowledge_leased(args),
             ShardCommand::ParkDeliveries(args) => self.park_all(args),
-            ShardCommand::MendLanes(args) => self.resolve_dead_letters(args),
+            ShardCommand::ResolveDeadLetters(args) => self.resolve_dead_letters(args),
             ShardCommand::Redeliver(args) => self.redeliver(args),
             _ => return Ok(None),
         };
@@ -127,7 +127,7 @@ impl Model {
         let idle = args.progress.iter().filter(|progress| progress.delivered.is_empty()).count();
         check_count("progress", idle + args.progress.iter().flat_map(|progress| &progress.delivered).count())?;
         check_count("tries", args.tries.len())?;
-        for failure in args.progress.iter().flat_map(|progress| &progress.setback) {
+        for failure in args.progress.iter().flat_map(|progress| &progress.delivery_failure) {
             check_len("why", &failure.why, 0, 300)?;
         }
         for tried in &args.tries {
@@ -150,7 +150,7 @@ impl Model {
                 if !progress.delivered.is_empty() {
                     parked.schedule_now(now);
                 }
-                if let Some(failure) = &progress.setback {
+                if let Some(failure) = &progress.delivery_failure {
                     parked.failures += 1;
                     parked.failure = failure.clone();
                 }
@@ -181,10 +181,10 @@ impl Model {
     }
 
     fn park_all(&mut self, args: &ParkDeliveries) -> Result<Outcome, Refusal> {
-        check_count("parcels", args.lanes.iter().flat_map(|lane| &lane.parcels).count())?;
+        check_count("parcels", args.lanes.iter().flat_map(|lane| &lane.outbox_messages).count())?;
         for lane in &args.lanes {
-            check_len("why", &lane.setback.why, 0, 300)?;
-            if lane.parcels.is_empty() || lane.lane.showtime == Some(ShowtimeId(0)) {
+            check_len("why", &lane.delivery_failure.why, 0, 300)?;
+            if lane.outbox_messages.is_empty() || lane.lane.showtime == Some(ShowtimeId(0)) {
                 return Err(bounds("lanes", "one has no parcels, or an impossible showtime"));
             }
         }
@@ -199,12 +199,12 @@ impl Model {
         let is_it = |parked: &ModelLane| parked.is_selected(sink, Lanes::One(args.lane));
         if !self.lanes.iter().any(is_it) {
             let sink = sink.to_owned();
-            let failure = args.setback.clone();
+            let failure = args.delivery_failure.clone();
             self.lanes.push(ModelLane { sink, lane: args.lane, messages: Vec::new(), failures: 0, failure });
             self.lanes.sort_by_key(|parked| parked.lane);
         }
         let parked = self.lanes.iter_mut().find(|parked| is_it(parked)).unwrap();
-        for message in &args.parcels {
+        for message in &args.outbox_messages {
             if parked.messages.iter().all(|other| other.id() != message.id()) {
                 parked.messages.push(message.clone());
             }
@@ -223,7 +223,7 @@ impl Model {
         true
     }
 
-    fn resolve_dead_letters(&mut self, args: &MendLanes) -> Result<Outcome, Refusal> {
+    fn resolve_dead_letters(&mut self, args: &ResolveDeadLetters) -> Result<Outcome, Refusal> {
         self.leases.get(&args.sink).ok_or(Refusal::NoSuchSink)?;
         let now = self.now;
         let max = self.bounds.dead_letters_per_step as u64;
@@ -247,19 +247,21 @@ impl Model {
             }
         }
         if found > 0 {
-            self.emit(None, Event::LanesMended { sink: args.sink.clone() });
+            self.emit(None, Event::DeadLettersResolved { sink: args.sink.clone() });
         }
-        Ok(Outcome::Mended { count: found.min(max), has_more: found > max })
+        Ok(Outcome::DeadLettersResolved { count: found.min(max), has_more: found > max })
     }
 
     fn redeliver(&mut self, args: &Redeliver) -> Result<Outcome, Refusal> {
         self.leases.get(&args.sink).ok_or(Refusal::NoSuchSink)?;
-        let tried =
-            self.attempts_of(&args.sink, args.receiver).into_iter().rfind(|tried| tried.parcel.id() == args.parcel);
-        let message = tried.ok_or(Refusal::NoSuchDelivery)?.parcel;
+        let tried = self
+            .attempts_of(&args.sink, args.receiver)
+            .into_iter()
+            .rfind(|tried| tried.outbox_message.id() == args.outbox_message);
+        let message = tried.ok_or(Refusal::NoSuchDelivery)?.outbox_message;
         let lane = Lane { receiver: args.receiver, showtime: message.record.showtime, key: 0 };
         let failure = DeliveryFailure { next_at: None, why: String::new() };
-        if !self.park(&args.sink, &ParkDelivery { lane, parcels: vec![message], setback: failure }) {
+        if !self.park(&args.sink, &ParkDelivery { lane, outbox_messages: vec![message], delivery_failure: failure }) {
             return Err(Refusal::AtCapacity { what: "parked deliveries".into() });
         }
         self.lanes
@@ -267,7 +269,7 @@ impl Model {
             .find(|parked| parked.is_selected(&args.sink, Lanes::One(lane)))
             .unwrap()
             .schedule_now(self.now);
-        self.emit(None, Event::LanesMended { sink: args.sink.clone() });
+        self.emit(None, Event::DeadLettersResolved { sink: args.sink.clone() });
         Ok(Outcome::Done)
     }
 
@@ -308,7 +310,7 @@ impl Model {
             kind: parked.messages[0].record.event.kind().into(),
             since: parked.messages[0].record.at,
             failures: parked.failures,
-            setback: parked.failure.clone(),
+            delivery_failure: parked.failure.clone(),
         };
         self.lanes.iter().filter(is_wanted).take(filter.limit.min(500) as usize).map(view).collect()
     }
@@ -317,7 +319,7 @@ impl Model {
     pub(crate) fn parked_view(&self, sink: &str, lane: Lane, limit: u32) -> ParkedView {
         let parked = self.lanes.iter().find(|parked| parked.is_selected(sink, Lanes::One(lane)));
         parked.map_or_else(ParkedView::default, |parked| ParkedView {
-            parcels: parked.messages.iter().take(limit.min(500) as usize).cloned().collect(),
+            outbox_messages: parked.messages.iter().take(limit.min(500) as usize).cloned().collect(),
             failures: parked.failures,
         })
     }

@@ -102,7 +102,7 @@ impl Model {
         self.issue_credit_note(
             order,
             money_kept(&before),
-            &valid.map(|it| (it.spot, it.price.amount)).collect::<Vec<_>>(),
+            &valid.map(|it| (it.line_id, it.price.amount)).collect::<Vec<_>>(),
         );
         self.orders[index].refund_due.amount = held;
         let is_whole = lines.iter().map(|it| it.price.amount).sum::<i64>() == total.amount

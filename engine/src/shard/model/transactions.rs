@@ -18,9 +18,9 @@ impl Model {
             ShardCommand::OpenPayment(args) => after.open_payment(args),
             ShardCommand::OpenRefund(args) => after.open_refund(args),
             ShardCommand::NoteTransaction(args) => after.note_transaction(args),
-            ShardCommand::SwapMemo(args) => after.swap_memo(args),
+            ShardCommand::CompareAndSwapMemo(args) => after.swap_memo(args),
             ShardCommand::NoteWithdrawal(args) => after.note_withdrawal(args),
-            ShardCommand::TakeLook(args) => after.acquire_poll_lease(args),
+            ShardCommand::AcquirePollLease(args) => after.acquire_poll_lease(args),
             ShardCommand::OfferTransfer(args) => after.offer_transfer(args),
             ShardCommand::AwaitTransfer(args) => after.await_transfer(args, true),
             &ShardCommand::AwaitTransferUntil(AwaitTransferUntil { order, user, pay_by }) => {
@@ -104,7 +104,7 @@ impl Model {
     }
 
     fn open_payment(&mut self, args: &OpenPayment) -> Result<Outcome, Refusal> {
-        check_len("way", &args.way, 1, 40)?;
+        check_len("way", &args.payment_method, 1, 40)?;
         let order = args.order;
         let user = args.user;
         let payment = args.payment;
@@ -118,7 +118,7 @@ impl Model {
         }
         match self.begin_payment(&BeginPayment { order, user, payment })? {
             Outcome::Done => {
-                let fresh = Transaction::new(payment, Payment, &args.way, total, self.now);
+                let fresh = Transaction::new(payment, Payment, &args.payment_method, total, self.now);
                 self.store(order, known.filter(Transaction::is_under_way).unwrap_or(fresh))
             }
             recorded => Ok(recorded),
@@ -126,7 +126,7 @@ impl Model {
     }
 
     fn open_refund(&mut self, args: &OpenRefund) -> Result<Outcome, Refusal> {
-        check_len("way", &args.way, 1, 40)?;
+        check_len("way", &args.payment_method, 1, 40)?;
         check_amount(args.amount, 1)?;
         self.order_index(args.order)?;
         if let Some(known) = self.find(args.order, args.refund) {
@@ -139,7 +139,7 @@ impl Model {
         if due < args.amount.amount {
             return Err(Refusal::MoreThanDue { due });
         }
-        let fresh = Transaction::new(args.refund, Refund, &args.way, args.amount, self.now);
+        let fresh = Transaction::new(args.refund, Refund, &args.payment_method, args.amount, self.now);
         self.store(args.order, Transaction { of: args.of, ..fresh })
     }
 
@@ -170,7 +170,7 @@ impl Model {
         known.charge = if known.charge.is_empty() { args.charge.clone() } else { known.charge };
         known.url = if known.url.is_empty() { args.url.clone() } else { known.url };
         if is_live {
-            self.next_polls.extend(args.look_at.map(|at| ((args.order, is_refund), at)));
+            self.next_polls.extend(args.poll_at.map(|at| ((args.order, is_refund), at)));
             match args.state {
                 Some(Ended) if !is_refund || known.reference.is_empty() => {
                     known.state = Ended;
@@ -183,7 +183,7 @@ impl Model {
         self.store(args.order, known)
     }
 
-    fn swap_memo(&mut self, args: &SwapMemo) -> Result<Outcome, Refusal> {
+    fn swap_memo(&mut self, args: &CompareAndSwapMemo) -> Result<Outcome, Refusal> {
         check_text_len("memo", &args.to, 0, 200)?;
         let known = self.require_transaction(args.order, args.id)?;
         let memo = if known.memo == args.from { args.to.clone() } else { known.memo.clone() };
@@ -200,7 +200,7 @@ impl Model {
         let mut fresh = Transaction::new(
             args.id,
             args.kind,
-            &self.require_transaction(args.order, args.of)?.way,
+            &self.require_transaction(args.order, args.of)?.payment_method,
             args.amount,
             self.now,
         );
@@ -338,7 +338,7 @@ impl Model {
         let RecordTransfer { order, payment, amount, .. } = *args;
         let before = Box::new(self.orders[self.order_index(order)?].clone());
         let mut transfers = self.transactions(order);
-        transfers.retain(|it| it.kind == Payment && it.way == "transfer");
+        transfers.retain(|it| it.kind == Payment && it.payment_method == "transfer");
         let by_hand = args.line.is_empty();
         let has_line = |it: &Transaction| !by_hand && it.reference == args.line && !it.is_reversed();
         if let Some(it) = transfers.iter().find(|it| it.id == payment || has_line(it)) {
@@ -383,7 +383,7 @@ impl Model {
 
     pub(super) fn record_own_refund(&mut self, args: &RecordOwnRefund) -> Result<Outcome, Refusal> {
         check_amount(args.amount, 1)?;
-        check_len("way", &args.way, 1, 40)?;
+        check_len("way", &args.payment_method, 1, 40)?;
         check_text_len("memo", &args.memo, 0, 200)?;
         let RecordOwnRefund { order, refund, amount, .. } = *args;
         let before = Box::new(self.orders[self.order_index(order)?].clone());
@@ -398,7 +398,7 @@ impl Model {
         }
         let reported = RecordRefund { order, refund, outcome: PaymentOutcome::Succeeded, amount };
         let outcome = self.record_refund(&reported)?;
-        let mut booked = Transaction::new(refund, Refund, &args.way, amount, self.now);
+        let mut booked = Transaction::new(refund, Refund, &args.payment_method, amount, self.now);
         booked.state = Done;
         booked.moved_at = Some(args.at.min(self.now));
         booked.memo = self.free_text_to_store(args.order, &args.memo);
@@ -414,7 +414,7 @@ impl Model {
     pub(crate) fn money_view(&self, order: &OrderView) -> MoneyView {
         MoneyView {
             order: order.clone(),
-            dealings: self.payment_history.get(&order.order).cloned().unwrap_or_default(),
+            payment_history: self.payment_history.get(&order.order).cloned().unwrap_or_default(),
             payment: self.pending_payments.get(&order.order).copied(),
             refund: self.due_refunds.get(&order.order).copied(),
         }

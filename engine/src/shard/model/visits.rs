@@ -53,7 +53,7 @@ impl Model {
         let scans = self.scans_of(order, line_id);
         let passage = |action, at| {
             let generation = Some(self.generation(order, line_id));
-            let scan = Scan { order, spot: line_id, generation, action, nonce: 0, offline_at: None };
+            let scan = Scan { order, line_id, generation, action, nonce: 0, offline_at: None };
             Passage { scan, at, verdict: ScanVerdict::Valid, undone_by: None, ends_at: None }
         };
         let long_ago = CheckIn { door: String::new(), at: Timestamp(0), nonce: u64::MAX };
@@ -112,18 +112,20 @@ impl Model {
     }
 
     fn other_visit(&self, scan: Scan) -> Option<CheckIn> {
-        let pairs = self.visits(scan.order, scan.spot).into_iter().filter_map(|it| Some((it.entry, it.other?)));
+        let pairs = self.visits(scan.order, scan.line_id).into_iter().filter_map(|it| Some((it.entry, it.other?)));
         let mut pairs = pairs.flat_map(|(one, other)| [(one.clone(), other.clone()), (other, one)]);
         pairs.find(|(one, _)| one.nonce == scan.nonce).map(|(_, other)| other)
     }
 
     /// Whether a check-in with this nonce is among the passages.
     pub(super) fn has_passage(&self, scan: Scan, nonce: u64) -> bool {
-        self.passages(scan.order, scan.spot).iter().any(|it| (it.scan.action, it.at.nonce) == (ScanAction::In, nonce))
+        self.passages(scan.order, scan.line_id)
+            .iter()
+            .any(|it| (it.scan.action, it.at.nonce) == (ScanAction::In, nonce))
     }
 
     pub(super) fn repeat_passage(&self, scan: Scan, line: &OrderLine) -> Option<ScanResult> {
-        let all = self.passages(scan.order, scan.spot);
+        let all = self.passages(scan.order, scan.line_id);
         if matches!(scan.action, ScanAction::Undo(_)) && all.iter().any(|it| it.undone_by == Some(scan.nonce)) {
             return Some(answer(ScanVerdict::Valid, None));
         }
@@ -144,7 +146,7 @@ impl Model {
         line: &OrderLine,
         invalid: Option<ScanVerdict>,
     ) -> ScanResult {
-        let Scan { order, spot: line_id, action, nonce, .. } = scan;
+        let Scan { order, line_id, action, nonce, .. } = scan;
         let is_on_time = self.is_valid_in(id, line_id, |it| it.from <= at.at && at.at < it.until);
         let invalid = invalid.or((action == ScanAction::In && !is_on_time).then_some(ScanVerdict::WrongTime));
         let mut generation = scan.generation.unwrap_or(line.generation);
@@ -196,7 +198,7 @@ impl Model {
         if action == ScanAction::In || result.verdict == ScanVerdict::Valid {
             self.emit_for(
                 id,
-                Event::PassScanned { order, spot: line_id, action, verdict: result.verdict, scan: Box::new(at) },
+                Event::PassScanned { order, line_id, action, verdict: result.verdict, scan: Box::new(at) },
             );
         }
         if action == ScanAction::In {

@@ -1,12 +1,12 @@
-//! Individual emails and their bounces: `SetLanguage`, `ResendTickets`, `NoteMailBounce` and `AskErrand`.
+//! Individual emails and their bounces: `SetLanguage`, `ResendTickets`, `NoteMailBounce` and `RequestJob`.
 
 use crate::group_state::Events;
 use crate::protocol::validation::{check_email, check_text};
 use crate::shard::Shard;
 use crate::shard::relays::check_response_text;
 use crate::{
-    Addressee, AskErrand, ERASED_ADDRESS, Event, LanguageCode, NoteMailBounce, OrderChanged, OrderId, OrderState,
-    OrderView, Outcome, Refusal, RelayJob, ResendTickets, SetLanguage,
+    Addressee, ERASED_ADDRESS, Event, LanguageCode, NoteMailBounce, OrderChanged, OrderId, OrderState, OrderView,
+    Outcome, Refusal, RelayJob, RequestJob, ResendTickets, SetLanguage,
 };
 
 pub(crate) fn check_language(language: LanguageCode) -> Result<(), Refusal> {
@@ -60,15 +60,17 @@ impl Shard {
         Ok(Outcome::Done)
     }
 
-    pub(crate) fn enqueue_relay_job(&mut self, args: &AskErrand, events: &mut Events) -> Result<Outcome, Refusal> {
-        if let RelayJob::TrialMail { kind, language, to } = &args.errand {
+    pub(crate) fn enqueue_relay_job(&mut self, args: &RequestJob, events: &mut Events) -> Result<Outcome, Refusal> {
+        if let RelayJob::TrialMail { kind, language, to } = &args.relay_job {
             check_text("kind", kind, 1, 40)?;
             check_language(*language)?;
             check_email(to)?;
         }
 
-        events
-            .push_group(Event::ErrandAsked { organisation: args.organisation, errand: Box::new(args.errand.clone()) });
+        events.push_group(Event::JobRequested {
+            organisation: args.organisation,
+            relay_job: Box::new(args.relay_job.clone()),
+        });
         Ok(Outcome::Stored { version: self.state.journal.last_sequence() + 1 })
     }
 

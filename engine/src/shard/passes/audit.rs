@@ -58,7 +58,7 @@ impl Shard {
         if all.is_priced() && kept != self.refunded_but_kept.get(order.order.counter()).cloned().unwrap_or_default() {
             return Err("do not match the places that were refunded but kept");
         }
-        if all.transfers.iter().zip(0..).any(|(it, number)| it.number != number || all.line(it.spot).is_none()) {
+        if all.transfers.iter().zip(0..).any(|(it, number)| it.number != number || all.line(it.line_id).is_none()) {
             return Err("do not match its transfers");
         }
         for &StoredLine { id: line_id, .. } in &all.lines {

@@ -71,7 +71,7 @@ impl Shard {
             let result = self.record_scan(args.showtime, &args.door, scan, events);
             let is_here = self.order(scan.order).is_ok_and(|order| order.showtime == args.showtime);
             let lines = if is_here { self.passes.lines.get(scan.order.counter()) } else { None };
-            let line = lines.and_then(|it| it.line(scan.spot));
+            let line = lines.and_then(|it| it.line(scan.line_id));
             ScanResult { ticket_type: line.map(StoredLine::ticket_type).unwrap_or_default(), ..result }
         });
         Ok(Outcome::Scanned { results: results.collect() })
@@ -86,7 +86,7 @@ impl Shard {
         {
             return decided;
         }
-        let key = |nonce| [id.0, scan.order.0, u64::from(scan.spot.0), nonce];
+        let key = |nonce| [id.0, scan.order.0, u64::from(scan.line_id.0), nonce];
         if let (ScanAction::In, Some(conflict)) = (scan.action, self.passes.conflicts.get(&key(scan.nonce))) {
             return conflict.result.clone();
         }
@@ -107,10 +107,9 @@ impl Shard {
                 let attendance = self.attendance_mut(id);
                 attendance.door_mut(door).conflicts += 1;
                 if attendance.conflicts() <= CONFLICTS_MAX {
-                    let Scan { order, spot: line_id, .. } = *scan;
+                    let Scan { order, line_id, .. } = *scan;
                     let result = result.clone();
-                    let conflict =
-                        ScanConflict { order, spot: line_id, scan: check_in.clone(), result, synced_at: now };
+                    let conflict = ScanConflict { order, line_id, scan: check_in.clone(), result, synced_at: now };
                     self.passes.conflicts.insert(key(scan.nonce), conflict);
                 }
                 result
@@ -118,9 +117,9 @@ impl Shard {
             Decision::Refuse(result) => return result,
         };
         self.attendance_mut(id).door_mut(door).last_scan_at = now;
-        let Scan { order, spot: line_id, action, .. } = *scan;
+        let Scan { order, line_id, action, .. } = *scan;
         let verdict = decided.verdict;
-        events.push(id, Event::PassScanned { order, spot: line_id, action, verdict, scan: Box::new(check_in) });
+        events.push(id, Event::PassScanned { order, line_id, action, verdict, scan: Box::new(check_in) });
         decided
     }
 
@@ -133,7 +132,7 @@ impl Shard {
         };
         let all = self.lines_of(order);
         // Level 1 did not record refunded places, so a signed code may name a line that is gone.
-        let Some(line) = all.line(scan.spot) else { return refuse(ScanVerdict::Void) };
+        let Some(line) = all.line(scan.line_id) else { return refuse(ScanVerdict::Void) };
         let is_inside_by = |nonce| line.inside.as_ref().is_some_and(|it| it.nonce == nonce);
         if let Some(index) = line.scans.iter().position(|it| it.nonce == scan.nonce && it.action == scan.action) {
             // A door that retries a check-in must not admit its guest after the check-in was undone.
@@ -177,7 +176,7 @@ impl Shard {
     }
 
     fn apply_scan(&mut self, id: ShowtimeId, scan: &Scan, check_in: &CheckIn) {
-        let line = self.lines_mut(scan.order).line_mut(scan.spot);
+        let line = self.lines_mut(scan.order).line_mut(scan.line_id);
         line.scans.push(RecordedScan { nonce: scan.nonce, action: scan.action });
         line.scans.drain(..line.scans.len().saturating_sub(REMEMBERED_SCANS));
         let was_used = line.check_ins > 0;

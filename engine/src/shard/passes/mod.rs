@@ -136,7 +136,7 @@ impl StoredLines {
     }
 
     fn transfers_of(&self, line_id: LineId) -> impl DoubleEndedIterator<Item = &PassTransfer> {
-        self.transfers.iter().filter(move |transfer| transfer.spot == line_id)
+        self.transfers.iter().filter(move |transfer| transfer.line_id == line_id)
     }
 
     fn latest(&self, line_id: LineId, state: PassTransferState) -> Option<&PassTransfer> {
@@ -257,7 +257,7 @@ impl Shard {
             let named = self.sold_type(order, line.id, ticket_type);
             let presence::Presence { is_used, inside, .. } = self.presence(order, line.id);
             OrderLine {
-                spot: line.id,
+                line_id: line.id,
                 category: showtime.category_of(line.id),
                 price: Money { amount: price, ..order.total },
                 discount: Money { amount: discount, ..order.total },
@@ -300,7 +300,7 @@ impl Shard {
             if order.state == OrderState::Completed || all.lines.iter().any(|line| line.is_void) || was_reversed() {
                 page.passes.extend(all.lines.iter().map(|line| ListedPass {
                     order: order.order,
-                    spot: line.id,
+                    line_id: line.id,
                     generation: self.generation(order.order, &all, line.id),
                     state: self.line_state(order, &all, line),
                     is_inside: self.presence(order, line.id).inside.is_some(),
@@ -343,7 +343,7 @@ impl Shard {
         let report = |line_ids: &BTreeSet<LineId>, events: &mut Events| {
             if is_reported {
                 let line_ids = line_ids.iter().copied().collect();
-                events.push(showtime, Event::PassesVoided { order: id, spots: line_ids, places: places.clone() });
+                events.push(showtime, Event::PassesVoided { order: id, line_ids, places: places.clone() });
             }
         };
         if exact.is_none() && self.passes.lines.get(id.counter()).is_none() {

@@ -180,9 +180,9 @@ impl Shard {
         }
         let order = self.order(scan.order).ok().filter(|order| order.showtime == id)?;
         let all = self.lines_of(order);
-        let line = all.line(scan.spot)?;
-        let current = self.generation(scan.order, &all, scan.spot);
-        let before = self.scan_log(order, scan.spot).map(|(log, _)| log.into_owned()).unwrap_or_default();
+        let line = all.line(scan.line_id)?;
+        let current = self.generation(scan.order, &all, scan.line_id);
+        let before = self.scan_log(order, scan.line_id).map(|(log, _)| log.into_owned()).unwrap_or_default();
         let holder = Presence::of(&before, current, self.state.now).inside;
         let explain = |decided: ScanResult| match decided.verdict {
             ScanVerdict::Replaced => ScanResult { earlier: holder.clone(), ..decided },
@@ -201,7 +201,7 @@ impl Shard {
             action if line.scans.contains(&RecordedScan { nonce: scan.nonce, action }) => return None,
             _ => {}
         }
-        let is_on_time = scan.action != ScanAction::In || self.is_valid_at(id, scan.spot, check_in.at);
+        let is_on_time = scan.action != ScanAction::In || self.is_valid_at(id, scan.line_id, check_in.at);
         let timing = if is_on_time { ScanVerdict::Valid } else { ScanVerdict::WrongTime };
         let verdict = self.invalid_because(order, &all, line, scan).unwrap_or(timing);
         // While a transfer is pending, nobody has the current code.
@@ -233,15 +233,15 @@ impl Shard {
         attendance.arrived = attendance.arrived + u64::from(is.has_arrived) - u64::from(was.has_arrived);
         attendance.inside = attendance.inside + is.people - was.people;
         self.lines_mut(scan.order);
-        self.passes.attributes.get_or_default(line_key(scan.order, scan.spot)).scans =
+        self.passes.attributes.get_or_default(line_key(scan.order, scan.line_id)).scans =
             Some(ScansSinceReset { resets: self.scan_resets(id).count, log });
         if is_entry || decided.verdict == ScanVerdict::Valid {
-            let Scan { order, spot: line_id, action, .. } = *scan;
+            let Scan { order, line_id, action, .. } = *scan;
             let scan = Box::new(check_in.clone());
-            events.push(id, Event::PassScanned { order, spot: line_id, action, verdict: decided.verdict, scan });
+            events.push(id, Event::PassScanned { order, line_id, action, verdict: decided.verdict, scan });
         }
         if is_entry {
-            self.block_occupied_seats(scan.order, scan.spot.as_seat().as_slice(), events);
+            self.block_occupied_seats(scan.order, scan.line_id.as_seat().as_slice(), events);
         }
         Some(decided)
     }
@@ -270,8 +270,13 @@ impl Shard {
                 if synced_at.is_some() || self.attendance_mut(id).conflicts() <= CONFLICTS_MAX {
                     let result = ScanResult { earlier: other.map(|other| log[other].scan.clone()), ..result(verdict) };
                     let synced_at = synced_at.unwrap_or(self.state.now);
-                    let conflict =
-                        ScanConflict { order: scan.order, spot: scan.spot, scan: it.scan.clone(), result, synced_at };
+                    let conflict = ScanConflict {
+                        order: scan.order,
+                        line_id: scan.line_id,
+                        scan: it.scan.clone(),
+                        result,
+                        synced_at,
+                    };
                     self.passes.conflicts.insert(key, conflict);
                 }
             }
@@ -298,5 +303,5 @@ impl Shard {
 }
 
 fn conflict_key(id: ShowtimeId, scan: &Scan, nonce: u64) -> [u64; 4] {
-    [id.0, scan.order.0, u64::from(scan.spot.0), nonce]
+    [id.0, scan.order.0, u64::from(scan.line_id.0), nonce]
 }

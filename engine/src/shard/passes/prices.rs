@@ -194,7 +194,7 @@ impl Shard {
             line.exchanges += 1;
         }
         for quoted in new {
-            let line_id = quoted.spot.as_standing().map_or(quoted.spot, |(area, _)| {
+            let line_id = quoted.line_id.as_standing().map_or(quoted.line_id, |(area, _)| {
                 let is_there = |line: &&StoredLine| line.id.as_standing().is_some_and(|it| it.0 == area);
                 LineId::standing(area, all.lines.iter().filter(is_there).count() as u16)
             });

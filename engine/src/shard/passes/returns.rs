@@ -67,7 +67,7 @@ impl Shard {
 
     /// Validates a return, and prices it.
     pub(crate) fn quote_return(&self, args: &ReturnPasses) -> Result<Money, Refusal> {
-        let line_ids = distinct_line_ids(&args.spots)?;
+        let line_ids = distinct_line_ids(&args.line_ids)?;
         let order = self.order_of(args.order, args.user)?;
         let all = self.lines_of(order);
         line_ids.iter().try_for_each(|&line_id| self.check_return(order, &all, line_id))?;
@@ -76,20 +76,20 @@ impl Shard {
 
     pub(crate) fn return_passes(&mut self, args: &ReturnPasses, events: &mut Events) -> Result<Outcome, Refusal> {
         self.quote_return(args)?;
-        let line_ids = distinct_line_ids(&args.spots)?;
+        let line_ids = distinct_line_ids(&args.line_ids)?;
         let showtime = self.order(args.order)?.showtime;
 
         let (outcome, amount) = self.refund_lines(args.order, &line_ids, REASON, events)?;
         if self.state.rules().keeps_order_accounts {
             self.attributes_mut(args.order).returned += amount.amount;
         }
-        events.push(showtime, Event::PassesReturned { order: args.order, spots: line_ids, amount });
+        events.push(showtime, Event::PassesReturned { order: args.order, line_ids, amount });
         Ok(outcome)
     }
 
     pub(crate) fn quote_refund(&self, args: &RefundPasses) -> Result<Money, Refusal> {
         check_user_text(self.state.rules(), "reason", &args.reason, 0, 200)?;
-        let line_ids = distinct_line_ids(&args.spots)?;
+        let line_ids = distinct_line_ids(&args.line_ids)?;
         let order = self.order(args.order)?;
         if order.state != OrderState::Completed {
             return Err(Refusal::WrongOrderState { state: order.state });
@@ -105,7 +105,7 @@ impl Shard {
 
     pub(crate) fn refund_passes(&mut self, args: &RefundPasses, events: &mut Events) -> Result<Outcome, Refusal> {
         self.quote_refund(args)?;
-        let line_ids = distinct_line_ids(&args.spots)?;
+        let line_ids = distinct_line_ids(&args.line_ids)?;
 
         let (outcome, amount) = self.refund_lines(args.order, &line_ids, &args.reason, events)?;
         self.report_withdrawal(args.order, amount, events);

@@ -54,11 +54,11 @@ impl Shard {
         check_language(args.language)?;
         let order = self.order(args.order)?;
         let all = self.lines_of(order);
-        self.check_disposable(order, &all, args.spot, args.from)?;
+        self.check_disposable(order, &all, args.line_id, args.from)?;
         if !self.pass_rules(order.showtime).allows_transfers(self.state.now) {
             return Err(PassRefusal::TransfersNotAllowed.into());
         }
-        if all.transfers_of(args.spot).count() >= TRANSFERS_PER_PASS_MAX {
+        if all.transfers_of(args.line_id).count() >= TRANSFERS_PER_PASS_MAX {
             return Err(PassRefusal::TooManyTransfers.into());
         }
         self.check_generations_left(args.order)?;
@@ -66,10 +66,10 @@ impl Shard {
         let number = all.transfers.len() as u32;
         let state = PassTransferState::Pending;
         let sent_at = self.state.now;
-        let TransferPass { spot: line_id, from, language, .. } = *args;
+        let TransferPass { line_id, from, language, .. } = *args;
         let transfer = PassTransfer {
             number,
-            spot: line_id,
+            line_id,
             from,
             email: args.email.clone(),
             language,
@@ -95,7 +95,7 @@ impl Shard {
         match transfer.state {
             PassTransferState::Accepted => return Ok(Outcome::PassTransfer { transfer: Box::new(transfer.clone()) }),
             PassTransferState::Cancelled => return Err(PassRefusal::TransferCancelled.into()),
-            PassTransferState::Pending => self.check_valid(order, &all, transfer.spot)?,
+            PassTransferState::Pending => self.check_valid(order, &all, transfer.line_id)?,
         }
         self.check_generations_left(args.order)?;
 
@@ -130,12 +130,15 @@ impl Shard {
         let showtime = self.order(id).expect("the caller found the order").showtime;
         // The end of a transfer reveals its code, which another ending may have revealed before a restore.
         let now = self.state.now;
-        let line_id = self.lines_mut(id).transfers[number as usize].spot;
+        let line_id = self.lines_mut(id).transfers[number as usize].line_id;
         self.skip_lost_generations(id, line_id);
         let transfer = &mut self.lines_mut(id).transfers[number as usize];
         transfer.state = state;
         transfer.changed_at = now;
-        events.push(showtime, Event::PassTransferChanged { order: id, spot: transfer.spot, transfer: number, state });
+        events.push(
+            showtime,
+            Event::PassTransferChanged { order: id, line_id: transfer.line_id, transfer: number, state },
+        );
         Outcome::PassTransfer { transfer: Box::new(transfer.clone()) }
     }
 
@@ -171,8 +174,8 @@ impl Shard {
             let theirs = all.transfers.iter().filter(move |transfer| ExactAddress::of(&transfer.email) == address);
             let is_cancelled = self.showtimes[&showtime].require_not_cancelled().is_err();
             theirs.map(move |transfer| {
-                let is_current = all.live_transfers(transfer.spot).any(|live| live.number == transfer.number)
-                    && (is_cancelled || all.line(transfer.spot).is_some_and(|line| !line.is_void));
+                let is_current = all.live_transfers(transfer.line_id).any(|live| live.number == transfer.number)
+                    && (is_cancelled || all.line(transfer.line_id).is_some_and(|line| !line.is_void));
                 ReceivedTransfer { showtime, order, transfer: transfer.clone(), is_current }
             })
         })

@@ -1,4 +1,4 @@
-//! `NoteTransaction`, `SwapMemo`, `NoteWithdrawal`, `AcquirePollLease`, `ParkRefund`: record provider data other than outcomes,
+//! `NoteTransaction`, `CompareAndSwapMemo`, `NoteWithdrawal`, `AcquirePollLease`, `ParkRefund`: record provider data other than outcomes,
 //! and coordinate status polling. None of them changes an order.
 
 use super::poll_queues::PARKED;
@@ -8,8 +8,9 @@ use crate::group_state::Events;
 use crate::protocol::validation::check_text;
 use crate::shard::Shard;
 use crate::{
-    AcquirePollLease, Event, NoteTransaction, NoteWithdrawal, OrderId, Outcome, ParkRefund, PaymentId,
-    REFERENCE_LEN_MAX, Refusal, SwapMemo, Transaction, TransactionKind as Kind, TransactionState as State, URL_LEN_MAX,
+    AcquirePollLease, CompareAndSwapMemo, Event, NoteTransaction, NoteWithdrawal, OrderId, Outcome, ParkRefund,
+    PaymentId, REFERENCE_LEN_MAX, Refusal, Transaction, TransactionKind as Kind, TransactionState as State,
+    URL_LEN_MAX,
 };
 
 impl Shard {
@@ -33,8 +34,8 @@ impl Shard {
             }
         }
         if is_live {
-            if args.look_at.is_some() {
-                self.schedule_poll(args.order, noted.kind, args.look_at);
+            if args.poll_at.is_some() {
+                self.schedule_poll(args.order, noted.kind, args.poll_at);
             }
             let may_end = noted.kind == Kind::Payment || noted.reference.is_empty();
             noted.state = args.state.filter(|&state| state != State::Ended || may_end).unwrap_or(noted.state);
@@ -45,7 +46,7 @@ impl Shard {
         Ok(transacted(self.put_transaction(args.order, noted)))
     }
 
-    pub(crate) fn swap_memo(&mut self, args: &SwapMemo) -> Result<Outcome, Refusal> {
+    pub(crate) fn swap_memo(&mut self, args: &CompareAndSwapMemo) -> Result<Outcome, Refusal> {
         check_memo(self.state.rules(), &args.to)?;
         let known = self.transaction(args.order, args.id)?.clone();
         if known.memo != args.from {
@@ -60,7 +61,7 @@ impl Shard {
         if matches!(args.kind, Kind::Payment | Kind::Refund) || matches!(args.state, State::Open | State::Failed) {
             return Err(Refusal::out_of_bounds("kind", "it is no withdrawal"));
         }
-        let payment_method = &self.transaction(args.order, args.of)?.way;
+        let payment_method = &self.transaction(args.order, args.of)?.payment_method;
         let now = self.state.now;
         let mut noted = match self.transactions.get(args.order, args.id) {
             Some(known) if known.kind != args.kind => return Err(Refusal::PaymentIdReused),

@@ -7,7 +7,7 @@ use crate::{BeginPayment, OpenPayment, OpenRefund, Outcome, Refusal, Transaction
 
 impl Shard {
     pub(crate) fn open_payment(&mut self, args: &OpenPayment) -> Result<Outcome, Refusal> {
-        check_payment_method(&args.way)?;
+        check_payment_method(&args.payment_method)?;
         let order = args.order;
         let payment = args.payment;
         let found = self.order_of(order, args.user)?;
@@ -30,13 +30,13 @@ impl Shard {
         self.check_transaction_limit(order, payment)?;
 
         self.mark_payment_pending(order, payment);
-        let fresh = || Transaction::new(payment, TransactionKind::Payment, &args.way, total, self.state.now);
+        let fresh = || Transaction::new(payment, TransactionKind::Payment, &args.payment_method, total, self.state.now);
         let open = known.filter(Transaction::is_under_way).unwrap_or_else(fresh);
         Ok(transacted(self.put_transaction(order, open)))
     }
 
     pub(crate) fn open_refund(&mut self, args: &OpenRefund) -> Result<Outcome, Refusal> {
-        check_payment_method(&args.way)?;
+        check_payment_method(&args.payment_method)?;
         check_amount(args.amount, 1)?;
         self.order(args.order)?;
         match self.transactions.get(args.order, args.refund) {
@@ -52,7 +52,8 @@ impl Shard {
         }
         self.check_transaction_limit(args.order, args.refund)?;
 
-        let open = Transaction::new(args.refund, TransactionKind::Refund, &args.way, args.amount, self.state.now);
+        let open =
+            Transaction::new(args.refund, TransactionKind::Refund, &args.payment_method, args.amount, self.state.now);
         Ok(transacted(self.put_transaction(args.order, Transaction { of: args.of, ..open })))
     }
 }

@@ -32,7 +32,7 @@ impl Shard {
         let counter = order.order.counter();
         MoneyView {
             order: order.clone(),
-            dealings: self.transactions.of(order.order).cloned().unwrap_or_default(),
+            payment_history: self.transactions.of(order.order).cloned().unwrap_or_default(),
             payment: self.pending_payments.get(counter).map(|begun| (begun.payment, begun.begun_at)),
             refund: self.due_refunds.get(counter).copied(),
         }
@@ -112,7 +112,7 @@ impl Shard {
             id: of.id,
             kind: of.kind,
             amount: Money { amount: sign * of.amount.amount, ..of.amount },
-            way: of.way.clone(),
+            payment_method: of.payment_method.clone(),
             reference: of.reference.clone(),
             charge: of.charge.clone(),
             memo: of.memo.clone(),
@@ -155,7 +155,7 @@ impl Shard {
             for it in history.into_iter().flat_map(|it| &it.transactions) {
                 match (it.kind, it.state) {
                     (Kind::Payment, TransactionState::Done) if order.captured.amount > order.refunded.amount => {
-                        page.methods.extend([it.way.clone()])
+                        page.methods.extend([it.payment_method.clone()])
                     }
                     (Kind::Dispute, TransactionState::Pending | TransactionState::Done) => {
                         page.disputed.push(order.order)
@@ -188,7 +188,7 @@ impl Shard {
                 all.filter(|it| it.state == TransactionState::Done && it.amount.currency == order.total.currency);
             let signed = |it: &Transaction| if it.kind == Kind::Payment { it.amount.amount } else { -it.amount.amount };
             let taken = [BY_CASH, BY_TERMINAL, BY_TRANSFER]
-                .map(|method| done.clone().filter(|it| it.way == method).map(signed).sum::<i64>());
+                .map(|method| done.clone().filter(|it| it.payment_method == method).map(signed).sum::<i64>());
             let mut left = taken.iter().sum::<i64>().min(order.captured.amount - order.refunded.amount);
             for (sum, taken) in page.payouts.iter_mut().zip(taken) {
                 let share = taken.min(left).max(0);

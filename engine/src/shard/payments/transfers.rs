@@ -104,7 +104,8 @@ impl Shard {
         let order = self.order(args.order)?;
         let known = |payment| Ok(Outcome::PaymentKnown { payment, order: Box::new(order.clone()) });
         let all = self.transactions.of(id).map_or(&[][..], |history| &history.transactions);
-        let mut transfers = all.iter().filter(|it| it.kind == TransactionKind::Payment && it.way == BY_TRANSFER);
+        let mut transfers =
+            all.iter().filter(|it| it.kind == TransactionKind::Payment && it.payment_method == BY_TRANSFER);
         let has_line = !args.line.is_empty();
         if let Some(booked) = transfers
             .clone()
@@ -161,7 +162,7 @@ impl Shard {
     /// Validates a manual refund. Returns the reply if it is recorded already.
     pub(crate) fn check_own_refund(&self, args: &RecordOwnRefund) -> Result<Option<Outcome>, Refusal> {
         check_amount(args.amount, 1)?;
-        check_payment_method(&args.way)?;
+        check_payment_method(&args.payment_method)?;
         check_memo(self.state.rules(), &args.memo)?;
         let id = args.order;
         let order = self.order(args.order)?;
@@ -200,7 +201,7 @@ impl Shard {
             state: TransactionState::Done,
             moved_at: Some(args.at.min(now)),
             memo: self.free_text_to_store(id, &args.memo),
-            ..Transaction::new(args.refund, TransactionKind::Refund, &args.way, args.amount, now)
+            ..Transaction::new(args.refund, TransactionKind::Refund, &args.payment_method, args.amount, now)
         };
         self.put_transaction(id, booked);
         Ok(outcome)

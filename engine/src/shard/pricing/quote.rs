@@ -112,7 +112,7 @@ impl Shard {
                 _ => ticket_type.find_in(types).filter(is_allowed).and_then(|it| it.prices[usize::from(category.0)]),
             };
             let price = price.ok_or(PricingRefusal::TypeNotAvailable(ticket_type))?;
-            Ok(QuotedLine { spot: line_id, category, ticket_type, price, discount: 0 })
+            Ok(QuotedLine { line_id, category, ticket_type, price, discount: 0 })
         };
         let lines: Vec<QuotedLine> = line_ids.iter().map(price_line).collect::<Result<_, PricingRefusal>>()?;
         if priced_for == PricedFor::Buyer {
@@ -145,8 +145,9 @@ fn check_limits(showtime: &Showtime, types: &[TicketType], lines: &[QuotedLine])
             return Err(PricingRefusal::TypeLimit { ticket_type, max });
         }
     }
-    let is_wheelchair =
-        |line: &&QuotedLine| line.spot.as_seat().is_some_and(|seat| showtime.seats.flags(seat) & SEAT_WHEELCHAIR != 0);
+    let is_wheelchair = |line: &&QuotedLine| {
+        line.line_id.as_seat().is_some_and(|seat| showtime.seats.flags(seat) & SEAT_WHEELCHAIR != 0)
+    };
     let is_companion =
         |line: &&QuotedLine| line.ticket_type.find_in(types).is_some_and(|it| it.audience == TicketAudience::Companion);
     let mut companions = lines.iter().filter(is_companion);

@@ -43,22 +43,25 @@ impl Relays {
 impl Shard {
     pub(crate) fn redeliver(&mut self, args: &Redeliver, events: &mut Events) -> Result<Outcome, Refusal> {
         let sink = self.relays.number(&args.sink).ok_or(Refusal::NoSuchSink)?;
-        let attempt =
-            self.relays.attempts_of(&args.sink, args.receiver).iter().rfind(|it| it.parcel.id() == args.parcel);
-        let message = attempt.ok_or(Refusal::NoSuchDelivery)?.parcel.clone();
+        let attempt = self
+            .relays
+            .attempts_of(&args.sink, args.receiver)
+            .iter()
+            .rfind(|it| it.outbox_message.id() == args.outbox_message);
+        let message = attempt.ok_or(Refusal::NoSuchDelivery)?.outbox_message.clone();
         let now = self.state.now;
         let lane = Lane { receiver: args.receiver, showtime: message.record.showtime, key: 0 };
         let failure = DeliveryFailure { next_at: Some(now), why: String::new() };
         if !self.relays.dead_letters.park(
             sink,
-            &ParkDelivery { lane, parcels: vec![message], setback: failure },
+            &ParkDelivery { lane, outbox_messages: vec![message], delivery_failure: failure },
             &self.state.bounds,
         ) {
             return Err(Refusal::AtCapacity { what: "parked deliveries".into() });
         }
 
         self.relays.dead_letters.make_due(sink, lane, now);
-        events.push_group(Event::LanesMended { sink: args.sink.clone() });
+        events.push_group(Event::DeadLettersResolved { sink: args.sink.clone() });
         Ok(Outcome::Done)
     }
 }

@@ -8,9 +8,9 @@ use crate::group_state::Events;
 use crate::shard::Shard;
 use crate::storage::stored_map::StoredMap;
 use crate::{
-    DeadLetterAction, DeliveryFailure, Event, Lane, LaneFilter, LaneProgress, LaneView, Lanes, MendLanes,
-    OutboxMessage, OutboxMessageId, Outcome, PARKED_PER_ANSWER_MAX, ParkDeliveries, ParkDelivery, ParkedView, Refusal,
-    ShowtimeId, Timestamp,
+    DeadLetterAction, DeliveryFailure, Event, Lane, LaneFilter, LaneProgress, LaneView, Lanes, OutboxMessage,
+    OutboxMessageId, Outcome, PARKED_PER_ANSWER_MAX, ParkDeliveries, ParkDelivery, ParkedView, Refusal,
+    ResolveDeadLetters, ShowtimeId, Timestamp,
 };
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -98,7 +98,8 @@ impl DeadLetterQueue {
     pub(super) fn park(&mut self, sink: u64, args: &ParkDelivery, bounds: &Bounds) -> bool {
         let lane = key_of(sink, args.lane);
         // If two messages have the same id, the first wins.
-        let mut new: BTreeMap<_, _> = args.parcels.iter().rev().map(|it| (message_key(lane, it.id()), it)).collect();
+        let mut new: BTreeMap<_, _> =
+            args.outbox_messages.iter().rev().map(|it| (message_key(lane, it.id()), it)).collect();
         new.retain(|key, _| !self.messages.contains_key(key));
         if new.is_empty() {
             return true;
@@ -112,7 +113,7 @@ impl DeadLetterQueue {
         }
 
         if is_new {
-            self.lanes.insert(lane, ParkedLane { len: 0, failures: 0, failure: args.setback.clone() });
+            self.lanes.insert(lane, ParkedLane { len: 0, failures: 0, failure: args.delivery_failure.clone() });
             self.lane_counts.add(lane, 1);
         }
         self.lanes.get_mut(lane).expect("the lane is in the dead-letter queue").len += new.len() as u64;
@@ -148,7 +149,7 @@ impl DeadLetterQueue {
         if !progress.delivered.is_empty() {
             self.make_due(sink, progress.lane, now);
         }
-        if let Some(failure) = &progress.setback
+        if let Some(failure) = &progress.delivery_failure
             && let Some(parked) = self.lanes.get_mut(lane)
         {
             parked.failures = parked.failures.saturating_add(1);
@@ -201,10 +202,10 @@ impl DeadLetterQueue {
 
 impl Shard {
     pub(crate) fn park_deliveries(&mut self, args: &ParkDeliveries) -> Result<Outcome, Refusal> {
-        check_count("parcels", args.lanes.iter().map(|lane| lane.parcels.len()).sum())?;
+        check_count("parcels", args.lanes.iter().map(|lane| lane.outbox_messages.len()).sum())?;
         for lane in &args.lanes {
-            check_response_text("why", &lane.setback.why)?;
-            if lane.parcels.is_empty() || lane.lane.showtime == Some(ShowtimeId(0)) {
+            check_response_text("why", &lane.delivery_failure.why)?;
+            if lane.outbox_messages.is_empty() || lane.lane.showtime == Some(ShowtimeId(0)) {
                 return Err(Refusal::out_of_bounds("lanes", "one has no parcels, or an impossible showtime"));
             }
         }
@@ -214,7 +215,11 @@ impl Shard {
         Ok(Outcome::Parked { parked: parked.collect() })
     }
 
-    pub(crate) fn mend_lanes(&mut self, args: &MendLanes, events: &mut Events) -> Result<Outcome, Refusal> {
+    pub(crate) fn resolve_dead_letters(
+        &mut self,
+        args: &ResolveDeadLetters,
+        events: &mut Events,
+    ) -> Result<Outcome, Refusal> {
         let sink = self.relays.number(&args.sink).ok_or(Refusal::NoSuchSink)?;
 
         let now = self.state.now;
@@ -246,9 +251,9 @@ impl Shard {
             }
         }
         if !chosen.is_empty() {
-            events.push_group(Event::LanesMended { sink: args.sink.clone() });
+            events.push_group(Event::DeadLettersResolved { sink: args.sink.clone() });
         }
-        Ok(Outcome::Mended { count: chosen.len() as u64, has_more })
+        Ok(Outcome::DeadLettersResolved { count: chosen.len() as u64, has_more })
     }
 
     pub(crate) fn lane_views(&self, filter: &LaneFilter) -> Vec<LaneView> {
@@ -269,7 +274,7 @@ impl Shard {
                 kind: first.record.event.kind().to_owned(),
                 since: first.record.at,
                 failures: parked.failures,
-                setback: parked.failure.clone(),
+                delivery_failure: parked.failure.clone(),
             }
         };
         let limit = filter.limit.min(PARKED_PER_ANSWER_MAX) as usize;
@@ -287,6 +292,6 @@ impl Shard {
             has_room
         });
         let failures = dead_letters.lanes.get(&lane).map_or(0, |parked| parked.failures);
-        ParkedView { parcels: messages.cloned().collect(), failures }
+        ParkedView { outbox_messages: messages.cloned().collect(), failures }
     }
 }

@@ -74,7 +74,7 @@ impl Shard {
         check_lease(&args.sink, args.seconds)?;
         check_count("progress", args.progress.iter().map(|progress| progress.delivered.len().max(1)).sum())?;
         check_count("tries", args.tries.len())?;
-        let mut failures = args.progress.iter().filter_map(|progress| progress.setback.as_ref());
+        let mut failures = args.progress.iter().filter_map(|progress| progress.delivery_failure.as_ref());
         failures.try_for_each(|it| check_response_text("why", &it.why))?;
         args.tries.iter().try_for_each(|it| check_response_text("said", &it.said))?;
         self.state.check_sequence(args.sequence)?;

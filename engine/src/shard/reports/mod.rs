@@ -237,7 +237,7 @@ impl Shard {
     pub(super) fn sales_with_revenue(&self, id: ShowtimeId, days: &[Timestamp]) -> QueryStep<Self> {
         let sums = DaySums { days: days.to_vec(), sold: BTreeMap::new(), returned: BTreeMap::new() };
         self.fold_orders(id, 0, sums, DaySums::add, |showtime, sums| {
-            ShardAnswer::Takings(showtime.map(|showtime| sums.view(showtime)))
+            ShardAnswer::SalesValues(showtime.map(|showtime| sums.view(showtime)))
         })
     }
 

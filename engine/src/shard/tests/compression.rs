@@ -90,11 +90,11 @@ fn old_data_is_compressed_and_decompressed_on_demand() {
     assert_eq!(uncompressed_counts(&shard), (0, 1));
 
     let rows = shard.rows();
-    shard.query(&ShardQuery::Belongings(UserId(9_999)));
+    shard.query(&ShardQuery::Holdings(UserId(9_999)));
     shard.query(&ShardQuery::Beacons);
     assert_eq!(uncompressed_counts(&shard), (0, 1));
     assert!(rows == old_show().rows() && shard.drain_dirty().is_empty());
-    let theirs = ShardQuery::Belongings(UserId(70));
+    let theirs = ShardQuery::Holdings(UserId(70));
     assert_eq!(shard.query(&theirs), old_show().query(&theirs));
     assert_eq!(uncompressed_counts(&shard), (1, 2));
     compress_before(&mut shard, Timestamp(DAY));

@@ -9,7 +9,7 @@ impl World {
         let view = self.shard.money_view(self.shard.orders.get(1).unwrap());
         match what {
             "fingerprint" => view.fingerprint().to_string(),
-            "memos" => list(view.dealings.transactions.iter().map(|it| format!("[{}]", it.memo)), " "),
+            "memos" => list(view.payment_history.transactions.iter().map(|it| format!("[{}]", it.memo)), " "),
             _ => {
                 let records = self.shard.events(self.seen + 1, 1_000).unwrap();
                 self.seen = self.shard.last_sequence();

@@ -17,7 +17,7 @@ impl World {
             "acting" => IdentityQuery::Acting(user, ResourceId::Showtime(showtime_id())),
             _ => IdentityQuery::Unforgotten(vec![OrganisationId(1)]),
         };
-        let ShardAnswer::People(answer) = self.shard.query(&ShardQuery::People(query)) else { panic!() };
+        let ShardAnswer::Identity(answer) = self.shard.query(&ShardQuery::Identity(query)) else { panic!() };
         match answer {
             IdentityAnswer::Traces(all) => format!("{} from {:?}", all.len(), all.first().map(|id| id.counter())),
             IdentityAnswer::Acting(user) => user_name(user),

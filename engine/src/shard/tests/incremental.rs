@@ -63,7 +63,7 @@ fn no_query_reads_many_orders_at_once() {
         ShardQuery::Showtime(showtime),
         ShardQuery::Seats(showtime),
         ShardQuery::Buyer { showtime, user: UserId(1) },
-        ShardQuery::Belongings(UserId(1)),
+        ShardQuery::Holdings(UserId(1)),
         ShardQuery::PaymentsUnderWay { after: None, limit: 100 },
         ShardQuery::Blocks(showtime),
         ShardQuery::Openings(Timestamp(u64::MAX)),

@@ -474,7 +474,7 @@ fn outcome_text(outcome: &Outcome) -> String {
         Outcome::Leased { lease } => relays::lease_text(lease),
         Outcome::Busy { until } => format!("busy until {}", time(*until)),
         Outcome::Parked { parked } => list(parked.iter().map(|it| if *it { "parked" } else { "no room" }.into()), ", "),
-        Outcome::Mended { count, has_more } => {
+        Outcome::DeadLettersResolved { count, has_more } => {
             format!("{count} changed{}", if *has_more { ", more to do" } else { "" })
         }
         Outcome::ChangesApplied { refused } => {

@@ -21,7 +21,7 @@ impl World {
         match what {
             "lines" => {
                 let all = shard.order_lines(OrderId::new(GROUP, 1)).unwrap();
-                let line = |it: &OrderLine| format!("{} {:?} g{}", line_name(it.spot), it.state, it.generation);
+                let line = |it: &OrderLine| format!("{} {:?} g{}", line_name(it.line_id), it.state, it.generation);
                 let transfers = all.transfers.iter().map(|it| format!("t{} {:?} {}", it.number, it.state, it.email));
                 list(all.lines.iter().map(line).chain(transfers), ", ")
             }
@@ -29,7 +29,7 @@ impl World {
                 let pages = std::iter::successors(shard.pass_page(id, 0), |page| shard.pass_page(id, page.next?));
                 let inside = |it: &ListedPass| if it.is_inside { " inside" } else { "" };
                 let passes = pages.flat_map(|page| page.passes);
-                list(passes.map(|it| format!("{} {:?}{}", line_name(it.spot), it.state, inside(&it))), ", ")
+                list(passes.map(|it| format!("{} {:?}{}", line_name(it.line_id), it.state, inside(&it))), ", ")
             }
             "arrivals" => {
                 let Arrivals { sold, arrived, inside, doors, conflicts } = shard.arrivals(id).unwrap();

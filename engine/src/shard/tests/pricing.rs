@@ -12,7 +12,7 @@ fn line_text(line_id: LineId, ticket_type: TicketTypeId, price: i64, discount: i
 }
 
 fn quote_text(quote: &Quote) -> String {
-    let lines = quote.lines.iter().map(|it| line_text(it.spot, it.ticket_type, it.price, it.discount));
+    let lines = quote.lines.iter().map(|it| line_text(it.line_id, it.ticket_type, it.price, it.discount));
     format!("{}; total {}", list(lines, ", "), quote.total.amount)
 }
 
@@ -50,7 +50,7 @@ impl World {
             ShardAnswer::OrderLines(Some(all)) if words[0] == "prices" => {
                 let line = |it: &OrderLine| {
                     let state = if it.is_exchanged { "Exchanged".into() } else { format!("{:?}", it.state) };
-                    format!("{} {state}", line_text(it.spot, it.ticket_type, it.price.amount, it.discount.amount))
+                    format!("{} {state}", line_text(it.line_id, it.ticket_type, it.price.amount, it.discount.amount))
                 };
                 list(all.lines.iter().map(line), ", ")
             }

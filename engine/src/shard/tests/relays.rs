@@ -22,20 +22,20 @@ impl World {
             "lanes" => {
                 let filter = LaneFilter { sink: sink(), lanes: Lanes::All, after: None, limit: 100 };
                 let ShardAnswer::Lanes(lanes) = self.shard.query(&ShardQuery::Lanes(filter)) else { panic!() };
-                let of = |LaneView { lane, failures, setback: failure, .. }| {
+                let of = |LaneView { lane, failures, delivery_failure: failure, .. }| {
                     let query = ShardQuery::Parked { sink: sink(), lane, limit: 100 };
                     let ShardAnswer::Parked(parked) = self.shard.query(&query) else { panic!() };
                     let due = failure.next_at.map_or("given up".into(), |at| format!("at {}", time(at)));
                     let failed = if failures > 0 { format!(" after {failures} failed") } else { String::new() };
-                    format!("r{}/{}:{} {due}{failed}", lane.receiver, lane.key, numbers(parked.parcels))
+                    format!("r{}/{}:{} {due}{failed}", lane.receiver, lane.key, numbers(parked.outbox_messages))
                 };
                 list(lanes.into_iter().map(of), "; ")
             }
             _ => {
                 let of = |receiver| {
-                    let query = ShardQuery::Tries { sink: sink(), receiver };
-                    let ShardAnswer::Tries(tries) = self.shard.query(&query) else { panic!() };
-                    let messages: Vec<_> = tries.into_iter().map(|tried| tried.parcel).collect();
+                    let query = ShardQuery::DeliveryAttempts { sink: sink(), receiver };
+                    let ShardAnswer::DeliveryAttempts(tries) = self.shard.query(&query) else { panic!() };
+                    let messages: Vec<_> = tries.into_iter().map(|tried| tried.outbox_message).collect();
                     (!messages.is_empty()).then(|| format!("r{receiver}:{}", numbers(messages)))
                 };
                 list((1..=3).filter_map(of), "; ")

@@ -85,8 +85,8 @@ impl World {
                 let ShardAnswer::Report(Some(report)) = self.shard.query(&ShardQuery::Report(showtime)) else {
                     panic!()
                 };
-                let query = ShardQuery::Takings { showtime, days: vec![Timestamp(0)] };
-                let ShardAnswer::Takings(Some((_, worth))) = self.shard.query(&query) else { panic!() };
+                let query = ShardQuery::SalesValues { showtime, days: vec![Timestamp(0)] };
+                let ShardAnswer::SalesValues(Some((_, worth))) = self.shard.query(&query) else { panic!() };
                 let amounts = |all: &[Money]| all.iter().map(|money| money.amount).collect::<Vec<_>>();
                 format!("{:?}, of the day {:?}", amounts(&report.revenue), amounts(&worth))
             }

@@ -140,7 +140,7 @@ impl Case {
             }
             1 if step < 12 => self.exchange(line, PaymentId(step)),
             _ => {
-                let refund = RefundPasses { order: ORDER, spots: vec![line.spot], reason: String::new() };
+                let refund = RefundPasses { order: ORDER, line_ids: vec![line.line_id], reason: String::new() };
                 self.apply(ShardCommand::RefundPasses(refund)).unwrap();
                 self.kept = (self.kept - line.price.amount).max(0);
             }
@@ -149,7 +149,7 @@ impl Case {
 
     fn exchange(&mut self, line: OrderLine, payment_id: PaymentId) {
         let Some((hold, types)) = self.hold() else { return };
-        let exchange = Exchange { order: ORDER, spots: vec![line.spot], hold, customer: CUSTOMER, types };
+        let exchange = Exchange { order: ORDER, line_ids: vec![line.line_id], hold, customer: CUSTOMER, types };
         let quote = match self.shard.query(&ShardQuery::ExchangeQuote(Box::new(exchange.clone()))) {
             ShardAnswer::ExchangeQuote(Ok(quote)) => quote,
             other => {

@@ -22,7 +22,10 @@ impl World {
             let filter =
                 LedgerFilter { organisation: OrganisationId(1), until: Timestamp(u64::MAX), ..Default::default() };
             let ShardAnswer::Ledger { lines, .. } = self.shard.query(&ShardQuery::Ledger(filter)) else { panic!() };
-            lines.iter().map(|it| format!("{} {} {:?} {}", time(it.at), it.way, it.kind, it.amount.amount)).collect()
+            lines
+                .iter()
+                .map(|it| format!("{} {} {:?} {}", time(it.at), it.payment_method, it.kind, it.amount.amount))
+                .collect()
         };
         if all.is_empty() { "nothing".into() } else { all.join(", ") }
     }
@@ -225,7 +228,7 @@ fn refund_stays_in_the_ledger_when_its_id_is_reused_in_another_currency() {
     assert!(before.contains("Refund -5000"), "{before}");
 
     let amount = Money { currency: Currency(*b"USD"), ..amount };
-    let opened = OpenRefund { order, refund, of: None, way: "card".into(), amount };
+    let opened = OpenRefund { order, refund, of: None, payment_method: "card".into(), amount };
     assert!(world.apply(6_000, None, ShardCommand::OpenRefund(opened)).ends_with("is Open"));
     assert_eq!(world.show_money("ledger"), before);
 }

@@ -36,7 +36,7 @@ pub(super) async fn load_status(
 
 /// The stage of the current payment, if it uses a provider's hosted page.
 fn stage(found: &OrderPaymentStatus) -> Option<PaymentStage> {
-    let payment = found.view.dealings.get(found.view.payment?.0)?;
+    let payment = found.view.payment_history.get(found.view.payment?.0)?;
     (!payment.reference.is_empty()).then(|| PaymentStage::of(payment))
 }
 
@@ -48,7 +48,7 @@ pub(super) async fn add_status(
     is_leaving: bool,
 ) -> Option<Notice> {
     let order = &found.view.order;
-    let payment_history = &found.view.dealings;
+    let payment_history = &found.view.payment_history;
     if order.state != OrderState::PendingPayment {
         visit.details.pay.unbought = unfulfilled_reason(visit, found).await;
         visit.details.pay.may_arrive = found.view.payment.is_some() || payment_history.awaits_transfer;
@@ -80,7 +80,7 @@ pub(super) async fn add_status(
 /// Why a payment bought no tickets, if that is the reason for its refund.
 async fn unfulfilled_reason(visit: &Visit, found: &OrderPaymentStatus) -> Option<&'static str> {
     let order = &found.view.order;
-    let payment_history = &found.view.dealings;
+    let payment_history = &found.view.payment_history;
     if order.state == OrderState::Completed || payment_history.transactions.is_empty() {
         return None;
     }

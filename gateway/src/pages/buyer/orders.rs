@@ -242,7 +242,7 @@ pub(super) fn order_page<'a>(
             }
         };
         let is_reversed =
-            |id| found.as_ref().and_then(|it| it.view.dealings.get(id)).is_some_and(|it| it.is_reversed());
+            |id| found.as_ref().and_then(|it| it.view.payment_history.get(id)).is_some_and(|it| it.is_reversed());
         let was_declined = order.state == State::PendingPayment
             && order.payments.last().is_some_and(|it| it.outcome == PaymentOutcome::Failed && !is_reversed(it.payment));
         let is_awaited = matches!(visit.details.pay.awaited, Some(Awaited::Checking { .. } | Awaited::Pending));
@@ -342,7 +342,7 @@ async fn passes(
     };
     let layout = &here.showtime.layout;
     sort_passes(&mut found.passes, layout);
-    let mark = |it: &OrderPass| match layout.flags(it.pass.spot.id().as_seat()?) {
+    let mark = |it: &OrderPass| match layout.flags(it.pass.place.id().as_seat()?) {
         flags if flags & SEAT_WHEELCHAIR != 0 => Some("wheelchair"),
         flags => (flags & SEAT_COMPANION != 0).then_some("companion"),
     };

@@ -42,7 +42,7 @@ impl FromRequestParts<Arc<AppState>> for HolderVisit {
         } else if let Some((pass, token)) = param("pass").zip(param("token")) {
             let pass: PassId = pass.parse().map_err(|()| no_such_order())?;
             let access = with_retry(|| app.passes.access_as_recipient(pass, token)).await?;
-            (access, received_pass_path(pass.order, pass.spot, token))
+            (access, received_pass_path(pass.order, pass.line_id, token))
         } else {
             let id = param("order").and_then(|id| id.parse().ok()).ok_or_else(no_such_order)?;
             let caller = visit.require_caller()?;

@@ -32,7 +32,7 @@ pub(crate) async fn send(mut holder: HolderVisit, form: Form) -> Result<Response
     let recipient = (form.text("email"), holder.visit.language);
     let sent = match form.suggested_email() {
         Some(_) => Err(out_of_bounds("email", "the address looks mistyped").into()),
-        None => with_retry(|| app.passes.transfer_pass(&holder.access, pass.spot, recipient, &form.key)).await,
+        None => with_retry(|| app.passes.transfer_pass(&holder.access, pass.line_id, recipient, &form.key)).await,
     };
     let problem = match sent {
         Ok(written) => return holder.confirm("sent", written.index),
@@ -54,7 +54,7 @@ pub(crate) async fn send(mut holder: HolderVisit, form: Form) -> Result<Response
 pub(crate) async fn take_back(mut holder: HolderVisit, form: Form) -> Result<Response, Problem> {
     let app = holder.visit.app.clone();
     let pass = parse_pass(&holder, form.text("pass"))?;
-    let status = match with_retry(|| app.passes.cancel_pass_transfer(&holder.access, pass.spot, &form.key)).await {
+    let status = match with_retry(|| app.passes.cancel_pass_transfer(&holder.access, pass.line_id, &form.key)).await {
         Ok(written) => return holder.confirm("taken-back", written.index),
         Err(problem) => holder.explain(problem)?,
     };
@@ -68,7 +68,7 @@ async fn render_form(
     status: StatusCode,
 ) -> Result<Response, Problem> {
     let (here, found) = with_retry(|| holder.visit.app.passes.get_passes(&holder.access)).await?;
-    let pass = found.passes.iter().find(|it| it.pass.spot.id() == id.spot).ok_or_else(no_such_order)?;
+    let pass = found.passes.iter().find(|it| it.pass.place.id() == id.line_id).ok_or_else(no_such_order)?;
     holder.visit.details.ticket.passes.rows = vec![holder_row(pass, &here.showtime.layout)];
     holder.visit.path = format!("{}/send?pass={id}", holder.base);
     holder.render(&here, PassPage::Send { forms }, status).await

@@ -39,7 +39,7 @@ pub(crate) async fn show(mut holder: HolderVisit, headers: HeaderMap, query: Que
         found.lines.as_ref().and_then(|all| terms_of_tickets(all.rules, zone.as_deref(), now));
     let code = pass.pass.code.clone().filter(|_| state == "accepted");
     let layout = &here.showtime.layout;
-    let kind = transfer.spot.as_seat().and_then(|seat| seats::kind_of(&layout.map, &layout.index, seat));
+    let kind = transfer.line_id.as_seat().and_then(|seat| seats::kind_of(&layout.map, &layout.index, seat));
     let ticket = &mut holder.visit.details.ticket;
     ticket.marks = vec![kind.map(|kind| if kind == SeatKind::Wheelchair { "wheelchair" } else { "companion" })];
     ticket.passes.rows = vec![holder_row(pass, layout)];

@@ -62,7 +62,7 @@ async fn render_form(
     holder.visit.details.pay.returns =
         found.lines.as_ref().and_then(|it| it.returns?.only_with_waitlist.then_some("waitlist"));
     let is_listed = |line_id| chosen.as_ref().is_none_or(|(line_ids, _)| line_ids.contains(&line_id));
-    let listed = found.passes.iter().filter(|it| it.is_valid() && is_listed(it.pass.spot.id()));
+    let listed = found.passes.iter().filter(|it| it.is_valid() && is_listed(it.pass.place.id()));
     let details = &mut holder.visit.details.ticket.passes;
     details.rows = listed.map(|pass| return_row(pass, layout)).collect();
     details.returns_until = found.returns_until(&here).map(|until| moment(until, zone));

@@ -135,7 +135,7 @@ pub(super) async fn add_choices(
     let quote = quote?;
     let line = |it: &QuotedLine| {
         let name = it.ticket_type.find_in(&options.types).map(|it| it.name.clone()).unwrap_or_default();
-        (it.spot, Money { amount: it.price + it.discount, ..quote.total }, name)
+        (it.line_id, Money { amount: it.price + it.discount, ..quote.total }, name)
     };
     let code = quote.promo.as_ref().filter(|_| quote.uses_promo).map(|promo| promo.code.clone());
     visit.details.pay.priced = Some(priced_items(layout, quote.lines.iter().map(line).collect(), quote.discount, code));

@@ -54,7 +54,7 @@ pub(super) async fn list(mut visit: Visit, headers: &HeaderMap, status: StatusCo
     }
     let saved = SavedLinks::read(&visit, headers);
     for (pass, token) in saved.passes() {
-        let path = received_pass_path(pass.order, pass.spot, token);
+        let path = received_pass_path(pass.order, pass.line_id, token);
         match find_received(&app, pass, token).boxed().await {
             Ok(Some((showtime, state))) if received.iter().all(|it| it.2 != path) => {
                 received.push((showtime, state, path))

@@ -85,7 +85,6 @@ fn changes(audit_entry: &AuditEntry, words: Words, zone: &str) -> Vec<AuditChang
         label: note.label.to_owned(),
         before: value(note.field, note.before),
         after: value(note.field, note.after),
-        ..AuditChange::default()
     });
     let (reasons, mut changes): (Vec<AuditChange>, Vec<_>) = changes.partition(|it| it.field == "reason");
     if let Some(mut reason) = reasons.first().cloned() {

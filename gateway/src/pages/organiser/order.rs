@@ -310,7 +310,7 @@ pub(super) fn render_order(
         let returned = format_places(&refunded, &showtime.layout);
         // A reversed entry did not fail. The list of transactions shows it.
         let mut listed = order.clone();
-        listed.payments.retain(|it| !found.view.dealings.get(it.payment).is_some_and(|it| it.is_reversed()));
+        listed.payments.retain(|it| !found.view.payment_history.get(it.payment).is_some_and(|it| it.is_reversed()));
         let mut history = order_history(&listed, returned, &at);
         // A partial payment counts as a refund due until the rest arrives, so hide that entry.
         history.retain(|happened| found.transfer.is_none() || !matches!(happened.what, OrderHistoryEvent::Due { .. }));

@@ -57,11 +57,11 @@ pub(super) fn sale_view(
 /// The valid tickets, if a quantity cannot say which to refund because standing tickets differ in their type or holder.
 fn single_tickets(all: &OrderLines, layout: &Layout) -> Vec<(u32, Money, PassRow)> {
     let valid = all.lines.iter().filter(|it| it.state.is_valid());
-    let has_sent = valid.clone().any(|it| it.spot.as_standing().is_some() && it.holder != PassHolder::Buyer);
+    let has_sent = valid.clone().any(|it| it.line_id.as_standing().is_some() && it.holder != PassHolder::Buyer);
     if !has_sent && place_types(all, layout).values().all(|types| types.len() < 2) {
         return Vec::new();
     }
-    valid.map(|it| (it.spot.0, money(it.price), staff_row(all, it, layout))).collect()
+    valid.map(|it| (it.line_id.0, money(it.price), staff_row(all, it, layout))).collect()
 }
 
 /// The ticket types of each seat and standing area. Empty if every ticket has the full price.
@@ -72,7 +72,7 @@ fn place_types(all: &OrderLines, layout: &Layout) -> BTreeMap<String, BTreeMap<S
     }
     for line in all.lines.iter().filter(|line| line.state != LineState::Void) {
         if let Some(HoldItem::Seat { id: place, .. } | HoldItem::Places { area: place, .. }) =
-            line_item(layout, line.spot, line.price)
+            line_item(layout, line.line_id, line.price)
         {
             *places.entry(place).or_default().entry(line.type_name.clone()).or_default() += 1;
         }
@@ -93,7 +93,7 @@ pub(super) fn omit_exchanged_seats(history: &mut Vec<OrderHistoryEntry>, lines: 
 
 fn void_places(lines: &OrderLines, are_exchanged: bool) -> Places {
     let void = lines.lines.iter().filter(|line| line.state == LineState::Void && line.is_exchanged == are_exchanged);
-    void.map(|line| line.spot).collect()
+    void.map(|line| line.line_id).collect()
 }
 
 /// Groups an order's tickets by type and price, so that the pro forma invoice of a large group stays short.

@@ -52,7 +52,7 @@ pub(super) fn outstanding_refund(found: &OrderPaymentStatus) -> Option<Money> {
 
 /// The IBANs that the order's transfers came from, formatted for reading.
 pub(super) fn payer_accounts(found: &OrderPaymentStatus) -> Vec<String> {
-    payer_ibans(&found.view.dealings).iter().map(|iban| reference::in_blocks(iban)).collect()
+    payer_ibans(&found.view.payment_history).iter().map(|iban| reference::in_blocks(iban)).collect()
 }
 
 /// The account that an unpaid order's transfer goes to, as pairs of a field name and its value.
@@ -73,7 +73,7 @@ pub(super) fn transactions_view(
     done: Option<&str>,
 ) -> OrderFinances {
     let order = &found.view.order;
-    let payment_history = &found.view.dealings;
+    let payment_history = &found.view.payment_history;
     let missing = found.transfer.as_ref().map_or(order.total, |transfer| transfer.amount);
     let may_arrive = matches!(order.state, OrderState::PendingPayment | OrderState::Expired | OrderState::Canceled);
     let transfer = (payment_history.awaits_transfer && may_arrive)
@@ -92,7 +92,7 @@ pub(super) fn transactions_view(
 
 pub(super) fn corrections_view(found: &OrderPaymentStatus) -> OrderCorrections {
     let order = &found.view.order;
-    let all = &found.view.dealings.transactions;
+    let all = &found.view.payment_history.transactions;
     let foreign =
         order.foreign.iter().map(|it| Money { amount: it.captured.amount - it.refunded.amount, ..it.captured });
     let next = outstanding_refund(found).map(|owed| owed.currency);
@@ -110,7 +110,7 @@ pub(super) fn corrections_view(found: &OrderPaymentStatus) -> OrderCorrections {
 }
 
 fn row(order: OrderId, it: &Transaction, zone: Option<&str>) -> MoneyRow {
-    let is_own = is_staff_method(&it.way);
+    let is_own = is_staff_method(&it.payment_method);
     let at_provider = if it.charge.is_empty() { &it.reference } else { &it.charge };
     let reference = if is_own { &it.memo } else { at_provider };
     let amount = if it.kind == TransactionKind::Payment { it.amount.amount } else { -it.amount.amount };
@@ -130,7 +130,7 @@ fn row(order: OrderId, it: &Transaction, zone: Option<&str>) -> MoneyRow {
             TransactionState::Ended if it.is_reversed() => "reversed",
             TransactionState::Ended => "ended",
         },
-        way: it.way.clone(),
+        way: it.payment_method.clone(),
         amount: money(Money { amount, ..it.amount }),
         order: order_id_and_number(order),
         reference: reference.clone(),

@@ -72,15 +72,15 @@ pub(super) async fn refund_row(app: &AppState, caller: Caller, plan: RefundPrevi
     let lines: Vec<&OrderLine> = all
         .iter()
         .flat_map(|it| &it.lines)
-        .filter(|it| it.state.is_valid() && (plan.line_ids.is_empty() || plan.line_ids.contains(&it.spot)))
+        .filter(|it| it.state.is_valid() && (plan.line_ids.is_empty() || plan.line_ids.contains(&it.line_id)))
         .collect();
     // An area gives up such tickets last.
     let count = |is_meant: fn(&OrderLine) -> bool| {
         let seats = lines
             .iter()
-            .filter(|it| is_meant(it) && it.spot.as_seat().is_some_and(|seat| plan.places.seats.contains(&seat)));
+            .filter(|it| is_meant(it) && it.line_id.as_seat().is_some_and(|seat| plan.places.seats.contains(&seat)));
         let others = |area| {
-            lines.iter().filter(|it| !is_meant(it) && it.spot.as_standing().is_some_and(|it| it.0 == area)).count()
+            lines.iter().filter(|it| !is_meant(it) && it.line_id.as_standing().is_some_and(|it| it.0 == area)).count()
         };
         seats.count()
             + plan
@@ -93,13 +93,13 @@ pub(super) async fn refund_row(app: &AppState, caller: Caller, plan: RefundPrevi
     let is_refunded = |line: LineId| {
         let is_in_area = |(area, _)| plan.places.areas.iter().any(|it| it.0 == area);
         let is_named = line.as_seat().is_some_and(|seat| plan.places.seats.contains(&seat));
-        lines.iter().any(|it| it.spot == line) && (is_named || line.as_standing().is_some_and(is_in_area))
+        lines.iter().any(|it| it.line_id == line) && (is_named || line.as_standing().is_some_and(is_in_area))
     };
     let transfers = all.iter().flat_map(|it| &it.transfers);
-    let pending = transfers.filter(|it| it.state == PassTransferState::Pending && is_refunded(it.spot));
+    let pending = transfers.filter(|it| it.state == PassTransferState::Pending && is_refunded(it.line_id));
     let sending = pending.map(|it| PendingTransfer {
         email: it.email.clone(),
-        places: format_places(&Places::from_iter([it.spot]), &plan.loaded.showtime.layout),
+        places: format_places(&Places::from_iter([it.line_id]), &plan.loaded.showtime.layout),
     });
     let mut warnings = Warnings::default();
     if all.is_some() {

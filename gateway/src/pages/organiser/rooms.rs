@@ -175,7 +175,6 @@ fn summary(room: &Room, now: Timestamp) -> RoomSummary {
         is_open_ended: room.is_open_ended(),
         is_off: !room.options.enabled,
         state: room.state.map(|state| state.to_string()),
-        ..RoomSummary::default()
     }
 }
 

@@ -108,7 +108,6 @@ pub(crate) fn event_facts(cached_event: &CachedEvent) -> Facts {
         interval: number("intervalMinutes"),
         doors: number("doorsMinutes"),
         age: number("ageMin"),
-        ..Facts::default()
     }
 }
 

@@ -12,7 +12,7 @@ use vestibule_web::views::{PASS_CONFIRMATIONS, PassRow};
 /// Sorts passes as pages list them: the viewer's own, then those sent to other people, then void ones.
 pub(crate) fn sort_passes(passes: &mut [OrderPass], layout: &Layout) {
     passes.sort_by_cached_key(|it| {
-        let seat = it.pass.spot.id().as_seat().map(|seat| seat_sort_key(layout, seat));
+        let seat = it.pass.place.id().as_seat().map(|seat| seat_sort_key(layout, seat));
         (!it.is_valid(), !it.is_held(), seat)
     });
 }
@@ -37,7 +37,7 @@ fn row(place: PassPlace, line: Option<&OrderLine>, sent: Option<&PassTransfer>, 
 
 /// A pass as its buyer or recipient sees it.
 pub(crate) fn holder_row(pass: &OrderPass, layout: &Layout) -> PassRow {
-    let mut row = row(pass.pass.spot, Some(&pass.line), pass.sent.as_ref(), layout);
+    let mut row = row(pass.pass.place, Some(&pass.line), pass.sent.as_ref(), layout);
     row.id.clone_from(&pass.pass.id);
     row.number.clone_from(&pass.number);
     row.can_send = pass.is_held() && row.is_valid && !row.is_used;
@@ -66,7 +66,7 @@ pub(crate) fn staff_rows(all: &OrderLines, layout: &Layout, zone: Option<&str>) 
 pub(crate) fn staff_row(all: &OrderLines, line: &OrderLine, layout: &Layout) -> PassRow {
     let holder = if let PassHolder::Recipient(number) = line.holder { Some(number) } else { None };
     let latest = line.pending_transfer.or(holder).and_then(|number| all.transfers.get(number as usize));
-    row(line.spot.into(), Some(line), latest, layout)
+    row(line.line_id.into(), Some(line), latest, layout)
 }
 
 /// Whether the box office can exchange a line: the buyer has it, paid for and unused.

@@ -118,8 +118,8 @@ pub(crate) fn items_at(
 pub(crate) fn line_items(places: &Places, all: &OrderLines, layout: &Layout) -> Vec<HoldItem> {
     let mut lines = current_lines(places, all);
     let mut items = Vec::new();
-    lines.sort_by_cached_key(|line| line_sort_key(layout, line.spot));
-    for item in lines.iter().filter_map(|line| line_item(layout, line.spot, line.price)) {
+    lines.sort_by_cached_key(|line| line_sort_key(layout, line.line_id));
+    for item in lines.iter().filter_map(|line| line_item(layout, line.line_id, line.price)) {
         match (items.last_mut(), item) {
             (Some(HoldItem::Places { area, quantity, price }), HoldItem::Places { area: other, price: more, .. })
                 if *area == other =>
@@ -163,7 +163,7 @@ pub(crate) fn priced_order(layout: &Layout, order: &vestibule_engine::OrderView,
     for line in all.lines.iter().filter(|line| !line.is_exchanged) {
         discount.amount += line.discount.amount;
         let listed = vestibule_engine::Money { amount: line.price.amount + line.discount.amount, ..line.price };
-        lines.push((line.spot, listed, line.type_name.clone()));
+        lines.push((line.line_id, listed, line.type_name.clone()));
     }
     priced_items(layout, lines, discount, all.promo_code.clone())
 }
@@ -183,7 +183,6 @@ pub(crate) fn priced_items(
             .collect(),
         discount: (discount.amount > 0).then(|| money(discount)),
         promo_code,
-        ..PricedItems::default()
     }
 }
 
@@ -194,7 +193,7 @@ pub(crate) fn pass(pass: OrderPass, OrderWithShowtime { name, showtime, .. }: &O
     let state = if pass.is_held() { PassState::Valid } else { without_code };
     let OrderPass { pass, line, .. } = pass;
     let layout = &showtime.layout;
-    let (seat, area) = match pass.spot {
+    let (seat, area) = match pass.place {
         PassPlace::Seat(id) => (seat_name(layout, id), None),
         PassPlace::InArea(id, _) => (None, layout.map.area(id).map(|area| area.name.clone())),
     };

@@ -191,7 +191,7 @@ impl AccountService {
             }
             for received in transfers.into_iter().filter(|it| it.is_current && it.transfer.sent_at <= until) {
                 let token = self.ctx.link_key().await?.transfer_token(received.order, &received.transfer);
-                let path = received_pass_path(received.order, received.transfer.spot, &token);
+                let path = received_pass_path(received.order, received.transfer.line_id, &token);
                 found.received.push((received, path));
             }
         }

@@ -210,7 +210,7 @@ impl AccountService {
         command: IdentityCommand,
     ) -> Result<ErasureProgress, ServiceError> {
         match self.sessions.send_identity_command(group, command).await? {
-            Outcome::Mended { count, has_more } => {
+            Outcome::DeadLettersResolved { count, has_more } => {
                 Ok(ErasureProgress { count, is_complete: !has_more, is_delayed: false })
             }
             other => Err(unexpected(&other)),

@@ -71,19 +71,19 @@ pub(crate) struct PayoutReconciliation {
 
 /// A line's payment method. Payments that predate stored transactions have none and were made by card.
 pub(crate) fn ledger_line_method(line: &LedgerLine) -> &str {
-    if line.way.is_empty() { "card" } else { &line.way }
+    if line.payment_method.is_empty() { "card" } else { &line.payment_method }
 }
 
 /// A line's kind, as named in the API and in translation keys.
 pub(crate) fn ledger_line_kind(line: &LedgerLine) -> &'static str {
     match (line.kind, line.amount.amount > 0) {
-        (_, true) if line.way == BY_WRITE_OFF => "shortfall",
-        (_, false) if line.way == BY_WRITE_OFF => "writeOff",
+        (_, true) if line.payment_method == BY_WRITE_OFF => "shortfall",
+        (_, false) if line.payment_method == BY_WRITE_OFF => "writeOff",
         (TransactionKind::Payment, true) => "payment",
         (TransactionKind::Payment, false) => "reversal",
-        (TransactionKind::Refund, true) if is_staff_method(&line.way) => "reversal",
+        (TransactionKind::Refund, true) if is_staff_method(&line.payment_method) => "reversal",
         (TransactionKind::Refund, false) => "refund",
-        (TransactionKind::OutsideRefund, true) if line.way == OFFSET_METHOD => "offset",
+        (TransactionKind::OutsideRefund, true) if line.payment_method == OFFSET_METHOD => "offset",
         (TransactionKind::Refund | TransactionKind::OutsideRefund, true) => "bounce",
         (TransactionKind::OutsideRefund, false) => "outsideRefund",
         (TransactionKind::Dispute, false) => "dispute",
@@ -94,10 +94,10 @@ pub(crate) fn ledger_line_kind(line: &LedgerLine) -> &'static str {
 /// The organisation's or provider's reference for a line. An imported transfer, or one without a note, has the payment
 /// reference of its order.
 pub(crate) fn ledger_line_reference(line: &LedgerLine) -> String {
-    let is_transfer = line.kind == TransactionKind::Payment && line.way == BY_TRANSFER;
+    let is_transfer = line.kind == TransactionKind::Payment && line.payment_method == BY_TRANSFER;
     if is_transfer && (line.memo.is_empty() || !line.reference.is_empty()) {
         format!("{} {}", reference::of(line.order), line.memo).trim_end().to_owned()
-    } else if is_staff_method(&line.way) {
+    } else if is_staff_method(&line.payment_method) {
         line.memo.clone()
     } else if line.charge.is_empty() {
         line.reference.clone()
@@ -257,7 +257,9 @@ impl BackOfficeService {
             let amount = Money { amount: -line.amount.amount, ..line.amount };
             LedgerLine { kind: TransactionKind::OutsideRefund, amount, ..line.clone() }
         };
-        lines.extend(lines.iter().filter(|line| line.way == OFFSET_METHOD).map(counterpart).collect::<Vec<_>>());
+        lines.extend(
+            lines.iter().filter(|line| line.payment_method == OFFSET_METHOD).map(counterpart).collect::<Vec<_>>(),
+        );
         lines.sort_by_key(|line| (line.at, line.order));
         Ok(lines)
     }
@@ -276,7 +278,7 @@ impl BackOfficeService {
         let until = days().max().map_or(Timestamp(u64::MAX), |last| last + PAYOUT_MARGIN);
         let mut ledger = self.ledger_lines(organisation, from, until).await?;
         // Rows can match by order, and a provider never sees the money that an order moved at the counter, or a write-off.
-        ledger.retain(|line| tender_of(&line.way).is_none() && line.way != BY_WRITE_OFF);
+        ledger.retain(|line| tender_of(&line.payment_method).is_none() && line.payment_method != BY_WRITE_OFF);
         self.ctx
             .file_pool
             .run(move || PayoutReconciliation { comparison: payout::compare(&rows, &ledger), rows, ledger })

@@ -152,7 +152,7 @@ impl BackOfficeService {
     async fn order_payment_method(&self, id: OrderId) -> Option<(OrderId, String)> {
         let view = self.payments.get_order_transactions(id).await.ok()?;
         let is_free = view.order.user.is_counter_customer() && view.order.total.amount == 0;
-        Some((id, payment_method(&view.dealings).or(is_free.then_some("free"))?.to_owned()))
+        Some((id, payment_method(&view.payment_history).or(is_free.then_some("free"))?.to_owned()))
     }
 }
 
@@ -162,6 +162,6 @@ fn payment_method(history: &PaymentHistory) -> Option<&str> {
         .transactions
         .iter()
         .find(|it| it.kind == TransactionKind::Payment && it.state == TransactionState::Done);
-    let method = paid.map(|it| if it.way.is_empty() { "card" } else { it.way.as_str() });
+    let method = paid.map(|it| if it.payment_method.is_empty() { "card" } else { it.payment_method.as_str() });
     method.or(history.awaits_transfer.then_some(BY_TRANSFER))
 }

@@ -160,7 +160,7 @@ fn entries_at_line_prices(
         let is_returned = line.state == LineState::Void;
         if is_returned {
             *returned.entry(index).or_default() += 1;
-            if let Some(at) = refunds.iter().position(|it| it.1.contains(&line.spot)) {
+            if let Some(at) = refunds.iter().position(|it| it.1.contains(&line.line_id)) {
                 *recorded[at].1.entry(index).or_default() += 1;
             }
         }

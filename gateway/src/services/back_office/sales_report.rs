@@ -273,7 +273,7 @@ impl BackOfficeService {
         let read = |order| async move {
             let lines = self.ctx.cluster.order_lines(order).await?.map(|it| it.lines).unwrap_or_default();
             let sent = lines.iter().filter(|line| line.state.is_valid() && !line.shows_code_to(PassHolder::Buyer));
-            Ok((order, sent.map(|line| line.spot).collect()))
+            Ok((order, sent.map(|line| line.line_id).collect()))
         };
         let orders = self.ctx.cluster.orders_with_transfers(id).await?;
         stream::iter(orders).map(read).buffered(CONCURRENCY).try_collect().await

@@ -73,7 +73,7 @@ fn line_payment_id(order: OrderId, reference: &str, history: &PaymentHistory) ->
 /// Like [`line_payment_id`], for the import of the statement with this digest. A later attempt recognises its transfers.
 pub(super) fn import_payment_id(statement: &str, view: &MoneyView, reference: &str) -> PaymentId {
     let order = view.order.order;
-    payment_id(order, &format!("{} {statement}", line_payment_id(order, reference, &view.dealings)))
+    payment_id(order, &format!("{} {statement}", line_payment_id(order, reference, &view.payment_history)))
 }
 
 impl BankTransferService {
@@ -125,7 +125,7 @@ impl BankTransferService {
             }
             self.load_orders(organisation, found.iter().map(|(_, (order, _))| *order).collect(), orders).await?;
             for (line, (order, payment)) in &found {
-                let transfer = orders.get(order).and_then(|view| view.as_ref()?.dealings.get(*payment));
+                let transfer = orders.get(order).and_then(|view| view.as_ref()?.payment_history.get(*payment));
                 bookings.entry(line.clone()).or_default().extend(transfer.map(|it| Booking {
                     order: *order,
                     payment: *payment,
@@ -169,7 +169,7 @@ impl BankTransferService {
                 .next()
                 .ok_or_else(|| refused(&format!("a line can pay at most {SHARES_MAX} orders")))?,
         };
-        let history = self.payments.get_order_transactions(order).await?.dealings;
+        let history = self.payments.get_order_transactions(order).await?.payment_history;
         let payment = line_payment_id(order, &reference, &history);
         Ok((reference, payment))
     }

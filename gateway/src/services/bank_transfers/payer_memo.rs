@@ -18,7 +18,7 @@ pub(crate) fn payer_memo(payer: &str, iban: Option<&str>) -> String {
 /// The distinct accounts from which an order's transfers came.
 pub(crate) fn payer_ibans(history: &PaymentHistory) -> Vec<String> {
     let transfers = history.transactions.iter().filter(|it| {
-        it.kind == TransactionKind::Payment && it.way == BY_TRANSFER && it.state == TransactionState::Done
+        it.kind == TransactionKind::Payment && it.payment_method == BY_TRANSFER && it.state == TransactionState::Done
     });
     let mut ibans: Vec<_> = transfers.filter_map(|it| payee::iban(it.memo.rsplit_once(IBAN_LABEL)?.1)).collect();
     ibans.sort();

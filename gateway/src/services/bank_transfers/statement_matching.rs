@@ -153,8 +153,10 @@ pub(crate) fn outstanding_amount(order: &OrderView) -> i64 {
 }
 
 fn transfers(view: &MoneyView) -> impl Iterator<Item = &Transaction> {
-    let all = view.dealings.transactions.iter();
-    all.filter(|it| it.kind == TransactionKind::Payment && it.way == BY_TRANSFER && it.state == TransactionState::Done)
+    let all = view.payment_history.transactions.iter();
+    all.filter(|it| {
+        it.kind == TransactionKind::Payment && it.payment_method == BY_TRANSFER && it.state == TransactionState::Done
+    })
 }
 
 /// Matches lines to a copy of their orders, which it updates as the engine would.
@@ -274,13 +276,13 @@ impl Matcher {
 
     /// Predicts the result of a transfer. An expired order is assumed to get its seats back.
     fn apply(&mut self, share: &Share) -> Option<StatementLineStatus> {
-        let MoneyView { order, dealings, .. } = self.orders.get_mut(&share.order)?.as_mut()?;
+        let MoneyView { order, payment_history, .. } = self.orders.get_mut(&share.order)?.as_mut()?;
         let is_confirmed = |it: &Transaction| {
-            (it.kind, it.state, &*it.way) == (TransactionKind::Payment, TransactionState::Done, BY_TRANSFER)
+            (it.kind, it.state, &*it.payment_method) == (TransactionKind::Payment, TransactionState::Done, BY_TRANSFER)
                 && (it.amount, &*it.reference) == (share.amount, "")
         };
-        if let Some(at) = dealings.transactions.iter().position(is_confirmed) {
-            dealings.transactions.remove(at);
+        if let Some(at) = payment_history.transactions.iter().position(is_confirmed) {
+            payment_history.transactions.remove(at);
             return Some(StatementLineStatus::AlreadyRecorded);
         }
         let outstanding = outstanding_amount(order);
@@ -326,7 +328,7 @@ impl Matcher {
             (it.kind, it.state, it.amount) == (TransactionKind::Refund, TransactionState::Done, amount)
         };
         let is_due = view.order.refund_due == amount && view.order.state != OrderState::PendingPayment;
-        if entry.kind == EntryKind::Debit && (is_due || view.dealings.transactions.iter().any(is_refund)) {
+        if entry.kind == EntryKind::Debit && (is_due || view.payment_history.transactions.iter().any(is_refund)) {
             return DebitStatus::Refund;
         }
         let is_earlier = |it: &&Transaction| it.moved_at.is_some_and(|at| time_zones::day(at, &self.zone) <= entry.day);

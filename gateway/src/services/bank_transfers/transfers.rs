@@ -116,7 +116,7 @@ impl BankTransferService {
         let BoughtView { order, name, .. } = *self.ctx.get_own_order(caller, id).await?;
         let loaded = self.ctx.with_showtime(Box::new(order), name).await?;
         let deadline = self.payments.bank_transfer_deadline(&loaded.showtime).await?;
-        if deadline.is_none() && !self.payments.get_order_transactions(id).await?.dealings.awaits_transfer {
+        if deadline.is_none() && !self.payments.get_order_transactions(id).await?.payment_history.awaits_transfer {
             return Err(out_of_bounds("method", "this sale takes no transfers now"));
         }
         let user = loaded.order.user;
@@ -161,7 +161,7 @@ impl BankTransferService {
 
     /// Whether the order's buyer chose bank transfer. `false` if the order cannot be read.
     pub(crate) async fn is_awaiting_transfer(&self, id: OrderId) -> bool {
-        self.payments.get_order_transactions(id).await.is_ok_and(|view| view.dealings.awaits_transfer)
+        self.payments.get_order_transactions(id).await.is_ok_and(|view| view.payment_history.awaits_transfer)
     }
 
     /// The payment status of an order whose access has already been checked. With `should_poll`, the provider is polled
@@ -176,7 +176,7 @@ impl BankTransferService {
             if should_poll { self.payments.poll_payment_for_buyer(view).await? } else { (view, true) };
         let order = &view.order;
         let mut transfer = None;
-        if view.dealings.awaits_transfer && order.state == OrderState::PendingPayment {
+        if view.payment_history.awaits_transfer && order.state == OrderState::PendingPayment {
             let amount = Money { amount: (order.total.amount - order.refund_due.amount).max(0), ..order.total };
             transfer = Some(BankTransferDetails {
                 payee: self.payments.showtime_payee(&loaded.showtime).await?,
@@ -273,7 +273,7 @@ impl BankTransferService {
             };
             return self.record_manual_transaction(caller, loaded, key, ShardCommand::RefundAtCounter(payout)).await;
         }
-        let record = RecordOwnRefund { order: id, refund, amount, way: payment_method.to_owned(), at, memo };
+        let record = RecordOwnRefund { order: id, refund, amount, payment_method: payment_method.to_owned(), at, memo };
         self.record_manual_transaction(caller, loaded, key, ShardCommand::RecordOwnRefund(record)).await
     }
 
@@ -288,11 +288,11 @@ impl BankTransferService {
         let status = self.payments.next_refund_status(loaded.showtime.info.organisation, &view);
         let max = counter_payout_max(&view, status).filter(|max| max.currency == amount.currency);
         let due = max.map_or(0, |max| max.amount);
-        if amount.amount > due && view.dealings.get(refund).is_none() {
+        if amount.amount > due && view.payment_history.get(refund).is_none() {
             return Err(ServiceError::refused(Refusal::MoreThanDue { due }, None, false));
         }
         // Otherwise, each part could be rounded up.
-        if amount.amount < due && rounded_for_cash(amount).is_some() && view.dealings.get(refund).is_none() {
+        if amount.amount < due && rounded_for_cash(amount).is_some() && view.payment_history.get(refund).is_none() {
             return Err(out_of_bounds("amount", "a partial payout must be a multiple of the smallest coin"));
         }
         Ok(())

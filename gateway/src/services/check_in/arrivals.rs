@@ -46,7 +46,7 @@ impl CheckInService {
             }
             for conflict in arrivals.conflicts {
                 let decision =
-                    ScanDecision::new(&self.ctx.cluster, &showtime, conflict.order, conflict.spot, conflict.result)
+                    ScanDecision::new(&self.ctx.cluster, &showtime, conflict.order, conflict.line_id, conflict.result)
                         .await?;
                 report.conflicts.push(OfflineConflict { decision, scan: conflict.scan, synced_at: conflict.synced_at });
             }

@@ -67,7 +67,7 @@ impl CheckInService {
         let mut from = 0;
         for _ in 0..QUERIES_MAX {
             let page = self.ctx.cluster.pass_page(id, from).await?.ok_or_else(no_such_showtime)?;
-            for ListedPass { order, spot: line_id, generation, state, is_inside, ticket_type, .. } in page.passes {
+            for ListedPass { order, line_id, generation, state, is_inside, ticket_type, .. } in page.passes {
                 encoder.push(order.counter(), line_id.0, status(ticket_type, generation, state, is_inside))?;
             }
             let Some(next) = page.next else {

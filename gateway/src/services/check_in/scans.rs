@@ -51,7 +51,7 @@ impl ScanDecision {
         if result.ticket_type != TicketTypeId::FULL_PRICE {
             // The line has the type as it was sold.
             let lines = cluster.order_lines(order).await?.map(|it| it.lines).unwrap_or_default();
-            if let Some(it) = lines.iter().find(|it| it.spot == line_id) {
+            if let Some(it) = lines.iter().find(|it| it.line_id == line_id) {
                 place = place.map(|place| place.with_type(&it.type_name, &it.condition));
             }
         }
@@ -127,7 +127,7 @@ impl CheckInService {
             };
             for ((_, position, scan), result) in own.into_iter().zip(results) {
                 let mut decision =
-                    ScanDecision::new(&self.ctx.cluster, showtime, scan.order, scan.spot, result).await?;
+                    ScanDecision::new(&self.ctx.cluster, showtime, scan.order, scan.line_id, result).await?;
                 if checks_names && decision.verdict == ScanVerdictName::Valid {
                     decision.lead_booker = self.ctx.find_order(scan.order).await?.name;
                 }
@@ -176,14 +176,14 @@ fn verify_scan(verifier: &PassVerifier, input: &ScanInput) -> Result<Option<Veri
         _ => ScanAction::In,
     };
     let offline_at = input.offline_at.map(|time| time.0);
-    let scan = |order, line_id, generation| Scan { order, spot: line_id, generation, action, nonce, offline_at };
+    let scan = |order, line_id, generation| Scan { order, line_id, generation, action, nonce, offline_at };
     match (&input.code, &input.pass_id) {
         (Some(code), None) => Ok(verifier.verify(code).map(|code| VerifiedScan {
-            scan: scan(code.order, code.spot, Some(code.generation)),
+            scan: scan(code.order, code.line_id, Some(code.generation)),
             showtime: Some(code.showtime),
         })),
         (None, Some(id)) => {
-            let PassId { order, spot: line_id, .. } =
+            let PassId { order, line_id, .. } =
                 id.parse().map_err(|()| out_of_bounds("passId", "expected the id of a pass"))?;
             Ok(Some(VerifiedScan { scan: scan(order, line_id, None), showtime: None }))
         }

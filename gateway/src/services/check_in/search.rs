@@ -76,10 +76,10 @@ impl CheckInService {
                 let mut meant = Vec::from_iter(
                     (1..).zip(&lines.lines).filter(|(at, _)| position.flatten().is_none_or(|it| it == *at)),
                 );
-                meant.sort_by_key(|(_, line)| line.spot.as_seat().is_none_or(|seat| !seats.contains(&seat)));
+                meant.sort_by_key(|(_, line)| line.line_id.as_seat().is_none_or(|seat| !seats.contains(&seat)));
                 found.extend(meant.into_iter().filter(|(_, line)| line.state.is_valid()).filter_map(|(_, line)| {
                     Some(FoundPass {
-                        place: PassPlace::new(&showtime.layout, order.order, line.spot)?
+                        place: PassPlace::new(&showtime.layout, order.order, line.line_id)?
                             .with_type(&line.type_name, &line.condition),
                         name: name.clone(),
                         email: contact_email(&order).to_owned(),
@@ -103,7 +103,7 @@ impl CheckInService {
             let all = cluster.order_lines(it.order).await?;
             let mut lines = all.iter().flat_map(|all| &all.lines);
             let Some(line) = lines.find(|line| line.holder == holder && line.state.is_valid()) else { continue };
-            found.extend(PassPlace::new(&showtime.layout, it.order, line.spot).map(|place| FoundPass {
+            found.extend(PassPlace::new(&showtime.layout, it.order, line.line_id).map(|place| FoundPass {
                 place: place.with_type(&line.type_name, &line.condition),
                 name: None,
                 email: it.transfer.email,

@@ -57,7 +57,7 @@ impl CheckoutService {
             && bought.refunded == Default::default()
         {
             let view = self.ctx.cluster.order_payments(id).await?;
-            if view.is_some_and(|view| view.dealings.transactions.iter().any(|it| it.is_reversed())) {
+            if view.is_some_and(|view| view.payment_history.transactions.iter().any(|it| it.is_reversed())) {
                 bought.refunded = bought.order.places.clone();
             }
         }

@@ -75,11 +75,11 @@ async fn has_list_prices(OrderWithShowtime { order, showtime, .. }: &OrderWithSh
 
 /// The lines of the places that an order has. A replayed response can name places whose lines are void by now.
 pub(crate) fn current_lines<'a>(places: &Places, all: &'a OrderLines) -> Vec<&'a OrderLine> {
-    let seats = places.seats.iter().filter_map(|&seat| all.lines.iter().find(|it| it.spot == LineId::seat(seat)));
+    let seats = places.seats.iter().filter_map(|&seat| all.lines.iter().find(|it| it.line_id == LineId::seat(seat)));
     let mut lines: Vec<&OrderLine> = seats.collect();
     for &(area, quantity) in &places.areas {
         let mut standing: Vec<&OrderLine> =
-            all.lines.iter().filter(|it| it.spot.as_standing().is_some_and(|(other, _)| other == area)).collect();
+            all.lines.iter().filter(|it| it.line_id.as_standing().is_some_and(|(other, _)| other == area)).collect();
         standing.sort_by_key(|line| line.state == LineState::Void);
         lines.extend(standing.into_iter().take(quantity as usize));
     }

@@ -90,7 +90,7 @@ impl Context {
         request: RequestId,
         notice: AccountNotice,
     ) -> Result<(), ServiceError> {
-        let command = ShardCommand::People(Box::new(IdentityCommand::Notify(AddressKey(0), notice)));
+        let command = ShardCommand::Identity(Box::new(IdentityCommand::Notify(AddressKey(0), notice)));
         self.cluster.shard(self.organisation_home_group(organisation).await?, request, command).await?.outcome()?;
         Ok(())
     }

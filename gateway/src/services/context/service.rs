@@ -59,7 +59,7 @@ impl Context {
         let config = Arc::new(config);
         let metrics = Metrics::new(Arc::clone(&clock));
         let cluster =
-            ClusterCalls::new(cluster, Arc::new(metrics.clone()), config.write_patience, config.read_patience);
+            ClusterCalls::new(cluster, Arc::new(metrics.clone()), config.command_timeout, config.read_timeout);
         let blocking_pool = BlockingPool::new(config.heavy_work);
         let level = Arc::new(ClusterLevel::new(cluster.clone()));
         let tokens = Tokens::new(

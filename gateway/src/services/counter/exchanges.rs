@@ -49,7 +49,8 @@ impl CounterService {
         if matches!(settlement, Settlement::Now(_)) && difference.amount < 0 {
             // A payout would return the same money twice, whereas a refund is offset. A retry is not checked again.
             let view = self.payments.get_order_transactions(order.order.order).await?;
-            if view.dealings.get(payment_id_of(request)).is_none() && has_withdrawals(&view, difference.currency) {
+            if view.payment_history.get(payment_id_of(request)).is_none() && has_withdrawals(&view, difference.currency)
+            {
                 let reason = "the order has a dispute or an external refund: refund or waive the difference";
                 return Err(out_of_bounds("settlement", reason));
             }
@@ -123,6 +124,6 @@ impl CounterService {
             self.sales.check_not_replaced(order.order.showtime).await?;
         }
         let (customer, _) = found?;
-        Ok(Exchange { order: order.order.order, spots: line_ids, hold, customer, types })
+        Ok(Exchange { order: order.order.order, line_ids, hold, customer, types })
     }
 }

@@ -8,8 +8,8 @@ use std::fmt;
 use std::str::FromStr;
 use vestibule_cluster::{CallError, Consistency};
 use vestibule_engine::{
-    DeadLetterAction, GroupId, Lane, LaneFilter, LaneView, Lanes, MendLanes, OutboxMessageId, Outcome, Refusal,
-    RemoveSink, ShardCommand, ShowtimeId, SinkView,
+    DeadLetterAction, GroupId, Lane, LaneFilter, LaneView, Lanes, OutboxMessageId, Outcome, Refusal, RemoveSink,
+    ResolveDeadLetters, ShardCommand, ShowtimeId, SinkView,
 };
 
 /// The maximum number of lanes listed per sink.
@@ -99,7 +99,7 @@ impl NotificationService {
                 }
             }
         }
-        found.lanes.sort_by_key(|DeadLetterLane { view, .. }| (view.setback.next_at.is_some(), view.since));
+        found.lanes.sort_by_key(|DeadLetterLane { view, .. }| (view.delivery_failure.next_at.is_some(), view.since));
         Ok(DeadLetters { sinks: sums.into_values().map(|(sum, _)| sum).collect(), ..found })
     }
 
@@ -169,8 +169,9 @@ impl NotificationService {
         const STEPS_MAX: usize = 200;
         let mut sum = 0;
         for _ in 0..STEPS_MAX {
-            let command = ShardCommand::MendLanes(MendLanes { sink: sink.to_owned(), lanes, remedy: action });
-            let Outcome::Mended { count, has_more } =
+            let command =
+                ShardCommand::ResolveDeadLetters(ResolveDeadLetters { sink: sink.to_owned(), lanes, remedy: action });
+            let Outcome::DeadLettersResolved { count, has_more } =
                 self.ctx.cluster.shard_idempotent(group, command).await?.outcome()?
             else {
                 break;

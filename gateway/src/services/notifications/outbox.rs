@@ -9,7 +9,7 @@ use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::Instant;
 use vestibule_cluster::Consistency;
-use vestibule_engine::{AskErrand, GroupId, Millis, Outcome, RelayJob, Sequence, ShardCommand, SinkView};
+use vestibule_engine::{GroupId, Millis, Outcome, RelayJob, RequestJob, Sequence, ShardCommand, SinkView};
 use vestibule_notifications::{Composer, OrganisationSettings, sinks, turn_time_left_min};
 use vestibule_web::views::EnabledChannels;
 
@@ -97,7 +97,7 @@ impl NotificationService {
         job: RelayJob,
     ) -> Result<WriteResult<Sequence>, ServiceError> {
         let command =
-            ShardCommand::AskErrand(AskErrand { organisation: caller.organiser()?.organisation()?, errand: job });
+            ShardCommand::RequestJob(RequestJob { organisation: caller.organiser()?.organisation()?, relay_job: job });
         self.ctx.cluster.shard(group, key.request_id(&*self.ctx.ids, caller.user), command).await?.into_write_result(
             None,
             |outcome| if let Outcome::Stored { version } = outcome { Ok(version) } else { Err(outcome) },

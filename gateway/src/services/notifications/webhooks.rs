@@ -282,8 +282,8 @@ impl NotificationService {
         }
         let (history, _) = self.ctx.cluster.history(group, Consistency::AppliedMin(0)).await?;
         let logged = |attempt: DeliveryAttempt| {
-            let (sequence, part) = attempt.parcel.id();
-            let record = &attempt.parcel.record;
+            let (sequence, part) = attempt.outbox_message.id();
+            let record = &attempt.outbox_message.record;
             let event = Since::new(history, sequence);
             let event = if part == 0 { event.to_string() } else { format!("{event}-{part}") };
             let kind = if record.showtime.is_none() { TRIAL_TYPE } else { record.event.kind() };
@@ -312,7 +312,7 @@ impl NotificationService {
                 .webhook_log_in_group(group, endpoint.id)
                 .await?
                 .into_iter()
-                .find(|it| it.attempt.parcel.id() == (written.value, 0));
+                .find(|it| it.attempt.outbox_message.id() == (written.value, 0));
             if found.is_some() || Instant::now() >= until {
                 return Ok(written.map(|_| found));
             }
@@ -335,7 +335,7 @@ impl NotificationService {
         let Some(&[group, sequence, part]) = numbers.as_deref() else { return Err(missing()) };
         let group = GroupId(group.try_into().map_err(|_| missing())?);
         self.ctx.cache.check_group(group, || Refusal::NoSuchDelivery.into()).await?;
-        let request = Redeliver { sink: WEBHOOKS.to_owned(), receiver: endpoint.id, parcel: (sequence, part) };
+        let request = Redeliver { sink: WEBHOOKS.to_owned(), receiver: endpoint.id, outbox_message: (sequence, part) };
         let applied = self
             .ctx
             .cluster

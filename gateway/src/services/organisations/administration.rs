@@ -25,8 +25,8 @@ impl OrganisationService {
     pub(in crate::services) async fn list_team_summaries(
         &self,
     ) -> Result<BTreeMap<OrganisationId, TeamSummary>, ServiceError> {
-        match self.ctx.cluster.ask_staff(StaffQuery::Houses, Consistency::Linearizable).await? {
-            StaffAnswer::Houses(teams) => Ok(teams),
+        match self.ctx.cluster.ask_staff(StaffQuery::TeamSummaries, Consistency::Linearizable).await? {
+            StaffAnswer::TeamSummaries(teams) => Ok(teams),
             _ => Ok(BTreeMap::new()),
         }
     }

@@ -35,7 +35,7 @@ impl OrganisationService {
         let timeout = if self.ctx.cluster.is_silent(GroupId::DIRECTORY) {
             std::time::Duration::ZERO
         } else {
-            self.ctx.config.read_patience
+            self.ctx.config.read_timeout
         };
         match tokio::time::timeout(timeout, begin).await {
             Ok(Ok(number)) => Ok(Some(number)),
@@ -79,9 +79,9 @@ impl OrganisationService {
         subject: Option<String>,
         limit: u32,
     ) -> Result<Vec<(u64, AuditEntry)>, ServiceError> {
-        let query = StaffQuery::Deeds { house: organisation, before: before.unwrap_or(u64::MAX), subject, limit };
+        let query = StaffQuery::AuditEntries { organisation, before: before.unwrap_or(u64::MAX), subject, limit };
         match self.ctx.cluster.ask_staff(query, Consistency::Linearizable).await? {
-            StaffAnswer::Deeds(entries) => Ok(entries),
+            StaffAnswer::AuditEntries(entries) => Ok(entries),
             _ => Err(ServiceError::internal("unexpected response to the query for the audit log")),
         }
     }

@@ -13,8 +13,8 @@ use crate::tokens::{AuthSource, Caller, Grant};
 use vestibule_api::rights::Scope;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    Actor, AddressKey, AskErrand, AuthLevel, Denial, Fingerprint, Invitation, MemberRole, Millis, OrganisationId,
-    Origin, RelayJob, Role, ShardCommand, StaffAnswer, StaffCommand, StaffQuery, Team, TeamChange, UserId,
+    Actor, AddressKey, AuthLevel, Denial, Fingerprint, Invitation, MemberRole, Millis, OrganisationId, Origin,
+    RelayJob, RequestJob, Role, ShardCommand, StaffAnswer, StaffCommand, StaffQuery, Team, TeamChange, UserId,
     email_spellings, fingerprint, is_same_email,
 };
 use vestibule_web::Language;
@@ -122,7 +122,7 @@ impl OrganisationService {
             TeamChange::Invite(id, email, rank, language_code(language)),
         )
         .await?;
-        let job = ShardCommand::AskErrand(AskErrand { organisation, errand: RelayJob::Invitation(id) });
+        let job = ShardCommand::RequestJob(RequestJob { organisation, relay_job: RelayJob::Invitation(id) });
         self.ctx.cluster.shard(group, request, job).await?.outcome()?;
         Ok(id)
     }

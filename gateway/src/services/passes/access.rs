@@ -66,7 +66,7 @@ impl PassService {
         let token = self.ctx.link_key().await?.read_transfer_token(pass.order, token).ok_or_else(not_found)?;
         let transfers = self.order_lines(pass.order).await?.transfers;
         let transfer =
-            transfers.into_iter().find(|it| token.is_for(it) && it.spot == pass.spot).ok_or_else(not_found)?;
+            transfers.into_iter().find(|it| token.is_for(it) && it.line_id == pass.line_id).ok_or_else(not_found)?;
         Ok(PassAccess { bought: self.ctx.find_order(pass.order).await?, received: Some(transfer) })
     }
 

@@ -40,7 +40,7 @@ pub(crate) fn parse_pass_ids(order: OrderId, ids: &[String]) -> Result<Vec<LineI
     if !(1..=PASSES_MAX).contains(&ids.len()) {
         return Err(out_of_bounds("passIds", format!("{} is not between 1 and {PASSES_MAX}", ids.len())));
     }
-    let line_id = |id: &String| id.parse::<PassId>().ok().filter(|id| id.order == order).map(|id| id.spot);
+    let line_id = |id: &String| id.parse::<PassId>().ok().filter(|id| id.order == order).map(|id| id.line_id);
     let line_ids: Option<BTreeSet<_>> = ids.iter().map(line_id).collect();
     Ok(line_ids.ok_or_else(|| refused(PassRefusal::NotFound).for_field("passIds"))?.into_iter().collect())
 }
@@ -54,7 +54,7 @@ impl PassService {
     ) -> Result<ReturnQuote, ServiceError> {
         let all = self.order_lines(access.order()).await?;
         for line_id in line_ids {
-            let line = all.lines.iter().find(|line| line.spot == *line_id);
+            let line = all.lines.iter().find(|line| line.line_id == *line_id);
             if let Some(refusal) = line.map_or(Some(PassRefusal::NotFound), |line| line.return_refusal) {
                 return Err(refused(refusal));
             }
@@ -62,7 +62,7 @@ impl PassService {
         self.require_spaces_for_companions(&all, line_ids).await?;
         let view = self.payments.get_order_transactions(all.order).await?;
         let organisation = self.ctx.cache.showtime(all.showtime).await?.info.organisation;
-        let asked = ReturnPasses { order: all.order, user: view.order.user, spots: line_ids.to_vec() };
+        let asked = ReturnPasses { order: all.order, user: view.order.user, line_ids: line_ids.to_vec() };
         let amount = self.ctx.cluster.quoted_amount(all.order.group(), ShardQuery::ReturnQuote(asked)).await?;
         Ok(ReturnQuote { amount, is_manual: self.payments.refunds_manually(organisation, &view) })
     }
@@ -70,10 +70,11 @@ impl PassService {
     /// A companion's ticket must be returned with its wheelchair space.
     async fn require_spaces_for_companions(&self, all: &OrderLines, returned: &[LineId]) -> Result<(), ServiceError> {
         let showtime = self.ctx.cache.showtime(all.showtime).await?;
-        let is_space =
-            |it: &&OrderLine| it.spot.as_seat().is_some_and(|seat| showtime.layout.flags(seat) & SEAT_WHEELCHAIR != 0);
+        let is_space = |it: &&OrderLine| {
+            it.line_id.as_seat().is_some_and(|seat| showtime.layout.flags(seat) & SEAT_WHEELCHAIR != 0)
+        };
         let (gone, kept): (Vec<_>, Vec<_>) =
-            all.lines.iter().filter(|it| it.state.is_valid()).partition(|it| returned.contains(&it.spot));
+            all.lines.iter().filter(|it| it.state.is_valid()).partition(|it| returned.contains(&it.line_id));
         if !gone.iter().any(is_space) {
             return Ok(());
         }
@@ -99,7 +100,8 @@ impl PassService {
         }
         let all = self.order_lines(access.order()).await?;
         self.require_spaces_for_companions(&all, line_ids).await?;
-        let command = ReturnPasses { order: access.order(), user: access.bought.order.user, spots: line_ids.to_vec() };
+        let command =
+            ReturnPasses { order: access.order(), user: access.bought.order.user, line_ids: line_ids.to_vec() };
         let showtime = self.ctx.cache.showtime(access.bought.order.showtime).await?;
         let applied = self.send_as_holder(access, key, ShardCommand::ReturnPasses(command)).await?;
         let name = access.bought.name.clone();
@@ -117,7 +119,7 @@ impl PassService {
         let OrderWithShowtime { showtime, name, order: before } = self.ctx.get_organisation_order(caller, id).await?.0;
         check_line("reason", &reason)?;
         let command =
-            ShardCommand::RefundPasses(RefundPasses { order: id, spots: parse_pass_ids(id, pass_ids)?, reason });
+            ShardCommand::RefundPasses(RefundPasses { order: id, line_ids: parse_pass_ids(id, pass_ids)?, reason });
         let applied = self.ctx.cluster.shard(id.group(), key.request_id(&*self.ctx.ids, caller.user), command).await?;
         let written = self.start_refund(applied)?;
         audit_notes::refund(&self.ctx.cluster, &before, &written.value).await;

@@ -40,11 +40,11 @@ impl PassService {
         self.notifications.require_email_relay(order.group()).await?;
         let all = self.order_lines(order).await?;
         // With a pending transfer the command is a retry or will be refused, so it sends no email.
-        if all.lines.iter().any(|line| line.spot == line_id && line.pending_transfer.is_none()) {
+        if all.lines.iter().any(|line| line.line_id == line_id && line.pending_transfer.is_none()) {
             check_rate(&all, self.ctx.clock.now())?;
         }
         let command =
-            TransferPass { order, spot: line_id, from: access.holder(), email, language: to_language_code(language) };
+            TransferPass { order, line_id, from: access.holder(), email, language: to_language_code(language) };
         self.send_as_holder(access, key, ShardCommand::TransferPass(command)).await?.into_write_result(None, |_| Ok(()))
     }
 
@@ -58,7 +58,7 @@ impl PassService {
         let order = access.order();
         let by = access.holder();
         let latest =
-            self.order_lines(order).await?.transfers.into_iter().rfind(|it| it.spot == line_id && it.from == by);
+            self.order_lines(order).await?.transfers.into_iter().rfind(|it| it.line_id == line_id && it.from == by);
         let transfer = latest.ok_or_else(|| refused(PassRefusal::NotFound))?.number;
         let command = ShardCommand::CancelPassTransfer(CancelPassTransfer { order, transfer, by });
         self.send_as_holder(access, key, command).await?.into_write_result(None, |_| Ok(()))

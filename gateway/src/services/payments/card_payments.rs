@@ -180,7 +180,7 @@ impl PaymentService {
         payment: PaymentId,
         account: &Account,
     ) -> Result<Option<Transaction>, ServiceError> {
-        let open = OpenPayment { order: order.order, user: order.user, payment, way: account.name.clone() };
+        let open = OpenPayment { order: order.order, user: order.user, payment, payment_method: account.name.clone() };
         // Do not use the caller's idempotency key: a retry would replay the stored response and report an abandoned
         // payment as still open.
         let request = RequestId(self.ctx.ids.draw());

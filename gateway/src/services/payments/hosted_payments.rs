@@ -109,7 +109,7 @@ impl PaymentService {
         let mut opened = self.open_payment(&loaded.order, payment, &account).await;
         if let Err(ServiceError::Refused { refusal: Refusal::PaymentInProgress { payment: other, .. }, .. }) = opened {
             let (view, _) = self.poll_payment_for_buyer(self.get_order_transactions(id).await?).await?;
-            match view.dealings.get(other).map(PaymentStage::of) {
+            match view.payment_history.get(other).map(PaymentStage::of) {
                 Some(stage @ PaymentStage::Redirect(_)) => return Ok(HostedPayment { payment: other, stage, loaded }),
                 _ => opened = self.open_payment(&loaded.order, payment, &account).await,
             }
@@ -126,13 +126,14 @@ impl PaymentService {
                     && self
                         .get_order_transactions(id)
                         .await?
-                        .dealings
+                        .payment_history
                         .get(payment)
                         .is_some_and(|it| it.state != TransactionState::Ended || !it.reference.is_empty()) => {}
             Err(error) => return Err(error),
         }
         let (view, _) = self.poll_payment_for_buyer(self.get_order_transactions(id).await?).await?;
-        let stage = view.dealings.get(payment).map_or(PaymentStage::Finished(PaymentOutcome::Failed), PaymentStage::of);
+        let stage =
+            view.payment_history.get(payment).map_or(PaymentStage::Finished(PaymentOutcome::Failed), PaymentStage::of);
         Ok(HostedPayment { payment, stage, loaded: OrderWithShowtime { order: Box::new(view.order), ..loaded } })
     }
 
@@ -145,7 +146,7 @@ impl PaymentService {
     ) -> Result<PaymentStage, ServiceError> {
         let order = loaded.order.order;
         let id = open.id;
-        let account = self.payment_account_by_name(&open.way).ok_or(ServiceError::ProviderUnavailable)?;
+        let account = self.payment_account_by_name(&open.payment_method).ok_or(ServiceError::ProviderUnavailable)?;
         let cached_event = self.ctx.cached_event(loaded.showtime.info.event).await?;
         let begin = hosted_page_request(&self.ctx, &loaded.order, open, &cached_event.event.details.title, &account);
         let seller = loaded.showtime.info.organisation;
@@ -157,8 +158,7 @@ impl PaymentService {
                 self.providers.remember_references(order, [&reference]);
                 let now = self.ctx.clock.now();
                 let poll_at = Some(poll_schedule::next_payment_poll(&loaded.order, Some(open), open.begun_at, now));
-                let note =
-                    NoteTransaction { order, id, reference, url, look_at: poll_at, ..NoteTransaction::default() };
+                let note = NoteTransaction { order, id, reference, url, poll_at, ..NoteTransaction::default() };
                 let noted = self.update_transaction(note).await?;
                 // A concurrent request has abandoned the payment.
                 return if noted.reference.is_empty() {
@@ -201,9 +201,9 @@ impl PaymentService {
         payment: PaymentId,
     ) -> Result<PaymentStage, ServiceError> {
         let view = self.get_order_transactions(order).await?;
-        view.dealings.get(payment).filter(|it| it.kind == TransactionKind::Payment).ok_or_else(no_such_order)?;
+        view.payment_history.get(payment).filter(|it| it.kind == TransactionKind::Payment).ok_or_else(no_such_order)?;
         let (view, has_answered) = self.poll_payment_for_buyer(view).await?;
-        Ok(match view.dealings.get(payment).map(PaymentStage::of).ok_or_else(no_such_order)? {
+        Ok(match view.payment_history.get(payment).map(PaymentStage::of).ok_or_else(no_such_order)? {
             PaymentStage::Redirect(_) if !has_answered => PaymentStage::Pending,
             stage => stage,
         })

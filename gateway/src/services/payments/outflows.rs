@@ -136,8 +136,10 @@ impl Outflow<'_> {
             require(!is_retained, "the customer waived a difference of this order, and money would be paid back")?;
         }
         if let (Some(order), Some(tender), 1..) = (self.order, self.tender, refunded) {
-            let all = payments.get_order_transactions(order).await?.dealings.transactions;
-            let moved = all.iter().filter(|it| it.way == tender.payment_method() && it.state == TransactionState::Done);
+            let all = payments.get_order_transactions(order).await?.payment_history.transactions;
+            let moved = all
+                .iter()
+                .filter(|it| it.payment_method == tender.payment_method() && it.state == TransactionState::Done);
             let taken: i64 = moved
                 .map(|it| if it.kind == TransactionKind::Payment { it.amount.amount } else { -it.amount.amount })
                 .sum();

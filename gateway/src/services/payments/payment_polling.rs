@@ -56,7 +56,7 @@ impl PaymentService {
         timeout: Duration,
     ) -> Result<Option<ReconcileOutcome>, ServiceError> {
         let order = view.order.order;
-        let known = view.dealings.get(id);
+        let known = view.payment_history.get(id);
         let payment = provider_payment(view, id);
         let account = self.payment_account_for_transaction(self.ctx.order_organisation(view).await?, known);
         let has_page = !payment.reference.is_empty();
@@ -120,7 +120,7 @@ impl PaymentService {
         if known.is_some_and(|it| it.is_under_way() && it.state != state) {
             // A bank may respond at any moment, so schedule the first poll immediately.
             let poll_at = (state == TransactionState::Pending).then(|| self.ctx.clock.now());
-            self.update_transaction(NoteTransaction { state: Some(state), look_at: poll_at, ..note }).await?;
+            self.update_transaction(NoteTransaction { state: Some(state), poll_at, ..note }).await?;
         }
         Ok((state == TransactionState::Ended).then_some(ReconcileOutcome::GivenUp))
     }
@@ -137,7 +137,7 @@ impl PaymentService {
         };
         let view = self.get_order_transactions(order.order).await?;
         let Some((payment, _)) = view.payment else { return Ok(true) };
-        let has_page = view.dealings.get(payment).is_some_and(|it| !it.reference.is_empty());
+        let has_page = view.payment_history.get(payment).is_some_and(|it| !it.reference.is_empty());
         if has_page && !self.providers.await_poll_slot(order.order, PollTrigger::Buyer).await {
             return Ok(false);
         }

@@ -203,7 +203,7 @@ impl AccountComparison<'_> {
             self.payments.poll_refunds_and_disputes(&view, (self.account, payment.id), PROVIDER_CALL_MAX).await?;
         let organisation = self.payments.ctx.order_organisation(&view).await?;
         for it in listed {
-            let is_lost = matches!(it.details.cause, Cause::Refund(id) if view.dealings.get(id).is_none());
+            let is_lost = matches!(it.details.cause, Cause::Refund(id) if view.payment_history.get(id).is_none());
             let withdrawn = Withdrawn::of(&view, it.details.amount.currency);
             // As much as the order owes is set off without anyone's help.
             let is_set_off = withdrawn.not_offset + withdrawn.pending <= owed_in(&view, it.details.amount);

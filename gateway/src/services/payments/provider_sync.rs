@@ -23,10 +23,10 @@ const ATTEMPTS_CHECKED_MAX: usize = 3;
 impl PaymentService {
     /// An order's successful payments that a provider can list refunds for, oldest first.
     pub(super) fn provider_payments(&self, view: &MoneyView) -> Vec<(Account, PaymentId)> {
-        let all = view.dealings.transactions.iter();
+        let all = view.payment_history.transactions.iter();
         all.filter(|it| (it.kind, it.state) == (TransactionKind::Payment, Done) && !it.is_manual())
             .filter(|it| !it.reference.is_empty())
-            .filter_map(|it| Some((self.payment_account_by_name(&it.way)?, it.id)))
+            .filter_map(|it| Some((self.payment_account_by_name(&it.payment_method)?, it.id)))
             .collect()
     }
 
@@ -44,7 +44,7 @@ impl PaymentService {
         self.ctx.get_organisation_order(caller, id).await?;
         let view = self.get_order_transactions(id).await?;
         let timeout = self.ctx.config.provider_timeout();
-        let attempts = view.dealings.transactions.iter().rev().filter(|it| {
+        let attempts = view.payment_history.transactions.iter().rev().filter(|it| {
             it.kind == TransactionKind::Payment && it.state != Done && !it.is_manual() && !it.reference.is_empty()
         });
         let attempts: Vec<PaymentId> = attempts.take(ATTEMPTS_CHECKED_MAX).map(|it| it.id).collect();
@@ -64,7 +64,7 @@ impl PaymentService {
         amount: Money,
     ) -> Result<(), ServiceError> {
         let view = self.get_order_transactions(id).await?;
-        let Some(due) = view.refund.filter(|_| view.dealings.get(refund).is_none()) else { return Ok(()) };
+        let Some(due) = view.refund.filter(|_| view.payment_history.get(refund).is_none()) else { return Ok(()) };
         let view = match self.sync_returns(&view, self.ctx.config.provider_timeout()).await {
             // The account may be closed for good. The page tells staff to check its dashboard first.
             Err(ServiceError::ProviderUnavailable) if self.ctx.clock.now() >= due.from + PROVIDER_WAIT_MAX => view,
@@ -73,7 +73,7 @@ impl PaymentService {
         let view = self.record_offset(view).await?;
         let owed = super::refund_routing::owed_in(&view, amount);
         let withdrawn = Withdrawn::of(&view, amount.currency);
-        let pending = view.dealings.transactions.iter().find(|it| Withdrawn::counts(it) && it.is_under_way());
+        let pending = view.payment_history.transactions.iter().find(|it| Withdrawn::counts(it) && it.is_under_way());
         match pending.filter(|_| (owed - withdrawn.pending + 1..=owed).contains(&amount.amount)) {
             Some(it) => {
                 let refusal = Refusal::PaymentInProgress { payment: it.id, begun_at: it.begun_at };
@@ -111,7 +111,7 @@ impl PaymentService {
         let mut view = self.get_order_transactions(order).await?;
         let mut has_changed = false;
         for reported in all {
-            let ours = if let Cause::Refund(id) = reported.cause { view.dealings.get(id) } else { None };
+            let ours = if let Cause::Refund(id) = reported.cause { view.payment_history.get(id) } else { None };
             if let Some(known) = ours.filter(|known| known.state != Ended) {
                 has_changed |= known.is_under_way() || reported.state == ReturnState::Failed;
                 let recorded = self.record_refund_status(&view, known, reported, None).await?;
@@ -126,7 +126,7 @@ impl PaymentService {
                 ReturnState::Done => Done,
                 ReturnState::Failed => Ended,
             };
-            if view.dealings.get(id).map_or(state != Ended || is_dispute, |it| it.state != state) {
+            if view.payment_history.get(id).map_or(state != Ended || is_dispute, |it| it.state != state) {
                 let amount = reported.amount;
                 let reference = reported.reference;
                 let note = NoteWithdrawal { order, id, of, kind, state, amount, reference };
@@ -148,8 +148,11 @@ impl PaymentService {
     async fn reverse_stale_offsets(&self, mut view: MoneyView) -> Result<MoneyView, ServiceError> {
         let order = view.order.order;
         loop {
-            let mut offsets =
-                view.dealings.transactions.iter().filter(|it| it.way == OFFSET_METHOD && it.state == Done);
+            let mut offsets = view
+                .payment_history
+                .transactions
+                .iter()
+                .filter(|it| it.payment_method == OFFSET_METHOD && it.state == Done);
             let Some(stale) = offsets.rfind(|it| Withdrawn::of(&view, it.amount.currency).not_offset < 0) else {
                 return Ok(view);
             };

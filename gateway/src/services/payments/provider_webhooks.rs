@@ -73,7 +73,7 @@ impl PaymentService {
                 ReturnState::Done => TransactionState::Done,
                 ReturnState::Failed => TransactionState::Failed,
             };
-            view.dealings.get(refund).is_some_and(|it| it.state == wanted)
+            view.payment_history.get(refund).is_some_and(|it| it.state == wanted)
         });
         if !of_returns || is_recorded {
             return Ok(());

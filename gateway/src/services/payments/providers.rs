@@ -22,16 +22,16 @@ fn rehearsal_account() -> Account {
 
 /// Describes a payment for a provider call.
 pub(super) fn provider_payment(view: &MoneyView, id: PaymentId) -> Payment {
-    let known = view.dealings.get(id);
+    let known = view.payment_history.get(id);
     let (reference, charge) = known.map(|it| (it.reference.clone(), it.charge.clone())).unwrap_or_default();
     Payment { order: view.order.order, id, amount: known.map_or(view.order.total, |it| it.amount), reference, charge }
 }
 
 /// An order's payment with this payment id or charge id at the provider.
 pub(super) fn find_payment<'a>(view: &'a MoneyView, account: &Account, reference: &str) -> Option<&'a Transaction> {
-    view.dealings.transactions.iter().find(|it| {
+    view.payment_history.transactions.iter().find(|it| {
         it.kind == TransactionKind::Payment
-            && it.way == account.name
+            && it.payment_method == account.name
             && [&*it.reference, &*it.charge].contains(&reference)
     })
 }
@@ -78,7 +78,7 @@ impl PaymentService {
         known: Option<&Transaction>,
     ) -> Option<Account> {
         match known {
-            Some(known) => self.payment_account_by_name(&known.way),
+            Some(known) => self.payment_account_by_name(&known.payment_method),
             None => self.payment_account(organisation).filter(|account| account.provider.abilities().takes_tokens),
         }
     }

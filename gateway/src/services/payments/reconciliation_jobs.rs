@@ -33,7 +33,7 @@ impl Reconciler<'_> {
                 }
                 Some(RefundRoute::Manual(_) | RefundRoute::NoAccount(_)) => None,
                 None => {
-                    let known = view.payment.and_then(|(id, _)| view.dealings.get(id));
+                    let known = view.payment.and_then(|(id, _)| view.payment_history.get(id));
                     self.payments.payment_account_for_transaction(organisation, known)
                 }
             };
@@ -79,12 +79,12 @@ impl Reconciler<'_> {
     ) -> Result<Option<ReconcileOutcome>, ServiceError> {
         let order = view.order.order;
         let now = self.ctx.clock.now();
-        let known = view.dealings.get(id);
+        let known = view.payment_history.get(id);
         let page = known.filter(|known| !known.reference.is_empty());
         if page.is_none() && now < begun_at + POLL_AFTER {
             return Ok(None);
         }
-        let is_ours = known.is_none_or(|known| self.payments.payment_account_by_name(&known.way).is_some());
+        let is_ours = known.is_none_or(|known| self.payments.payment_account_by_name(&known.payment_method).is_some());
         let until =
             poll_schedule::next_payment_poll(&view.order, page, page.map_or(begun_at, |page| page.begun_at), now);
         if (is_ours || now >= view.order.pay_by + ROLLOUT_MAX) && !self.acquire_poll_lease(view, id, until).await? {
@@ -96,10 +96,10 @@ impl Reconciler<'_> {
         if let Some(page) = page.filter(|page| page.state == TransactionState::Open)
             && is_over
             && matches!(polled, Ok(None))
-            && let Some(look_at) = poll_schedule::next_abandoned_poll(&view.order, now)
+            && let Some(poll_at) = poll_schedule::next_abandoned_poll(&view.order, now)
         {
             let note = NoteTransaction { order, id, reference: page.reference.clone(), ..Default::default() };
-            self.payments.update_transaction(NoteTransaction { look_at: Some(look_at), ..note }).await?;
+            self.payments.update_transaction(NoteTransaction { poll_at: Some(poll_at), ..note }).await?;
         }
         match page.filter(|page| now >= page.begun_at + POLL_AGE_MAX && !matches!(polled, Ok(Some(_)))) {
             // A webhook or a re-sync still records the payment if it succeeds after all.
@@ -134,7 +134,7 @@ impl Reconciler<'_> {
             RefundRoute::Manual(_) => return self.park_refund(view).await,
             RefundRoute::NoAccount(_) if now < due.from + ROLLOUT_MAX => return Ok(None),
             RefundRoute::Disputed | RefundRoute::NoAccount(_) => true,
-            _ => view.dealings.get(due.refund).is_some_and(|it| it.state == TransactionState::Pending),
+            _ => view.payment_history.get(due.refund).is_some_and(|it| it.state == TransactionState::Pending),
         };
         let until = poll_schedule::next_refund_poll(due.from, is_slow, now);
         if !self.acquire_poll_lease(view, due.refund, until).await? {
@@ -169,7 +169,7 @@ impl Reconciler<'_> {
         until: Timestamp,
     ) -> Result<bool, ServiceError> {
         let order = view.order.order;
-        let take = ShardCommand::TakeLook(AcquirePollLease { order, id, until });
+        let take = ShardCommand::AcquirePollLease(AcquirePollLease { order, id, until });
         let mut attempts = 1;
         loop {
             match self.ctx.cluster.shard(order.group(), RequestId(self.ctx.ids.draw()), take.clone()).await {

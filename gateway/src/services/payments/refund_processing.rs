@@ -9,8 +9,8 @@ use crate::common::error::ServiceError;
 use crate::common::metrics::ReconcileOutcome;
 use vestibule_engine::TransactionState::{Done, Ended, Open, Pending};
 use vestibule_engine::{
-    DueRefund, MEMO_LEN_MAX, Money, MoneyView, NoteTransaction, OpenRefund, PaymentId, PaymentOutcome, RecordOwnRefund,
-    RecordRefund, RequestId, ShardCommand, SwapMemo, Transaction,
+    CompareAndSwapMemo, DueRefund, MEMO_LEN_MAX, Money, MoneyView, NoteTransaction, OpenRefund, PaymentId,
+    PaymentOutcome, RecordOwnRefund, RecordRefund, RequestId, ShardCommand, Transaction,
 };
 use vestibule_payments::{Cause, ProviderError, ProviderRefundRequest, Return, ReturnState};
 use vestibule_trace::{Span, SpanKind};
@@ -26,7 +26,7 @@ impl PaymentService {
         due: DueRefund,
     ) -> Result<Option<ReconcileOutcome>, ServiceError> {
         let span = Span::for_order(view.order.order, "refund", SpanKind::Internal);
-        if view.dealings.get(due.refund).is_some() {
+        if view.payment_history.get(due.refund).is_some() {
             return span.scope(Box::pin(self.issue_refund(view, due))).await;
         }
         let view = span.scope(self.sync_returns(view, PROVIDER_CALL_MAX)).await?;
@@ -50,7 +50,7 @@ impl PaymentService {
             order,
             refund,
             amount,
-            way: payment_method,
+            payment_method,
             at,
             memo: String::new(),
         });
@@ -72,8 +72,8 @@ impl PaymentService {
             }
             RefundRoute::Manual(_) | RefundRoute::NoAccount(_) | RefundRoute::Disputed => return Ok(None),
         };
-        let open = OpenRefund { order, refund: id, of, way: account.name.clone(), amount };
-        let open = match view.dealings.get(id) {
+        let open = OpenRefund { order, refund: id, of, payment_method: account.name.clone(), amount };
+        let open = match view.payment_history.get(id) {
             Some(known) => known.clone(),
             None => match self.send_transaction_command(order, ShardCommand::OpenRefund(open)).await {
                 // The order has since been refunded by other means.
@@ -83,7 +83,7 @@ impl PaymentService {
                 open => open?,
             },
         };
-        if open.way != account.name || !open.is_under_way() {
+        if open.payment_method != account.name || !open.is_under_way() {
             return Ok(None);
         }
         let payments: Vec<PaymentId> = successful_payments(view, &due)
@@ -94,7 +94,7 @@ impl PaymentService {
         let repay = ProviderRefundRequest { id, amount: open.amount, of, payments };
 
         // Providers expire their idempotency keys, so check whether the refund exists before retrying it.
-        if view.dealings.get(id).is_some() {
+        if view.payment_history.get(id).is_some() {
             let Ok(all) = self.await_provider(&account, PROVIDER_CALL_MAX, account.provider.returns(&repay.of)).await
             else {
                 return Ok(Some(ReconcileOutcome::Unanswered));
@@ -135,7 +135,7 @@ impl PaymentService {
             }
             Err(ProviderError::TooSoon) => {
                 let poll_at = Some(poll_schedule::next_refund_poll(open.begun_at, true, self.ctx.clock.now()));
-                self.update_transaction(NoteTransaction { order, id, look_at: poll_at, ..NoteTransaction::default() })
+                self.update_transaction(NoteTransaction { order, id, poll_at, ..NoteTransaction::default() })
                     .await
                     .map(|_| None)
             }
@@ -174,7 +174,7 @@ impl PaymentService {
                 id,
                 reference: reported.reference,
                 state,
-                look_at: poll_at,
+                poll_at,
                 ..NoteTransaction::default()
             })
             .await?;
@@ -201,7 +201,7 @@ impl PaymentService {
     ) -> Result<(), ServiceError> {
         let order = view.order.order;
         let id = known.id;
-        let reason = match (refusal, known.of.zip(self.payment_account_by_name(&known.way))) {
+        let reason = match (refusal, known.of.zip(self.payment_account_by_name(&known.payment_method))) {
             (Some(refusal), _) => refusal,
             (None, Some((of, account))) => {
                 let payment = provider_payment(view, of);
@@ -212,7 +212,8 @@ impl PaymentService {
             (None, None) => return Ok(()),
         };
         let to: String = reason.chars().filter(|letter| !letter.is_control()).take(MEMO_LEN_MAX).collect();
-        let swap = |from: String| ShardCommand::SwapMemo(SwapMemo { order, id, from, to: to.clone() });
+        let swap =
+            |from: String| ShardCommand::CompareAndSwapMemo(CompareAndSwapMemo { order, id, from, to: to.clone() });
         if !to.is_empty() {
             let stored = self.send_transaction_command(order, swap(known.memo.clone())).await?;
             // The sandbox has written its state into the memo since the refund was read.

@@ -73,12 +73,14 @@ pub(crate) fn is_staff_method(method: &str) -> bool {
 
 /// Whether staff made this entry, by hand or through a bank statement.
 pub(crate) fn is_staff_entry(entry: &Transaction) -> bool {
-    entry.is_manual() && is_staff_method(&entry.way)
+    entry.is_manual() && is_staff_method(&entry.payment_method)
 }
 
 /// Whether a payment was taken at the counter.
 pub(super) fn is_counter_payment(view: &MoneyView, payment: PaymentId) -> bool {
-    view.dealings.get(payment).is_some_and(|it| it.kind == TransactionKind::Payment && tender_of(&it.way).is_some())
+    view.payment_history
+        .get(payment)
+        .is_some_and(|it| it.kind == TransactionKind::Payment && tender_of(&it.payment_method).is_some())
 }
 
 /// How much a clerk may pay out: the manual refund of an order that was sold or partly paid at the counter.
@@ -103,18 +105,22 @@ pub(super) fn successful_payments<'a>(
 /// arrived last.
 fn refundable_payments(view: &MoneyView, due: &DueRefund) -> Vec<(PaymentId, i64)> {
     let all = successful_payments(view, due);
-    let known = |id| view.dealings.get(id);
+    let known = |id| view.payment_history.get(id);
     let gone = |id| {
-        let from_it =
-            view.dealings.transactions.iter().filter(|it| it.of == Some(id) && !matches!(it.state, Failed | Ended));
+        let from_it = view
+            .payment_history
+            .transactions
+            .iter()
+            .filter(|it| it.of == Some(id) && !matches!(it.state, Failed | Ended));
         from_it.map(|it| it.amount.amount).sum::<i64>()
     };
     let mut left: Vec<(PaymentId, i64)> =
         all.clone().filter(|it| !it.refund).map(|it| (it.payment, it.amount.amount - gone(it.payment))).collect();
     // Manual refunds and refunds of card tokens name no payment. Each is deducted first from the payments of its own kind.
-    let unallocated =
-        all.filter(|it| it.refund && known(it.payment).is_none_or(|it| it.of.is_none() && it.way != OFFSET_METHOD));
-    let is_manual = |it: &PaymentView| known(it.payment).is_some_and(|it| is_staff_method(&it.way));
+    let unallocated = all.filter(|it| {
+        it.refund && known(it.payment).is_none_or(|it| it.of.is_none() && it.payment_method != OFFSET_METHOD)
+    });
+    let is_manual = |it: &PaymentView| known(it.payment).is_some_and(|it| is_staff_method(&it.payment_method));
     for are_manual in [false, true] {
         let mut rest: i64 =
             unallocated.clone().filter(|it| is_manual(it) == are_manual).map(|it| it.amount.amount).sum();
@@ -145,12 +151,13 @@ impl Withdrawn {
 
     pub(super) fn of(view: &MoneyView, currency: Currency) -> Self {
         let sum = |is_meant: fn(&Transaction) -> bool| {
-            let all = view.dealings.transactions.iter().filter(|it| it.amount.currency == currency && is_meant(it));
+            let all =
+                view.payment_history.transactions.iter().filter(|it| it.amount.currency == currency && is_meant(it));
             all.map(|it| it.amount.amount).sum::<i64>()
         };
         Self {
             not_offset: sum(|it| Self::counts(it) && it.state == Done)
-                - sum(|it| it.way == OFFSET_METHOD && it.state == Done),
+                - sum(|it| it.payment_method == OFFSET_METHOD && it.state == Done),
             pending: sum(|it| Self::counts(it) && it.is_under_way()),
         }
     }
@@ -176,7 +183,7 @@ pub(super) fn owed_in(view: &MoneyView, like: Money) -> i64 {
 /// Whether a provider accepted a refund of this payment that then failed, bounced or was cancelled. Another refund
 /// would go to the same dead card, or overrule a decision by staff.
 fn has_undelivered_refund(view: &MoneyView, payment: PaymentId) -> bool {
-    view.dealings.transactions.iter().filter(|it| it.of == Some(payment)).any(|it| match it.kind {
+    view.payment_history.transactions.iter().filter(|it| it.of == Some(payment)).any(|it| match it.kind {
         TransactionKind::Refund => it.state == Failed && !it.reference.is_empty(),
         TransactionKind::OutsideRefund => it.state == Ended,
         TransactionKind::Payment | TransactionKind::Dispute => false,
@@ -185,7 +192,8 @@ fn has_undelivered_refund(view: &MoneyView, payment: PaymentId) -> bool {
 
 /// Whether only staff can refund this payment.
 fn needs_staff(view: &MoneyView, payment: PaymentId) -> bool {
-    view.dealings.get(payment).is_some_and(|it| is_staff_method(&it.way)) || has_undelivered_refund(view, payment)
+    view.payment_history.get(payment).is_some_and(|it| is_staff_method(&it.payment_method))
+        || has_undelivered_refund(view, payment)
 }
 
 impl PaymentService {
@@ -196,7 +204,7 @@ impl PaymentService {
                 None => RefundRoute::NoAccount(amount),
                 Some(_) => RefundRoute::Manual(amount),
             };
-        let known = view.dealings.get(due.refund);
+        let known = view.payment_history.get(due.refund);
         if let Some(open) = known.filter(|it| it.is_under_way()) {
             return through(Some(open), open.of, open.amount);
         }
@@ -205,7 +213,7 @@ impl PaymentService {
         let withdrawn = Withdrawn::of(view, due.amount.currency);
         let money = |amount| Money { amount, ..due.amount };
         if withdrawn.not_offset > 0 {
-            let offsets = view.dealings.transactions.iter().filter(|it| it.way == OFFSET_METHOD);
+            let offsets = view.payment_history.transactions.iter().filter(|it| it.payment_method == OFFSET_METHOD);
             let before: i64 =
                 offsets.filter(|it| it.amount.currency == due.amount.currency).map(|it| it.amount.amount).sum();
             let id = payment_id(view.order.order, &format!("{OFFSET_METHOD}\0{before}{}", due.amount.currency));
@@ -218,12 +226,15 @@ impl PaymentService {
         // Staff may reverse their refund only to correct it, so the buyer may still have that money.
         let is_corrected =
             |it: &Transaction| it.kind == TransactionKind::Refund && it.is_reversed() && is_staff_entry(it);
-        if known.is_some() || view.dealings.transactions.iter().any(is_corrected) || due.failures >= REFUND_ATTEMPTS_MAX
+        if known.is_some()
+            || view.payment_history.transactions.iter().any(is_corrected)
+            || due.failures >= REFUND_ATTEMPTS_MAX
         {
             return RefundRoute::Manual(money(payable));
         }
-        let mut paid = successful_payments(view, due).filter(|it| !it.refund).map(|it| view.dealings.get(it.payment));
-        if paid.clone().flatten().all(|it| it.reference.is_empty() && !is_staff_method(&it.way)) {
+        let mut paid =
+            successful_payments(view, due).filter(|it| !it.refund).map(|it| view.payment_history.get(it.payment));
+        if paid.clone().flatten().all(|it| it.reference.is_empty() && !is_staff_method(&it.payment_method)) {
             // A provider that charges card tokens chooses which payment to refund.
             return through(paid.next().flatten(), None, due.amount);
         }
@@ -240,7 +251,7 @@ impl PaymentService {
         match sources.first() {
             Some(_) if manual > 0 => RefundRoute::Manual(money(manual.min(payable))),
             Some(&(id, left)) => {
-                through(view.dealings.get(id), Some(id), money(due.amount.amount.min(left).min(payable)))
+                through(view.payment_history.get(id), Some(id), money(due.amount.amount.min(left).min(payable)))
             }
             None => RefundRoute::Manual(money(payable)),
         }
@@ -250,7 +261,7 @@ impl PaymentService {
     pub(in crate::services) fn refunds_manually(&self, organisation: OrganisationId, view: &MoneyView) -> bool {
         let newest = view.order.payments.iter().rfind(|it| it.outcome == PaymentOutcome::Succeeded && !it.refund);
         newest.is_some_and(|it| {
-            let account = self.payment_account_for_transaction(organisation, view.dealings.get(it.payment));
+            let account = self.payment_account_for_transaction(organisation, view.payment_history.get(it.payment));
             needs_staff(view, it.payment) || !account.is_some_and(|account| account.provider.abilities().refunds)
         })
     }
@@ -262,7 +273,7 @@ impl PaymentService {
         view: &MoneyView,
     ) -> Option<NextRefundStatus> {
         let due = view.refund.as_ref()?;
-        let known = view.dealings.get(due.refund);
+        let known = view.payment_history.get(due.refund);
         let is_old = self.ctx.clock.now() >= known.map_or(due.from, |it| it.begun_at) + UNANSWERED_AFTER;
         Some(match (known.map(|it| it.state), self.refund_route(organisation, view, due)) {
             (Some(Pending), _) => NextRefundStatus::Pending,

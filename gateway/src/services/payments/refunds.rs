@@ -63,7 +63,7 @@ impl RefundSelection {
             Self::Lines(_) if keeps_places => {
                 return Err(out_of_bounds("keep", "these tickets cannot stay valid: refund an amount instead"));
             }
-            Self::Lines(spots) => return Ok(Refund::Passes(RefundPasses { order, spots, reason })),
+            Self::Lines(spots) => return Ok(Refund::Passes(RefundPasses { order, line_ids: spots, reason })),
         };
         Ok(Refund::Part(RefundPart { order, part, keeps_places, reason }))
     }
@@ -103,8 +103,8 @@ impl PaymentService {
             let request = match part.clone().resolve(id, layout, keeps_places, reason.to_owned())? {
                 Refund::Part(request) => request,
                 Refund::Passes(request) => {
-                    places = request.spots.iter().copied().collect();
-                    line_ids.clone_from(&request.spots);
+                    places = request.line_ids.iter().copied().collect();
+                    line_ids.clone_from(&request.line_ids);
                     let amount = self.ctx.cluster.quoted_amount(id.group(), ShardQuery::RefundQuote(request)).await?;
                     sum = sum.saturating_add(amount.amount);
                     continue;

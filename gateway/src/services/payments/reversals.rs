@@ -35,7 +35,7 @@ impl PaymentService {
         }
         let (loaded, _) = self.ctx.get_organisation_order(caller, order).await?;
         let view = self.get_order_transactions(order).await?;
-        let entry = view.dealings.get(id).filter(|it| is_staff_entry(it));
+        let entry = view.payment_history.get(id).filter(|it| is_staff_entry(it));
         let entry = entry
             .ok_or_else(|| out_of_bounds("paymentId", "must be a bank transfer or manual refund of this order"))?;
         let old: String = entry.memo.chars().take(MEMO_LEN_MAX - reason_len - 3).collect();

@@ -5,7 +5,9 @@ use crate::common::error::ServiceError;
 use std::sync::{Arc, Weak};
 use std::time::Duration;
 use vestibule_cluster::seams::Clock;
-use vestibule_engine::{Money, OrderId, OrganisationId, PaymentHistory, PaymentId, ShardCommand, SwapMemo, Timestamp};
+use vestibule_engine::{
+    CompareAndSwapMemo, Money, OrderId, OrganisationId, PaymentHistory, PaymentId, ShardCommand, Timestamp,
+};
 use vestibule_payments::sandbox::{Choice, NAME, Sandbox, SandboxStore, parse_reference};
 use vestibule_payments::{Accounts, ProviderError, ProviderFuture, Status, WebhookEvent};
 
@@ -42,14 +44,15 @@ impl SandboxStore for ClusterSandboxStore {
         Box::pin(async move {
             match self.service()?.get_order_transactions(order).await {
                 Err(error) if error.is_not_found() => Ok(PaymentHistory::default()),
-                view => Ok(view.map_err(to_provider_error)?.dealings),
+                view => Ok(view.map_err(to_provider_error)?.payment_history),
             }
         })
     }
 
     fn write(&self, order: OrderId, id: PaymentId, memo: String) -> ProviderFuture<'_, String> {
         Box::pin(async move {
-            let swap = ShardCommand::SwapMemo(SwapMemo { order, id, from: String::new(), to: memo });
+            let swap =
+                ShardCommand::CompareAndSwapMemo(CompareAndSwapMemo { order, id, from: String::new(), to: memo });
             Ok(self.service()?.send_transaction_command(order, swap).await.map_err(to_provider_error)?.memo)
         })
     }

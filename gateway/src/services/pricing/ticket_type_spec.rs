@@ -64,7 +64,7 @@ impl TicketTypeSpec {
     }
 
     pub(crate) fn limits(&self) -> TypeLimits {
-        TypeLimits { quota: self.quota, until: self.until, ..TypeLimits::default() }
+        TypeLimits { quota: self.quota, until: self.until }
     }
 
     fn of(settings: &TypeSettings, map: &SeatMap, currency: Currency) -> Self {

@@ -93,7 +93,7 @@ impl AccessCodeService {
     }
 
     async fn ask_about_codes(&self, id: ShowtimeId, query: IdentityQuery) -> Result<IdentityAnswer, ServiceError> {
-        Ok(self.ctx.cluster.ask_people(id.group(), query, Consistency::Linearizable).await?)
+        Ok(self.ctx.cluster.ask_identity(id.group(), query, Consistency::Linearizable).await?)
     }
 
     /// Access to the sale must already have been checked.

@@ -70,7 +70,7 @@ impl QueueService {
         let consistency = if bypass_cache { Consistency::Linearizable } else { Consistency::AppliedMin(0) };
         let read = async {
             self.ctx.cache.check_group(id.group(), no_such_showtime).await?;
-            match self.ctx.cluster.ask_people(id.group(), IdentityQuery::Gate(id), consistency).await? {
+            match self.ctx.cluster.ask_identity(id.group(), IdentityQuery::Gate(id), consistency).await? {
                 IdentityAnswer::Gate(view) => Ok(view),
                 _ => Err(ServiceError::internal("unexpected response to the query for the gate")),
             }
@@ -154,7 +154,7 @@ impl QueueService {
     ) -> Result<(Vec<Fingerprint>, Option<Fingerprint>), ServiceError> {
         self.get_own_gated(caller, id).await?;
         let query = IdentityQuery::UnusedCodes(id, from, limit.min(CODES_AT_ONCE_MAX) as u32);
-        match self.ctx.cluster.ask_people(id.group(), query, Consistency::Linearizable).await? {
+        match self.ctx.cluster.ask_identity(id.group(), query, Consistency::Linearizable).await? {
             IdentityAnswer::UnusedCodes(codes, next) => Ok((codes, next)),
             _ => Err(ServiceError::internal("unexpected response to the query for invitation codes")),
         }
@@ -309,7 +309,7 @@ impl QueueService {
         let step = format!("{:x}", fingerprint(&[&codec::encode(&credentials)]));
         let request = join_key.unwrap_or(&IdempotencyKey::new(None)).step(&step).request_id(&*self.ctx.ids, user);
         let command = IdentityCommand::Qualify { showtime, user, credentials, joins: join_key.is_some() };
-        Ok(self.ctx.cluster.shard(showtime.group(), request, ShardCommand::People(Box::new(command))).await?)
+        Ok(self.ctx.cluster.shard(showtime.group(), request, ShardCommand::Identity(Box::new(command))).await?)
     }
 }
 

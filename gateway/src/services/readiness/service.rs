@@ -201,7 +201,12 @@ impl ReadinessService {
         if self.queue.get_gate(id, true).await?.codes > 0 {
             return Ok(true);
         }
-        match self.ctx.cluster.ask_people(id.group(), IdentityQuery::SharedCode(id), Consistency::Linearizable).await? {
+        match self
+            .ctx
+            .cluster
+            .ask_identity(id.group(), IdentityQuery::SharedCode(id), Consistency::Linearizable)
+            .await?
+        {
             IdentityAnswer::SharedCode(view) => Ok(view.code.is_some()),
             _ => Err(ServiceError::internal("unexpected response to the query for the shared code")),
         }

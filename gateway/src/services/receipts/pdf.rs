@@ -82,7 +82,7 @@ enum Place {
 
 /// A line's place, and its seat number if it has one.
 fn place_of(line: &ReceiptLine, layout: &Layout) -> (Place, String) {
-    let Some(line_id) = line.spot else { return (Place::WholeOrder, String::new()) };
+    let Some(line_id) = line.line_id else { return (Place::WholeOrder, String::new()) };
     if let Some(name) = line_id.as_seat().and_then(|seat| seats::name_of(&layout.map, &layout.index, seat)) {
         return (Place::Row { section: isolate(name.section), row: isolate(name.row) }, name.seat);
     }
@@ -108,7 +108,7 @@ impl EntryDays {
 
     /// The days of a document's tickets.
     fn of(&self, receipt: &TaxReceipt, layout: &Layout) -> BTreeSet<i64> {
-        let bands = receipt.lines.iter().filter_map(|line| layout.category_of(line.spot?));
+        let bands = receipt.lines.iter().filter_map(|line| layout.category_of(line.line_id?));
         bands.flat_map(|band| self.0.get(&band).cloned().unwrap_or_else(|| [0].into())).collect()
     }
 }

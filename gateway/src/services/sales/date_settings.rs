@@ -127,7 +127,7 @@ impl DateSettings {
             };
             let schedule = cluster.showtime_schedule(id, latest).await?;
             let terms = cluster.showtime_terms(id, latest).await?;
-            let gate = match cluster.ask_people(id.group(), IdentityQuery::Gate(id), latest).await? {
+            let gate = match cluster.ask_identity(id.group(), IdentityQuery::Gate(id), latest).await? {
                 IdentityAnswer::Gate(view) => view.gate,
                 _ => return Err(ServiceError::internal("unexpected response to the query for the gate")),
             };

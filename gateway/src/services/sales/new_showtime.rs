@@ -184,7 +184,7 @@ impl Provisioner {
         replaced: &[ShowtimeId],
     ) -> Result<Option<ShowtimeChange>, ServiceError> {
         for &old in replaced.iter().filter(|old| old.group() == id.group() && id.tour().is_none()) {
-            let gate = self.ctx.cluster.ask_people(old.group(), IdentityQuery::Gate(old), Consistency::Linearizable);
+            let gate = self.ctx.cluster.ask_identity(old.group(), IdentityQuery::Gate(old), Consistency::Linearizable);
             if matches!(gate.await?, IdentityAnswer::Gate(view) if view.codes > 0) {
                 return Ok(Some(ShowtimeChange::ShareCodes(old)));
             }

@@ -62,17 +62,17 @@ impl SessionService {
             // With a new request id, a late retry of a sign-in would revive a session that has ended.
             let is_sign_in = matches!(command, IdentityCommand::Change(_, AccountChange::SignIn(..)));
             let request = if is_sign_in { fingerprint(&[&codec::encode(&command)]) } else { self.ctx.ids.draw() };
-            self.ctx.cluster.people(group, RequestId(request), command).await.map_err(|error| match ServiceError::from(
-                error,
-            ) {
-                ServiceError::Refused { refusal: Refusal::Denied(Denial::TooOften(at)), .. } => {
-                    ServiceError::Throttled((at - self.ctx.clock.now()).0.div_ceil(1_000).clamp(1, 3_600) as u32)
-                }
-                ServiceError::Refused { refusal: Refusal::QueueFull, .. } => {
-                    ServiceError::Unavailable("the nodes do not have enough memory for more users".into())
-                }
-                service_error => service_error,
-            })
+            self.ctx.cluster.identity(group, RequestId(request), command).await.map_err(
+                |error| match ServiceError::from(error) {
+                    ServiceError::Refused { refusal: Refusal::Denied(Denial::TooOften(at)), .. } => {
+                        ServiceError::Throttled((at - self.ctx.clock.now()).0.div_ceil(1_000).clamp(1, 3_600) as u32)
+                    }
+                    ServiceError::Refused { refusal: Refusal::QueueFull, .. } => {
+                        ServiceError::Unavailable("the nodes do not have enough memory for more users".into())
+                    }
+                    service_error => service_error,
+                },
+            )
         })
     }
 
@@ -109,7 +109,12 @@ impl SessionService {
     /// The credential ids and former addresses of an existing account.
     pub(in crate::services) async fn read_account_details(&self, user: UserId) -> Result<AccountDetails, ServiceError> {
         let home = user.home().ok_or(Refusal::NoSuchUser)?;
-        match self.ctx.cluster.ask_people(home, IdentityQuery::AccountDetails(user), Consistency::Linearizable).await? {
+        match self
+            .ctx
+            .cluster
+            .ask_identity(home, IdentityQuery::AccountDetails(user), Consistency::Linearizable)
+            .await?
+        {
             IdentityAnswer::AccountDetails(details) => Ok(details),
             _ => Err(ServiceError::internal("unexpected response to the query for an account's details")),
         }
@@ -185,7 +190,7 @@ impl SessionService {
         consistency: Consistency,
     ) -> Result<ShardResponses, ServiceError> {
         let request = |group| async move {
-            Some((group, self.ctx.cluster.ask_people(group, query.clone(), consistency).await.ok()?))
+            Some((group, self.ctx.cluster.ask_identity(group, query.clone(), consistency).await.ok()?))
         };
         let answers: Vec<_> =
             stream::iter(self.ctx.all_groups().await?).map(request).buffer_unordered(GROUP_CONCURRENCY).collect().await;

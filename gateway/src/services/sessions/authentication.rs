@@ -142,7 +142,7 @@ impl SessionService {
             return false;
         }
         let team = tokio::time::timeout(
-            self.ctx.config.read_patience / 8,
+            self.ctx.config.read_timeout / 8,
             self.get_team_subset(TeamSubsetKey::organisation_only(organisation), false),
         )
         .await;
@@ -168,7 +168,7 @@ impl SessionService {
         let is_recent = live
             .is_none_or(|live| self.ctx.clock.now() < live.began_at.max(live.authenticated_at) + REPLICA_LAG_WINDOW);
         let consistency = if is_recent { Consistency::Linearizable } else { Consistency::AppliedMin(0) };
-        match self.ctx.cluster.ask_people(group, IdentityQuery::Acting(user, thing), consistency).await? {
+        match self.ctx.cluster.ask_identity(group, IdentityQuery::Acting(user, thing), consistency).await? {
             IdentityAnswer::Acting(user) => Ok(Caller { user, ..caller }),
             _ => Ok(caller),
         }

@@ -283,7 +283,7 @@ impl SessionService {
             if is_complete { self.change_account(heir, AccountChange::Adopted(former)).await.map(drop) } else { Ok(()) }
         };
         let all = futures::future::join_all(account.formers.iter().map(|former| one(*former)));
-        let _ = tokio::time::timeout(GUEST_MERGE_TIMEOUT + self.ctx.config.read_patience, all).await;
+        let _ = tokio::time::timeout(GUEST_MERGE_TIMEOUT + self.ctx.config.read_timeout, all).await;
     }
 
     /// Returns a refresh token's session without consuming the token.

@@ -113,7 +113,7 @@ impl SessionService {
             request(known.map_or(Consistency::Linearizable, |_| Consistency::AppliedMin(0))),
         );
         let ends_at = match known {
-            Some(_) => tokio::time::timeout(self.ctx.config.read_patience / 8, read)
+            Some(_) => tokio::time::timeout(self.ctx.config.read_timeout / 8, read)
                 .await
                 .ok()
                 .and_then(Result::ok)

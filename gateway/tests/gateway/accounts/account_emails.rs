@@ -7,10 +7,9 @@ use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use serde_json::{Value, json};
 use vestibule_cluster::seams::{Clock, IdSource};
 use vestibule_engine::{
-    AccountChange, AccountPreferences, Actor, AddressKey, AddressStep, AskErrand, ExactAddress, GroupId,
-    IdentityCommand, LanguageCode, MemberRole, NewSession, OrganisationId, Origin, Outcome, PasswordHash, Proof,
-    Purpose, Registration, RelayJob, RequestId, ShardCommand, ShowtimeId, StaffCommand, TeamChange, UserId,
-    fingerprint,
+    AccountChange, AccountPreferences, Actor, AddressKey, AddressStep, ExactAddress, GroupId, IdentityCommand,
+    LanguageCode, MemberRole, NewSession, OrganisationId, Origin, Outcome, PasswordHash, Proof, Purpose, Registration,
+    RelayJob, RequestId, RequestJob, ShardCommand, ShowtimeId, StaffCommand, TeamChange, UserId, fingerprint,
 };
 use vestibule_notifications::Email;
 
@@ -18,7 +17,7 @@ const ANN: &str = "ann@example.org";
 const PASSWORD: PasswordHash = PasswordHash { memory: 8, passes: 1, salt: [1; 16], hash: [2; 32] };
 
 async fn identity_command(fixture: &RelayFixture, group: GroupId, command: IdentityCommand) -> Outcome {
-    fixture.world.calls().people(group, RequestId(fixture.world.ids.draw()), command).await.unwrap()
+    fixture.world.calls().identity(group, RequestId(fixture.world.ids.draw()), command).await.unwrap()
 }
 
 async fn staff_command(fixture: &RelayFixture, command: StaffCommand) {
@@ -75,7 +74,7 @@ async fn invite(fixture: &RelayFixture, id: u64, email: &str, language: &str) {
     let language = LanguageCode::new(language).unwrap();
     let invite = TeamChange::Invite(id, email.to_owned(), MemberRole::Door, language);
     staff_command(fixture, StaffCommand::Team(organisation, Actor::Operator, invite)).await;
-    let job = ShardCommand::AskErrand(AskErrand { organisation, errand: RelayJob::Invitation(id) });
+    let job = ShardCommand::RequestJob(RequestJob { organisation, relay_job: RelayJob::Invitation(id) });
     fixture.world.calls().shard(GroupId(1), RequestId(fixture.world.ids.draw()), job).await.unwrap().outcome().unwrap();
 }
 
@@ -90,7 +89,7 @@ async fn account_links_work_and_trigger_no_webhooks() {
         let user = register(&fixture, language).await;
         let link = async |to: &str, path: &str, life: &str| {
             let [letter] = fixture.expect_emails().await;
-            assert_eq!((&*letter.to, &*letter.house, letter.language.code()), (to, ORGANISATION, language));
+            assert_eq!((&*letter.to, &*letter.organisation, letter.language.code()), (to, ORGANISATION, language));
             assert_contains_all(&letter.text, &[life]);
             secret(&letter, &format!("/account/{path}/"), &user.0.to_be_bytes())
         };
@@ -149,7 +148,7 @@ async fn invitations_name_organisation_and_are_limited_to_fifty_per_hour() {
         let email = format!("{language}@example.org");
         invite(&fixture, id, &email, language).await;
         let [letter] = fixture.expect_emails().await;
-        assert_eq!((&letter.to, &*letter.house), (&email, ORGANISATION));
+        assert_eq!((&letter.to, &*letter.organisation), (&email, ORGANISATION));
         assert_contains_all(&letter.text, &words);
         let secret = secret(&letter, "/invitations/", &[organisation.0.to_be_bytes(), id.to_be_bytes()].concat());
         let guest = Actor::Person(UserId(id.into()), "Bo".to_owned());

@@ -32,7 +32,7 @@ pub(crate) async fn register_as_typed(fixture: &RelayFixture, email: &str) -> St
     let origin = Origin::Invited(email.to_owned(), template.password.unwrap());
     let session = NewSession { id: 1, secret: 1, device: String::new(), former: None };
     let registration = Registration { user, wishes: template.wishes, origin, session };
-    calls.people(home, RequestId(1), IdentityCommand::Register(registration)).await.unwrap();
+    calls.identity(home, RequestId(1), IdentityCommand::Register(registration)).await.unwrap();
     user.to_string()
 }
 

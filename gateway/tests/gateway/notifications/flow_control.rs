@@ -14,8 +14,8 @@ use std::time::Duration;
 use tokio::task::JoinHandle;
 use vestibule_cluster::{CallError, Consistency};
 use vestibule_engine::{
-    DeadLetterAction, Event, EventRecord, GroupId, Lane, Lanes, MendLanes, OutboxMessage, OutboxMessageId, SetLimits,
-    ShardCommand, ShowtimeId, SinkView,
+    DeadLetterAction, Event, EventRecord, GroupId, Lane, Lanes, OutboxMessage, OutboxMessageId, ResolveDeadLetters,
+    SetLimits, ShardCommand, ShowtimeId, SinkView,
 };
 use vestibule_relay::{Deliverer, Delivery, DeliveryOptions, Failure, Relay, Sent};
 
@@ -161,10 +161,10 @@ impl Deliverer for Scripted {
             if lane.receiver == 1 && self.is_slow.load(Ordering::Relaxed) {
                 tokio::time::sleep(10 * SECOND).await;
             }
-            if let Some(failure) = self.failures.lock().get(&deliveries[0].parcel.record.sequence) {
+            if let Some(failure) = self.failures.lock().get(&deliveries[0].outbox_message.record.sequence) {
                 return failure.clone().into();
             }
-            self.delivered.lock().extend(deliveries.iter().map(|it| (lane.receiver & 1, it.parcel.id())));
+            self.delivered.lock().extend(deliveries.iter().map(|it| (lane.receiver & 1, it.outbox_message.id())));
             Sent::All(String::new())
         })
     }
@@ -210,8 +210,8 @@ async fn abandoned_message_stays_a_dead_letter_without_blocking_its_lane() {
         assert_eq!(*deliverer.abandoned.lock(), [failure.why()]);
 
         deliverer.failures.lock().clear();
-        let retry = MendLanes { sink: SINK.to_owned(), lanes: Lanes::All, remedy: DeadLetterAction::Retry };
-        fixture.world.calls().shard_idempotent(GROUP, ShardCommand::MendLanes(retry)).await.unwrap();
+        let retry = ResolveDeadLetters { sink: SINK.to_owned(), lanes: Lanes::All, remedy: DeadLetterAction::Retry };
+        fixture.world.calls().shard_idempotent(GROUP, ShardCommand::ResolveDeadLetters(retry)).await.unwrap();
         fixture.until("nothing is parked", async || sink(&fixture).await.parked == 0).await;
         assert_eq!(deliverer.delivered_to(0), [(next, 0), (failed, 0)]);
     }

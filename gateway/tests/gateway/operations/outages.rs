@@ -63,7 +63,7 @@ async fn a_dead_group_stops_only_its_own_shows() {
     assert_eq!(took, Duration::ZERO, "a hold on a healthy showtime is not delayed");
     // After one failed query, all waiting requests get the last status and its age. The rest are rejected with a
     // reason.
-    let timeout = config().read_patience;
+    let timeout = config().read_timeout;
     assert!(begun.elapsed() < timeout * 2, "the requests took {:?}", begun.elapsed());
     let (served, shed): (Vec<_>, Vec<_>) = crowd.into_iter().partition(|answer| answer.status == StatusCode::OK);
     assert_eq!(served.len(), 300, "one showtime gets three quarters of the slots");

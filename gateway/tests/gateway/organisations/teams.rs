@@ -16,7 +16,7 @@ async fn roles_grant_their_scopes_and_no_cluster_routes() {
     for rank in MemberRole::ALL {
         let member = fixture.member(&format!("{}@theatre.example", rank.as_str()), rank.as_str()).await;
         table += &format!("{}: {}\n", rank.as_str(), Scopes::of(rank).names().join(" "));
-        for right in rights().into_iter().filter(|right| matches!(right.who, Who::House | Who::Admin)) {
+        for right in rights().into_iter().filter(|right| matches!(right.who, Who::Organisation | Who::Admin)) {
             let duty =
                 route_permissions().into_iter().find(|duty| (duty.method, duty.path) == (right.method, right.path));
             let path = right

@@ -89,7 +89,7 @@ impl RelayFixture {
             Arc::new(Composer::new(Arc::new(CachedReader::new(cluster.clone(), clock.clone(), ids.clone())), SITE));
         let outlets = Settings::read(settings).unwrap().outlets(&writer, hosts, Some(self.mailbox.clone())).unwrap();
         let deliverers =
-            outlets.couriers.into_iter().map(|deliverer| Arc::new(ClockBlockingDeliverer(deliverer)) as _).collect();
+            outlets.deliverers.into_iter().map(|deliverer| Arc::new(ClockBlockingDeliverer(deliverer)) as _).collect();
         let relay = Arc::new(Relay::new(cluster, clock, ids, deliverers, PARK_AFTER));
         let running = Arc::clone(&relay);
         self.relay = Some(tokio::spawn(async move { running.run(std::future::pending()).await }));

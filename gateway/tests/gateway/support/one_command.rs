@@ -33,8 +33,10 @@ pub fn record(group: GroupId, envelope: &[u8]) {
         GroupId::DIRECTORY => format!("{:?}", codec::decode::<Envelope<DirectoryCommand>>(envelope).unwrap().command),
         _ => format!("{:?}", codec::decode::<Envelope<ShardCommand>>(envelope).unwrap().command),
     };
-    let name =
-        text.split(|letter: char| !letter.is_alphanumeric()).find(|word| !["People", "Staff"].contains(word)).unwrap();
+    let name = text
+        .split(|letter: char| !letter.is_alphanumeric())
+        .find(|word| !["Identity", "Staff"].contains(word))
+        .unwrap();
     // Like the audit log, the time at which an API key was last used is no part of the change.
     if !INITIALISATIONS.contains(&name) && !text.contains("UseKey(") {
         let _ = COMMANDS.try_with(|commands| commands.borrow_mut().push(name.to_owned()));

@@ -46,7 +46,7 @@ pub(super) struct RequestInfo {
 
 impl RequestInfo {
     pub(super) fn take_from(request: &mut v1::Request) -> Self {
-        let timeout = Duration::from_millis(request.patience_ms.into()).min(TIMEOUT_MAX);
+        let timeout = Duration::from_millis(request.timeout_ms.into()).min(TIMEOUT_MAX);
         Self {
             id: request.id,
             group: GroupId(request.group),

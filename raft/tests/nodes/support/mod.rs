@@ -226,7 +226,7 @@ pub(crate) async fn start(
     config.wal = WalConfig { segment_len: 1 << 20, ..WalConfig::default() };
     config.checkpoint_interval = Duration::from_millis(30);
     config.snapshot_entries = 50;
-    config.showtime_patience = Duration::from_millis(500);
+    config.showtime_timeout = Duration::from_millis(500);
     tune(&mut config);
     let is_disk_dead = IsDead::default();
     let seams = NodeSeams {

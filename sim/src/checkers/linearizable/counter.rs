@@ -85,7 +85,8 @@ pub(super) fn steps(
         (ShardCommand::ExchangeSeats(request), _) => {
             let from = request.exchange.hold;
             if let Some((&to, hold)) = orders.get(&request.exchange.order).zip(holds.get(&from)) {
-                let old: Vec<SeatId> = request.exchange.spots.iter().filter_map(|line_id| line_id.as_seat()).collect();
+                let old: Vec<SeatId> =
+                    request.exchange.line_ids.iter().filter_map(|line_id| line_id.as_seat()).collect();
                 // The simulator never changes the hold of an exchange, so the hold has all of its known seats.
                 let new: Vec<SeatId> = hold.seats.iter().copied().collect();
                 put(to, Some(&old), Effect::Free(to));

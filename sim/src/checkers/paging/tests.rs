@@ -66,8 +66,8 @@ fn sell_and_scan(shard: &mut Shard, number: u64) {
     let ShardAnswer::OrderLines(Some(lines)) = shard.query(&ShardQuery::OrderLines(order)) else {
         panic!("{order} has no lines");
     };
-    let spot = lines.lines[0].spot;
-    let scan = Scan { order, spot, generation: None, action: ScanAction::In, nonce: number, offline_at: None };
+    let line_id = lines.lines[0].line_id;
+    let scan = Scan { order, line_id, generation: None, action: ScanAction::In, nonce: number, offline_at: None };
     apply(
         shard,
         ShardCommand::RecordScans(RecordScans { showtime: SHOWTIME, door: "North".into(), scans: vec![scan] }),

@@ -52,7 +52,7 @@ fn random_staff_command(dice: &mut SeededRng, model: &Model) -> DirectoryCommand
         2 | 3 => {
             let overlap = dice.pick(&[None, Some(Millis(1_000))]);
             let args = key_rotation(dice.below(6), overlap);
-            return staff(StaffCommand::TurnKeys(TurnKeys { expected_version: model.keys_version + id, ..args }));
+            return staff(StaffCommand::RotateKeys(RotateKeys { expected_version: model.keys_version + id, ..args }));
         }
         4..7 => TeamChange::Invite(id, email, rank, LanguageCode::USUAL),
         7..10 => TeamChange::Seal(id, 1),

@@ -301,7 +301,7 @@ pub(in crate::shard::tests) fn parse_exchange(words: &[&str], customer: UserId) 
     let order = parse_order(words);
     let hold = parse_hold(&words[1..]);
     let types = parse_selection(words).types;
-    Exchange { order, spots: line_ids, hold, customer, types }
+    Exchange { order, line_ids, hold, customer, types }
 }
 
 fn exchange(
@@ -326,7 +326,7 @@ fn random_exchange(dice: &mut SeededRng, model: &Model, of: &Targets) -> Exchang
         line_ids = (0..dice.pick(&[0, 1, 1, 1, 1, 2, 2, 3, 9])).map(|_| dice.pick(&live)).collect();
     }
     let types = random_selection(dice, model, hold).types;
-    Exchange { order: found.map_or(order, |it| it.order), spots: line_ids, hold, customer, types }
+    Exchange { order: found.map_or(order, |it| it.order), line_ids, hold, customer, types }
 }
 
 fn exchange_seats() -> Entry {
@@ -361,7 +361,7 @@ fn exchange_seats() -> Entry {
             /// These end the order, so no refund of a part can follow.
             const ENDED: &[&str] = &["WrongOrderState", "ShowtimeCanceled"];
             vec![
-                row!(ExchangeSeats, "OutOfBounds", |args| args.exchange.spots.clear()),
+                row!(ExchangeSeats, "OutOfBounds", |args| args.exchange.line_ids.clear()),
                 exclusive_with(row!(ExchangeSeats, "NoSuchHold", |args| args.exchange.customer.0 += 1), &["HoldGone"]),
                 row!(ExchangeSeats, "HoldGone", "5s @1 release h3", |_ask| {}),
                 row!(ExchangeSeats, "NoSuchOrder", |args| args.exchange.order = NO_ORDER),
@@ -485,7 +485,7 @@ fn amend_order() -> Entry {
                 let transfers = model
                     .transactions(it.order)
                     .into_iter()
-                    .filter(|paid| paid.way == BY_TRANSFER && paid.amount.currency == owed.currency);
+                    .filter(|paid| paid.payment_method == BY_TRANSFER && paid.amount.currency == owed.currency);
                 useful
                     .extend(transfers.filter(|_| it.refunded.amount > 0).map(|paid| amend(it.order, recall(paid.id))));
             }

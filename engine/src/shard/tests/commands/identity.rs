@@ -13,10 +13,14 @@ pub(super) fn entries() -> Vec<Entry> {
         valid_cases: vec![(identity_command(qualify), no_setup)],
         refusal_cases: |_| {
             let elsewhere =
-                row!(People, "NoSuchShowtime", |args| if let IdentityCommand::Qualify { showtime, .. } = &mut **args {
-                    *showtime = unknown_showtime();
-                });
-            vec![elsewhere, row!(People, "Denied", "5s org people gate invited", |_ask| {})]
+                row!(
+                    Identity,
+                    "NoSuchShowtime",
+                    |args| if let IdentityCommand::Qualify { showtime, .. } = &mut **args {
+                        *showtime = unknown_showtime();
+                    }
+                );
+            vec![elsewhere, row!(Identity, "Denied", "5s org people gate invited", |_ask| {})]
         },
         weight: 0,
         may_have_effect: |_, _| true,
@@ -32,7 +36,7 @@ pub(in crate::shard::tests) fn random(dice: &mut SeededRng, model: &Model) -> Sh
 }
 
 fn identity_command(command: IdentityCommand) -> ShardCommand {
-    ShardCommand::People(Box::new(command))
+    ShardCommand::Identity(Box::new(command))
 }
 
 fn parse_identity_command(Line { words, who, user, showtime, .. }: Line<'_>) -> ShardCommand {

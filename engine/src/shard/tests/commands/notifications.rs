@@ -221,7 +221,7 @@ fn note_mail_bounce() -> Entry {
 }
 
 fn job_command(job: RelayJob) -> ShardCommand {
-    ShardCommand::AskErrand(AskErrand { organisation: OrganisationId(1), errand: job })
+    ShardCommand::RequestJob(RequestJob { organisation: OrganisationId(1), relay_job: job })
 }
 
 fn test_email_command(kind: &str, language: LanguageCode, to: &str) -> ShardCommand {
@@ -239,8 +239,9 @@ fn ask_job() -> Entry {
         ],
         valid_cases: vec![(test_email_command("tickets", GERMAN, "a@b.example"), no_setup)],
         refusal_cases: |_| {
-            vec![row!(AskErrand, "OutOfBounds", |args| {
-                args.errand = RelayJob::TrialMail { kind: text_of_len(41), language: GERMAN, to: "a@b.example".into() };
+            vec![row!(RequestJob, "OutOfBounds", |args| {
+                args.relay_job =
+                    RelayJob::TrialMail { kind: text_of_len(41), language: GERMAN, to: "a@b.example".into() };
             })]
         },
         weight: 2,

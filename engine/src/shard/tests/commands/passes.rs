@@ -63,7 +63,7 @@ fn some_line(dice: &mut SeededRng, model: &Model, of: &Targets) -> ((OrderId, Us
 
 fn some_line_ids(dice: &mut SeededRng, line: Option<OrderLine>) -> Vec<LineId> {
     let others = [LineId(1), LineId::standing(AreaId(0), 0), LineId::standing(AreaId(0), 1)];
-    line.map(|it| it.spot).into_iter().chain(dice.one_in(6).then(|| dice.pick(&others))).collect()
+    line.map(|it| it.line_id).into_iter().chain(dice.one_in(6).then(|| dice.pick(&others))).collect()
 }
 
 /// The latest transfer of some order.
@@ -177,7 +177,7 @@ fn scans(showtime: ShowtimeId, door: &str, scans: Vec<Scan>) -> ShardCommand {
 
 fn record_scans() -> Entry {
     let scan =
-        |action, offline_at| Scan { order: ORDER, spot: LINE_ID, generation: Some(1), action, nonce: 7, offline_at };
+        |action, offline_at| Scan { order: ORDER, line_id: LINE_ID, generation: Some(1), action, nonce: 7, offline_at };
     let all = [ScanAction::In, ScanAction::Out, ScanAction::Undo(Some(7))].map(|it| scan(it, Some(Timestamp(3))));
     Entry {
         verb: "scan",
@@ -190,7 +190,7 @@ fn record_scans() -> Entry {
             };
             let scan = Scan {
                 order: parse_order(words),
-                spot: parse_line_id(words[1]),
+                line_id: parse_line_id(words[1]),
                 generation: value_of(words, "gen").map_or(Some(1), |it| it.parse().ok()),
                 action,
                 nonce: words[2][1..].parse().unwrap(),
@@ -212,7 +212,7 @@ fn record_scans() -> Entry {
         may_have_effect: has_passes,
         generate: |dice, model, of| {
             let ((order, _), showtime, line) = some_line(dice, model, of);
-            let (line_id, generation) = line.map_or((LineId(1), 1), |it| (it.spot, it.generation));
+            let (line_id, generation) = line.map_or((LineId(1), 1), |it| (it.line_id, it.generation));
             let showtime = if dice.one_in(10) { of.showtime } else { showtime };
             let count = dice.below(4);
             let scan = |_| {
@@ -220,7 +220,7 @@ fn record_scans() -> Entry {
                 let enter = ScanAction::In;
                 Scan {
                     order,
-                    spot: line_id,
+                    line_id,
                     generation: dice.pick(&[Some(generation), Some(generation), None, Some(1), Some(2)]),
                     action: dice.pick(&[enter, enter, ScanAction::Out, undo]),
                     nonce: dice.below(6),
@@ -236,7 +236,7 @@ fn record_scans() -> Entry {
 fn give(order: OrderId, line_id: LineId, from: PassHolder, email: &str) -> ShardCommand {
     ShardCommand::TransferPass(TransferPass {
         order,
-        spot: line_id,
+        line_id,
         from,
         email: email.into(),
         language: LanguageCode::USUAL,
@@ -260,7 +260,7 @@ fn transfer_pass() -> Entry {
         may_have_effect: has_passes,
         generate: |dice, model, of| {
             let ((order, _), _, line) = some_line(dice, model, of);
-            let (line_id, holder) = line.map_or((LineId(1), PassHolder::Buyer), |it| (it.spot, it.holder));
+            let (line_id, holder) = line.map_or((LineId(1), PassHolder::Buyer), |it| (it.line_id, it.holder));
             give(order, line_id, if dice.one_in(6) { PassHolder::Buyer } else { holder }, some_address(dice))
         },
     }
@@ -339,7 +339,7 @@ fn set_return_terms() -> Entry {
 }
 
 fn give_back((order, user): (OrderId, UserId), line_ids: Vec<LineId>) -> ShardCommand {
-    ShardCommand::ReturnPasses(ReturnPasses { order, user, spots: line_ids })
+    ShardCommand::ReturnPasses(ReturnPasses { order, user, line_ids })
 }
 
 fn parse_line_ids(words: &[&str]) -> Vec<LineId> {
@@ -354,7 +354,7 @@ fn return_passes() -> Entry {
         valid_cases: vec![(give_back((ORDER, user_id("eve")), vec![LINE_ID]), pay)],
         refusal_cases: |_| {
             vec![
-                row!(ReturnPasses, "OutOfBounds", |args| args.spots.clear()),
+                row!(ReturnPasses, "OutOfBounds", |args| args.line_ids.clear()),
                 row!(ReturnPasses, "NoSuchOrder", |args| args.user = user_id("bob")),
                 row!(ReturnPasses, "Pass", "5s org returns", |_ask| {}),
             ]
@@ -369,7 +369,7 @@ fn return_passes() -> Entry {
 }
 
 fn refund(order: OrderId, line_ids: Vec<LineId>) -> ShardCommand {
-    ShardCommand::RefundPasses(RefundPasses { order, spots: line_ids, reason: text() })
+    ShardCommand::RefundPasses(RefundPasses { order, line_ids, reason: text() })
 }
 
 fn refund_passes() -> Entry {
@@ -383,7 +383,7 @@ fn refund_passes() -> Entry {
                 row!(RefundPasses, "OutOfBounds", |args| args.reason = text_of_len(201)),
                 row!(RefundPasses, "NoSuchOrder", |args| args.order = NO_ORDER),
                 row!(RefundPasses, "WrongOrderState", "5s org refund o1", |_ask| {}),
-                row!(RefundPasses, "Pass", |args| args.spots.push(LineId(0))),
+                row!(RefundPasses, "Pass", |args| args.line_ids.push(LineId(0))),
             ]
         },
         weight: 10,

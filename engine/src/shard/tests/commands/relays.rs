@@ -4,7 +4,7 @@
 use super::*;
 
 pub(super) fn entries() -> Vec<Entry> {
-    vec![lease_sink(), acknowledge_leased(), park_deliveries(), mend_lanes(), redeliver()]
+    vec![lease_sink(), acknowledge_leased(), park_deliveries(), resolve_dead_letters(), redeliver()]
 }
 
 const LANE: Lane = Lane { receiver: 1, showtime: Some(SHOWTIME), key: 0 };
@@ -20,7 +20,7 @@ fn failure(next_at: Option<Timestamp>) -> DeliveryFailure {
 }
 
 fn delivery_attempt(receiver: u64, message: OutboxMessage, at: Timestamp) -> DeliveryAttempt {
-    DeliveryAttempt { receiver, parcel: message, at, took: 300, is_delivered: true, said: "200".into() }
+    DeliveryAttempt { receiver, outbox_message: message, at, took: 300, is_delivered: true, said: "200".into() }
 }
 
 /// Parses a lane and its messages from a word like `r1/5:7,8`.
@@ -120,7 +120,7 @@ fn acknowledge_leased() -> Entry {
         seconds: 30,
         sequence: 2,
         closes_gap: true,
-        progress: vec![LaneProgress { lane: LANE, delivered: vec![(1, 0)], setback: Some(failure(None)) }],
+        progress: vec![LaneProgress { lane: LANE, delivered: vec![(1, 0)], delivery_failure: Some(failure(None)) }],
         tries: vec![delivery_attempt(1, message(1), Timestamp(7))],
     });
     Entry {
@@ -129,7 +129,7 @@ fn acknowledge_leased() -> Entry {
             let progress = value_of(words, "sent").map(parse_lane).map(|(lane, messages)| LaneProgress {
                 lane,
                 delivered: messages.iter().map(OutboxMessage::id).collect(),
-                setback: parse_failure(words),
+                delivery_failure: parse_failure(words),
             });
             let (lane, logged) = value_of(words, "tried").map(parse_lane).unwrap_or_default();
             let logged = logged.into_iter().map(|outbox_message| {
@@ -168,7 +168,7 @@ fn acknowledge_leased() -> Entry {
             let progress = (0..dice.below(3)).map(|_| LaneProgress {
                 lane: any_lane(dice, model),
                 delivered: (0..dice.below(3)).map(|_| any_message(dice).id()).collect(),
-                setback: dice.one_in(2).then(|| any_failure(dice, model)),
+                delivery_failure: dice.one_in(2).then(|| any_failure(dice, model)),
             });
             let progress = progress.collect();
             let tries = (0..dice.below(4)).map(|_| DeliveryAttempt {
@@ -186,7 +186,11 @@ fn acknowledge_leased() -> Entry {
 }
 
 fn park_deliveries() -> Entry {
-    let lane = ParkDelivery { lane: LANE, parcels: vec![message(1), message(2)], setback: failure(Some(Timestamp(9))) };
+    let lane = ParkDelivery {
+        lane: LANE,
+        outbox_messages: vec![message(1), message(2)],
+        delivery_failure: failure(Some(Timestamp(9))),
+    };
     let sample = ShardCommand::ParkDeliveries(ParkDeliveries { sink: "mail".into(), owner: 1, lanes: vec![lane] });
     Entry {
         verb: "park",
@@ -195,8 +199,8 @@ fn park_deliveries() -> Entry {
             let lanes = words[1..].iter().filter(|word| !word.contains('=')).map(|word| parse_lane(word));
             let lanes = lanes.map(|(lane, messages)| ParkDelivery {
                 lane,
-                parcels: messages,
-                setback: delivery_failure.clone(),
+                outbox_messages: messages,
+                delivery_failure: delivery_failure.clone(),
             });
             ShardCommand::ParkDeliveries(ParkDeliveries {
                 sink: words[0].into(),
@@ -208,10 +212,10 @@ fn park_deliveries() -> Entry {
         valid_cases: vec![(sample, lease_mail)],
         refusal_cases: |_| {
             vec![
-                row!(ParkDeliveries, "OutOfBounds", |args| args.lanes[0].parcels.clear()),
-                row!(ParkDeliveries, "OutOfBounds", |args| args.lanes[0].parcels = vec![message(1); 1_001]),
+                row!(ParkDeliveries, "OutOfBounds", |args| args.lanes[0].outbox_messages.clear()),
+                row!(ParkDeliveries, "OutOfBounds", |args| args.lanes[0].outbox_messages = vec![message(1); 1_001]),
                 row!(ParkDeliveries, "OutOfBounds", |args| args.lanes[0].lane.showtime = Some(ShowtimeId(0))),
-                row!(ParkDeliveries, "OutOfBounds", |args| args.lanes[0].setback.why = text_of_len(301)),
+                row!(ParkDeliveries, "OutOfBounds", |args| args.lanes[0].delivery_failure.why = text_of_len(301)),
                 row!(ParkDeliveries, "NoSuchSink", |args| args.sink = "other".into()),
                 row!(ParkDeliveries, "NotLeased", |args| args.owner = 2),
             ]
@@ -223,7 +227,11 @@ fn park_deliveries() -> Entry {
             let lanes = (0..=dice.below(3)).map(|_| {
                 let count = if dice.one_in(40) { 0 } else { 1 + dice.below(4) };
                 let messages = (0..count).map(|_| any_message(dice)).collect();
-                ParkDelivery { lane: any_lane(dice, model), parcels: messages, setback: any_failure(dice, model) }
+                ParkDelivery {
+                    lane: any_lane(dice, model),
+                    outbox_messages: messages,
+                    delivery_failure: any_failure(dice, model),
+                }
             });
             ShardCommand::ParkDeliveries(ParkDeliveries { sink, owner, lanes: lanes.collect() })
         },
@@ -231,10 +239,10 @@ fn park_deliveries() -> Entry {
 }
 
 fn dead_letter_command(sink: &str, lanes: Lanes, remedy: DeadLetterAction) -> ShardCommand {
-    ShardCommand::MendLanes(MendLanes { sink: sink.into(), lanes, remedy })
+    ShardCommand::ResolveDeadLetters(ResolveDeadLetters { sink: sink.into(), lanes, remedy })
 }
 
-fn mend_lanes() -> Entry {
+fn resolve_dead_letters() -> Entry {
     Entry {
         verb: "dead-letters",
         read: |Line { words, .. }| {
@@ -256,7 +264,7 @@ fn mend_lanes() -> Entry {
             (8_242, dead_letter_command("mail", Lanes::Of(1), DeadLetterAction::Drop)),
         ],
         valid_cases: vec![(dead_letter_command("mail", Lanes::All, DeadLetterAction::Retry), lease_mail)],
-        refusal_cases: |_| vec![row!(MendLanes, "NoSuchSink", |args| args.sink = "other".into())],
+        refusal_cases: |_| vec![row!(ResolveDeadLetters, "NoSuchSink", |args| args.sink = "other".into())],
         weight: 4,
         may_have_effect: |model, _| !model.lanes.is_empty(),
         generate: |dice, model, _| {
@@ -273,7 +281,7 @@ fn mend_lanes() -> Entry {
 }
 
 fn redeliver_command(sink: &str, receiver: u64, message: OutboxMessageId) -> ShardCommand {
-    ShardCommand::Redeliver(Redeliver { sink: sink.into(), receiver, parcel: message })
+    ShardCommand::Redeliver(Redeliver { sink: sink.into(), receiver, outbox_message: message })
 }
 
 fn redeliver() -> Entry {
@@ -290,7 +298,7 @@ fn redeliver() -> Entry {
         refusal_cases: |_| {
             vec![
                 row!(Redeliver, "NoSuchSink", |args| args.sink = "other".into()),
-                row!(Redeliver, "NoSuchDelivery", |args| args.parcel = (2, 0)),
+                row!(Redeliver, "NoSuchDelivery", |args| args.outbox_message = (2, 0)),
                 row!(Redeliver, "AtCapacity", "5s one park mail r1/1:1 r1/2:1", |_ask| {}),
             ]
         },
@@ -301,7 +309,7 @@ fn redeliver() -> Entry {
                 return redeliver_command(&any_sink(dice, model), dice.below(3), any_message(dice).id());
             }
             let log = dice.pick(&model.logs);
-            redeliver_command(&log.sink, log.receiver, dice.pick(&log.attempts).parcel.id())
+            redeliver_command(&log.sink, log.receiver, dice.pick(&log.attempts).outbox_message.id())
         },
     }
 }

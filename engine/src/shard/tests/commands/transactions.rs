@@ -61,7 +61,12 @@ pub(super) fn fill_transactions(world: &mut World) {
 }
 
 fn open_payment_command(order: OrderId, user: UserId, payment: u64, payment_method: &str) -> ShardCommand {
-    ShardCommand::OpenPayment(OpenPayment { order, user, payment: PaymentId(payment), way: payment_method.into() })
+    ShardCommand::OpenPayment(OpenPayment {
+        order,
+        user,
+        payment: PaymentId(payment),
+        payment_method: payment_method.into(),
+    })
 }
 
 fn open_payment() -> Entry {
@@ -74,7 +79,7 @@ fn open_payment() -> Entry {
         valid_cases: vec![(open_payment_command(ORDER, user_id("eve"), 7, "card"), no_setup)],
         refusal_cases: |_| {
             vec![
-                row!(OpenPayment, "OutOfBounds", |args| args.way.clear()),
+                row!(OpenPayment, "OutOfBounds", |args| args.payment_method.clear()),
                 row!(OpenPayment, "NoSuchOrder", |args| args.user = user_id("bob")),
                 exclusive_with(
                     row!(OpenPayment, "WrongOrderState", "5s eve cancel o1", |_ask| {}),
@@ -102,7 +107,13 @@ fn open_payment() -> Entry {
 }
 
 fn open_refund_command(order: OrderId, refund: PaymentId, amount: Money) -> ShardCommand {
-    ShardCommand::OpenRefund(OpenRefund { order, refund, of: Some(PaymentId(1)), way: "card".into(), amount })
+    ShardCommand::OpenRefund(OpenRefund {
+        order,
+        refund,
+        of: Some(PaymentId(1)),
+        payment_method: "card".into(),
+        amount,
+    })
 }
 
 /// Makes 500 due for refund on the order. The planned refund has id 7.
@@ -126,7 +137,7 @@ fn open_refund() -> Entry {
         valid_cases: vec![(open_refund_command(ORDER, PaymentId(7), eur(500)), raise_level_and_add_due_refund)],
         refusal_cases: |_| {
             vec![
-                row!(OpenRefund, "OutOfBounds", |args| args.way.clear()),
+                row!(OpenRefund, "OutOfBounds", |args| args.payment_method.clear()),
                 row!(OpenRefund, "NoSuchOrder", |args| args.order = NO_ORDER),
                 row!(OpenRefund, "PaymentIdReused", |args| args.refund = PaymentId(1)),
                 row!(OpenRefund, "MoreThanDue", |args| args.amount.amount = 501),
@@ -165,19 +176,11 @@ fn note_transaction() -> Entry {
             let order = parse_order(words);
             let id = parse_payment_id(words[1]);
             let state = parse_state(words);
-            ShardCommand::NoteTransaction(NoteTransaction {
-                order,
-                id,
-                reference,
-                charge,
-                url,
-                state,
-                look_at: poll_at,
-            })
+            ShardCommand::NoteTransaction(NoteTransaction { order, id, reference, charge, url, state, poll_at })
         },
         samples: vec![(
             8_120,
-            ShardCommand::NoteTransaction(NoteTransaction { charge, url, state, look_at: poll_at, ..noted(11) }),
+            ShardCommand::NoteTransaction(NoteTransaction { charge, url, state, poll_at, ..noted(11) }),
         )],
         valid_cases: vec![(ShardCommand::NoteTransaction(noted(1)), |world| script(world, "5s eve send o1 p1"))],
         refusal_cases: |_| {
@@ -194,21 +197,13 @@ fn note_transaction() -> Entry {
             let [reference, charge, url] = [(); 3].map(|()| dice.pick(&["", "a", "a", "a", "b"]).to_owned());
             let state = dice.pick(&[None, None, Some(Open), Some(Pending), Some(Pending), Some(Ended), Some(Done)]);
             let poll_at = dice.one_in(2).then(|| model.now + Millis(dice.below(2_000)));
-            ShardCommand::NoteTransaction(NoteTransaction {
-                order,
-                id,
-                reference,
-                charge,
-                url,
-                state,
-                look_at: poll_at,
-            })
+            ShardCommand::NoteTransaction(NoteTransaction { order, id, reference, charge, url, state, poll_at })
         },
     }
 }
 
 fn swap_memo_command((order, id): (OrderId, PaymentId), from: &str, to: &str) -> ShardCommand {
-    ShardCommand::SwapMemo(SwapMemo { order, id, from: from.into(), to: to.into() })
+    ShardCommand::CompareAndSwapMemo(CompareAndSwapMemo { order, id, from: from.into(), to: to.into() })
 }
 
 fn swap_memo() -> Entry {
@@ -223,9 +218,9 @@ fn swap_memo() -> Entry {
         })],
         refusal_cases: |_| {
             vec![
-                row!(SwapMemo, "OutOfBounds", |args| args.to = text_of_len(201)),
-                row!(SwapMemo, "NoSuchOrder", |args| args.order = NO_ORDER),
-                dependent(row!(SwapMemo, "OutOfBounds", |args| args.id = PaymentId(2))),
+                row!(CompareAndSwapMemo, "OutOfBounds", |args| args.to = text_of_len(201)),
+                row!(CompareAndSwapMemo, "NoSuchOrder", |args| args.order = NO_ORDER),
+                dependent(row!(CompareAndSwapMemo, "OutOfBounds", |args| args.id = PaymentId(2))),
             ]
         },
         weight: 3,
@@ -279,7 +274,7 @@ fn note_withdrawal() -> Entry {
 }
 
 fn poll_command((order, id): (OrderId, PaymentId), until: u64) -> ShardCommand {
-    ShardCommand::TakeLook(AcquirePollLease { order, id, until: Timestamp(until) })
+    ShardCommand::AcquirePollLease(AcquirePollLease { order, id, until: Timestamp(until) })
 }
 
 fn acquire_poll_lease() -> Entry {
@@ -290,8 +285,8 @@ fn acquire_poll_lease() -> Entry {
         valid_cases: vec![(poll_command((ORDER, PaymentId(1)), 9_000), |world| script(world, "5s eve begin o1 p1"))],
         refusal_cases: |_| {
             vec![
-                row!(TakeLook, "NoSuchOrder", |args| args.order = NO_ORDER),
-                row!(TakeLook, "InUse", "5s gw look o1 p1 6s", |_ask| {}),
+                row!(AcquirePollLease, "NoSuchOrder", |args| args.order = NO_ORDER),
+                row!(AcquirePollLease, "InUse", "5s gw look o1 p1 6s", |_ask| {}),
             ]
         },
         weight: 8,
@@ -419,7 +414,7 @@ fn manual_refund_command(order: OrderId, refund: u64, amount: Money) -> ShardCom
     let refund = PaymentId(refund);
     let payment_method = "cash".into();
     let at = Timestamp(4_000);
-    ShardCommand::RecordOwnRefund(RecordOwnRefund { order, refund, amount, way: payment_method, at, memo: text() })
+    ShardCommand::RecordOwnRefund(RecordOwnRefund { order, refund, amount, payment_method, at, memo: text() })
 }
 
 fn record_own_refund() -> Entry {
@@ -432,7 +427,7 @@ fn record_own_refund() -> Entry {
         valid_cases: vec![(manual_refund_command(ORDER, 8, eur(500)), raise_level_and_add_due_refund)],
         refusal_cases: |_| {
             vec![
-                row!(RecordOwnRefund, "OutOfBounds", |args| args.way.clear()),
+                row!(RecordOwnRefund, "OutOfBounds", |args| args.payment_method.clear()),
                 row!(RecordOwnRefund, "NoSuchOrder", |args| args.order = NO_ORDER),
                 exclusive_with(
                     row!(RecordOwnRefund, "PaymentInProgress", "5s gw askback o1 r7 500", |_ask| {}),

@@ -164,7 +164,7 @@ fn run_seeds(commands: u64) -> Coverage {
         run(generator(seed), seed, 160, &mut tally);
     }
     // The identity commands and their refusals have tests of their own.
-    tally.reasons.retain(|(command, refusal)| command != "People" && refusal != "Denied");
+    tally.reasons.retain(|(command, refusal)| command != "Identity" && refusal != "Denied");
     let unknown = unknown(&tally.reasons, &precedence::reasons());
     assert!(unknown.is_empty(), "refusals that the table of precedence lacks: {unknown:?}");
     tally

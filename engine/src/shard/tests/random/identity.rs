@@ -12,15 +12,15 @@ impl MachineAndModel {
         reply: &Reply,
         tally: &mut Coverage,
     ) -> Result<(), String> {
-        let name = if let ShardCommand::People(args) = command { name_of(args) } else { name_of(command) };
-        self.has_identity |= matches!(command, ShardCommand::People(_));
+        let name = if let ShardCommand::Identity(args) = command { name_of(args) } else { name_of(command) };
+        self.has_identity |= matches!(command, ShardCommand::Identity(_));
         if !self.has_identity {
             return Ok(());
         }
         tally.identity_outcomes.insert(match &reply.result {
             Err(Refusal::Denied(denial)) => format!("{name} {}", name_of(denial)),
-            Ok(Outcome::Mended { count: 1.., .. }) => format!("{name} some"),
-            Ok(Outcome::Mended { has_more: true, .. }) => format!("{name} later"),
+            Ok(Outcome::DeadLettersResolved { count: 1.., .. }) => format!("{name} some"),
+            Ok(Outcome::DeadLettersResolved { has_more: true, .. }) => format!("{name} later"),
             Ok(_) => name,
             Err(_) => String::new(),
         });
@@ -52,8 +52,8 @@ impl MachineAndModel {
             );
         }
         queries.into_iter().try_for_each(|query| {
-            let wanted = ShardAnswer::People(self.model.answer_identity(&query));
-            self.compare_query(ShardQuery::People(query), wanted)
+            let wanted = ShardAnswer::Identity(self.model.answer_identity(&query));
+            self.compare_query(ShardQuery::Identity(query), wanted)
         })
     }
 }

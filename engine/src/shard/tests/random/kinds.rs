@@ -49,7 +49,7 @@ kinds! {
     WaitlistJoined WaitlistOffered WaitlistAccepted WaitlistExpired WaitlistLeft LimitsChanged SinkLapsed HoldChanged
     EntrantsFixed QueueReturned QueueRecalled DeadlinesMoved AdmissionExtended QueueScheduled
     CallsUndone AreaSized ShowtimeCanceled PricesChanged TransferOffered TransferAwaited StartChanged ReminderDue
-    BuyerInformed TicketsRequested ErrandAsked LanesMended TransferDeadlineChanged TransferReminderDue EntryReversed
+    BuyerInformed TicketsRequested JobRequested DeadLettersResolved TransferDeadlineChanged TransferReminderDue EntryReversed
     OrderReopened WithdrawalNoted RefundNeedsAttention TicketsWithdrawn PassScanned PassTransferChanged PassesReturned
     RecipientInformed TransferredPassVoided PassesVoided OrderRefunded BuyerChanged AccountNotified WaitlistInformed;
     elsewhere: GroupsChanged OrganisationCreated VenueCreated EventCreated EventUpdated EventDeleted ShowtimeScheduled

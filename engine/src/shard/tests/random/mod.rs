@@ -286,7 +286,7 @@ impl CommandGenerator {
             if seed % 60 >= 58 {
                 // The other identity commands have runs of their own.
                 let notice = AccountNotice::Changed(UserId(1), SecurityChange::Password);
-                planned.push(ShardCommand::People(Box::new(IdentityCommand::Notify(AddressKey(1), notice))));
+                planned.push(ShardCommand::Identity(Box::new(IdentityCommand::Notify(AddressKey(1), notice))));
             }
         }
         if dice.one_in(20) {

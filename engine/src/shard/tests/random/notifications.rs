@@ -48,8 +48,8 @@ impl MachineAndModel {
         for sink in model.leases.keys().map(String::as_str).chain(["nobody"]) {
             self.compare_query(ShardQuery::Sinks(Some(sink.into())), ShardAnswer::Sinks(model.sinks_view(Some(sink))))?;
             for receiver in 0..3 {
-                let wanted = ShardAnswer::Tries(model.attempts_of(sink, receiver));
-                self.compare_query(ShardQuery::Tries { sink: sink.into(), receiver }, wanted)?;
+                let wanted = ShardAnswer::DeliveryAttempts(model.attempts_of(sink, receiver));
+                self.compare_query(ShardQuery::DeliveryAttempts { sink: sink.into(), receiver }, wanted)?;
             }
             let mut filters = vec![(Lanes::All, None, u32::MAX), (Lanes::Of(1), None, 1)];
             for lane in model.lanes.iter().map(|parked| parked.lane) {

@@ -44,7 +44,7 @@ impl MachineAndModel {
             let report = Some(Box::new(model.report(showtime)));
             args(ShardQuery::Report(showtime), ShardAnswer::Report(report))?;
             let terms = Some(Box::new(model.terms(showtime)));
-            args(ShardQuery::Particulars(showtime), ShardAnswer::Particulars(terms))?;
+            args(ShardQuery::Terms(showtime), ShardAnswer::Terms(terms))?;
             args(ShardQuery::Draw(showtime), ShardAnswer::Draw(Some(model.draw_view(showtime))))?;
             args(ShardQuery::Entrants(showtime), ShardAnswer::Entrants(queue.final_entrants()))?;
             let views = model.ticket_views(showtime);
@@ -103,7 +103,7 @@ impl MachineAndModel {
         }
         for user in (1..=3).map(UserId) {
             let wanted = Box::new(model.holdings(user));
-            args(ShardQuery::Belongings(user), ShardAnswer::Belongings(wanted))?;
+            args(ShardQuery::Holdings(user), ShardAnswer::Holdings(wanted))?;
         }
         for PutPicture { organisation, event, picture } in &model.pictures {
             args(ShardQuery::Picture(*organisation, *event), ShardAnswer::Picture(picture.clone().map(Into::into)))?;

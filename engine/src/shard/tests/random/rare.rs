@@ -11,7 +11,7 @@ pub(super) const MIX: &[(&str, usize)] = &[
     ("RecordRefund", 8),
     ("SetTransferDeadline", 1),
     ("RenewLink", 1),
-    ("SwapMemo", 1),
+    ("CompareAndSwapMemo", 1),
     ("CancelShowtime", 4),
 ];
 

@@ -63,7 +63,7 @@ pub(super) fn check_invariants(before: &Model, after: &Model, command: &ShardCom
     let limit = after.tours[&TOUR].limit;
     let max = limit.seats_max.unwrap_or(u32::MAX);
     // Merging two buyers adds up what they have.
-    if !matches!(command, ShardCommand::People(_)) {
+    if !matches!(command, ShardCommand::Identity(_)) {
         let users = after.holds.values().map(|it| it.user).chain(after.orders.iter().map(|it| it.user));
         for user in users.filter(|user| !user.is_counter_customer()) {
             let allowed = before.taken_in_tour(TOUR, user).max(max);
@@ -153,7 +153,7 @@ fn machine_and_model_agree_on_ballots() {
             let credentials = Credentials { address: Some(AddressKey(number.into())), ..Credentials::default() };
             let user = UserId(number.into());
             let entry = IdentityCommand::Qualify { showtime: TOUR.first_round(), user, credentials, joins: true };
-            ShardCommand::People(Box::new(entry))
+            ShardCommand::Identity(Box::new(entry))
         });
         [vec![random_ballot_creation(dice)], dates, entries.collect()].concat()
     });

@@ -81,18 +81,18 @@ pub(super) fn basket_view(
     zone: Option<&str>,
 ) -> CounterBasket {
     let mut lines = quote.lines.clone();
-    lines.sort_by_cached_key(|line| line.spot.as_seat().map(|seat| seat_sort_key(layout, seat)).ok_or(line.spot));
+    lines.sort_by_cached_key(|line| line.line_id.as_seat().map(|seat| seat_sort_key(layout, seat)).ok_or(line.line_id));
     let line = |line: QuotedLine| {
-        let mut ticket = ticket(layout, line.spot, Money { amount: line.price, ..quote.total });
+        let mut ticket = ticket(layout, line.line_id, Money { amount: line.price, ..quote.total });
         if let Some(chosen) = line.ticket_type.find_in(types) {
             ticket.type_name = chosen.name.clone();
             ticket.condition = chosen.condition.clone();
         }
-        let block = line.spot.as_seat().and_then(|seat| blocks.iter().find(|block| block.seats.contains(&seat)));
+        let block = line.line_id.as_seat().and_then(|seat| blocks.iter().find(|block| block.seats.contains(&seat)));
         CounterLine {
             ticket,
             ticket_type: line.ticket_type.0,
-            offered: offered_types(layout, types, line.spot),
+            offered: offered_types(layout, types, line.line_id),
             block: block.map(|block| block.reason.clone()),
         }
     };

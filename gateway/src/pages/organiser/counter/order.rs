@@ -19,14 +19,14 @@ use vestibule_web::views::{CounterExchange, CounterResult, CounterTicket};
 fn line_ticket(layout: &Layout, line: &OrderLine) -> CounterTicket {
     let type_name = line.type_name.clone();
     let condition = line.condition.clone();
-    CounterTicket { type_name, condition, ..ticket(layout, line.spot, line.price) }
+    CounterTicket { type_name, condition, ..ticket(layout, line.line_id, line.price) }
 }
 
 /// The lines to be exchanged. Until the clerk has chosen, these are all that can be.
 pub(super) fn chosen_lines<'a>(lines: &'a OrderLines, fields: &Fields) -> Vec<&'a OrderLine> {
     let has_chosen = fields.get("chosen").is_some();
     let chosen = fields.old_line_ids();
-    lines.lines.iter().filter(|line| can_exchange(line) && (!has_chosen || chosen.contains(&line.spot))).collect()
+    lines.lines.iter().filter(|line| can_exchange(line) && (!has_chosen || chosen.contains(&line.line_id))).collect()
 }
 
 pub(super) fn exchange_view(
@@ -35,7 +35,7 @@ pub(super) fn exchange_view(
     chosen: &[LineId],
 ) -> CounterExchange {
     let row = |line: &OrderLine| {
-        (line_ticket(&showtime.layout, line), can_exchange(line).then(|| chosen.contains(&line.spot)))
+        (line_ticket(&showtime.layout, line), can_exchange(line).then(|| chosen.contains(&line.line_id)))
     };
     CounterExchange {
         order: (order.order.to_string(), order_number(order.order)),
@@ -107,7 +107,8 @@ fn printable_tickets(
     sort_passes(&mut passes, layout);
     let place = |line_id: LineId| line_id.as_standing().map_or(line_id, |(area, _)| LineId::standing(area, 0));
     let printable = |pass: OrderPass| {
-        let line = Some(pass.line).filter(|line| only.as_ref().is_none_or(|only| only.contains(&place(line.spot))))?;
+        let line =
+            Some(pass.line).filter(|line| only.as_ref().is_none_or(|only| only.contains(&place(line.line_id))))?;
         Some((line_ticket(layout, &line), pass.number, pass.pass.code?))
     };
     passes.into_iter().filter_map(printable).collect()

@@ -163,7 +163,7 @@ async fn load_basket(
         None => None,
     };
     let chosen = order.as_ref().map(|(_, lines)| chosen_lines(lines, fields)).unwrap_or_default();
-    let (line_ids, replaced): (Vec<_>, Vec<_>) = chosen.iter().map(|line| (line.spot, line.ticket_type)).unzip();
+    let (line_ids, replaced): (Vec<_>, Vec<_>) = chosen.iter().map(|line| (line.line_id, line.ticket_type)).unzip();
     let mut exchange = order.as_ref().map(|(order, lines)| exchange_view(order, lines, &line_ids));
     let Some(hold_id) = fields.parsed::<HoldId>("hold") else { return Ok((None, exchange)) };
     let hold = match with_retry(|| app.counter.get_hold(caller, hold_id)).await {

@@ -208,7 +208,7 @@ async fn render_endpoint(
         secret: extras.shows_secret.then(|| endpoint.secret.0.clone()),
         former_until: endpoint.former_until(app.ctx.clock.now()).map(|at| moment(at, None)),
         waiting: lanes.iter().map(|lane| lane.len).sum(),
-        next_at: lanes.iter().filter_map(|lane| lane.setback.next_at).min().map(|at| moment(at, None)),
+        next_at: lanes.iter().filter_map(|lane| lane.delivery_failure.next_at).min().map(|at| moment(at, None)),
         log: log.into_iter().map(tried).collect(),
     };
     render_notifications_page(

@@ -275,7 +275,7 @@ async fn organisations_are_isolated() {
 
     let mut seen = BTreeSet::new();
     // Only an API key can vouch for buyers: see `entry`.
-    for right in rights().into_iter().filter(|right| right.who == Who::House && right.path != "/api/v1/buyers") {
+    for right in rights().into_iter().filter(|right| right.who == Who::Organisation && right.path != "/api/v1/buyers") {
         let path = right.path.replace("rounds/{showtime}", &format!("rounds/{}", text(&tour["currentRoundId"])));
         let path = path.replace("{showtime}", showtime).replace("{event}", event).replace("{venue}", venue);
         let path = path

@@ -117,9 +117,10 @@ impl<'a> Index<'a> {
 
 fn find_missing(ledger: &[LedgerLine], is_used: &[bool]) -> Vec<usize> {
     let used = || ledger.iter().zip(is_used).filter(|(_, is_used)| **is_used).map(|(line, _)| line);
-    let accounts: BTreeSet<_> = used().map(|line| &line.way).collect();
+    let accounts: BTreeSet<_> = used().map(|line| &line.payment_method).collect();
     let span = used().map(|line| line.at).min()..=used().map(|line| line.at).max();
-    let is_missing =
-        |&at: &usize| !is_used[at] && accounts.contains(&ledger[at].way) && span.contains(&Some(ledger[at].at));
+    let is_missing = |&at: &usize| {
+        !is_used[at] && accounts.contains(&ledger[at].payment_method) && span.contains(&Some(ledger[at].at))
+    };
     (0..ledger.len()).filter(is_missing).filter(|&at| !ledger[at].charge.starts_with(PAYPAL_CHARGE_PREFIX)).collect()
 }

@@ -21,7 +21,7 @@ fn ledger(lines: &[(TransactionKind, i64, &str)]) -> Vec<LedgerLine> {
         id: format!("pay_{:013}", at + 1).parse::<PaymentId>().unwrap(),
         kind,
         amount: Money { amount, currency: Currency(*b"EUR") },
-        way: "card".into(),
+        payment_method: "card".into(),
         reference: reference.into(),
         charge: if kind == Payment { format!("pi_{at}") } else { String::new() },
         memo: String::new(),
@@ -51,7 +51,7 @@ fn stripe_report_is_matched_and_missing_lines_are_reported() {
         (Refund, 1_000, "re_1"),
         (Refund, -1, "re_3"),
     ]);
-    ledger[2].way = "transfer".into();
+    ledger[2].payment_method = "transfer".into();
     let verdicts = vec![Same(0), Same(3), Same(4), OfAccount, OfAccount];
     assert_eq!(compare(&rows, &ledger), Comparison { verdicts, missing: vec![1] });
 }
