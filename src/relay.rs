@@ -58,7 +58,7 @@ impl RunningRelay {
         let ids = Arc::new(SystemIds);
         let writer =
             Arc::new(Composer::new(Arc::new(CachedReader::new(cluster.clone(), clock.clone(), ids.clone())), origin));
-        let Outlets { deliverers: deliverers, park_after, bounces } =
+        let Outlets { deliverers, park_after, bounces } =
             file.settings()?.outlets(&writer, hosts, mailbox).with_context(|| file.error_context())?;
         Ok(Arc::new(Self { relay: Relay::new(cluster, clock, ids, deliverers, park_after), bounces }))
     }

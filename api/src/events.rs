@@ -18,7 +18,7 @@ use vestibule_engine::{
 };
 
 /// The event types up to rules level 3. [`published_event_types`] lists all.
-pub const EVENT_TYPES: [&str; 27] = [
+pub(crate) const EVENT_TYPES: [&str; 27] = [
     "inventory.hold.created",
     "inventory.hold.changed",
     "inventory.hold.released",

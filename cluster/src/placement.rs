@@ -80,7 +80,7 @@ impl Zones {
 
     /// The zone whose failure would cost these voters their quorum, although they tolerate the failure of any single
     /// node.
-    pub fn decisive(&self, voters: &BTreeSet<NodeId>) -> Option<&str> {
+    pub(crate) fn decisive(&self, voters: &BTreeSet<NodeId>) -> Option<&str> {
         let is_decisive = |node: &&NodeId| {
             let lost = 1 + self.count_in_same_zone(**node, voters);
             lost > 1 && 2 * lost >= voters.len()

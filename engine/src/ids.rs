@@ -15,9 +15,6 @@ const ALPHABET: &[u8; 32] = b"0123456789abcdefghjkmnpqrstvwxyz";
 /// The number of low bits of an id that hold the counter.
 const COUNTER_BITS: u32 = 48;
 
-/// The highest group number that fits into an id.
-pub const GROUP_MAX: u32 = u16::MAX as u32;
-
 /// The text is not a valid id of the expected kind.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("not an id: expected {prefix}_ and {width} characters of lower-case Crockford base32")]

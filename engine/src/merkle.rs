@@ -13,7 +13,7 @@ pub fn leaf_hash(data: &[u8]) -> Hash {
 }
 
 /// The hash of a node: `SHA-256(0x01 ‖ left ‖ right)`.
-pub fn node_hash(left: &Hash, right: &Hash) -> Hash {
+pub(crate) fn node_hash(left: &Hash, right: &Hash) -> Hash {
     Sha256::new().chain_update([1]).chain_update(left).chain_update(right).finalize().into()
 }
 
@@ -31,7 +31,7 @@ pub fn leaf_data(number: TicketNumber, subject: &Hash) -> [u8; 40] {
 }
 
 /// The hash of the tree without leaves.
-pub fn empty_root() -> Hash {
+pub(crate) fn empty_root() -> Hash {
     Sha256::digest([]).into()
 }
 

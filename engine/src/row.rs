@@ -9,14 +9,11 @@
 /// One stored row.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Row {
-    /// Table byte, then the key within the table; at most [`ROW_KEY_LEN_MAX`] bytes.
+    /// Table byte, then the key within the table; at most 64 bytes.
     pub key: Vec<u8>,
     /// Version byte, then the encoded value.
     pub value: Vec<u8>,
 }
-
-/// The longest row key, in bytes.
-pub const ROW_KEY_LEN_MAX: usize = 64;
 
 /// The rows changed since the last drain, in key order: `Some` is a new value, `None` a removal.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]

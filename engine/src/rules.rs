@@ -22,7 +22,7 @@ pub const LEVEL_MAX: Level = 7;
 pub const LEVEL_SERVED_MIN: Level = 6;
 
 /// The oldest level whose data this binary opens, and whose logs it replays.
-pub const LEVEL_MIN: Level = 1;
+pub(crate) const LEVEL_MIN: Level = 1;
 
 /// Rejects a level that this binary no longer supports, because replaying its log would produce a different state.
 pub fn check_not_outdated(level: Level) -> Result<(), String> {

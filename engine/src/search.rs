@@ -66,7 +66,7 @@ impl EventMatcher {
     }
 
     /// Whether the filter matches every event, so that comparison can be skipped.
-    pub fn is_anything(&self) -> bool {
+    pub(crate) fn is_anything(&self) -> bool {
         self.words.0.is_empty() && self.city.is_none() && self.category.is_none() && !self.is_too_long
     }
 

@@ -99,7 +99,7 @@ pub const SEAT_BLOCKED: u8 = 32;
 /// A correction has removed the seat. It keeps its id, is blocked for good, and counts in no capacity.
 pub const SEAT_REMOVED: u8 = 64;
 /// A correction has added the seat. Ids are positions, so it is in an appended section that may repeat another's name.
-pub const SEAT_ADDED: u8 = 128;
+pub(crate) const SEAT_ADDED: u8 = 128;
 /// The block reason for seats that the seating plan marks as blocked. This text is stored, so it must not change.
 pub const PLAN_BLOCK_REASON: &str = "kept back by the plan of the house";
 
@@ -118,21 +118,21 @@ pub struct Area {
 /// The maximum number of seats in a map.
 pub const SEATS_MAX: usize = 200_000;
 /// The maximum number of sections in a map.
-pub const SECTIONS_MAX: usize = 10_000;
+pub(crate) const SECTIONS_MAX: usize = 10_000;
 /// The maximum number of areas in a map.
 pub const AREAS_MAX: usize = 1_000;
 /// The maximum number of price categories in a map.
-pub const CATEGORIES_MAX: usize = 1_000;
+pub(crate) const CATEGORIES_MAX: usize = 1_000;
 /// The maximum capacity of an area.
 pub const AREA_CAPACITY_MAX: u32 = 1_000_000;
 /// The furthest a seat may lie from the origin along either axis, in thousandths of a plan unit.
-pub const POSITION_MAX: i32 = 1_000_000_000;
+pub(crate) const POSITION_MAX: i32 = 1_000_000_000;
 /// The longest name of a plan, section, category or area, in characters.
 pub const NAME_LEN_MAX: usize = 100;
 /// The longest row name or seat number, in characters.
 pub const NUMBER_LEN_MAX: usize = 20;
 /// The longest `seat_guid`, in characters.
-pub const GUID_LEN_MAX: usize = 100;
+pub(crate) const GUID_LEN_MAX: usize = 100;
 
 /// All flags a seat may have.
 const SEAT_FLAGS_ALL: u8 =
@@ -337,7 +337,8 @@ impl SeatMap {
     }
 
     /// The map with one more general-admission area.
-    pub fn with_area(mut self, name: &str, capacity: u32, category: &str) -> Result<Self, SeatMapError> {
+    #[cfg(test)]
+    pub(crate) fn with_area(mut self, name: &str, capacity: u32, category: &str) -> Result<Self, SeatMapError> {
         let category = self
             .category_id(category)
             .ok_or_else(|| SeatMapError::NoSuchCategory { user: name.to_owned(), category: category.to_owned() })?;
@@ -476,7 +477,7 @@ impl SeatMap {
     }
 
     /// The seats that no correction has removed.
-    pub fn existing_seats(&self) -> impl Iterator<Item = &Seat> {
+    pub(crate) fn existing_seats(&self) -> impl Iterator<Item = &Seat> {
         self.seats().filter(|seat| !seat.is_removed())
     }
 

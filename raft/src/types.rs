@@ -106,7 +106,7 @@ pub fn to_position(id: &LogId) -> LogPosition {
 }
 
 /// Converts a position to openraft's type.
-pub fn to_log_id(position: LogPosition) -> LogId {
+pub(crate) fn to_log_id(position: LogPosition) -> LogId {
     openraft::LogId {
         leader_id: leader_id_adv::LeaderId { term: position.term, node_id: position.node },
         index: position.index,
@@ -114,18 +114,18 @@ pub fn to_log_id(position: LogPosition) -> LogId {
 }
 
 /// Converts a vote to the log's type.
-pub fn to_ballot(vote: &Vote) -> Ballot {
+pub(crate) fn to_ballot(vote: &Vote) -> Ballot {
     let leader = vote.leader_id();
     Ballot { term: leader.term, node: leader.node_id, committed: vote.is_committed() }
 }
 
 /// Converts a vote to openraft's type.
-pub fn to_vote(ballot: Ballot) -> Vote {
+pub(crate) fn to_vote(ballot: Ballot) -> Vote {
     Vote::from_leader_id(leader_id_adv::LeaderId { term: ballot.term, node_id: ballot.node }, ballot.committed)
 }
 
 /// Converts an entry's content to the log's type.
-pub fn to_body(entry: &Entry) -> EntryBody {
+pub(crate) fn to_body(entry: &Entry) -> EntryBody {
     match &entry.payload {
         openraft::EntryPayload::Blank => EntryBody::Blank,
         openraft::EntryPayload::Normal(batch) => EntryBody::Batch(batch.bytes().clone()),
@@ -144,12 +144,12 @@ pub fn to_entry(position: LogPosition, body: EntryBody) -> io::Result<Entry> {
 }
 
 /// Encodes a membership as in the log.
-pub fn encode_membership(membership: &Membership) -> Bytes {
+pub(crate) fn encode_membership(membership: &Membership) -> Bytes {
     codec::encode(membership).into()
 }
 
 /// Decodes the result of [`encode_membership`].
-pub fn decode_membership(bytes: &[u8]) -> io::Result<Membership> {
+pub(crate) fn decode_membership(bytes: &[u8]) -> io::Result<Membership> {
     codec::decode(bytes)
         .map_err(|error| io::Error::new(io::ErrorKind::InvalidData, format!("invalid membership: {error}")))
 }

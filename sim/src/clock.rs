@@ -13,7 +13,7 @@ pub const EPOCH: Duration = Duration::from_secs(1_767_225_600);
 
 /// How far log time may be ahead of true time. Tolerated clock skew is a few hundred milliseconds, and the same amount
 /// again can go undetected.
-pub const LOG_TIME_AHEAD_MAX: Duration = Duration::from_secs(2);
+pub(crate) const LOG_TIME_AHEAD_MAX: Duration = Duration::from_secs(2);
 
 /// A clock that may be off by some milliseconds.
 #[derive(Clone)]

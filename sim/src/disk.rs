@@ -119,7 +119,7 @@ impl SimDisk {
     }
 
     /// An empty disk on a machine's power supply.
-    pub fn of_machine(seed: u64, power: Power, tally: Tally) -> Self {
+    pub(crate) fn of_machine(seed: u64, power: Power, tally: Tally) -> Self {
         let inner = Inner {
             random: ChaCha8Rng::seed_from_u64(seed),
             files: BTreeMap::new(),
@@ -159,7 +159,7 @@ impl SimDisk {
     }
 
     /// Cancels all planned failures, delays and the capacity limit.
-    pub fn clear_faults(&self) {
+    pub(crate) fn clear_faults(&self) {
         let mut inner = self.lock();
         inner.failures.clear();
         inner.sync_delay = Duration::ZERO;
@@ -194,7 +194,7 @@ impl SimDisk {
     }
 
     /// Replaces all files with an older copy.
-    pub fn put_back(&self, files: BTreeMap<String, Vec<u8>>) {
+    pub(crate) fn put_back(&self, files: BTreeMap<String, Vec<u8>>) {
         self.wipe();
         let mut inner = self.lock();
         for (name, bytes) in files {
@@ -207,7 +207,7 @@ impl SimDisk {
     }
 
     /// Removes a file durably, behind the node's back.
-    pub fn lose_file(&self, name: &str) {
+    pub(crate) fn lose_file(&self, name: &str) {
         let mut inner = self.lock();
         inner.names.remove(name);
         inner.durable_names.remove(name);
@@ -229,7 +229,7 @@ impl SimDisk {
     }
 
     /// Lets `count` more operations of this kind succeed, then fails one.
-    pub fn fail_after(&self, op: Op, count: u64) {
+    pub(crate) fn fail_after(&self, op: Op, count: u64) {
         self.lock().failures.insert(op, count);
     }
 
@@ -241,7 +241,7 @@ impl SimDisk {
     }
 
     /// Sets how long a write or a read takes.
-    pub fn set_delay(&self, delay: Duration) {
+    pub(crate) fn set_delay(&self, delay: Duration) {
         let mut inner = self.lock();
         inner.delay = delay;
         inner.was_slow = false;
@@ -253,7 +253,7 @@ impl SimDisk {
     }
 
     /// The files that would survive a worst-case power cut: only synced names and synced contents.
-    pub fn durable_files(&self) -> BTreeMap<String, Vec<u8>> {
+    pub(crate) fn durable_files(&self) -> BTreeMap<String, Vec<u8>> {
         let inner = self.lock();
         inner.durable_names.iter().map(|(name, file)| (name.clone(), inner.files[file].durable.clone())).collect()
     }
@@ -285,7 +285,7 @@ impl SimDisk {
 
     /// Corrupts the durable log by flipping one bit in a frame that is followed by another. One time in eight, the bit
     /// is in that segment's stamp instead. Returns the location, or `None` if there is no such frame.
-    pub fn rot(&self) -> Option<(String, usize)> {
+    pub(crate) fn rot(&self) -> Option<(String, usize)> {
         let (name, offset, mask) = {
             let mut guard = self.lock();
             let inner = &mut *guard;
@@ -313,7 +313,7 @@ impl SimDisk {
 
     /// Flips one bit in the last frame of the log, unless the manifest records that frame as synced. Returns the
     /// location.
-    pub fn rot_tail(&self) -> Option<(String, usize)> {
+    pub(crate) fn rot_tail(&self) -> Option<(String, usize)> {
         let (name, offset, mask) = {
             let mut guard = self.lock();
             let inner = &mut *guard;
@@ -334,7 +334,7 @@ impl SimDisk {
 
     /// Flips one bit in a used byte of the manifest. Returns the offset. The run histories are left out: they have most
     /// of the used bytes, but recovery does not depend on them.
-    pub fn rot_manifest(&self) -> Option<usize> {
+    pub(crate) fn rot_manifest(&self) -> Option<usize> {
         const NAME: &str = "manifest";
         let (offset, mask) = {
             let mut guard = self.lock();

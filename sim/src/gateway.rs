@@ -57,12 +57,12 @@ impl Gateway {
     }
 
     /// Requests a graceful shutdown, as a signal would. In-flight requests complete first.
-    pub fn ask_to_stop(&self) {
+    pub(crate) fn ask_to_stop(&self) {
         self.stop.borrow().notify_one();
     }
 
     /// Whether the process has ended on request since the last call.
-    pub fn take_stopped(&self) -> bool {
+    pub(crate) fn take_stopped(&self) -> bool {
         self.has_stopped.take()
     }
 

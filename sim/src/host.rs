@@ -215,7 +215,7 @@ impl Machine {
     }
 
     /// The node, even during shutdown: it serves requests until it has transferred the leadership of its groups.
-    pub fn node_or_stopping(&self) -> Option<Rc<Node>> {
+    pub(crate) fn node_or_stopping(&self) -> Option<Rc<Node>> {
         self.node().or_else(|| self.stopping.borrow().clone())
     }
 
@@ -225,7 +225,7 @@ impl Machine {
     }
 
     /// Whether the node runs the installed version.
-    pub fn runs_what_is_installed(&self) -> bool {
+    pub(crate) fn runs_what_is_installed(&self) -> bool {
         self.running.get() == self.installed.get()
     }
 
@@ -235,17 +235,17 @@ impl Machine {
     }
 
     /// Takes the exit status of the node's process, if it has exited.
-    pub fn take_ended(&self) -> Option<Ended> {
+    pub(crate) fn take_ended(&self) -> Option<Ended> {
         self.ended.borrow_mut().take()
     }
 
     /// Whether the disks hold data to verify.
-    pub fn has_data(&self) -> bool {
+    pub(crate) fn has_data(&self) -> bool {
         self.has_log.get() && self.standing.get() != Standing::Lost
     }
 
     /// Evaluates the disk verification after a power cut. Returns `Err` for corruption that no injected fault explains.
-    pub fn judge_verification(&self, found: Result<(), String>) -> Result<(), String> {
+    pub(crate) fn judge_verification(&self, found: Result<(), String>) -> Result<(), String> {
         let may_lack = self.is_marred.get() || self.may_lack_data.get();
         if found.is_ok() {
             self.may_lack_data.set(false);
@@ -255,7 +255,7 @@ impl Machine {
 
     /// Whether the node has detected the loss of its log's tail and is still recovering. During recovery it may report
     /// an older state than before.
-    pub fn is_settling(&self, node: &Node) -> bool {
+    pub(crate) fn is_settling(&self, node: &Node) -> bool {
         let is_settling = self.has_lost_tail.get() && node.is_in_doubt();
         if is_settling {
             self.has_detected_lost_tail.set(true);
@@ -267,7 +267,7 @@ impl Machine {
     }
 
     /// Takes the node's reports of corruption that no injected fault explains.
-    pub fn take_losses(&self) -> Vec<String> {
+    pub(crate) fn take_losses(&self) -> Vec<String> {
         let remade = self.node().map_or(0, |node| node.checkpoints_remade());
         let mut losses = self.losses.take();
         // Only the process that finds the corruption may rebuild the checkpoint. Later ones have no reason to.
@@ -278,17 +278,17 @@ impl Machine {
     }
 
     /// Asks the node to shut down gracefully.
-    pub fn ask_to_stop(&self) {
+    pub(crate) fn ask_to_stop(&self) {
         self.stop.notify_one();
     }
 
     /// Asks the node to transfer the leadership of one group that it leads.
-    pub fn ask_to_hand_over(&self) {
+    pub(crate) fn ask_to_hand_over(&self) {
         self.hand_over.notify_one();
     }
 
     /// Replaces the disks with empty ones. The node that is created on them is a new one under the same number.
-    pub fn lose_data(&self) {
+    pub(crate) fn lose_data(&self) {
         self.disk.wipe();
         self.store.wipe();
         self.has_log.set(false);
@@ -296,7 +296,7 @@ impl Machine {
     }
 
     /// Drops everything that the process had in memory. Call this before its machine is crashed.
-    pub fn forget_node(&self) {
+    pub(crate) fn forget_node(&self) {
         self.node.borrow_mut().take();
         self.stopping.borrow_mut().take();
         self.ended.borrow_mut().take();

@@ -174,7 +174,7 @@ impl Kind {
     }
 
     /// Whether this fault needs a spare machine.
-    pub fn takes_spare(self) -> bool {
+    pub(crate) fn takes_spare(self) -> bool {
         matches!(
             self,
             Self::LogRot | Self::ManifestRot | Self::DiskLoss | Self::OldCopy | Self::AddNode | Self::RemoveNode

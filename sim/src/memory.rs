@@ -9,7 +9,7 @@ use vestibule_raft::seams::{MemoryMeter, MemoryUse};
 /// A machine's total memory.
 const LIMIT_BYTES: u64 = 1 << 30;
 /// The usage percentage at which a node is under memory pressure.
-pub const SHORT_PERCENT: u64 = 80;
+pub(crate) const SHORT_PERCENT: u64 = 80;
 
 /// A memory meter whose usage is set by injected faults.
 #[derive(Clone)]
@@ -25,7 +25,7 @@ impl SimMemory {
     }
 
     /// Sets the memory usage, in percent.
-    pub fn set_used(&self, percent: u64) {
+    pub(crate) fn set_used(&self, percent: u64) {
         self.percent.store(percent, Ordering::SeqCst);
     }
 }

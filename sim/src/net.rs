@@ -105,7 +105,7 @@ impl Certificate {
     }
 
     /// Sets the expiry time. `None` renews the certificate.
-    pub fn set_end(&self, until: Option<Timestamp>) {
+    pub(crate) fn set_end(&self, until: Option<Timestamp>) {
         self.until.store(until.map_or(u64::MAX, |until| until.0), Ordering::SeqCst);
         self.has_refused.store(false, Ordering::SeqCst);
     }

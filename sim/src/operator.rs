@@ -109,7 +109,7 @@ impl Operator {
 
     /// Queues a task to add a group, unless there are already `max`. The operator does not wait for the group to form,
     /// so later tasks run while it is still forming.
-    pub fn add_group(&self, max: u32) {
+    pub(crate) fn add_group(&self, max: u32) {
         self.enqueue(OperatorTask::AddGroup(max));
     }
 
@@ -146,7 +146,7 @@ impl Operator {
     }
 
     /// Nodes that the directory has newly marked for removal. Returned once.
-    pub fn take_removed(&self) -> Vec<NodeId> {
+    pub(crate) fn take_removed(&self) -> Vec<NodeId> {
         self.removed.take()
     }
 

@@ -191,7 +191,7 @@ impl Plant {
 
     /// Takes one problem that no injected fault explains: lost or corrupt durable data, an unjustified exit, or an
     /// error that a node ignored.
-    pub fn take_loss(&mut self) -> Option<String> {
+    pub(crate) fn take_loss(&mut self) -> Option<String> {
         self.losses.pop()
     }
 
@@ -274,7 +274,7 @@ impl Plant {
     }
 
     /// Starts a machine that was not in use, if there is one.
-    pub fn start_spare(&mut self) -> Option<NodeId> {
+    pub(crate) fn start_spare(&mut self) -> Option<NodeId> {
         let spare = self.spares().first().copied()?;
         self.machines[&spare].standing.set(Standing::Member);
         if self.holding_back().is_empty() {
@@ -324,7 +324,7 @@ impl Plant {
 
     /// The nodes that block raising the level: they run an older version, are listed in the directory and are not being
     /// removed.
-    pub fn holding_back(&self) -> BTreeSet<NodeId> {
+    pub(crate) fn holding_back(&self) -> BTreeSet<NodeId> {
         let is_old = |machine: &Machine| machine.installed.get().max(machine.running.get()) < LEVEL_MAX;
         let old: Vec<NodeId> = self.members().into_iter().filter(|node| is_old(&self.machines[node])).collect();
         if old.is_empty() {
@@ -360,7 +360,7 @@ impl Plant {
 
     /// Whether a node can safely lose its data. Every current or desired voter set that includes the node must still
     /// have a quorum of other running nodes with the group's data.
-    pub fn may_lose_storage(&self, node: NodeId) -> bool {
+    pub(crate) fn may_lose_storage(&self, node: NodeId) -> bool {
         let Some(running) = self.machines[&node].node() else { return false };
         let placements = self.directory().1;
         // A replica that waits for a peer's checkpoint does not know the group's voters.
@@ -479,7 +479,7 @@ impl Plant {
     }
 
     /// The nodes that run and belong to the cluster.
-    pub fn nodes_up(&self) -> Vec<NodeId> {
+    pub(crate) fn nodes_up(&self) -> Vec<NodeId> {
         self.members().into_iter().filter(|node| self.is_up(&host_name(*node))).collect()
     }
 
@@ -528,28 +528,28 @@ impl Plant {
     }
 
     /// Kills a gateway, with the buyers on its machine.
-    pub fn kill_gateway(&mut self, number: usize) {
+    pub(crate) fn kill_gateway(&mut self, number: usize) {
         self.kill_host(&gateway_name(number));
     }
 
     /// Starts a gateway's graceful shutdown, as a signal would.
-    pub fn stop_gateway(&mut self, number: usize) {
+    pub(crate) fn stop_gateway(&mut self, number: usize) {
         self.gateway_stops.push(self.elapsed());
         self.gateways[number - 1].ask_to_stop();
     }
 
     /// When gateways were asked to stop.
-    pub fn gateway_stops(&self) -> &[Duration] {
+    pub(crate) fn gateway_stops(&self) -> &[Duration] {
         &self.gateway_stops
     }
 
     /// Gateways that have stopped on request since the last call.
-    pub fn take_stopped_gateways(&mut self) -> Vec<usize> {
+    pub(crate) fn take_stopped_gateways(&mut self) -> Vec<usize> {
         std::mem::take(&mut self.stopped_gateways)
     }
 
     /// Ends all faults, and starts every machine that belongs to the cluster.
-    pub fn heal_all(&mut self) {
+    pub(crate) fn heal_all(&mut self) {
         for id in self.effects.keys().copied().collect::<Vec<_>>() {
             self.end(id);
         }
@@ -569,7 +569,7 @@ impl Plant {
     }
 
     /// Starts a gateway again.
-    pub fn boot_gateway(&mut self, number: usize) {
+    pub(crate) fn boot_gateway(&mut self, number: usize) {
         self.boot_host(&gateway_name(number));
     }
 }

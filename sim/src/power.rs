@@ -138,7 +138,7 @@ struct Inner {
 
 impl Power {
     /// Creates a power supply whose operations hang after a power cut.
-    pub fn of_machine() -> Self {
+    pub(crate) fn of_machine() -> Self {
         let power = Self::default();
         power.lock().hangs = true;
         power
@@ -154,12 +154,12 @@ impl Power {
     }
 
     /// Disarms the fuse.
-    pub fn disarm(&self) {
+    pub(crate) fn disarm(&self) {
         self.lock().fuse = None;
     }
 
     /// Whether a fuse is armed.
-    pub fn is_armed(&self) -> bool {
+    pub(crate) fn is_armed(&self) -> bool {
         self.lock().fuse.is_some()
     }
 
@@ -186,7 +186,7 @@ impl Power {
     }
 
     /// Clears the record of device errors when a new process starts.
-    pub fn forget_failure(&self) {
+    pub(crate) fn forget_failure(&self) {
         self.lock().has_failed = false;
     }
 
@@ -196,7 +196,7 @@ impl Power {
     }
 
     /// Takes the crash point and kind of crash of a triggered fuse.
-    pub fn take_burnt(&self) -> Option<(Edge, End)> {
+    pub(crate) fn take_burnt(&self) -> Option<(Edge, End)> {
         self.lock().burnt.take()
     }
 

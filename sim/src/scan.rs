@@ -9,7 +9,7 @@ use vestibule_raft::data::verify::{Report, verify_parts};
 use vestibule_raft::wal::Owner;
 
 /// Verifies the log and checkpoints. `Err` describes the first corruption found.
-pub fn verify_storage(machine: &Machine) -> Result<(), String> {
+pub(crate) fn verify_storage(machine: &Machine) -> Result<(), String> {
     let found = match verify(&machine.disk, &machine.store, machine.owner()) {
         Ok(report) => {
             report.findings.into_iter().find(|finding| finding.is_damage).map(|finding| format!("{finding:?}"))
@@ -20,7 +20,7 @@ pub fn verify_storage(machine: &Machine) -> Result<(), String> {
 }
 
 /// Verifies a machine after a power cut. Returns `Err` for corruption that no injected fault explains.
-pub fn verify_after_power_cut(machine: &Machine) -> Result<(), String> {
+pub(crate) fn verify_after_power_cut(machine: &Machine) -> Result<(), String> {
     if machine.has_data() { machine.judge_verification(verify_storage(machine)) } else { Ok(()) }
 }
 

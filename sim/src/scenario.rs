@@ -45,7 +45,7 @@ pub struct Scenario {
 }
 
 /// All built-in scenarios.
-pub const SCENARIOS: &[Scenario] = include!(concat!(env!("OUT_DIR"), "/scenarios.rs"));
+pub(crate) const SCENARIOS: &[Scenario] = include!(concat!(env!("OUT_DIR"), "/scenarios.rs"));
 
 /// Returns a built-in scenario as options. Only its timed faults of a [`Kind`](crate::faults::Kind) are included.
 pub fn find(name: &str) -> Option<Options> {

@@ -168,7 +168,7 @@ impl SimStore {
     }
 
     /// An empty store on a machine's power supply.
-    pub fn of_machine(seed: u64, power: Power, tally: Tally) -> Self {
+    pub(crate) fn of_machine(seed: u64, power: Power, tally: Tally) -> Self {
         let inner = Inner {
             random: ChaCha8Rng::seed_from_u64(seed),
             image: Image::default(),
@@ -194,7 +194,7 @@ impl SimStore {
     }
 
     /// Cancels all planned failures and delays.
-    pub fn clear_faults(&self) {
+    pub(crate) fn clear_faults(&self) {
         let mut inner = self.lock();
         inner.room = None;
         inner.failure = None;
@@ -204,12 +204,12 @@ impl SimStore {
     }
 
     /// Sets how long a write takes.
-    pub fn set_delay(&self, delay: Duration) {
+    pub(crate) fn set_delay(&self, delay: Duration) {
         self.lock().delay = delay;
     }
 
     /// Sets how long a flush takes.
-    pub fn set_flush_delay(&self, delay: Duration) {
+    pub(crate) fn set_flush_delay(&self, delay: Duration) {
         self.lock().flush_delay = delay;
     }
 
@@ -242,13 +242,13 @@ impl SimStore {
     }
 
     /// Lets `operations` more mutations succeed, then fails one.
-    pub fn fail_after(&self, operations: u64) {
+    pub(crate) fn fail_after(&self, operations: u64) {
         self.lock().failure = Some(operations);
     }
 
     /// Lets `reads` more reads succeed, then fails one. A node may keep running after that: a failed read loses nothing
     /// that was written.
-    pub fn fail_read_after(&self, reads: u64) {
+    pub(crate) fn fail_read_after(&self, reads: u64) {
         self.lock().read_failure = Some(reads);
     }
 
@@ -295,19 +295,19 @@ impl SimStore {
     }
 
     /// The rows that would survive any power cut.
-    pub fn durable_rows(&self) -> Rows {
+    pub(crate) fn durable_rows(&self) -> Rows {
         self.lock().image.durable.clone()
     }
 
     /// Replaces all rows with an older copy.
-    pub fn put_back(&self, rows: Rows) {
+    pub(crate) fn put_back(&self, rows: Rows) {
         let mut inner = self.lock();
         inner.image = Image { cached: rows.clone(), durable: rows, ..Image::default() };
         inner.replacement = None;
     }
 
     /// Flips a bit of one durable value. Returns its namespace, or `None` if there is no value.
-    pub fn rot(&self) -> Option<String> {
+    pub(crate) fn rot(&self) -> Option<String> {
         let mut guard = self.lock();
         let inner = &mut *guard;
         let keys: Vec<(String, Vec<u8>)> = inner

@@ -74,7 +74,7 @@ impl Trace {
     }
 
     /// Sets the time that [`Self::now`] returns when it is called outside a simulated host.
-    pub fn set_now(&self, now: Duration) {
+    pub(crate) fn set_now(&self, now: Duration) {
         self.lock().now = now;
     }
 
@@ -138,7 +138,7 @@ impl Trace {
     }
 
     /// The number of bytes read from the network so far.
-    pub fn wire_bytes(&self) -> u64 {
+    pub(crate) fn wire_bytes(&self) -> u64 {
         self.lock().wire_bytes
     }
 

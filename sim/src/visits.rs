@@ -12,7 +12,7 @@ use vestibule_engine::{
 };
 
 /// Replaces the card token in [`HttpAction::Pay`] for a hosted payment.
-pub const ON_PAGE: &str = "on the page";
+pub(crate) const ON_PAGE: &str = "on the page";
 
 /// An HTTP request to a gateway.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -80,7 +80,7 @@ impl HttpAction {
     }
 
     /// Whether the action changes the sale. Reads and guest sign-ins do not.
-    pub fn is_business(&self) -> bool {
+    pub(crate) fn is_business(&self) -> bool {
         match self {
             Self::Join(_)
             | Self::Claim(_)
@@ -380,14 +380,14 @@ impl Visits {
     }
 
     /// Records a charge decided by the payment provider named `by`.
-    pub fn note_charge(&self, by: &str, charged: Charged) {
+    pub(crate) fn note_charge(&self, by: &str, charged: Charged) {
         let Charged { payment, order, amount, outcome } = charged;
         self.trace.note(by, format!("{payment} of {order}, {amount:?}: {outcome:?}"));
         self.lock().events.push(Event::Charged(charged));
     }
 
     /// Records a refund decided by the payment provider named `by`.
-    pub fn note_refund(&self, by: &str, refunded: Refunded) {
+    pub(crate) fn note_refund(&self, by: &str, refunded: Refunded) {
         let Refunded { refund, order, amount, outcome, .. } = refunded;
         self.trace.note(by, format!("{refund} of {order}, {amount:?} back: {outcome:?}"));
         self.lock().events.push(Event::Refunded(refunded));

@@ -133,7 +133,7 @@ impl Web {
     }
 
     /// Sets the last event of each showtime, once the cluster is idle.
-    pub fn set_last_events(&self, last_events: BTreeMap<ShowtimeId, Sequence>) {
+    pub(crate) fn set_last_events(&self, last_events: BTreeMap<ShowtimeId, Sequence>) {
         self.lock().last_events = last_events;
     }
 
@@ -146,7 +146,7 @@ impl Web {
     }
 
     /// Whether every gateway has shown the last event of every showtime.
-    pub fn is_inspected(&self) -> bool {
+    pub(crate) fn is_inspected(&self) -> bool {
         self.lock().is_inspected
     }
 

@@ -34,7 +34,7 @@ pub struct PassTermsBody {
 
 impl PassTermsBody {
     /// `None` if the terms restrict nothing.
-    pub fn if_restrictive(rules: PassRules) -> Option<Self> {
+    pub(crate) fn if_restrictive(rules: PassRules) -> Option<Self> {
         (rules.terms != PassTerms::default()).then(|| rules.into())
     }
 }

@@ -20,7 +20,7 @@ pub struct Isolation(BTreeMap<String, Unreached>);
 
 impl Isolation {
     /// The message without addresses, for readers who may not see the cluster's topology.
-    pub fn without_addresses(&self) -> String {
+    pub(crate) fn without_addresses(&self) -> String {
         let kinds: BTreeSet<&str> = self.0.values().map(Unreached::kind).collect();
         let kinds = kinds.into_iter().collect::<Vec<_>>().join(", or ");
         format!("none of the cluster's nodes can be reached from here: {kinds}")

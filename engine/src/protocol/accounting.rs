@@ -10,7 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The maximum length of a note on a tax exemption, in characters.
 pub const EXEMPTION_NOTE_LEN_MAX: usize = 200;
 /// How often the ticket types of a showtime with orders can change their name or condition.
-pub const FORMER_TICKET_TYPES_MAX: usize = 200;
+pub(crate) const FORMER_TICKET_TYPES_MAX: usize = 200;
 
 /// Changes an order's balance or invoice. Returns [`Outcome::Ordered`](crate::Outcome::Ordered), unless the amendment
 /// names another command.

@@ -257,7 +257,7 @@ pub enum ProfileOf {
 pub type Profile = BTreeMap<String, String>;
 
 /// The maximum number of texts per profile.
-pub const PROFILE_TEXTS_MAX: usize = 16;
+pub(crate) const PROFILE_TEXTS_MAX: usize = 16;
 
 /// The maximum length of a profile text, in characters.
 pub const PROFILE_TEXT_LEN_MAX: usize = 1_000;

@@ -19,10 +19,10 @@ pub const COUNTER_HOLD_TTL: Millis = Millis::from_secs(15 * 60);
 pub const VOID_PERIOD: Millis = Millis::from_secs(30 * 60);
 
 /// The maximum number of counter entries of one order.
-pub const COUNTER_ENTRIES_MAX: usize = 100;
+pub(crate) const COUNTER_ENTRIES_MAX: usize = 100;
 
 /// The maximum number of lines of one order, including void ones.
-pub const ORDER_LINES_MAX: usize = 1_000;
+pub(crate) const ORDER_LINES_MAX: usize = 1_000;
 
 impl UserId {
     /// The upper half of every counter customer's id.

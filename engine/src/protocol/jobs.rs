@@ -77,7 +77,7 @@ impl FirstCommand {
     }
 
     /// The move, if this command reschedules a showtime.
-    pub const fn as_move(&self) -> Option<&MoveShowtime> {
+    pub(crate) const fn as_move(&self) -> Option<&MoveShowtime> {
         match self {
             Self::MoveShowtime(to) | Self::MoveShowtimeFrom(MoveShowtimeFrom { to, .. }) => Some(to),
             _ => None,

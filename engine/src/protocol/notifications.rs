@@ -124,7 +124,7 @@ pub struct RequestJob {
 }
 
 /// The maximum number of queue positions that one [`Reachable`] query scans.
-pub const PLACES_PER_ANSWER_MAX: u64 = 256;
+pub(crate) const PLACES_PER_ANSWER_MAX: u64 = 256;
 
 /// The tickets in a range of queue positions that have contact details.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]

@@ -36,7 +36,7 @@ pub struct SalePhase {
 
 impl SalePhase {
     /// Whether it changes who may join, or the admission rate. In a tour, only rounds do.
-    pub const fn changes_queue(&self) -> bool {
+    pub(crate) const fn changes_queue(&self) -> bool {
         self.gate.is_some() || self.rate_per_minute.is_some()
     }
 
@@ -81,7 +81,7 @@ impl TypeSettings {
     }
 
     /// Whether the type is a tier if its organiser has not said.
-    pub fn is_tier_by_default(&self) -> bool {
+    pub(crate) fn is_tier_by_default(&self) -> bool {
         self.limits != TypeLimits::default() && self.ticket_type.condition.is_empty()
     }
 
@@ -153,7 +153,7 @@ impl ShowtimeOptions {
     }
 
     /// When the last window of each category ends. A category that is valid at any time has no entry.
-    pub fn entry_ends(&self) -> BTreeMap<CategoryId, Timestamp> {
+    pub(crate) fn entry_ends(&self) -> BTreeMap<CategoryId, Timestamp> {
         self.windows.iter().flat_map(|it| it.categories.iter().map(|&category| (category, it.until))).collect()
     }
 }

@@ -70,7 +70,7 @@ pub struct CountAddresses {
 }
 
 /// The maximum number of times that an order's ticket link can be replaced.
-pub const LINK_RENEWALS_MAX: u8 = 31;
+pub(crate) const LINK_RENEWALS_MAX: u8 = 31;
 
 /// Increments the generation (initially 0) of an order's ticket link. Gateways build the link and accept only the
 /// newest generation. Returns [`Outcome::Stored`](crate::Outcome::Stored) with the generation.

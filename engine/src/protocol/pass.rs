@@ -11,10 +11,10 @@ pub const SCANS_MAX: usize = 256;
 pub const DOOR_LEN_MAX: usize = 60;
 
 /// The maximum number of doors of a showtime.
-pub const DOORS_MAX: usize = 200;
+pub(crate) const DOORS_MAX: usize = 200;
 
 /// How often one pass can be sent, including transfers that were taken back.
-pub const TRANSFERS_PER_PASS_MAX: usize = 10;
+pub(crate) const TRANSFERS_PER_PASS_MAX: usize = 10;
 
 /// The reason of the block on a seat that its order lost while the guest was inside.
 pub const OCCUPIED_BLOCK_REASON: &str = "its guest was inside when the ticket became void";

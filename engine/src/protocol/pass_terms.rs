@@ -95,7 +95,7 @@ impl PassRules {
     }
 
     /// When transfers begin, unless they are always or never allowed.
-    pub fn transfers_at(&self) -> Option<Timestamp> {
+    pub(crate) fn transfers_at(&self) -> Option<Timestamp> {
         if let TransferPolicy::FromHours(hours) = self.terms.transfers { self.before_start(hours) } else { None }
     }
 

@@ -4,7 +4,7 @@ use crate::{EventId, OrganisationId};
 use serde::{Deserialize, Serialize};
 
 /// The maximum combined size of a picture's small and large versions, in bytes.
-pub const PICTURE_LEN_MAX: usize = 160 << 10;
+pub(crate) const PICTURE_LEN_MAX: usize = 160 << 10;
 
 /// A picture in two sizes, both encoded by the gateway and opaque to the engine.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]

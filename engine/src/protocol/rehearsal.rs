@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
 /// The longest time from a [`PutRehearsal`] to its purge deadline.
-pub const REHEARSAL_LIFE_MAX: Millis = Millis::from_secs(60 * 60);
+pub(crate) const REHEARSAL_LIFE_MAX: Millis = Millis::from_secs(60 * 60);
 
 /// Creates a rehearsal. If it exists, only its purge deadline changes, so its creator can renew it like a lease.
 ///

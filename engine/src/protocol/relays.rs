@@ -11,7 +11,7 @@ use crate::{EventRecord, Sequence, ShowtimeId, Timestamp};
 use serde::{Deserialize, Serialize};
 
 /// The longest lease, in seconds.
-pub const LEASE_SECS_MAX: u32 = 300;
+pub(crate) const LEASE_SECS_MAX: u32 = 300;
 
 /// The maximum number of messages that one command dead-letters, reports as delivered or logs.
 pub const MESSAGES_PER_COMMAND_MAX: usize = 1_000;

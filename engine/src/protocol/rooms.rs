@@ -11,10 +11,10 @@ use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
 /// The maximum number of return URLs of a room.
-pub const RETURN_URLS_MAX: usize = 20;
+pub(crate) const RETURN_URLS_MAX: usize = 20;
 
 /// The maximum number of concurrent visitors of a room.
-pub const VISITORS_MAX: u32 = crate::AREA_CAPACITY_MAX;
+pub(crate) const VISITORS_MAX: u32 = crate::AREA_CAPACITY_MAX;
 
 /// The settings of a room, other than those of its queue.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -67,7 +67,7 @@ pub struct RoomRecord {
 
 impl RoomRecord {
     /// How long a run stays readable after its end.
-    pub const RUN_RETENTION: Millis = Millis::from_secs(24 * 60 * 60);
+    pub(crate) const RUN_RETENTION: Millis = Millis::from_secs(24 * 60 * 60);
 
     /// When the current run ends.
     pub fn ends_at(&self) -> Timestamp {

@@ -80,7 +80,7 @@ pub fn sale_digest(sale: &Sale, prices: &[Money], accessible_hours: Option<u32>,
 }
 
 /// The maximum number of price changes per showtime.
-pub const PRICE_CHANGES_MAX: usize = 100;
+pub(crate) const PRICE_CHANGES_MAX: usize = 100;
 
 /// Changes the prices for new holds. An existing hold keeps its original prices, even for seats added later, and so do
 /// its order and refunds.

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 pub const SETTINGS_MAX: usize = 64;
 
 /// The maximum size of one setting, in bytes.
-pub const SETTING_LEN_MAX: usize = 16 << 10;
+pub(crate) const SETTING_LEN_MAX: usize = 16 << 10;
 
 /// Stores or removes a private organisation setting in the directory, such as a webhook endpoint. Gateways and relays
 /// define the names. An organisation's values are limited to 128 KiB in total. Returns

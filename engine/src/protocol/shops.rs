@@ -4,7 +4,7 @@ use crate::{BoughtView, OrderId, PaymentId, PlaceOrder, Timestamp, UserId};
 use serde::{Deserialize, Serialize};
 
 /// The maximum length of an order's external reference, in characters.
-pub const EXTERNAL_REFERENCE_LEN_MAX: usize = 200;
+pub(crate) const EXTERNAL_REFERENCE_LEN_MAX: usize = 200;
 
 /// The maximum length of a payment's return URL, in characters.
 pub const RETURN_URL_LEN_MAX: usize = 2_000;

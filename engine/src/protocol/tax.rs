@@ -4,13 +4,13 @@ use crate::{Currency, LineId, Millis, OrderId, OrganisationId, ShowtimeId, Times
 use serde::{Deserialize, Serialize};
 
 /// The maximum number of versions of a showtime's tax terms.
-pub const TAX_VERSIONS_MAX: usize = 100;
+pub(crate) const TAX_VERSIONS_MAX: usize = 100;
 /// An order with this many receipts and credit notes gets no further refund that leaves its tickets valid.
-pub const RECEIPTS_MAX: usize = 100;
+pub(crate) const RECEIPTS_MAX: usize = 100;
 /// How often an invoice's address can be corrected.
 pub const INVOICE_CORRECTIONS_MAX: u32 = 5;
 /// How long an invoice's address is kept, even after an erasure. This covers ten years from the end of the year.
-pub const INVOICE_RETENTION: Millis = Millis::from_secs(11 * 366 * 86_400);
+pub(crate) const INVOICE_RETENTION: Millis = Millis::from_secs(11 * 366 * 86_400);
 
 /// A tax rate in thousandths of a percent: 19 % is 19,000.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]

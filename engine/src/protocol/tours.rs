@@ -11,7 +11,7 @@ use crate::{
 use serde::{Deserialize, Serialize};
 
 /// The maximum number of dates of a tour, without replaced and archived ones.
-pub const TOUR_DATES_MAX: usize = 100;
+pub(crate) const TOUR_DATES_MAX: usize = 100;
 /// The maximum number of rounds of a tour.
 pub const TOUR_ROUNDS_MAX: usize = 20;
 
@@ -240,7 +240,7 @@ impl Sale {
     }
 
     /// These settings, with the method, opening, pace and beacon of a round.
-    pub fn with_queue_of(&self, round: &Self) -> Self {
+    pub(crate) fn with_queue_of(&self, round: &Self) -> Self {
         let Self { method, prequeue_at, opens_at, admission, .. } = *round;
         Self { method, prequeue_at, opens_at, admission, beacon: round.beacon.clone(), ..self.clone() }
     }

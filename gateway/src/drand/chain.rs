@@ -52,7 +52,7 @@ struct Round {
 
 impl Chain {
     /// All known chains. The first is the default.
-    pub const KNOWN: [Self; 2] = [
+    pub(crate) const KNOWN: [Self; 2] = [
         Self {
             name: "quicknet",
             hash: "52db9ba70e0cc0f6eaf7803dd07447a1f5477735fd3f661792ba94600c84e971",
@@ -96,7 +96,7 @@ impl Chain {
     }
 
     /// The first round that is published at this time or later.
-    pub fn round_from(&self, at: Timestamp) -> u64 {
+    pub(crate) fn round_from(&self, at: Timestamp) -> u64 {
         let secs = at.0.div_ceil(1_000).saturating_sub(self.genesis);
         secs.div_ceil(self.period) + 1
     }

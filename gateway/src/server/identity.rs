@@ -28,14 +28,8 @@ impl Gateway {
         self
     }
 
-    /// Sets the number of password hashing threads (default: one). Only the first call takes effect.
-    pub fn with_password_threads(self, threads: usize) -> Self {
-        self.app.sessions.passwords.get_or_init(|| Pool::new(threads.max(1)));
-        self
-    }
-
-    /// Like [`with_password_threads`](Self::with_password_threads), but the threads together use at most `cores` cores,
-    /// such as 0.5.
+    /// Sets the number of password hashing threads, which together use at most `cores` cores, such as 0.5. Only the first
+    /// call takes effect.
     pub fn with_password_cpu_limit(self, threads: usize, cores: f64) -> Self {
         self.app.sessions.passwords.get_or_init(|| Pool::with_cpu_limit(threads.max(1), cores));
         self

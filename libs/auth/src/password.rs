@@ -12,7 +12,7 @@ use unicode_normalization::UnicodeNormalization;
 use vestibule_engine::PasswordHash;
 
 /// The minimum password length, in characters.
-pub const LEN_MIN: usize = 15;
+pub(crate) const LEN_MIN: usize = 15;
 /// The maximum password length, in characters.
 pub const LEN_MAX: usize = 1_000;
 /// Argon2id memory cost in KiB. Together with `PASSES`, this is OWASP's recommended minimum.

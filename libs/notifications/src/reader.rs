@@ -209,7 +209,7 @@ impl CachedReader {
     }
 
     /// Invalidates a cached showtime. Call this after a rescheduling, cancellation or price change.
-    pub fn forget_show(&self, id: ShowtimeId) {
+    pub(crate) fn forget_show(&self, id: ShowtimeId) {
         self.showtimes.invalidate(&id);
     }
 

@@ -13,9 +13,9 @@ use std::io::Cursor;
 /// The maximum file size, in bytes.
 pub const FILE_LEN_MAX: usize = 5 << 20;
 /// The maximum number of pixels.
-pub const PIXELS_MAX: u64 = 25_000_000;
+pub(crate) const PIXELS_MAX: u64 = 25_000_000;
 /// The minimum width and height, in pixels.
-pub const SIDE_MIN: u32 = 100;
+pub(crate) const SIDE_MIN: u32 = 100;
 
 /// The maximum side length in pixels, and the maximum file size in bytes.
 const LARGE: (u32, usize) = (1_280, 128 << 10);

@@ -237,7 +237,7 @@ impl Checkpoints {
     }
 
     /// Sets the rate limit for sending checkpoints, shared by all receivers.
-    pub fn limit_sending(&self, bytes_per_second: u64) {
+    pub(crate) fn limit_sending(&self, bytes_per_second: u64) {
         self.throttle.set_rate(bytes_per_second);
     }
 
@@ -247,7 +247,7 @@ impl Checkpoints {
     }
 
     /// Sets how many bytes of rows are read from the store at a time.
-    pub fn limit_pages(&self, bytes: usize) {
+    pub(crate) fn limit_pages(&self, bytes: usize) {
         self.page_bytes.store(bytes, Ordering::Relaxed);
     }
 

@@ -35,7 +35,7 @@ impl Default for WalConfig {
 
 impl WalConfig {
     /// The largest entry that the log accepts, in bytes: half a segment.
-    pub fn entry_len_max(&self) -> usize {
+    pub(crate) fn entry_len_max(&self) -> usize {
         usize::try_from(self.segment_len / 2).unwrap_or(usize::MAX)
     }
 

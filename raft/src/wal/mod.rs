@@ -248,7 +248,7 @@ impl Wal {
     }
 
     /// The largest entry that the log accepts, in bytes.
-    pub fn entry_len_max(&self) -> usize {
+    pub(crate) fn entry_len_max(&self) -> usize {
         self.shared.config.entry_len_max()
     }
 
@@ -287,7 +287,7 @@ impl Wal {
     }
 
     /// The number of segments, and the groups that hold entries in the oldest one. Purging those groups frees segments.
-    pub fn oldest_segment_holders(&self) -> (usize, Vec<GroupId>) {
+    pub(crate) fn oldest_segment_holders(&self) -> (usize, Vec<GroupId>) {
         let segments = lock(&self.shared.segments).len();
         let groups = lock(&self.shared.groups).clone();
         let oldest: BTreeMap<GroupId, u64> =

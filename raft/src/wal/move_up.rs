@@ -24,7 +24,7 @@ pub enum MovedUp {
 impl Wal {
     /// Whether more than half of the log on disk is obsolete. Relocation is worthwhile only then; otherwise the same
     /// entries would be copied repeatedly.
-    pub fn is_mostly_purged(&self) -> bool {
+    pub(crate) fn is_mostly_purged(&self) -> bool {
         let groups: Vec<_> = lock(&self.shared.groups).values().cloned().collect();
         let needed: u64 = groups.iter().map(|log| lock(log).bytes_on_disk()).sum();
         let segments = lock(&self.shared.segments).len() as u64;

@@ -42,7 +42,7 @@ impl Panel {
     }
 
     /// Takes the coverage probes hit since the last call.
-    pub fn take_moments(&mut self) -> impl Iterator<Item = Moment> {
+    pub(crate) fn take_moments(&mut self) -> impl Iterator<Item = Moment> {
         self.checkers.iter_mut().flat_map(|checker| checker.take_moments())
     }
 }

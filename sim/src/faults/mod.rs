@@ -124,12 +124,12 @@ impl Faults {
     }
 
     /// Whether every enabled kind of fault has taken effect at least once, and the script is done.
-    pub fn are_complete(&self, plant: &Plant) -> bool {
+    pub(crate) fn are_complete(&self, plant: &Plant) -> bool {
         self.missing(plant).is_empty() && self.mix.script.is_empty() && self.rolling.is_none()
     }
 
     /// Whether the run is still waiting for a crash at its targeted crash point.
-    pub fn misses_edge(&self, plant: &Plant) -> bool {
+    pub(crate) fn misses_edge(&self, plant: &Plant) -> bool {
         let waits = self.begun.is_none_or(|begun| plant.elapsed() < begun + CRASH_POINT_TIMEOUT);
         waits && self.mix.edge.is_some_and(|edge| !plant.edges().contains_key(&edge))
     }
@@ -236,7 +236,7 @@ impl Faults {
     }
 
     /// Schedules a restart for nodes that have gone down.
-    pub fn note_ended(&mut self, nodes: &[NodeId], now: Duration) {
+    pub(crate) fn note_ended(&mut self, nodes: &[NodeId], now: Duration) {
         for node in nodes {
             let span = self.stays_down.remove(node).unwrap_or_else(|| self.downtime(&host_name(*node), now));
             self.pending.push(Pending { due: now + span, heal: Heal::Boot(*node), fault: None });
@@ -251,7 +251,7 @@ impl Faults {
     }
 
     /// Ends faults that are due to end, and begins no new ones.
-    pub fn heal_due(&mut self, plant: &mut Plant) {
+    pub(crate) fn heal_due(&mut self, plant: &mut Plant) {
         let now = plant.elapsed();
         self.heal(plant, |due| due <= now);
     }

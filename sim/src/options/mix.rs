@@ -49,7 +49,7 @@ impl Mix {
     }
 
     /// Sets the crash point to target, if the seed has one.
-    pub fn draw_edge(&mut self, seed: u64) {
+    pub(crate) fn draw_edge(&mut self, seed: u64) {
         if !seed.is_multiple_of(EDGE_EVERY) {
             return;
         }

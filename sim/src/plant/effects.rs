@@ -199,13 +199,13 @@ impl Plant {
     }
 
     /// Whether any clock has a large skew.
-    pub fn has_far_clock(&self) -> bool {
+    pub(crate) fn has_far_clock(&self) -> bool {
         let is_far = |effect: &Effect| matches!(effect, Effect::Skew(_, off) if off.unsigned_abs() >= FAR_CLOCK);
         self.effects.values().any(is_far)
     }
 
     /// Whether any node's certificate has expired or is about to.
-    pub fn has_expired_certificate(&self) -> bool {
+    pub(crate) fn has_expired_certificate(&self) -> bool {
         self.effects.values().any(|effect| matches!(effect, Effect::Expired(..)))
     }
 

@@ -488,11 +488,8 @@ fn hash(value: &Value) -> Option<[u8; 32]> {
 
 /// Decodes a hexadecimal string.
 fn bytes(value: &Value) -> Option<Vec<u8>> {
-    let pairs = value.as_str()?.as_bytes().as_chunks::<2>().0.iter();
-    if !pairs.remainder().is_empty() {
-        return None;
-    }
-    pairs.map(|pair| u8::from_str_radix(std::str::from_utf8(pair).ok()?, 16).ok()).collect()
+    let (pairs, []) = value.as_str()?.as_bytes().as_chunks::<2>() else { return None };
+    pairs.iter().map(|pair| u8::from_str_radix(std::str::from_utf8(pair).ok()?, 16).ok()).collect()
 }
 
 /// Picks a showtime in the hold's group, to fetch its seats.

@@ -99,7 +99,7 @@ impl Shop {
     }
 
     /// Records that enough has been sold. The organiser may then slow a sale down or end it.
-    pub fn note_has_sold(&self) {
+    pub(crate) fn note_has_sold(&self) {
         self.has_sold.store(true, Ordering::SeqCst);
     }
 
@@ -152,7 +152,7 @@ impl Shop {
     }
 
     /// Takes the events sent to sinks since the last call.
-    pub fn take_sent(&self) -> Vec<Sent> {
+    pub(crate) fn take_sent(&self) -> Vec<Sent> {
         std::mem::take(&mut *self.sent.lock().expect("no holder of this lock panics"))
     }
 

@@ -106,9 +106,9 @@ fn example(kind: &str) -> (Event, &'static str) {
     let line_id = LineId::seat(SeatId(0));
     let scanned = |action, verdict| {
         let scan = Box::new(CheckIn { door: "North".into(), at: NOW, nonce: 1 });
-        Event::PassScanned { order, line_id: line_id, action, verdict, scan }
+        Event::PassScanned { order, line_id, action, verdict, scan }
     };
-    let transfer = |state| Event::PassTransferChanged { order, line_id: line_id, transfer: 0, state };
+    let transfer = |state| Event::PassTransferChanged { order, line_id, transfer: 0, state };
     let examples = [
         (Event::SeatsHeld { hold, user, places: seat(), expires_at: NOW }, "Seats were held for a buyer."),
         (

@@ -8,9 +8,9 @@ use serde::{Deserialize, Serialize};
 /// The maximum lifetime of a session. An account whose email address is never confirmed expires after the same time.
 pub const ACCOUNT_SESSION_TTL: Millis = Millis::from_secs(30 * 24 * 60 * 60);
 /// How long an account's claim (reservation) of an email address or login stays valid.
-pub const ADDRESS_CLAIM_TTL: Millis = Millis::from_secs(5 * 60);
+pub(crate) const ADDRESS_CLAIM_TTL: Millis = Millis::from_secs(5 * 60);
 /// The maximum number of passkeys per account.
-pub const PASSKEYS_MAX: usize = 10;
+pub(crate) const PASSKEYS_MAX: usize = 10;
 
 /// Marks an id as an account's. A random guest id matches with a probability of about 10^-12.
 const ACCOUNT_ID_MARKER: u128 = 0xac_c0de_5eed;
@@ -471,7 +471,7 @@ impl ExactAddress {
     }
 
     /// Hashes an email address as it is spelt. Erasures below level 4 find only this spelling.
-    pub fn of_spelling(email: &str) -> Self {
+    pub(crate) fn of_spelling(email: &str) -> Self {
         Self(fingerprint(&[b"address", email.to_ascii_lowercase().as_bytes()]))
     }
 }

@@ -51,7 +51,7 @@ impl UnmatchedPayment {
     /// The version that recording a payment returns the first time.
     pub const NEW: u64 = 0;
     /// The version that recording a payment returns if it is recorded already.
-    pub const STILL_OPEN: u64 = 1;
+    pub(crate) const STILL_OPEN: u64 = 1;
     /// The version that recording a payment returns if staff have dealt with it.
     pub const RESOLVED: u64 = 2;
 

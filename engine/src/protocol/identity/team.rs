@@ -14,7 +14,7 @@ use std::collections::BTreeMap;
 pub const INVITATION_TTL: Millis = Millis::from_secs(7 * 24 * 60 * 60);
 
 /// The maximum lifetime of an API key.
-pub const API_KEY_TTL_MAX: Millis = Millis::from_secs(366 * 24 * 60 * 60);
+pub(crate) const API_KEY_TTL_MAX: Millis = Millis::from_secs(366 * 24 * 60 * 60);
 
 /// The maximum number of subjects in one audit entry.
 pub const SUBJECTS_MAX: usize = 500;

@@ -89,7 +89,7 @@ async fn account_links_work_and_trigger_no_webhooks() {
         let user = register(&fixture, language).await;
         let link = async |to: &str, path: &str, life: &str| {
             let [letter] = fixture.expect_emails().await;
-            assert_eq!((&*letter.to, &*letter.organisation, letter.language.code()), (to, ORGANISATION, language));
+            assert_eq!((&*letter.to, &*letter.from_name, letter.language.code()), (to, ORGANISATION, language));
             assert_contains_all(&letter.text, &[life]);
             secret(&letter, &format!("/account/{path}/"), &user.0.to_be_bytes())
         };
@@ -148,7 +148,7 @@ async fn invitations_name_organisation_and_are_limited_to_fifty_per_hour() {
         let email = format!("{language}@example.org");
         invite(&fixture, id, &email, language).await;
         let [letter] = fixture.expect_emails().await;
-        assert_eq!((&letter.to, &*letter.organisation), (&email, ORGANISATION));
+        assert_eq!((&letter.to, &*letter.from_name), (&email, ORGANISATION));
         assert_contains_all(&letter.text, &words);
         let secret = secret(&letter, "/invitations/", &[organisation.0.to_be_bytes(), id.to_be_bytes()].concat());
         let guest = Actor::Person(UserId(id.into()), "Bo".to_owned());

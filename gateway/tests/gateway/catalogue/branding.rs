@@ -70,7 +70,7 @@ async fn site_is_named_after_its_seller_only_while_there_is_one() {
     visitor.open("/tickets/find").await;
     visitor.submit("/tickets/find", &[("email", tickets.to.as_str())]).await;
     let [links] = fixture.expect_emails().await;
-    assert!(links.organisation == ORGANISATION && links.subject.contains(ORGANISATION), "{}", links.subject);
+    assert!(links.from_name == ORGANISATION && links.subject.contains(ORGANISATION), "{}", links.subject);
 
     world.gateway.organizer_token("Opera").await.unwrap();
     world.advance(CACHE_EXPIRY).await;

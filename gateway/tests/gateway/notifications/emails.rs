@@ -78,7 +78,7 @@ async fn ticket_email_uses_buyer_language_and_custom_template() {
     bought(&fixture, &fixture.showtime, "Stalls-A-2", "Ann Byrne", "en").await;
     let [german, english] = fixture.expect_emails().await;
     assert_eq!((&*german.to, &*german.subject), ("de@example.org", "Hamlet im Theatre Royal"));
-    assert_eq!((&*german.organisation, german.reply_to.as_deref()), (ORGANISATION, Some("office@theatre.example")));
+    assert_eq!((&*german.from_name, german.reply_to.as_deref()), (ORGANISATION, Some("office@theatre.example")));
     assert_contains_all(&german.text, &["Hallo Jörg <i>{show},", "<b>bis bald</b>", "24. Dezember"]);
     assert_contains_all(
         &german.html,

@@ -12,7 +12,7 @@ const MAC_LEN: usize = 16;
 
 impl LinkKey {
     /// The token with which an address unsubscribes from an organisation's reminders and messages.
-    pub fn unsubscribe_token(&self, organisation: OrganisationId, address: ExactAddress) -> String {
+    pub(crate) fn unsubscribe_token(&self, organisation: OrganisationId, address: ExactAddress) -> String {
         let mut bytes = [&organisation.0.to_be_bytes()[..], &address.0.to_be_bytes()].concat();
         let mac = hmac::sign(&self.0, &[&b"unsubscribe"[..], &bytes].concat());
         bytes.extend(mac.as_ref().iter().take(MAC_LEN));

@@ -101,12 +101,6 @@ impl Shipper {
         self.pin.history
     }
 
-    /// Makes the shipper begin with a full backup, because the store has lost the last one.
-    pub fn forget_backup(&mut self) {
-        self.pin.backup_at = 0;
-        self.pin.watermark = 0;
-    }
-
     /// Ships until `stop` completes, and then stores what is left. Retries every failure.
     pub async fn run(mut self, store: &impl ShipperStore, backup_interval: Duration, stop: impl Future<Output = ()>) {
         let mut stop = pin!(stop.fuse());

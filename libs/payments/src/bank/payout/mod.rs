@@ -10,7 +10,7 @@ use jiff::civil::Date;
 use vestibule_engine::{LedgerLine, Money};
 
 /// The start of the `charge` of a payment that PayPal pays out itself, so that the provider's reports lack it.
-pub const PAYPAL_CHARGE_PREFIX: &str = "paypal:";
+pub(crate) const PAYPAL_CHARGE_PREFIX: &str = "paypal:";
 
 /// A row of a payout report.
 #[derive(Debug, Clone, PartialEq, Eq)]
