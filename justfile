@@ -10,7 +10,7 @@ ci $VESTIBULE_SERVERS="required":
     {{just_executable()}} fmt-check lint-scripts clippy types site unused features deny package build rebuilds proto-check test providers kiosk integration browser brokers graphql upgrade writes deploy sim
 
 # What does not fit into CI, in independent parts. All of them run even if one fails. `just nightly engine` runs one.
-nightly *parts="tests long guard sim builds loom engine upgrades chaos availability chart kubelet systemd openapi":
+nightly *parts="tests long guard sim builds loom engine snapshots chaos availability chart kubelet systemd openapi":
     #!/usr/bin/env bash
     export VESTIBULE_SERVERS=required
     failed=()
@@ -43,7 +43,7 @@ nightly-engine: && (fuzz "60")
     cargo test --locked --no-fail-fast --test engine -- --ignored long_
 
 [private]
-nightly-upgrades:
+nightly-snapshots:
     cargo test --locked --no-fail-fast --features full --test program -- --ignored compatibility::
 
 [private]

@@ -59,7 +59,9 @@ def libraries(command: str) -> dict[str, set[str]]:
         if message["target"]["kind"] in (["lib"], ["proc-macro"]):
             name = f"{message['target']['name']} {message['package_id']}"
             # Cargo reports a selected library under a name without a hash, and its metadata under one with a hash.
-            files[name] |= {Path(file).stem for file in message["filenames"] if "/deps/" in file}
+            files[name] |= {Path(file).stem for file in message["filenames"] if "/out/" in file}
+    if not any(files.values()):
+        sys.exit(f"`cargo {command}` reports no library in its build directory. Has the layout changed?")
     return files
 
 

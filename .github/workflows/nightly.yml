@@ -14,7 +14,7 @@ jobs:
       fail-fast: false
       matrix:
         # The part `kubelet` needs cgroups v1, which GitHub's runners lack.
-        recipe: [nightly-tests, nightly-long, nightly-guard, nightly-sim, nightly-builds, nightly-loom, nightly-engine, nightly-upgrades, nightly-chaos, nightly-availability, nightly-chart, nightly-systemd, nightly-openapi, mutants, advisories]
+        recipe: [nightly-tests, nightly-long, nightly-guard, nightly-sim, nightly-builds, nightly-loom, nightly-engine, nightly-snapshots, nightly-chaos, nightly-availability, nightly-chart, nightly-systemd, nightly-openapi, mutants, advisories]
     uses: ./.github/workflows/suite.yml
     with:
       recipes: ${{ matrix.recipe }}

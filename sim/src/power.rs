@@ -158,11 +158,6 @@ impl Power {
         self.lock().fuse = None;
     }
 
-    /// Whether a fuse is armed.
-    pub(crate) fn is_armed(&self) -> bool {
-        self.lock().fuse.is_some()
-    }
-
     /// Cuts the power.
     pub fn cut(&self) {
         self.lock().is_gone = true;

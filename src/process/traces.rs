@@ -95,11 +95,10 @@ impl Tracing {
 
     /// Turns tracing on, and returns the future that sends the last spans at shutdown.
     pub(crate) fn start(&self) -> anyhow::Result<BoxFuture<'static, ()>> {
-        let exporter = self.exporter()?;
         #[cfg(feature = "otlp")]
-        return Ok(Box::pin(exporter.start(self.sampling).shutdown()));
+        return Ok(Box::pin(self.exporter()?.start(self.sampling).shutdown()));
         #[cfg(not(feature = "otlp"))]
-        match exporter {}
+        self.exporter().map(|never| match never {})
     }
 
     #[cfg(feature = "otlp")]

@@ -7,7 +7,7 @@ import time
 
 import yaml
 from control_plane import CHART
-from support import ROOT, ProcessTest, released, run, tool, vestibule, wait_for
+from support import ROOT, ProcessTest, released, run, tool, upgrade_with_a_stop, vestibule, wait_for
 
 LAB = ROOT / "tests/deploy/kubelet_lab.sh"
 NODES = [f"vestibule-node-{ordinal}" for ordinal in range(3)]
@@ -20,10 +20,23 @@ VALUES = {
 
 
 class RealKubelet(ProcessTest):
-    def test_release_survives_a_bad_day(self):
+    def setUp(self):
         self.addCleanup(self.lab, "down")
         self.lab("up")
         self.values = yaml.safe_load((CHART / "values-demo.yaml").read_text()) | VALUES
+
+    def test_older_release_is_upgraded_with_a_stop(self):
+        self.install_released("bab4449")
+        values = self.directory / "values.yaml"
+        values.write_text(json.dumps(self.values))
+        commands = upgrade_with_a_stop("Helm").replace("values.yaml", str(values)).replace("deploy/helm", str(CHART))
+        self.lab("run", "bash", "-ec", commands)
+        self.assert_sells()
+        self.admin("ctl", "finalize-upgrade")
+        self.upgrade("", *WAIT)
+        self.assert_sells()
+
+    def test_release_survives_a_bad_day(self):
         for step in [
             self.first_sync_has_nothing_to_drain,
             self.upgrade_from_the_released_chart,
@@ -44,11 +57,14 @@ class RealKubelet(ProcessTest):
     def first_sync_has_nothing_to_drain(self):
         self.assertEqual(self.hooks_without_lookup("cluster.init=true", "pre-upgrade"), {"drain": True})
 
-    def upgrade_from_the_released_chart(self):
-        old = released("3fdb85d", self.directory)
+    def install_released(self, commit):
+        old = released(commit, self.directory)
         self.lab("image", "vestibule:old", old / "vestibule")
         self.helm("install", "vestibule", old / "deploy/helm", "-f", "-", "--set", "image.tag=old", *WAIT)
         self.showtime = self.sell()
+
+    def upgrade_from_the_released_chart(self):
+        self.install_released("3fdb85d")
         self.helm("upgrade", "vestibule", CHART, "--reuse-values", "--set", "image.tag=lab", *WAIT)
         self.assert_sells()
 

@@ -5,7 +5,7 @@ import re
 import shutil
 import tempfile
 
-from support import ROOT, ProcessTest, released, run, vestibule, wait_for
+from support import ROOT, ProcessTest, released, run, upgrade_with_a_stop, vestibule, wait_for
 
 HOST = ROOT / "tests/deploy/systemd_host.sh"
 CONFIG = "/etc/vestibule/vestibule.toml"
@@ -62,6 +62,20 @@ class Systemd(ProcessTest):
         self.assertEqual([it["node"] for it in status["nodes"]], [1])
         wait_for("the gateway", lambda: self.succeeds("vestibule ctl health http://127.0.0.1:8080/health/ready"), interval=0.5)
 
+    def assert_sells(self, showtime):
+        self.assert_healthy()
+        crowd = "--buyers 2 --abandon 0% --decline 0% --gone 0% --leave 0% --json"
+        report = self.shell(f"vestibule rush --url http://127.0.0.1:8080 --showtime {showtime} {crowd}")
+        self.assertEqual(json.loads(report)["ordersPaid"], 2)
+
+    def build_released_package(self, commit):
+        """Builds it in `/share/old`, and returns the release's directory."""
+        old = released(commit, self.directory)
+        (old / "deploy/licenses").write_text("#!/bin/sh\n")
+        maintainer = {"DEBFULLNAME": "Test", "DEBEMAIL": "test@example.org", "SOURCE_DATE_EPOCH": 1}
+        run(old / "deploy/debian/build", old / "vestibule", self.directory / "share/old", "-Znone", env=maintainer)
+        return old
+
     def assert_gateway_cannot_read(self, data):
         enter = 'nsenter --mount --target "$(systemctl show -P MainPID vestibule-gateway)"'
         read = f'{enter} setpriv --reuid "$(systemctl show -P User vestibule-gateway)" --regid vestibule --clear-groups cat'
@@ -105,11 +119,18 @@ class Systemd(ProcessTest):
         self.assert_healthy()
         wait_for("the missed backup", lambda: self.succeeds("ls /var/lib/vestibule-backups/*.backup"), interval=1)
 
+    def test_older_release_is_upgraded_with_a_stop(self):
+        old = self.build_released_package("bab4449")
+        said = self.shell(f"dpkg --install old/*.deb\n{recipes(old)[0].splitlines()[1]}")
+        self.shell(rf"sed -i 's/^\[gateway]$/&\nsandbox_payments = true/' {CONFIG}; systemctl restart vestibule-gateway")
+        showtime = re.search(r"showtime_\w+", said)[0]
+        self.assert_sells(showtime)
+        self.shell(upgrade_with_a_stop("the package"))
+        self.assert_sells(showtime)
+        self.shell(f"systemctl is-active {SERVICES} vestibule-backup.timer | (! grep -vx active)")
+
     def test_upgrade_keeps_secrets_and_moved_data_and_waits_for_the_mount(self):
-        old = released("3fdb85d", self.directory)
-        (old / "deploy/licenses").write_text("#!/bin/sh\n")
-        maintainer = {"DEBFULLNAME": "Test", "DEBEMAIL": "test@example.org", "SOURCE_DATE_EPOCH": 1}
-        run(old / "deploy/debian/build", old / "vestibule", self.directory / "share/old", "-Znone", env=maintainer)
+        old = self.build_released_package("3fdb85d")
         said = self.shell(rf"""dpkg --install old/*.deb
             echo '{MAIL}' >>{CONFIG}
             echo secret | install -o vestibule -m 600 /dev/stdin /etc/vestibule/smtp-password
@@ -122,26 +143,20 @@ class Systemd(ProcessTest):
             touch /run/disk; systemctl daemon-reload; systemctl start srv-data.mount
             {recipes(old)[0]}""")
         showtime = re.search(r"showtime_\w+", said)[0]
-        crowd = "--buyers 2 --abandon 0% --decline 0% --gone 0% --leave 0% --json"
-
-        def assert_sells():
-            self.assert_healthy()
-            report = self.shell(f"vestibule rush --url http://127.0.0.1:8080 --showtime {showtime} {crowd}")
-            self.assertEqual(json.loads(report)["ordersPaid"], 2)
 
         # Without input, a prompt makes dpkg fail.
         self.shell("dpkg --install vestibule_*.deb </dev/null")
-        assert_sells()
+        self.assert_sells(showtime)
         self.shell(rf"sed -i 's/^\[gateway]$/&\nsandbox_payments = true/' {CONFIG}")
         self.shell(f"systemctl restart {SERVICES}; systemctl start vestibule-backup")
-        assert_sells()
+        self.assert_sells(showtime)
         self.assert_gateway_cannot_read("/srv/data/node")
 
         self.power_off()
         self.boot()
         wait_for("the node to wait", lambda: self.succeeds("journalctl --boot | grep 'Waiting until /srv/data'"), interval=0.5)
         self.assertEqual(self.shell("ls -A /srv/data; touch /run/disk"), "")
-        assert_sells()
+        self.assert_sells(showtime)
 
         self.shell(f"dpkg --install old/*.deb </dev/null; systemctl restart {SERVICES}")
-        assert_sells()
+        self.assert_sells(showtime)

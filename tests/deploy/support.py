@@ -2,6 +2,7 @@
 
 import lzma
 import os
+import re
 import shutil
 import signal
 import socket
@@ -73,6 +74,12 @@ def released(commit, parent):
     (directory / "vestibule").write_bytes(lzma.decompress((shared / "data/released" / commit / "vestibule.xz").read_bytes()))
     (directory / "vestibule").chmod(0o755)
     return directory
+
+
+def upgrade_with_a_stop(tool):
+    """Returns the commands that the changelog gives for a release before 0.6.0."""
+    block = re.search(rf"With {tool},.*?```console\n(.*?)```", (ROOT / "CHANGELOG.md").read_text(), re.DOTALL)[1]
+    return block.strip()
 
 
 def wait_for(what, condition, timeout=60, interval=0.1):

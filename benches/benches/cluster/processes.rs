@@ -27,9 +27,7 @@ pub(crate) fn directory() -> tempfile::TempDir {
 }
 
 pub(crate) fn target_directory() -> PathBuf {
-    // target/release/deps/bench
-    let own = std::env::current_exe().expect("the path of this executable is known");
-    own.ancestors().nth(3).expect("cargo puts programs that deep").to_owned()
+    Path::new(env!("CARGO_TARGET_TMPDIR")).parent().expect("it is a folder of the target directory").to_owned()
 }
 
 /// Builds the shipped profile from this source tree, so that a stale one is never measured. The binary is copied, because

@@ -82,8 +82,7 @@ impl Caller {
         self.shard(user.home()?, people(IdentityCommand::Change(user, change))).await
     }
 
-    /// Sets up the sale, and returns the number of account groups and the showtime. During an upgrade, waits for the
-    /// cluster to reach the `Level` that supports accounts.
+    /// Sets up the sale, and returns the number of account groups and the showtime.
     async fn open(&self, catalogue: &SaleCatalogue, dice: &mut Dice) -> Option<(u32, ShowtimeId)> {
         let staff = |command| self.directory(DirectoryCommand::Staff(Box::new(command)));
         let Outcome::Stored { version: groups } = staff(StaffCommand::FixAccountGroups).await? else { return None };

@@ -59,7 +59,6 @@ pub(super) async fn run(
 
 async fn cancel_and_refund(client: &Client, showtime: ShowtimeId, orders: Vec<OrderId>, dice: &mut Dice) {
     let cancel = ShardCommand::CancelShowtime(CancelShowtime { showtime, reason: "a storm".to_owned() });
-    // A group at an older level refuses the cancellation.
     if matches!(client.shard(showtime.group(), cancel).await, Some(Ok(_))) {
         for id in orders {
             refund_order(client, id, dice).await;

@@ -24,7 +24,7 @@ const FIRST_SPARE: usize = 10;
 /// The entry window ends within this time.
 const WINDOW_MAX: Duration = Duration::from_millis(1_500);
 
-/// Returns the orders that were placed, or `None` if the group did not confirm the changes, as below level 5.
+/// Returns the orders that were placed, or `None` if the group did not confirm the changes.
 pub(super) async fn run(client: &Client, showtime: ShowtimeId, dice: &mut Dice) -> Option<Vec<OrderId>> {
     let group = showtime.group();
     let ShardAnswer::Showtime(Some(view)) = client.read(group, ShardQuery::Showtime(showtime), true).await? else {
@@ -71,7 +71,7 @@ pub(super) async fn run(client: &Client, showtime: ShowtimeId, dice: &mut Dice) 
     Some(orders)
 }
 
-/// Creates a sale that replaces `old`. `None` unless it is in the same group, as from level 6.
+/// Creates a sale that replaces `old`. `None` unless it is in the same group.
 pub(super) async fn replace(
     client: &Client,
     old: ShowtimeId,

@@ -51,7 +51,7 @@ struct Tour {
     has_ballot: bool,
 }
 
-/// Sells one tour in some runs. Below level 6, the cluster refuses it.
+/// Sells one tour in some runs.
 pub(crate) async fn sell_tour(client: Client, shop: Shop, mut dice: Dice) {
     settle_all(&client, &shop, &mut dice).await;
     if shop.tour.is_none() && !dice.percent(SHARE) {

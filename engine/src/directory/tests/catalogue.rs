@@ -25,39 +25,39 @@ fn organisations_are_created_and_renamed() {
 #[test]
 fn showtimes_keep_their_layout_version() {
     check_bounds(expect![[r#"
-        0s groups 1                                  => done
-        0s build org1                                => refused: there is no such organisation
-        0s found Opera                               => org1
-        0s build org1 name=x*0                       => refused: name is out of bounds: 0 bytes are not between 1 and 200
-        0s build org1 city=x*201                     => refused: city is out of bounds: 201 bytes are not between 0 and 200
-        0s build org1 country=x*201                  => refused: country is out of bounds: 201 bytes are not between 0 and 200
-        0s build org1 map=none                       => refused: plan is out of bounds: there are no seats and no areas
-        0s build org1 name=Hall city=Linz country=AT => venue1 map 1
-        0s announce org1 title=Aida                  => event1 v1
-        0s schedule event1 venue1 price=100          => g1/1 of event1 in venue1 as of 1, secret 1, provisioning v1
-        0s rebuild venue1 map=hall                   => v1
-        0s rebuild venue1 map=hall5 version=1        => v2
-        0s rebuild venue1 name=Old version=1         => refused: version mismatch: the current version is 2, not 1
-        0s rebuild venue1 name=Great version=2       => v3
-        0s rebuild venue1 name=x*0                   => refused: name is out of bounds: 0 bytes are not between 1 and 200
-        0s rebuild venue1 map=none                   => refused: plan is out of bounds: there are no seats and no areas
-        0s rebuild venue9 name=Old                   => refused: there is no such venue
-        0s show venue1                               => venue1 of org1 Great|Linz|AT map 2, 2 areas, v3
-        0s show map venue1 version=1                 => 1 areas
-        0s show map venue1 version=2                 => 2 areas
-        0s show map venue1 version=3                 => none
-        0s show g1/1                                 => g1/1 of event1 in venue1 as of 1, secret 1, provisioning v1
-        0s schedule event1 venue1 price=100 map=1    => refused: version mismatch: the current version is 2, not 1
-        0s schedule event1 venue1 price=100 map=2    => g1/2 of event1 in venue1 as of 2, secret 1, provisioning v1
-        0s rebuild venue1 map=hall6                  => v4
-        0s rebuild venue1 map=hall7                  => v5
-        0s rebuild venue1 map=hall8                  => refused: versions of the seat map are at their limit
-        0s rebuild venue1 map=hall8 name=Small       => refused: versions of the seat map are at their limit
-        0s show venue1                               => venue1 of org1 Great|Linz|AT map 4, 2 areas, v5
-        0s restart                                   => restarted
-        0s show map venue1 version=3                 => 2 areas
-        0s repeat 6 build org1 name={}               => refused: venues are at their limit
-        0s show facts                                => groups.changed organisations.created venues.created events.created showtimes.scheduled venues.updated venues.updated showtimes.scheduled venues.updated venues.updated venues.created venues.created venues.created venues.created venues.created
+        0s groups 1                                               => done
+        0s build org1                                             => refused: there is no such organisation
+        0s found Opera                                            => org1
+        0s build org1 name=x*0                                    => refused: name is out of bounds: 0 characters are not between 1 and 200
+        0s build org1 city=x*201                                  => refused: city is out of bounds: 201 characters are not between 0 and 200
+        0s build org1 country=x*201                               => refused: country is out of bounds: 201 characters are not between 0 and 200
+        0s build org1 map=none                                    => refused: plan is out of bounds: there are no seats and no areas
+        0s build org1 name=Hall city=Linz country=AT              => venue1 map 1
+        0s announce org1 title=Aida                               => event1 v1
+        0s schedule event1 venue1 price=100                       => g1/1 of event1 in venue1 as of 1, secret 1, provisioning v1
+        0s rebuild venue1 map=hall                                => v1
+        0s rebuild venue1 map=hall5 version=1                     => v2
+        0s rebuild venue1 name=Old version=1                      => refused: version mismatch: the current version is 2, not 1
+        0s rebuild venue1 name=Great version=2                    => v3
+        0s rebuild venue1 name=x*0                                => refused: name is out of bounds: 0 characters are not between 1 and 200
+        0s rebuild venue1 map=none                                => refused: plan is out of bounds: there are no seats and no areas
+        0s rebuild venue9 name=Old                                => refused: there is no such venue
+        0s show venue1                                            => venue1 of org1 Great|Linz|AT map 2, 2 areas, v3
+        0s show map venue1 version=1                              => 1 areas
+        0s show map venue1 version=2                              => 2 areas
+        0s show map venue1 version=3                              => none
+        0s show g1/1                                              => g1/1 of event1 in venue1 as of 1, secret 1, provisioning v1
+        0s schedule event1 venue1 price=100 map=1                 => refused: version mismatch: the current version is 2, not 1
+        0s schedule event1 venue1 price=100 map=2 starts=1100000s => g1/2 of event1 in venue1 as of 2, secret 1, provisioning v1
+        0s rebuild venue1 map=hall6                               => v4
+        0s rebuild venue1 map=hall7                               => v5
+        0s rebuild venue1 map=hall8                               => refused: versions of the seat map are at their limit
+        0s rebuild venue1 map=hall8 name=Small                    => refused: versions of the seat map are at their limit
+        0s show venue1                                            => venue1 of org1 Great|Linz|AT map 4, 2 areas, v5
+        0s restart                                                => restarted
+        0s show map venue1 version=3                              => 2 areas
+        0s repeat 6 build org1 name={}                            => refused: venues are at their limit
+        0s show facts                                             => groups.changed organisations.created venues.created events.created showtimes.scheduled venues.updated venues.updated showtimes.scheduled venues.updated venues.updated venues.created venues.created venues.created venues.created venues.created
     "#]]);
 }
 
@@ -88,9 +88,9 @@ fn events_are_searched_updated_and_deleted() {
         0s announce org1 title=Aida                                        => refused: there is no such organisation
         0s found Opera                                                     => org1
         0s found Theatre                                                   => org2
-        0s announce org1 title=x*0                                         => refused: title is out of bounds: 0 bytes are not between 1 and 300
-        0s announce org1 title=Aida description=x*20001                    => refused: description is out of bounds: 20001 bytes are not between 0 and 20000
-        0s announce org1 title=Aida performer=x*201                        => refused: performers is out of bounds: 201 bytes are not between 1 and 200
+        0s announce org1 title=x*0                                         => refused: title is out of bounds: 0 characters are not between 1 and 300
+        0s announce org1 title=Aida description=x*20001                    => refused: description is out of bounds: 20001 characters are not between 0 and 20000
+        0s announce org1 title=Aida performer=x*201                        => refused: performers is out of bounds: 201 characters are not between 1 and 200
         0s announce org1 title=Aida city=Linz category=opera               => event1 v1
         0s announce org1 title=Tosca city=Graz performer=Ann performer=Bob => event2 v1
         0s announce org2 title=Norma city=LINZ description=Druids          => event3 v1
@@ -114,7 +114,7 @@ fn events_are_searched_updated_and_deleted() {
         0s edit event2 title=Turandot version=1                            => event2 v2
         0s edit event2 title=Aida version=1                                => refused: version mismatch: the current version is 2, not 1
         0s edit event2 title=Turandot                                      => event2 v2
-        0s edit event2 title=x*301                                         => refused: title is out of bounds: 301 bytes are not between 1 and 300
+        0s edit event2 title=x*301                                         => refused: title is out of bounds: 301 characters are not between 1 and 300
         0s edit event9 title=Aida                                          => refused: there is no such event
         0s show event2                                                     => event2 Turandot|||Graz|Ann+Bob v2
         0s delete event1                                                   => refused: the resource is still in use
@@ -130,43 +130,43 @@ fn events_are_searched_updated_and_deleted() {
 #[test]
 fn showtimes_go_to_the_least_loaded_group() {
     check_bounds(expect![[r#"
-        0s found Opera                                => org1
-        0s announce org1 title=Aida                   => event1 v1
-        0s schedule event2 venue1 price=100           => refused: there is no such venue
-        0s build org1                                 => venue1 map 1
-        0s schedule event2 venue1 price=100           => refused: there is no such event
-        0s schedule event1 venue1 price=100           => refused: no group is available to host the showtime
-        0s groups 2                                   => done
-        0s schedule event1 venue1 price=-1            => refused: prices is out of bounds: -1 is not between 0 and 1000000000000
-        0s schedule event1 venue1 price=1 price=2     => refused: prices is out of bounds: 2 prices for 1 categories
-        0s schedule event1 venue1 price=100 rate=0    => refused: admission.ratePerMinute is out of bounds: 0 is not between 1 and 60000000
-        0s found Theatre                              => org2
-        0s announce org2 title=Faust                  => event2 v1
-        0s schedule event2 venue1 price=100           => refused: there is no such venue
-        0s schedule event1 venue1 price=100 starts=9s => g1/1 of event1 in venue1 as of 1, secret 1, provisioning v1
-        0s schedule event1 venue1 price=100           => g2/2 of event1 in venue1 as of 1, secret 1, provisioning v1
-        0s schedule event1 venue1 price=100           => g1/3 of event1 in venue1 as of 1, secret 1, provisioning v1
-        0s schedule event1 venue1 price=100           => g2/4 of event1 in venue1 as of 1, secret 1, provisioning v1
-        0s schedule event1 venue1 price=100           => g1/5 of event1 in venue1 as of 1, secret 1, provisioning v1
-        0s groups 3                                   => done
-        0s schedule event1 venue1 price=100           => g3/6 of event1 in venue1 as of 1, secret 1, provisioning v1
-        0s show groups                                => g1 has 3; g2 has 2; g3 has 1
-        0s archive g1/1                               => refused: the resource is still in use
-        0s archive g9/1                               => refused: there is no such showtime
-        0s activate g9/1                              => refused: there is no such showtime
-        0s activate g1/1 version=2                    => refused: version mismatch: the current version is 1, not 2
-        0s activate g1/1 version=1                    => g1/1 of event1 in venue1 as of 1, secret 1, active v2
-        0s activate g1/1                              => g1/1 of event1 in venue1 as of 1, secret 1, active v2
-        0s archive g1/1 version=1                     => refused: version mismatch: the current version is 2, not 1
-        0s archive g1/1 version=2                     => g1/1 of event1 in venue1 as of 1, secret 1, archived v3
-        0s archive g1/1                               => g1/1 of event1 in venue1 as of 1, secret 1, archived v3
-        0s show groups                                => g1 has 2; g2 has 2; g3 has 1
-        0s show provisioning                          => g1/3 of event1 in venue1 as of 1, secret 1, provisioning v1; g1/5 of event1 in venue1 as of 1, secret 1, provisioning v1; g2/2 of event1 in venue1 as of 1, secret 1, provisioning v1; g2/4 of event1 in venue1 as of 1, secret 1, provisioning v1; g3/6 of event1 in venue1 as of 1, secret 1, provisioning v1
-        0s show showtimes event1                      => g1/3 of event1 in venue1 as of 1, secret 1, provisioning v1; g1/5 of event1 in venue1 as of 1, secret 1, provisioning v1; g2/2 of event1 in venue1 as of 1, secret 1, provisioning v1; g2/4 of event1 in venue1 as of 1, secret 1, provisioning v1; g3/6 of event1 in venue1 as of 1, secret 1, provisioning v1; g1/1 of event1 in venue1 as of 1, secret 1, archived v3
-        0s schedule event1 venue1 price=100           => g3/7 of event1 in venue1 as of 1, secret 1, provisioning v1
-        0s repeat 5 schedule event1 venue1 price=100  => g2/12 of event1 in venue1 as of 1, secret 1, provisioning v1
-        0s schedule event1 venue1 price=100           => refused: showtimes are at their limit
-        0s show facts                                 => organisations.created events.created venues.created groups.changed organisations.created events.created showtimes.scheduled showtimes.scheduled showtimes.scheduled showtimes.scheduled showtimes.scheduled groups.changed showtimes.scheduled showtimes.activated showtimes.archived showtimes.scheduled showtimes.scheduled showtimes.scheduled showtimes.scheduled showtimes.scheduled showtimes.scheduled
+        0s found Opera                                                 => org1
+        0s announce org1 title=Aida                                    => event1 v1
+        0s schedule event2 venue1 price=100                            => refused: there is no such venue
+        0s build org1                                                  => venue1 map 1
+        0s schedule event2 venue1 price=100                            => refused: there is no such event
+        0s schedule event1 venue1 price=100                            => refused: no group is available to host the showtime
+        0s groups 2                                                    => done
+        0s schedule event1 venue1 price=-1                             => refused: prices is out of bounds: -1 is not between 0 and 1000000000000
+        0s schedule event1 venue1 price=1 price=2                      => refused: prices is out of bounds: 2 prices for 1 categories
+        0s schedule event1 venue1 price=100 rate=0                     => refused: admission.ratePerMinute is out of bounds: 0 is not between 1 and 60000000
+        0s found Theatre                                               => org2
+        0s announce org2 title=Faust                                   => event2 v1
+        0s schedule event2 venue1 price=100                            => refused: there is no such venue
+        0s schedule event1 venue1 price=100 starts=9s                  => g1/1 of event1 in venue1 as of 1, secret 1, provisioning v1
+        0s schedule event1 venue1 price=100                            => g2/2 of event1 in venue1 as of 1, secret 1, provisioning v1
+        0s schedule event1 venue1 price=100 starts=1200000s            => g1/3 of event1 in venue1 as of 1, secret 1, provisioning v1
+        0s schedule event1 venue1 price=100 starts=1300000s            => g2/4 of event1 in venue1 as of 1, secret 1, provisioning v1
+        0s schedule event1 venue1 price=100 starts=1400000s            => g1/5 of event1 in venue1 as of 1, secret 1, provisioning v1
+        0s groups 3                                                    => done
+        0s schedule event1 venue1 price=100 starts=1500000s            => g3/6 of event1 in venue1 as of 1, secret 1, provisioning v1
+        0s show groups                                                 => g1 has 3; g2 has 2; g3 has 1
+        0s archive g1/1                                                => refused: the resource is still in use
+        0s archive g9/1                                                => refused: there is no such showtime
+        0s activate g9/1                                               => refused: there is no such showtime
+        0s activate g1/1 version=2                                     => refused: version mismatch: the current version is 1, not 2
+        0s activate g1/1 version=1                                     => g1/1 of event1 in venue1 as of 1, secret 1, active v2
+        0s activate g1/1                                               => g1/1 of event1 in venue1 as of 1, secret 1, active v2
+        0s archive g1/1 version=1                                      => refused: version mismatch: the current version is 2, not 1
+        0s archive g1/1 version=2                                      => g1/1 of event1 in venue1 as of 1, secret 1, archived v3
+        0s archive g1/1                                                => g1/1 of event1 in venue1 as of 1, secret 1, archived v3
+        0s show groups                                                 => g1 has 2; g2 has 2; g3 has 1
+        0s show provisioning                                           => g1/3 of event1 in venue1 as of 1, secret 1, provisioning v1; g1/5 of event1 in venue1 as of 1, secret 1, provisioning v1; g2/2 of event1 in venue1 as of 1, secret 1, provisioning v1; g2/4 of event1 in venue1 as of 1, secret 1, provisioning v1; g3/6 of event1 in venue1 as of 1, secret 1, provisioning v1
+        0s show showtimes event1                                       => g2/2 of event1 in venue1 as of 1, secret 1, provisioning v1; g1/1 of event1 in venue1 as of 1, secret 1, archived v3; g1/3 of event1 in venue1 as of 1, secret 1, provisioning v1; g2/4 of event1 in venue1 as of 1, secret 1, provisioning v1; g1/5 of event1 in venue1 as of 1, secret 1, provisioning v1; g3/6 of event1 in venue1 as of 1, secret 1, provisioning v1
+        0s schedule event1 venue1 price=100 starts=1600000s            => g3/7 of event1 in venue1 as of 1, secret 1, provisioning v1
+        0s repeat 5 schedule event1 venue1 price=100 starts={}1700000s => g2/12 of event1 in venue1 as of 1, secret 1, provisioning v1
+        0s schedule event1 venue1 price=100 starts=1800000s            => refused: showtimes are at their limit
+        0s show facts                                                  => organisations.created events.created venues.created groups.changed organisations.created events.created showtimes.scheduled showtimes.scheduled showtimes.scheduled showtimes.scheduled showtimes.scheduled groups.changed showtimes.scheduled showtimes.activated showtimes.archived showtimes.scheduled showtimes.scheduled showtimes.scheduled showtimes.scheduled showtimes.scheduled showtimes.scheduled
     "#]]);
 }
 
@@ -187,18 +187,18 @@ fn retried_scheduling_keeps_the_first_secret() {
 #[test]
 fn showtimes_are_limited_per_group() {
     check_bounds(expect![[r#"
-        0s found Theatre                             => org1
-        0s build org1 seats=2                        => venue1 map 1
-        0s announce org1 title=Faust                 => event1 v1
-        0s groups 1                                  => done
-        0s repeat 7 schedule event1 venue1 price=100 => g1/7 of event1 in venue1 as of 1, secret 1, provisioning v1
-        0s activate g1/1                             => g1/1 of event1 in venue1 as of 1, secret 1, active v2
-        0s archive g1/1                              => g1/1 of event1 in venue1 as of 1, secret 1, archived v3
-        0s schedule event1 venue1 price=100          => refused: showtimes of all groups are at their limit
-        0s groups 2                                  => done
-        0s schedule event1 venue1 price=100          => g2/8 of event1 in venue1 as of 1, secret 1, provisioning v1
-        0s repeat 4 schedule event1 venue1 price=100 => g2/12 of event1 in venue1 as of 1, secret 1, provisioning v1
-        0s schedule event1 venue1 price=100          => refused: showtimes are at their limit
-        0s show groups                               => g1 has 6; g2 has 5
+        0s found Theatre                                               => org1
+        0s build org1 seats=2                                          => venue1 map 1
+        0s announce org1 title=Faust                                   => event1 v1
+        0s groups 1                                                    => done
+        0s repeat 7 schedule event1 venue1 price=100 starts={}1900000s => g1/7 of event1 in venue1 as of 1, secret 1, provisioning v1
+        0s activate g1/1                                               => g1/1 of event1 in venue1 as of 1, secret 1, active v2
+        0s archive g1/1                                                => g1/1 of event1 in venue1 as of 1, secret 1, archived v3
+        0s schedule event1 venue1 price=100 starts=2000000s            => refused: showtimes of all groups are at their limit
+        0s groups 2                                                    => done
+        0s schedule event1 venue1 price=100 starts=2100000s            => g2/8 of event1 in venue1 as of 1, secret 1, provisioning v1
+        0s repeat 4 schedule event1 venue1 price=100 starts={}2200000s => g2/12 of event1 in venue1 as of 1, secret 1, provisioning v1
+        0s schedule event1 venue1 price=100 starts=2300000s            => refused: showtimes are at their limit
+        0s show groups                                                 => g1 has 6; g2 has 5
     "#]]);
 }

@@ -112,22 +112,22 @@ fn concurrent_removal_keeps_a_required_node() {
 #[test]
 fn restore_clears_nodes_and_never_reuses_ids() {
     check(expect![[r#"
-        0s groups 1                         => done
-        0s found Opera                      => org1
-        0s build org1                       => venue1 map 1
-        0s announce org1 title=Aida         => event1 v1
-        0s register n1                      => v1
-        0s place g1 n1                      => v1
-        0s schedule event1 venue1 price=100 => g1/1 of event1 in venue1 as of 1, secret 1, provisioning v1
-        0s refound 7                        => another cluster
-        0s show nodes                       => none
-        0s show placements                  => none
-        0s show g1/1                        => g1/1 of event1 in venue1 as of 1, secret 1, provisioning v1
-        0s schedule event1 venue1 price=100 => g1/8 of event1 in venue1 as of 1, secret 1, provisioning v1
-        0s refound 3                        => another cluster
-        0s schedule event1 venue1 price=100 => g1/9 of event1 in venue1 as of 1, secret 1, provisioning v1
-        0s register n1 data=2               => v1
-        0s show nodes                       => n1 at a:1 active v1
+        0s groups 1                                         => done
+        0s found Opera                                      => org1
+        0s build org1                                       => venue1 map 1
+        0s announce org1 title=Aida                         => event1 v1
+        0s register n1                                      => v1
+        0s place g1 n1                                      => v1
+        0s schedule event1 venue1 price=100                 => g1/1 of event1 in venue1 as of 1, secret 1, provisioning v1
+        0s refound 7                                        => another cluster
+        0s show nodes                                       => none
+        0s show placements                                  => none
+        0s show g1/1                                        => g1/1 of event1 in venue1 as of 1, secret 1, provisioning v1
+        0s schedule event1 venue1 price=100 starts=1100000s => g1/8 of event1 in venue1 as of 1, secret 1, provisioning v1
+        0s refound 3                                        => another cluster
+        0s schedule event1 venue1 price=100 starts=1200000s => g1/9 of event1 in venue1 as of 1, secret 1, provisioning v1
+        0s register n1 data=2                               => v1
+        0s show nodes                                       => n1 at a:1 active v1
     "#]]);
 }
 

@@ -45,30 +45,30 @@ fn overlap_or_replacement_must_be_declared() {
         0s overlap event1 venue1 price=2 starts=100000s                                                => refused: the venue has another show at that time
         0s overlap event1 venue1 price=2 starts=100000s replaces=g1/1                                  => refused: the venue has another show at that time
         0s activate g1/1                                                                               => g1/1 of event1 in venue1 as of 1, secret 1, active v2
-        0s overlap event1 venue1 price=2 starts=100000s replaces=g1/1 hours=24 key=a                   => g2/2 of event1 in venue1 as of 1, secret 1, provisioning v1
-        0s overlap event1 venue1 price=2 starts=100000s replaces=g1/1 hours=24 key=a                   => g2/2 of event1 in venue1 as of 1, secret 1, provisioning v1 (replayed)
+        0s overlap event1 venue1 price=2 starts=100000s replaces=g1/1 hours=24 key=a                   => g1/2 of event1 in venue1 as of 1, secret 1, provisioning v1
+        0s overlap event1 venue1 price=2 starts=100000s replaces=g1/1 hours=24 key=a                   => g1/2 of event1 in venue1 as of 1, secret 1, provisioning v1 (replayed)
         0s overlap event1 venue1 price=2 starts=100000s beside=g1/1 key=a                              => refused: the request id was already used with a different body
         0s show g1/1                                                                                   => g1/1 of event1 in venue1 as of 1, secret 1, archived v3
-        0s show hours g2/2                                                                             => 24 hours
-        0s show succession g1/1                                                                        => replaced none, then g2/2
-        0s show succession g2/2                                                                        => replaced g1/1, then nothing
+        0s show hours g1/2                                                                             => 24 hours
+        0s show succession g1/1                                                                        => replaced none, then g1/2
+        0s show succession g1/2                                                                        => replaced g1/1, then nothing
         0s schedule event1 venue1 price=2 starts=100000s                                               => refused: the venue has another show at that time
-        0s activate g2/2                                                                               => g2/2 of event1 in venue1 as of 1, secret 1, active v2
-        0s overlap event1 venue1 price=3 starts=100900s beside=g2/2                                    => g1/3 of event1 in venue1 as of 1, secret 1, provisioning v1
-        0s activate g1/3                                                                               => g1/3 of event1 in venue1 as of 1, secret 1, active v2
+        0s activate g1/2                                                                               => g1/2 of event1 in venue1 as of 1, secret 1, active v2
+        0s overlap event1 venue1 price=3 starts=100900s beside=g1/2                                    => g2/3 of event1 in venue1 as of 1, secret 1, provisioning v1
+        0s activate g2/3                                                                               => g2/3 of event1 in venue1 as of 1, secret 1, active v2
         0s draft org1 event1                                                                           => g1/4 v1
-        0s overlap g1/4 venue1 price=3 at=100800s at=300000s replaces=g2/2                             => refused: the venue has another show at that time
-        0s overlap g1/4 venue1 price=3 at=300000s at=100800s replaces=g2/2 replaces=g1/3 replaces=g9/9 => g1/4 of event1 in venue1 as of 1, secret 1, provisioning v1; g2/5 of event1 in venue1 as of 1, secret 1, provisioning v1
-        0s show succession g2/2                                                                        => replaced g1/1, then g2/5
-        0s show succession g1/3                                                                        => replaced none, then g2/5
+        0s overlap g1/4 venue1 price=3 at=100800s at=300000s replaces=g1/2                             => refused: the venue has another show at that time
+        0s overlap g1/4 venue1 price=3 at=300000s at=100800s replaces=g1/2 replaces=g2/3 replaces=g9/9 => g1/4 of event1 in venue1 as of 1, secret 1, provisioning v1; g1/5 of event1 in venue1 as of 1, secret 1, provisioning v1
+        0s show succession g1/2                                                                        => replaced g1/1, then g1/5
+        0s show succession g2/3                                                                        => replaced none, then g1/5
         0s show succession g1/4                                                                        => replaced none, then nothing
         0s restart                                                                                     => restarted
         0s show succession g1/4                                                                        => replaced none, then nothing
-        0s show showtimes event1                                                                       => g1/1 of event1 in venue1 as of 1, secret 1, archived v3; g2/2 of event1 in venue1 as of 1, secret 1, archived v3; g2/5 of event1 in venue1 as of 1, secret 1, provisioning v1; g1/3 of event1 in venue1 as of 1, secret 1, archived v3; g1/4 of event1 in venue1 as of 1, secret 1, provisioning v1
+        0s show showtimes event1                                                                       => g1/1 of event1 in venue1 as of 1, secret 1, archived v3; g1/2 of event1 in venue1 as of 1, secret 1, archived v3; g1/5 of event1 in venue1 as of 1, secret 1, provisioning v1; g2/3 of event1 in venue1 as of 1, secret 1, archived v3; g1/4 of event1 in venue1 as of 1, secret 1, provisioning v1
         0s rebuild venue1 map=hall5                                                                    => v2
-        0s activate g2/5                                                                               => g2/5 of event1 in venue1 as of 1, secret 1, active v2
-        0s overlap event1 venue1 price=1 starts=100800s replaces=g2/5                                  => refused: the venue has another show at that time
-        0s overlap event1 venue1 price=1 starts=100800s beside=g2/5                                    => g1/6 of event1 in venue1 as of 2, secret 1, provisioning v1
+        0s activate g1/5                                                                               => g1/5 of event1 in venue1 as of 1, secret 1, active v2
+        0s overlap event1 venue1 price=1 starts=100800s replaces=g1/5                                  => refused: the venue has another show at that time
+        0s overlap event1 venue1 price=1 starts=100800s beside=g1/5                                    => g2/6 of event1 in venue1 as of 2, secret 1, provisioning v1
         0s show facts                                                                                  => organisations.created groups.changed venues.created events.created showtimes.scheduled showtimes.activated showtimes.scheduled showtimes.archived showtimes.activated showtimes.scheduled showtimes.activated showtimes.scheduled showtimes.scheduled showtimes.archived showtimes.archived venues.updated showtimes.activated showtimes.scheduled
     "#]]);
 }
@@ -76,15 +76,15 @@ fn overlap_or_replacement_must_be_declared() {
 #[test]
 fn overlapping_showtime_is_validated_as_usual() {
     check_bounds(expect![[r#"
-        0s found Opera                             => org1
-        0s build org1                              => venue1 map 1
-        0s overlap event1 venue9 price=1           => refused: there is no such venue
-        0s overlap event1 venue1 price=1           => refused: there is no such event
-        0s announce org1 title=Aida                => event1 v1
-        0s overlap event1 venue1 price=1           => refused: no group is available to host the showtime
-        0s groups 2                                => done
-        0s overlap event1 venue1 price=1 map=2     => refused: version mismatch: the current version is 1, not 2
-        0s overlap g1/9 venue1 price=1 at=5s       => refused: there is no such showtime
-        0s repeat 13 overlap event1 venue1 price=1 => refused: showtimes are at their limit
+        0s found Opera                                             => org1
+        0s build org1                                              => venue1 map 1
+        0s overlap event1 venue9 price=1                           => refused: there is no such venue
+        0s overlap event1 venue1 price=1                           => refused: there is no such event
+        0s announce org1 title=Aida                                => event1 v1
+        0s overlap event1 venue1 price=1                           => refused: no group is available to host the showtime
+        0s groups 2                                                => done
+        0s overlap event1 venue1 price=1 map=2                     => refused: version mismatch: the current version is 1, not 2
+        0s overlap g1/9 venue1 price=1 at=5s                       => refused: there is no such showtime
+        0s repeat 13 overlap event1 venue1 price=1 starts={}00000s => refused: showtimes are at their limit
     "#]]);
 }

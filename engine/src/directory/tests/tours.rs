@@ -26,18 +26,18 @@ fn dates_stay_in_the_group_of_their_tour() {
 #[test]
 fn refusals_name_their_cause() {
     check_bounds(expect![[r#"
-        0s found Opera                          => org1
-        0s build org1                           => venue1 map 1
-        0s tour event1                          => refused: there is no such event
-        0s date event1 venue9 price=1           => refused: there is no such venue
-        0s date event1 venue1 price=1           => refused: there is no such event
-        0s announce org1 title=Aida             => event1 v1
-        0s tour event1                          => refused: no group is available to host the showtime
-        0s date event1 venue1 price=1           => refused: no group is available to host the showtime
-        0s groups 2                             => done
-        0s date event1 venue1 price=1 map=2     => refused: version mismatch: the current version is 1, not 2
-        0s date g1/9 venue1 price=1 at=5s       => refused: there is no such showtime
-        0s repeat 13 date event1 venue1 price=1 => refused: showtimes are at their limit
-        0s tour event1                          => refused: showtimes are at their limit
+        0s found Opera                                            => org1
+        0s build org1                                             => venue1 map 1
+        0s tour event1                                            => refused: there is no such event
+        0s date event1 venue9 price=1                             => refused: there is no such venue
+        0s date event1 venue1 price=1                             => refused: there is no such event
+        0s announce org1 title=Aida                               => event1 v1
+        0s tour event1                                            => refused: no group is available to host the showtime
+        0s date event1 venue1 price=1                             => refused: no group is available to host the showtime
+        0s groups 2                                               => done
+        0s date event1 venue1 price=1 map=2                       => refused: version mismatch: the current version is 1, not 2
+        0s date g1/9 venue1 price=1 at=5s                         => refused: there is no such showtime
+        0s repeat 13 date event1 venue1 price=1 starts={}1100000s => refused: showtimes are at their limit
+        0s tour event1                                            => refused: showtimes are at their limit
     "#]]);
 }

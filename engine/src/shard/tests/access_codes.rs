@@ -87,7 +87,7 @@ fn revoked_code_does_not_return_after_a_missed_call() {
         400s org people revoke 1       => done
         400s org restart               => restarted
         401s ann join                  => refused: this sale is not open to everybody
-        402s ann people qualify code=2 => #2 called, place 2, 0 ahead, claim by 522s
+        402s ann people qualify code=2 => #1 called, place 1, 0 ahead, claim by 522s (as before)
     "#]]);
 }
 

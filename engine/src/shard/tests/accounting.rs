@@ -71,7 +71,7 @@ fn reversal_after_a_surcharge_keeps_the_seats() {
         1s org reverse o1 p1 900s            => o1 pendingPayment until 900s: A1, 5000, captured 2000, due 2000
         1s org settle o1 cash p3 5000        => refused: the amount has changed to 3000 EUR
         1s org settle o1 cash p3 3000        => o1 completed: A1, 5000, captured 5000
-        1s org ask counter o1                => Exchange Tender(Cash) 2000 x0, Sale Tender(Cash) 3000 x0
+        1s org ask counter o1                => Exchange Tender(Cash) 2000 x0, Sale Tender(Cash) 3000 x0, voidable until 1801s
         1s org ask receipts o1               => R-7-1-00001: 3000 with 479 at 19000; R-7-1-00002 for R-7-1-00001: -3000 with -479 at 19000; R-7-1-00003: 5000 with 798 at 19000; R-7-1-00004 for R-7-1-00003: -5000 with -798 at 19000; R-7-1-00005: 5000 with 798 at 19000
     "#]]);
 }

@@ -19,12 +19,12 @@ fn buyers_are_called_in_join_order_up_to_capacity() {
         2s cat show ticket                => #3 called, place 3, 0 ahead, claim by 122s
         2s cat claim                      => #3 shopping until 602s, place 3, 0 ahead
         2s dan show ticket                => #4 waiting, place 4, 1 ahead, eta 1s
-        2s ann join                       => #1 left, place 1, 0 ahead (as before)
-        120s bob show ticket              => #2 called, place 2, 0 ahead, claim by 121s
-        120s dan show ticket              => #4 waiting, place 4, 1 ahead, eta 60s
+        2s ann join                       => #5 waiting, place 5, 2 ahead, eta 2s
+        120s bob show ticket              => #2 called, place 2, 0 ahead, claim by 120020ms
+        120s dan show ticket              => #4 waiting, place 4, 1 ahead, eta 180s
         121s bob claim                    => refused: the queue ticket is no longer valid
-        121s dan show line                => open, 4 joined, 0 entrants, cursor 4, 2 active
-        121s dan show events              => showtimes.created queue.opened queue.joined queue.admitted queue.joined queue.joined queue.joined queue.admitted queue.claimed queue.left queue.admitted queue.claimed queue.unclaimed queue.admitted
+        121s dan show line                => open, 5 joined, 0 entrants, cursor 4, 2 active
+        121s dan show events              => showtimes.created queue.opened queue.joined queue.admitted queue.joined queue.joined queue.joined queue.admitted queue.claimed queue.left queue.admitted queue.claimed queue.joined queue.unclaimed queue.admitted
     "#]]);
 }
 
@@ -68,14 +68,15 @@ fn holds_survive_session_expiry() {
         0s bob join                         => #2 waiting, place 2, 1 ahead, eta 1s
         0s ann claim                        => #1 shopping until 60s, place 1, 0 ahead
         30s ann hold A1                     => h1 of ann: A1, 5000 until 330s
-        60s ann hold A2                     => refused: the ticket has not been admitted
-        60s ann show ticket                 => #1 expired, place 1, 0 ahead
-        60s bob show ticket                 => #2 called, place 2, 0 ahead, claim by 180s
-        60s ann show h1                     => h1 of ann: A1, 5000 until 330s
-        60s ann order h1                    => o1 pendingPayment until 660s: A1, 5000
-        61s ann pay o1 p1 ok 5000           => o1 completed: A1, 5000, captured 5000
-        61s ann show ticket                 => #1 expired, place 1, 0 ahead
-        61s ann show events                 => showtimes.created queue.opened queue.joined queue.admitted queue.joined queue.claimed inventory.hold.created queue.expired queue.admitted orders.created payments.succeeded inventory.seats.purchased orders.completed
+        60s ann show ticket                 => #1 shopping until 180s, place 1, 0 ahead
+        180s ann hold A2                    => refused: the ticket has not been admitted
+        180s ann show ticket                => #1 expired, place 1, 0 ahead
+        180s bob show ticket                => #2 called, place 2, 0 ahead, claim by 300s
+        180s ann show h1                    => h1 of ann: A1, 5000 until 330s
+        180s ann order h1                   => o1 pendingPayment until 780s: A1, 5000
+        181s ann pay o1 p1 ok 5000          => o1 completed: A1, 5000, captured 5000
+        181s ann show ticket                => #1 expired, place 1, 0 ahead
+        181s ann show events                => showtimes.created queue.opened queue.joined queue.admitted queue.joined queue.claimed inventory.hold.created queue.extended queue.expired queue.admitted orders.created payments.succeeded inventory.seats.purchased orders.completed
     "#]]);
 }
 
@@ -90,15 +91,15 @@ fn expired_session_with_a_purchase_is_marked_done() {
         1s ann hold A2                      => h2 of ann: A2, 5000 until 301s
         1s ann order h1                     => o1 pendingPayment until 601s: A1, 5000
         1s ann pay o1 p1 ok 5000            => o1 completed: A1, 5000, captured 5000
-        59s ann show ticket                 => #1 shopping until 60s, place 1, 0 ahead
-        60s ann show ticket                 => #1 done, place 1, 0 ahead
-        60s bob show ticket                 => #2 called, place 2, 0 ahead, claim by 180s
-        60s ann show h2                     => h2 of ann: A2, 5000 until 301s
-        60s ann hold A3                     => refused: the ticket has not been admitted
-        61s ann release h2                  => done
-        61s ann show ticket                 => #1 done, place 1, 0 ahead
-        61s org show report                 => revenue 5000, captured 5000, due 0, refunded 0, 0 holds, orders: 1 completed
-        61s ann show events                 => showtimes.created queue.opened queue.joined queue.admitted queue.joined queue.claimed inventory.hold.created inventory.hold.created orders.created payments.succeeded inventory.seats.purchased orders.completed queue.done queue.admitted inventory.hold.released
+        179s ann show ticket                => #1 shopping until 180s, place 1, 0 ahead
+        180s ann show ticket                => #1 done, place 1, 0 ahead
+        180s bob show ticket                => #2 called, place 2, 0 ahead, claim by 300s
+        180s ann show h2                    => h2 of ann: A2, 5000 until 301s
+        180s ann hold A3                    => refused: the ticket has not been admitted
+        181s ann release h2                 => done
+        181s ann show ticket                => #1 done, place 1, 0 ahead
+        181s org show report                => revenue 5000, captured 5000, due 0, refunded 0, 0 holds, orders: 1 completed
+        181s ann show events                => showtimes.created queue.opened queue.joined queue.admitted queue.joined queue.claimed inventory.hold.created inventory.hold.created orders.created payments.succeeded inventory.seats.purchased orders.completed queue.extended queue.done queue.admitted inventory.hold.released
     "#]]);
 }
 
@@ -201,7 +202,7 @@ fn late_payment_that_rebooks_ends_admission() {
         1s bob claim                                                           => #2 shopping until 601s, place 2, 0 ahead
         1s bob waitlist 1 category=front                                       => w1 with 0 ahead
         2s ann release h1                                                      => done
-        2s bob order h2                                                        => o1 pendingPayment until 12s: A4, 5000
+        2s bob order h2                                                        => o1 pendingPayment until 302s: A4, 5000
         14s bob pay o1 p1 ok 5000                                              => o1 completed: A4, 5000, captured 5000
         14s bob show ticket                                                    => #2 shopping until 601s, place 2, 0 ahead
     "#]]);
@@ -282,7 +283,7 @@ fn admission_ends_with_the_last_hold_after_a_purchase() {
         0s ann hold A2                       => h2 of ann: A2, 5000 until 300s
         1s ann order h1                      => o1 pendingPayment until 601s: A1, 5000
         1s ann pay o1 p1 ok 5000             => o1 completed: A1, 5000, captured 5000
-        100s ann show ticket                 => #1 done, place 1, 0 ahead
+        100s ann show ticket                 => #1 shopping until 300s, place 1, 0 ahead
         101s ann release h2                  => done
         101s ann show ticket                 => #1 done, place 1, 0 ahead
     "#]]);
@@ -297,7 +298,7 @@ fn leaving_frees_the_slot_and_the_holds() {
         0s cat join             => #3 waiting, place 3, 2 ahead, eta 1s
         0s bob leave            => done
         0s bob leave            => done
-        0s bob join             => #2 left, place 2, 1 ahead (as before)
+        0s bob join             => #4 waiting, place 4, 2 ahead, eta 1s
         1s ann claim            => #1 shopping until 601s, place 1, 0 ahead
         1s ann hold A1 A2       => h1 of ann: A1 A2, 10000 until 301s
         1s ann hold A3          => h2 of ann: A3, 5000 until 301s
@@ -305,7 +306,7 @@ fn leaving_frees_the_slot_and_the_holds() {
         2s ann leave            => done
         2s ann show seats       => A ..h..... B ........ floor 0 held 0 sold of 10
         2s cat show ticket      => #3 called, place 3, 0 ahead, claim by 122s
-        2s cat show line        => open, 3 joined, 0 entrants, cursor 3, 1 active
+        2s cat show line        => open, 4 joined, 0 entrants, cursor 3, 1 active
     "#]]);
 }
 
@@ -329,7 +330,7 @@ fn pausing_stops_calls_but_not_shoppers() {
         4s org close            => done
         4s org resume           => refused: the queue is closed
         4s bob claim            => refused: the queue is closed
-        4s bob join             => #2 called, place 2, 0 ahead, claim by 123s (as before)
+        4s bob join             => #2 closed (as before)
         4s eve join             => refused: the queue is closed
         4s org show events      => showtimes.created queue.opened queue.joined queue.admitted queue.joined queue.paused queue.claimed inventory.hold.created queue.left inventory.hold.released queue.joined queue.resumed queue.admitted queue.closed
     "#]]);
@@ -350,7 +351,7 @@ fn schedule_follows_log_time() {
         35s cat join                                       => refused: the queue is closed
         35s org show line                                  => closed, 2 joined, 1 entrants, cursor 2, 2 active
         35s org update closes=50s                          => refused: closesAt is out of bounds: it is too late to change it
-        35s org show due                                   => due at 140s
+        35s org show due                                   => due at 1835s
     "#]]);
 }
 
@@ -471,7 +472,7 @@ fn changing_the_capacity_takes_effect_exactly() {
         3s a leave                         => done
         3s org show line                   => open, 5 joined, 0 entrants, cursor 3, 2 active
         120s org show line                 => open, 5 joined, 0 entrants, cursor 3, 2 active
-        120s org show due                  => due at 121s
+        120s org show due                  => due at 120020ms
         121s org update room=4             => updated
         121s org show line                 => open, 5 joined, 0 entrants, cursor 5, 3 active
     "#]]);
@@ -594,34 +595,32 @@ fn manually_opened_queue_can_return_to_its_schedule() {
         6s bob join                                => #2 waiting, place 2, 1 ahead, eta 1s
         6s cat join                                => #3 waiting, place 3, 2 ahead, eta 2s
         6s ann claim                               => #1 shopping until 606s, place 1, 0 ahead
+        6s ann hold A1                             => h1 of ann: A1, 5000 until 306s
         7s org await                               => done
         7s org await                               => done
-        7s org show line                           => prequeue, 3 joined, 0 entrants, cursor 2, 2 active
+        7s org show line                           => scheduled, 3 joined, 0 entrants, cursor 2, 0 active
         7s org show due                            => due at 100s
         7s org show calls                          => [2] a minute since 5s, 2 of late
         7s cat show ticket                         => #3 prequeue
-        8s dan join                                => #4 prequeue
-        8s dan claim                               => refused: the queue is prequeue
-        8s bob claim                               => #2 shopping until 608s
-        8s ann hold A1                             => h1 of ann: A1, 5000 until 308s
+        7s ann show h1                             => gone
+        8s dan join                                => refused: the queue is scheduled
+        8s bob claim                               => refused: the queue is scheduled
+        8s ann hold A1                             => refused: the queue is scheduled
         8s bob leave                               => done
-        9s cat hold A2                             => refused: the queue is prequeue
-        9s ann order h1                            => o1 pendingPayment until 609s: A1, 5000
-        9s ann pay o1 p1 ok 5000                   => o1 completed: A1, 5000, captured 5000
-        9s org show line                           => prequeue, 4 joined, 0 entrants, cursor 2, 0 active
-        100s org show line                         => open, 4 joined, 4 entrants, cursor 3, 1 active
-        100s cat show ticket                       => #3 called, place 3, 0 ahead, claim by 220s
-        100s dan show ticket                       => #4 waiting, place 4, 1 ahead, eta 1s
+        9s org show line                           => scheduled, 3 joined, 0 entrants, cursor 2, 0 active
+        100s org show line                         => open, 3 joined, 3 entrants, cursor 2, 1 active
+        100s ann show ticket                       => #1 called, place 1, 0 ahead, claim by 220s
+        100s cat show ticket                       => #3 waiting, place 3, 1 ahead, eta 1s
         100s org show calls                        => [1] a minute since 100s, 1 of late
         100s org await                             => refused: the queue is open
-        101s org show events                       => showtimes.created queue.opened queue.joined queue.admitted queue.joined queue.joined queue.claimed queue.admitted queue.prequeue.started queue.joined queue.claimed inventory.hold.created queue.left orders.created payments.succeeded inventory.seats.purchased orders.completed queue.done queue.opened queue.admitted queue.admitted
+        101s org show events                       => showtimes.created queue.opened queue.joined queue.admitted queue.joined queue.joined queue.claimed inventory.hold.created queue.admitted inventory.hold.released queue.calls.undone queue.scheduled queue.left queue.opened queue.recalled queue.admitted
     "#]]);
 }
 
 #[test]
 fn draw_is_final() {
     check(expect![[r#"
-        0s org sale draw opens=100s                   => created 1
+        0s org sale draw opens=never                  => created 1
         1s ann join                                   => #1 prequeue
         5s org open                                   => done
         6s org await                                  => refused: the queue is open
@@ -629,7 +628,7 @@ fn draw_is_final() {
         7s org open showtime=2                        => done
         7s ann hold A1 showtime=2                     => h1 of ann: A1, 5000 until 307s
         8s org await showtime=2                       => done
-        8s ann hold A2 showtime=2                     => refused: the queue is prequeue
+        8s ann hold A2 showtime=2                     => refused: the queue is scheduled
         8s ann order h1                               => o1 pendingPayment until 608s: A1, 5000
         9s org show due                               => due at 100s
     "#]]);

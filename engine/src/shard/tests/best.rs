@@ -97,7 +97,7 @@ fn unavoidable_orphan_is_allowed_in_a_channel() {
         0s ann release h1                                    => done
         0s ann hold A1 A2 A3 via=press                       => h2 of ann: A1 A2 A3, 15000 until 300s
         0s ann hold A2 A3 A4 via=press                       => refused: A2 A3 not available
-        0s org unblock B1 B2 B3                              => done
+        0s org unblock B1 B2 B3                              => unblocked camera: B1 B2 B3
         0s ann release h2                                    => done
         0s ann hold A1 A2 A3 via=press                       => refused: would leave A4 alone
     "#]]);

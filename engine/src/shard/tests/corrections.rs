@@ -55,9 +55,9 @@ fn money_that_was_paid_back_cannot_be_reversed() {
         4s org handback o1 r2 5000  => o1 completed: A2, 10000, captured 10000, refunded 5000
         5s org reverse o1 p1 900s   => refused: at most 5000 can be refunded
         6s org reverse o1 r2        => o1 completed: A2, 10000, captured 10000, due 5000
-        7s org reverse o1 p1 900s   => o1 refunded: , 10000
-        7s org show problems        => payments.reversed, payments.reversed, orders.tickets.withdrawn
-        8s bob hold A1 A2           => h2 of bob: A1 A2, 10000 until 308s
+        7s org reverse o1 p1 900s   => o1 pendingPayment until 900s: A2, 5000
+        7s org show problems        => payments.reversed, payments.reversed, orders.reopened
+        8s bob hold A1 A2           => refused: A2 not available
         8s org show ledger          => 2s transfer Payment 10000, 7s transfer Payment -10000, 4s cash Refund -5000, 6s cash Refund 5000
     "#]]);
 }

@@ -100,17 +100,17 @@ fn difference_of_an_exchange_is_paid_refunded_or_waived() {
         1s ann checkout h1 2700 code=TEN          => o1 pendingPayment until 601s: B1, 2700
         1s ann pay o1 p1 ok 2700                  => o1 completed: B1, 2700, captured 2700
         2s @1 pick A1                             => h2 of @1: A1, 5000 until 902s
-        2s @1 ask exchange o1 h2 B1               => A1 4700 (300 off); total 4700, difference 2000
-        2s @1 exchange 2000 refund p2 o1 h2 B1    => refused: the new seats cost more: take the difference or waive it
-        2s @1 exchange 1999 card p2 o1 h2 B1      => refused: the amount has changed to 2000 EUR
-        2s @1 exchange 2000 card p2 o1 h2 B1      => o1 completed: A1, 2700, captured 4700
+        2s @1 ask exchange o1 h2 B1               => A1 4500 (500 off); total 4500, difference 1800
+        2s @1 exchange 1800 refund p2 o1 h2 B1    => refused: the new seats cost more: take the difference or waive it
+        2s @1 exchange 1799 card p2 o1 h2 B1      => refused: the amount has changed to 1800 EUR
+        2s @1 exchange 1800 card p2 o1 h2 B1      => o1 completed: A1, 2700, captured 4500
         3s @1 pick floor x2                       => h3 of @1: floor x2, 2000 until 903s
-        3s @1 exchange -3000 refund p3 o1 h3 A1   => o1 completed: floor x2, 2700, captured 4700, due 3000
+        3s @1 exchange -2700 refund p3 o1 h3 A1   => o1 completed: floor x2, 2700, captured 4500, due 2700
         4s @1 pick A2                             => h4 of @1: A2, 5000 until 904s
-        4s @1 exchange 4000 waive p4 o1 h4 floor1 => o1 completed: A2 floor x1, 2700, captured 4700, due 3000
-        4s org ask prices o1                      => A1 4700 (300 off) Exchanged, A2 850 (4150 off) Valid, B1 2700 (300 off) Exchanged, floor0 850 (150 off) Valid, floor1 850 (150 off) Exchanged
-        4s org ask counter o1                     => Exchange Tender(Terminal) 2000 x0, Exchange NoPayment 0 x1, Exchange NoPayment 0 x0
-        5s org refund o1                          => o1 refundDue: , 2700, captured 4700, due 4700
+        4s @1 exchange 3600 waive p4 o1 h4 floor1 => o1 completed: A2 floor x1, 2700, captured 4500, due 2700
+        4s org ask prices o1                      => A1 4500 (500 off) Exchanged, A2 900 (4100 off) Valid, B1 2700 (300 off) Exchanged, floor0 900 (100 off) Valid, floor1 900 (100 off) Exchanged
+        4s org ask counter o1                     => Exchange Tender(Terminal) 1800 x0, Exchange NoPayment 0 x1, Exchange NoPayment 0 x0
+        5s org refund o1                          => o1 refundDue: , 2700, captured 4500, due 4500
     "#]]);
 }
 
@@ -159,7 +159,7 @@ fn exchanges_can_void_more_standing_places_than_the_area_has() {
         2s @1 pick A1                                                                 => h2 of @1: A1, 5000 until 902s
         2s @1 exchange -1000 waive p2 o1 h2 floor0 floor1 floor2 floor3 floor4 floor5 => o1 completed: A1, 6000, captured 6000
         3s @1 pick floor x5                                                           => h3 of @1: floor x5, 5000 until 903s
-        3s @1 exchange -1000 waive p3 o1 h3 A1                                        => o1 completed: floor x5, 6000, captured 6000
+        3s @1 exchange 0 waive p3 o1 h3 A1                                            => o1 completed: floor x5, 6000, captured 6000
         4s org refund o1                                                              => o1 refundDue: , 6000, captured 6000, due 6000
         4s org restart                                                                => restarted
     "#]]);
@@ -167,10 +167,10 @@ fn exchanges_can_void_more_standing_places_than_the_area_has() {
 
 #[test]
 fn counter_entries_of_an_order_are_bounded() {
-    let mut world = World { is_checked: false, ..World::new() };
+    let mut world = World { is_checked: false, ..World::at_newest_level(Bounds::PRODUCTION) };
     commands::script(
         &mut world,
-        "0s org raise 4; 0s org sale passthrough; 1s @1 pick A1 A2; 1s @1 sell h1 10000 cash; 1s org refund o1 A2; \
+        "0s org sale passthrough; 1s @1 pick A1 A2; 1s @1 sell h1 10000 cash; 1s org refund o1 A2; \
          1s @2 pick A3; 1s org repeat 99 payout o1 r10{} 1 cash",
     );
     for line in ["1s org payout o1 r2 1 cash", "1s @2 exchange 0 waive p2 o1 h2 A1"] {

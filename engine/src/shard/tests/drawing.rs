@@ -26,9 +26,9 @@ fn entrants_are_drawn_and_late_joiners_follow() {
         10s eve show receipt                                   => #5 proved by 1 hashes, place 3
         10s fay show receipt                                   => no receipt
         11s org show line                                      => open, 6 joined, 5 entrants, cursor 2, 2 active
-        14s org show line                                      => open, 6 joined, 5 entrants, cursor 3, 3 active
-        15s fay show ticket                                    => #6 waiting, place 6, 2 ahead, eta 3s
-        16s org show events                                    => showtimes.created queue.prequeue.started queue.joined queue.joined queue.joined queue.joined queue.joined queue.draw.published queue.opened queue.admitted queue.joined queue.admitted queue.admitted queue.admitted queue.admitted
+        14s org show line                                      => open, 6 joined, 5 entrants, cursor 5, 5 active
+        15s fay show ticket                                    => #6 called, place 6, 0 ahead, claim by 135s
+        16s org show events                                    => showtimes.created queue.prequeue.started queue.joined queue.joined queue.joined queue.joined queue.joined queue.draw.published queue.opened queue.admitted queue.joined queue.admitted queue.admitted queue.admitted queue.admitted queue.admitted
     "#]]);
 }
 
@@ -43,17 +43,17 @@ fn entrants_who_left_before_the_draw_are_skipped() {
         1s eve join                                             => #5 prequeue
         2s bob leave                                            => done
         2s eve leave                                            => done
-        2s eve join                                             => #5 left (as before)
-        10s org show draw                                       => 5 entrants, seed 4285edd5…
-        10s org show line                                       => open, 5 joined, 5 entrants, cursor 4, 2 active
-        10s ann show ticket                                     => #1 waiting, place 5, 1 ahead, eta 1s
-        10s bob show ticket                                     => #2 left, place 2, 0 ahead
-        10s cat show ticket                                     => #3 called, place 4, 0 ahead, claim by 130s
+        2s eve join                                             => #6 prequeue
+        10s org show draw                                       => 6 entrants, seed 7642c264…
+        10s org show line                                       => open, 6 joined, 6 entrants, cursor 2, 2 active
+        10s ann show ticket                                     => #1 waiting, place 6, 2 ahead, eta 1s
+        10s bob show ticket                                     => #2 left, place 3, 1 ahead
+        10s cat show ticket                                     => #3 waiting, place 5, 1 ahead, eta 1s
         10s dan show ticket                                     => #4 called, place 1, 0 ahead, claim by 130s
-        10s eve show ticket                                     => #5 left, place 3, 0 ahead
-        10s eve show receipt                                    => #5 proved by 1 hashes, place 3
+        10s eve show ticket                                     => #6 called, place 2, 0 ahead, claim by 130s
+        10s eve show receipt                                    => #6 proved by 2 hashes, place 2
         11s org restart                                         => restarted
-        131s org show line                                      => open, 5 joined, 5 entrants, cursor 5, 1 active
+        131s org show line                                      => open, 6 joined, 6 entrants, cursor 6, 2 active
     "#]]);
 }
 
@@ -74,7 +74,7 @@ fn draw_waits_for_its_planned_beacon() {
         13s org show line                          => open, 2 joined, 0 entrants, cursor 2, 2 active
         13s org show draw                          => 0 entrants, seed b59b7a48…
         13s ann show receipt                       => no receipt
-        13s org show events                        => showtimes.created queue.prequeue.started queue.joined queue.joined queue.draw.published queue.opened queue.admitted
+        13s org show events                        => showtimes.created queue.prequeue.started queue.entrants.fixed queue.joined queue.joined queue.draw.published queue.opened queue.admitted
     "#]]);
 }
 
@@ -118,11 +118,11 @@ fn joining_while_awaiting_the_beacon_misses_the_draw() {
         13s cat show ticket                                              => #3 waiting, place 3, 1 ahead, eta 60s
         13s dan show ticket                                              => #4 waiting, place 4, 2 ahead, eta 120s
         13s eve show ticket                                              => #5 left, place 5, 3 ahead
-        13s fay show ticket                                              => #6 waiting, place 6, 4 ahead, eta 240s
+        13s fay show ticket                                              => #6 waiting, place 6, 3 ahead, eta 180s
         13s cat show receipt                                             => #3 proved by 1 hashes, place 3
         13s dan show receipt                                             => no receipt
         13s org show place4                                              => #4 of dan
-        200s org show line                                               => open, 6 joined, 3 entrants, cursor 3, 1 active
+        200s org show line                                               => open, 6 joined, 3 entrants, cursor 6, 2 active
     "#]]);
 }
 
@@ -189,16 +189,16 @@ fn planned_beacons_can_be_queried() {
 }
 
 #[test]
-fn opening_early_freezes_the_entrant_list() {
+fn draw_does_not_open_before_its_announced_time() {
     check(expect![[r#"
-        0s org sale draw opens=100s prequeue=50s beacon=77 => created 1
-        1s org open                                        => done
-        1s org show line                                   => prequeue, 0 joined, 0 entrants, cursor 0, 0 active
-        2s ann join                                        => #1 prequeue
-        2s org open                                        => refused: the draw's randomness beacon is not available yet
-        3s org beacon 77 abc                               => done
-        3s org show line                                   => open, 1 joined, 0 entrants, cursor 1, 1 active
-        3s ann show ticket                                 => #1 called, place 1, 0 ahead, claim by 123s
+        0s org sale draw opens=100s prequeue=0s beacon=77 => created 1
+        1s org open                                       => refused: the draw was announced for a later time: to draw earlier, change the opening time
+        1s ann join                                       => #1 prequeue
+        3s org open                                       => refused: the draw was announced for a later time: to draw earlier, change the opening time
+        3s bob join                                       => #2 prequeue
+        4s org show line                                  => prequeue, 2 joined, 0 entrants, cursor 0, 0 active
+        4s ann show ticket                                => #1 prequeue
+        4s bob show ticket                                => #2 prequeue
     "#]]);
     check(expect![[r#"
         0s org sale draw opens=never beacon=77 => refused: beacon is out of bounds: a draw with planned randomness needs opensAt
@@ -214,7 +214,7 @@ fn queue_closed_before_its_draw_has_no_positions() {
         1s ann join                            => #1 prequeue
         1s bob join                            => #2 prequeue
         2s org close                           => done
-        3s ann show ticket                     => #1 waiting
+        3s ann show ticket                     => #1 closed
         3s bob claim                           => refused: the queue is closed
         3s org show place1                     => no ticket
         3s ann leave                           => done
@@ -226,7 +226,7 @@ fn queue_closed_before_its_draw_has_no_positions() {
         1s ann join                                     => #1 prequeue
         11s bob join                                    => #2 prequeue
         12s org close                                   => done
-        13s ann show ticket                             => #1 waiting
+        13s ann show ticket                             => #1 closed
         13s org beacon 7 abc                            => refused: the queue is closed
     "#]]);
 }
@@ -448,13 +448,13 @@ fn positions_and_tickets_agree_in_a_large_queue() {
 fn draw_without_a_prequeue_time_accepts_joins_immediately() {
     check(expect![[r#"
         0s  org sale draw opens=10s            => created 1
-        0s  ann join                           => refused: the queue is scheduled
+        0s  ann join                           => #1 prequeue
         1s  org sale draw opens=10s showtime=2 => created 2
         1s  ann join showtime=2                => #1 prequeue
         2s  org sale fifo opens=10s showtime=3 => created 3
         2s  ann join showtime=3                => refused: the queue is scheduled
         3s  org update opens=11s               => updated
-        3s  ann join                           => #1 prequeue
+        3s  ann join                           => #1 prequeue (as before)
         3s  bob join                           => #2 prequeue
         11s org show line                      => open, 2 joined, 2 entrants, cursor 2, 2 active
     "#]]);
@@ -473,9 +473,11 @@ fn queue_closed_before_its_draw_is_drawn_on_reopening() {
         4s  ann show ticket                  => #1 closed
         4s  cat leave                        => done
         5s  org open                         => done
+        5s  org show line                    => prequeue, 4 joined, 0 entrants, cursor 0, 0 active
+        6s  org open                         => done
         6s  org show draw                    => 4 entrants, seed f21e50ad…
         6s  org show line                    => open, 4 joined, 4 entrants, cursor 1, 1 active
         6s  ann show ticket                  => #1 waiting, place 2, 1 ahead, eta 1s
-        6s  dan show ticket                  => #4 called, place 1, 0 ahead, claim by 125s
+        6s  dan show ticket                  => #4 called, place 1, 0 ahead, claim by 126s
     "#]]);
 }

@@ -135,11 +135,11 @@ fn seat_unblocked_while_held_stays_unblocked() {
         0s org sale passthrough         => created 1
         0s org block A1 A2 A3 via=press => done
         0s ann hold A1 A2 via=press     => h1 of ann: A1 A2, 10000 until 300s
-        1s org unblock A1 A3            => done
+        1s org unblock A1 A3            => unblocked camera for press: A1 A3
         1s org show seats               => A hh...... B ........ floor 0 held 0 sold of 10
         1s org show events              => showtimes.created queue.opened inventory.seats.blocked inventory.hold.created inventory.seats.released
-        2s org unblock A1 A3            => done
-        2s org unblock A4               => done
+        2s org unblock A1 A3            => unblocked 
+        2s org unblock A4               => unblocked 
         2s org show events              => 
         2s org restart                  => restarted
         3s ann release h1               => done
@@ -167,8 +167,8 @@ fn blocked_seats_are_available_only_to_their_channel() {
         1s ann order h2              => o1 pendingPayment until 601s: A1, 5000
         1s ann pay o1 p1 ok 5000     => o1 completed: A1, 5000, captured 5000
         1s org show seats            => A S##..... B ........ floor 0 held 0 sold of 10
-        1s org unblock A1 A2 A3 A4   => done
-        1s org unblock A1 A2 A3 A4   => done
+        1s org unblock A1 A2 A3 A4   => unblocked camera for press: A2, camera: A3
+        1s org unblock A1 A2 A3 A4   => unblocked 
         1s org show counts           => front 7/0/1/0, back 8/0/0/0, floor 10/0/0/0
         1s org show events           => showtimes.created queue.opened inventory.seats.blocked inventory.seats.blocked inventory.hold.created inventory.hold.released inventory.seats.blocked inventory.hold.created orders.created payments.succeeded inventory.seats.purchased orders.completed inventory.seats.released
     "#]]);
@@ -215,9 +215,9 @@ fn hold_change_is_atomic() {
 #[test]
 fn hold_change_keeps_the_expiry_and_adding_needs_an_open_sale() {
     check(expect![[r#"
-        0s org sale fifo session=60s hold=100s total=300s room=2 rate=6000 perhold=4 => created 1
+        0s org sale fifo session=20s hold=100s total=300s room=2 rate=6000 perhold=4 => created 1
         0s ann join                                                                  => #1 called, place 1, 0 ahead, claim by 120s
-        1s ann claim                                                                 => #1 shopping until 61s, place 1, 0 ahead
+        1s ann claim                                                                 => #1 shopping until 21s, place 1, 0 ahead
         2s ann hold A1 A2                                                            => h1 of ann: A1 A2, 10000 until 102s
         3s ann change h1 add A3 key=a                                                => h1 of ann: A1 A2 A3, 15000 until 102s
         4s ann change h1 add A3 key=a                                                => h1 of ann: A1 A2 A3, 15000 until 102s (replayed)

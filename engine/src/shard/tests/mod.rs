@@ -244,6 +244,10 @@ impl World {
 
     /// Replaces the machine by one that is rebuilt from its rows.
     fn restart(&mut self) -> String {
+        if self.is_checked {
+            // The ticks since the last command have changed rows too.
+            self.check_storage();
+        }
         self.shard = load(self.shard.state.bounds, self.shard.rows()).unwrap();
         "restarted".into()
     }

@@ -69,7 +69,7 @@ fn late_payment_is_due_for_refund_if_seats_are_taken() {
         6s ann repay o1 r11 ok 6000         => o1 refunded: A1 A2, 10000, captured 10000, refunded 10000
         6s ann repay o1 r11 ok 6000         => p11 known, o1 refunded: A1 A2, 10000, captured 10000, refunded 10000
         6s ann repay o1 r11 ok 6001         => refused: the payment id was already used with different details
-        7s ann show events                  => showtimes.created queue.opened inventory.hold.created orders.created orders.canceled inventory.hold.released inventory.hold.created payments.succeeded payments.refund.due payments.refund.failed payments.refunded payments.refunded
+        7s ann show events                  => showtimes.created queue.opened inventory.hold.created orders.created orders.canceled inventory.hold.released inventory.hold.created payments.succeeded payments.refund.due payments.refund.failed payments.refunded payments.refunded orders.refunded
     "#]]);
 }
 
@@ -109,7 +109,7 @@ fn refunds_are_full_or_per_seat() {
         6s org repay o1 r12 ok 10000 => o1 refunded: , 15000, captured 15000, refunded 15000
         6s ann pay o1 p9 ok 15000    => o1 refundDue: , 15000, captured 30000, due 15000, refunded 15000
         6s org show report           => revenue 0, captured 30000, due 15000, refunded 15000, 1 holds, orders: 1 refundDue
-        6s org show events           => showtimes.created queue.opened inventory.hold.created orders.created payments.succeeded inventory.seats.purchased orders.completed inventory.seats.released payments.refund.due inventory.hold.created payments.refunded inventory.seats.released payments.refund.due payments.refunded payments.succeeded payments.refund.due
+        6s org show events           => showtimes.created queue.opened inventory.hold.created orders.created payments.succeeded inventory.seats.purchased orders.completed passes.voided inventory.seats.released payments.refund.due inventory.hold.created payments.refunded passes.voided inventory.seats.released payments.refund.due payments.refunded orders.refunded payments.succeeded payments.refund.due
     "#]]);
 }
 
@@ -125,7 +125,7 @@ fn bounced_refund_is_due_again() {
         4s org repay o1 p2 ok 5000    => o1 refunded: , 5000, captured 5000, refunded 5000
         5s org repay o1 p2 no 4999    => refused: the payment id was already used with different details
         5s org repay o1 p2 no 5000    => o1 refundDue: , 5000, captured 5000, due 5000
-        5s org show events            => showtimes.created queue.opened inventory.hold.created orders.created payments.succeeded inventory.seats.purchased orders.completed inventory.seats.released payments.refund.due payments.refunded payments.refund.failed
+        5s org show events            => showtimes.created queue.opened inventory.hold.created orders.created payments.succeeded inventory.seats.purchased orders.completed passes.voided inventory.seats.released payments.refund.due payments.refunded orders.refunded payments.refund.failed
         6s org repay o1 p2 ok 5000    => p2 known, o1 refundDue: , 5000, captured 5000, due 5000
         6s org repay o1 p2 ok 4999    => refused: the payment id was already used with different details
         6s org repay o1 p2 no 5000    => p2 known, o1 refundDue: , 5000, captured 5000, due 5000
@@ -220,15 +220,15 @@ fn late_payment_rebooks_through_the_original_channel() {
         72s cat hold A3 B1 via=press                    => h2 of cat: A3 B1, 8000 until 372s
         72s cat order h2                                => o2 pendingPayment until 132s: A3 B1, 8000
         73s cat cancel o2                               => o2 canceled: A3 B1, 8000
-        73s org unblock A3                              => done
+        73s org unblock A3                              => unblocked camera for press: A3
         73s org block A3 via=radio                      => done
         74s cat pay o2 p2 ok 8000                       => o2 refundDue: A3 B1, 8000, captured 8000, due 8000
         75s dan hold A3 via=radio                       => h3 of dan: A3, 5000 until 375s
         75s dan order h3                                => o3 pendingPayment until 135s: A3, 5000
-        76s dan cancel o3                               => o3 canceled: A3, 5000
-        76s org unblock A3                              => done
-        77s dan pay o3 p3 ok 5000                       => o3 completed: A3, 5000, captured 5000
-        77s ann show seats                              => A ..S..... B ........ floor 0 held 0 sold of 10
+        135s dan show o3                                => o3 expired: A3, 5000
+        136s org unblock A3                             => unblocked camera for radio: A3
+        137s dan pay o3 p3 ok 5000                      => o3 completed: A3, 5000, captured 5000
+        137s ann show seats                             => A ..S..... B ........ floor 0 held 0 sold of 10
     "#]]);
 }
 
@@ -272,10 +272,10 @@ fn late_payment_rebooks_despite_earlier_mismatched_payments() {
         66s bob hold B1                     => h2 of bob: B1, 3000 until 366s
         66s bob order h2                    => o2 pendingPayment until 126s: B1, 3000
         66s bob pay o2 p6 ok 1              => o2 pendingPayment until 126s: B1, 3000, captured 1, due 1
-        66s bob cancel o2                   => o2 refundDue: B1, 3000, captured 1, due 1
-        66s org repay o2 r7 ok 1            => o2 refunded: B1, 3000, captured 1, refunded 1
-        67s bob pay o2 p8 ok 3000           => o2 completed: B1, 3000, captured 3001, refunded 1
-        67s bob show report                 => revenue 3000, captured 33000, due 20000, refunded 10000, 0 holds, orders: 1 completed, 1 refundDue
+        126s bob show o2                    => o2 refundDue: B1, 3000, captured 1, due 1
+        126s org repay o2 r7 ok 1           => o2 refunded: B1, 3000, captured 1, refunded 1
+        127s bob pay o2 p8 ok 3000          => o2 completed: B1, 3000, captured 3001, refunded 1
+        127s bob show report                => revenue 3000, captured 33000, due 20000, refunded 10000, 0 holds, orders: 1 completed, 1 refundDue
     "#]]);
 }
 
@@ -432,7 +432,7 @@ fn no_refund_is_due_if_nothing_was_captured() {
         3s ann repay o1 r4 ok 7                     => o1 completed: A2, 0, captured 7, refunded 7
         3s org refund o1                            => o1 refunded: , 0, captured 7, refunded 7
         3s ann pay o1 p5 ok 0                       => o1 refunded: , 0, captured 7, refunded 7
-        3s ann show events                          => inventory.seats.released payments.refunded inventory.seats.released
+        3s ann show events                          => passes.voided inventory.seats.released orders.tickets.withdrawn payments.refunded passes.voided inventory.seats.released orders.refunded orders.tickets.withdrawn
         4s bob hold B1                              => h2 of bob: B1, 0 until 304s
         4s bob order h2                             => o2 pendingPayment until 64s: B1, 0
         65s cat hold B1                             => h3 of cat: B1, 0 until 365s
@@ -571,7 +571,7 @@ fn refund_can_leave_seats_with_the_buyer() {
         1s ann show seats             => A SS...... B ........ floor 0 held 2 sold of 10
         2s org return o1 A1           => o1 completed: A2 floor x2, 13000, captured 13000, due 6700
         2s org return o1 all          => o1 refundDue: , 13000, captured 13000, due 13000
-        2s ann show last              => SeatsReleased { places: Places { seats: [SeatId(0)], areas: [] }, reason: "asked" }, SeatsReleased { places: Places { seats: [SeatId(1)], areas: [(AreaId(0), 2)] }, reason: "asked" }, RefundDue { order: OrderId(1970324836974593), amount: Money { amount: 6300, currency: Currency([69, 85, 82]) }, reason: "asked" }
+        2s ann show last              => PassesVoided { order: OrderId(1970324836974593), line_ids: [LineId(1), LineId(2147483648), LineId(2147483649)], places: Places { seats: [SeatId(1)], areas: [(AreaId(0), 2)] } }, SeatsReleased { places: Places { seats: [SeatId(1)], areas: [(AreaId(0), 2)] }, reason: "asked" }, RefundDue { order: OrderId(1970324836974593), amount: Money { amount: 6300, currency: Currency([69, 85, 82]) }, reason: "asked" }
         2s ann show seats             => A ........ B ........ floor 0 held 0 sold of 10
         3s org return o1 all          => refused: the order is refundDue
     "#]]);
@@ -607,7 +607,7 @@ fn order_stores_the_buyer_name() {
         1s ann buy h1 Siobhán Byrne  => o1 pendingPayment until 601s: A1 A2, 10000
         1s ann buy h1 Siobhán Byrne  => refused: the hold has an order already
         2s bob hold B1               => h2 of bob: B1, 3000 until 302s
-        2s bob buy h2                => refused: name is out of bounds: 0 bytes are not between 1 and 200
+        2s bob buy h2                => refused: name is out of bounds: 0 characters are not between 1 and 200
         2s bob order h2              => o2 pendingPayment until 602s: B1, 3000
         3s org find byrne            => o1 of Siobhán Byrne, ann@example.org
         3s org find SIOBHAN          => o1 of Siobhán Byrne, ann@example.org
@@ -648,10 +648,10 @@ fn sales_are_reported_by_day_channel_and_category() {
 
 #[test]
 fn refund_is_found_by_the_total_that_it_reached() {
-    let mut world = World::new();
+    let mut world = World::at_newest_level(Bounds::PRODUCTION);
     super::commands::script(
         &mut world,
-        "0s org raise 4; 0s org sale passthrough; 1s ann hold A1 A2 A3; 1s ann order h1; 1s ann pay o1 p1 ok 15000; \
+        "0s org sale passthrough; 1s ann hold A1 A2 A3; 1s ann order h1; 1s ann pay o1 p1 ok 15000; \
          2s org refund o1 A1; 2s org refund o1",
     );
     let amounts = [5_000, 10_000, 15_000].map(|total| {

@@ -93,6 +93,7 @@ fn no_reminder_is_sent_for_an_outdated_start() {
 fn reminder_is_skipped_after_the_start() {
     check_with_orders(expect![[r#"
         1s org start 86402s v1 => done
+        86402s org tick        => done
         86402s org show news   => nothing
     "#]]);
 }

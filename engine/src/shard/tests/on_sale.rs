@@ -163,9 +163,9 @@ fn buyer_limit_applies_per_email_address() {
         3s bob order h2 bob@b.example      => o2 pendingPayment until 603s: A3 A4, 10000
         4s cat hold A5                     => h3 of cat: A5, 5000 until 304s
         4s cat order h3 home@b.example     => o3 pendingPayment until 604s: A5, 5000
-        5s org readdress o2 HOME@b.example => o2 pendingPayment until 603s: A3 A4, 10000
+        5s org readdress o2 HOME@b.example => refused: the seat limit per email address is 3, with 3 already ordered
         6s dan hold A6                     => h4 of dan: A6, 5000 until 306s
-        6s dan order h4 home@b.example     => refused: the seat limit per email address is 3, with 5 already ordered
+        6s dan order h4 home@b.example     => refused: the seat limit per email address is 3, with 3 already ordered
         7s cat cancel o3                   => o3 canceled: A5, 5000
         7s bob cancel o2                   => o2 canceled: A3 A4, 10000
         8s dan order h4 home@b.example     => o4 pendingPayment until 608s: A6, 5000

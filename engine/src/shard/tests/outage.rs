@@ -34,8 +34,10 @@ fn short_leader_delay_extends_no_deadline() {
     check(expect![[r#"
         0s       org sale passthrough hold=60s => created 1
         0s       ann hold A1                   => h1 of ann: A1, 5000 until 60s
+        64999ms org tick                       => done
         64999ms  ann show h1                   => gone
         65s      bob hold A2                   => h2 of bob: A2, 5000 until 125s
+        130s org tick                          => done
         130s     bob show h2                   => h2 of bob: A2, 5000 until 160s
         130s     org show events               => showtimes.created queue.opened inventory.hold.created inventory.hold.expired inventory.hold.created deadlines.moved
     "#]]);

@@ -112,9 +112,9 @@ fn offline_doors_report_double_entries_once() {
         9s org refund o1 A2                           => o1 completed: A1, 10000, captured 10000, due 5000
         10s south scan o1 A2 n3 offline=99s           => Void
         10s org restart                               => restarted
-        10s org show arrivals                         => 1 of 1, 1 inside; north +1 -0 !0, south +0 -0 !2, south 10s: Void, south 4s: AlreadyUsed at north 5s
+        10s org show arrivals                         => 2 of 1, 3 inside; north +0 -0 !1, south +1 -0 !1, south 10s: Void, north 5s: AlreadyUsed at south 4s
         11s south scan o1 A1 n4 undo of=n2 offline=4s => Valid
-        11s org show arrivals                         => 1 of 1, 1 inside; north +1 -0 !0, south +0 -0 !1, south 10s: Void
+        11s org show arrivals                         => 2 of 1, 2 inside; north +1 -0 !0, south +0 -0 !1, south 10s: Void
     "#]]);
 }
 

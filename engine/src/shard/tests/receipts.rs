@@ -21,7 +21,7 @@ fn credit_notes_return_exactly_the_tax_of_the_receipts() {
         2s org refund o1 A1                    => o1 completed: A2 A3, 12500, captured 25000, due 17500
         3s org return o1 1000                  => o1 completed: A2 A3, 12500, captured 25000, due 18500
         4s org calloff Storm                   => done
-        4s org ask receipts o1                 => R-7-1-00001: 2500 with 164 at 7000, 10000 with 1597 at 19000; S-7-1-00002 for R-7-1-00001: -5000 with -799 at 19000; S-7-1-00003 for R-7-1-00001: -333 with -22 at 7000, -667 with -106 at 19000; S-7-1-00004 for R-7-1-00001: -2167 with -142 at 7000, -4333 with -692 at 19000
+        4s org ask receipts o1                 => R-7-1-00001: 2500 with 164 at 7000, 10000 with 1597 at 19000; R-7-1-00002 for R-7-1-00001: -5000 with -799 at 19000; R-7-1-00003 for R-7-1-00001: -333 with -22 at 7000, -667 with -106 at 19000; R-7-1-00004 for R-7-1-00001: -2167 with -142 at 7000, -4333 with -692 at 19000
         4s org ask breakdown                   => counter: 0 for 0, tax 0 at 7000, tax 0 at 19000
     "#]]);
 }
@@ -48,7 +48,7 @@ fn numbers_have_no_gaps_across_sales_voids_and_exchanges() {
 }
 
 #[test]
-fn money_from_before_the_tax_terms_gets_no_documents() {
+fn money_from_before_the_tax_terms_gets_no_documents_but_a_surcharge_does() {
     check(expect![[r#"
         0s org sale passthrough              => created 1
         1s @1 pick B1 B2                     => h1 of @1: B1 B2, 6000 until 901s
@@ -58,7 +58,7 @@ fn money_from_before_the_tax_terms_gets_no_documents() {
         2s @2 pick A1                        => h2 of @2: A1, 5000 until 902s
         2s @2 exchange 2000 cash p2 o1 h2 B1 => o1 completed: A1 B2, 6000, captured 8000
         3s org refund o1 B2                  => o1 completed: A1, 6000, captured 8000, due 3000
-        3s org ask receipts o1               => nothing
+        3s org ask receipts o1               => R-7-1-00001: 2000 with 319 at 19000
     "#]]);
 }
 
@@ -75,9 +75,9 @@ fn reversed_transfer_is_credited_and_the_next_gets_a_new_receipt() {
         3s org ask codes                         => TEN used 1
         4s org transfer o1 p3 4500               => o1 completed: A1, 4500, captured 4500
         5s @2 pick B1                            => h2 of @2: B1, 3000 until 905s
-        5s @2 exchange -2000 refund p4 o1 h2 A1  => o1 completed: B1, 4500, captured 4500, due 2000
-        6s org reverse o1 p3 900s                => o1 refunded: , 4500
-        6s org ask receipts o1                   => R-7-1-00001: 4500 with 718 at 19000; R-7-1-00002 for R-7-1-00001: -4500 with -718 at 19000; R-7-1-00003: 4500 with 718 at 19000; R-7-1-00004 for R-7-1-00003: -4500 with -718 at 19000; R-7-1-00005: 2500 with 399 at 19000; R-7-1-00006 for R-7-1-00005: -2500 with -399 at 19000
+        5s @2 exchange -1800 refund p4 o1 h2 A1  => o1 completed: B1, 4500, captured 4500, due 1800
+        6s org reverse o1 p3 900s                => o1 pendingPayment until 900s: B1, 2700
+        6s org ask receipts o1                   => R-7-1-00001: 4500 with 718 at 19000; R-7-1-00002 for R-7-1-00001: -4500 with -718 at 19000; R-7-1-00003: 4500 with 718 at 19000; R-7-1-00004 for R-7-1-00003: -4500 with -718 at 19000; R-7-1-00005: 2700 with 431 at 19000; R-7-1-00006 for R-7-1-00005: -2700 with -431 at 19000
     "#]]);
 }
 
@@ -101,11 +101,11 @@ fn erasure_keeps_only_the_addresses_that_an_invoice_shows() {
         2s org ask counter o3               => Sale Complimentary 0 x1, press, voidable until 1802s
         3s org people erase ann@example.org => 2 changed
         3s org people forget all            => 3 changed
-        3s org ask receipts o1              => R-7-1-00001: 5000 with 798 at 19000; to Acme-Ltd, corrected 1 times
+        3s org ask receipts o1              => R-7-1-00001: 5000 with 798 at 19000; R-7-1-00002 for R-7-1-00001: -5000 with -798 at 19000; R-7-1-00003 for R-7-1-00001: 5000 with 798 at 19000; to Acme-Ltd, corrected 1 times
         3s org ask receipts o2              => nothing
         3s org ask counter o3               => Sale Complimentary 0 x1, voidable until 1802s
-        347846400s org ask receipts o1      => R-7-1-00001: 5000 with 798 at 19000; to Acme-Ltd, corrected 1 times
-        347846401s org ask receipts o1      => R-7-1-00001: 5000 with 798 at 19000
+        347846400s org ask receipts o1      => R-7-1-00001: 5000 with 798 at 19000; R-7-1-00002 for R-7-1-00001: -5000 with -798 at 19000; R-7-1-00003 for R-7-1-00001: 5000 with 798 at 19000; to Acme-Ltd, corrected 1 times
+        347846401s org ask receipts o1      => R-7-1-00001: 5000 with 798 at 19000; R-7-1-00002 for R-7-1-00001: -5000 with -798 at 19000; R-7-1-00003 for R-7-1-00001: 5000 with 798 at 19000
     "#]]);
 }
 
@@ -125,8 +125,8 @@ fn name_on_an_order_without_an_address_is_erased_while_a_refund_is_due() {
 
 #[test]
 fn refunds_that_keep_the_tickets_stop_at_the_bound_on_receipts() {
-    let mut world = World { is_checked: false, ..World::new() };
-    script(&mut world, "0s org raise 4; 0s org sale passthrough; 0s org tax 19000; 1s @1 pick A1");
+    let mut world = World { is_checked: false, ..World::at_newest_level(Bounds::PRODUCTION) };
+    script(&mut world, "0s org sale passthrough; 0s org tax 19000; 1s @1 pick A1");
     script(&mut world, "1s @1 sell h1 5000 cash; 1s org repeat 99 return o1 1");
     assert!(world.run("1s org return o1 1").contains("receipts of the order"));
     script(&mut world, "1s org refund o1");

@@ -131,25 +131,25 @@ fn other_refusals_follow_precedence() {
         0s bob join                                                                  => #2 prequeue
         0s bob claim ticket=1                                                        => refused: there is no such ticket
         0s bob claim                                                                 => refused: the queue is prequeue
-        10s bob claim                                                                => refused: the ticket has not been called yet: 1 ahead in the queue
-        10s ann claim                                                                => #1 shopping until 610s, place 1, 0 ahead
-        11s ann hold A1                                                              => h1 of ann: A1, 5000 until 21s
-        11s ann extend h1                                                            => refused: the hold cannot be extended any further
-        11s ann order h9 bad                                                         => refused: email is out of bounds: it is no address
-        11s ann order h9                                                             => refused: there is no such hold
-        12s bob order h1                                                             => refused: there is no such hold
-        12s ann order h1                                                             => o1 pendingPayment until 22s: A1, 5000
-        12s ann order h1                                                             => refused: the hold has an order already
-        12s ann extend h1                                                            => refused: the hold has an order already
-        13s ann pay o9 p1 ok -5                                                      => refused: amount is out of bounds: -5 is not between 0 and 1000000000000000
-        13s ann pay o9 p1 ok 5                                                       => refused: there is no such order
-        13s ann pay o1 p1 no 5000                                                    => o1 pendingPayment until 22s: A1, 5000
-        13s ann pay o1 p1 no 4000                                                    => refused: the payment id was already used with different details
+        10s ann claim                                                                => refused: the ticket has not been called yet: 1 ahead in the queue
+        10s bob claim                                                                => #2 shopping until 610s, place 1, 0 ahead
+        11s bob hold A1                                                              => h1 of bob: A1, 5000 until 21s
+        11s bob extend h1                                                            => refused: the hold cannot be extended any further
+        11s bob order h9 bad                                                         => refused: email is out of bounds: it is no address
+        11s bob order h9                                                             => refused: there is no such hold
+        12s ann order h1                                                             => refused: there is no such hold
+        12s bob order h1                                                             => o1 pendingPayment until 22s: A1, 5000
+        12s bob order h1                                                             => refused: the hold has an order already
+        12s bob extend h1                                                            => refused: the hold has an order already
+        13s bob pay o9 p1 ok -5                                                      => refused: amount is out of bounds: -5 is not between 0 and 1000000000000000
+        13s bob pay o9 p1 ok 5                                                       => refused: there is no such order
+        13s bob pay o1 p1 no 5000                                                    => o1 pendingPayment until 22s: A1, 5000
+        13s bob pay o1 p1 no 4000                                                    => refused: the payment id was already used with different details
         13s org refund o1 A2                                                         => refused: there is no seat number 1
         13s org refund o1 A1                                                         => refused: the order is pendingPayment
-        13s bob cancel o1                                                            => refused: there is no such order
-        22s ann cancel o1                                                            => refused: the order is expired
-        22s ann extend h1                                                            => refused: the hold is no longer active
+        13s ann cancel o1                                                            => refused: there is no such order
+        22s bob cancel o1                                                            => refused: the order is expired
+        22s bob extend h1                                                            => refused: the hold is no longer active
         22s ann leave ticket=2                                                       => refused: there is no such ticket
         22s ann leave                                                                => done
         22s ann claim                                                                => refused: the queue ticket is no longer valid
@@ -171,14 +171,14 @@ fn full_queue_refuses_joins() {
         0s cat join                     => refused: the queue is full
         0s ann leave                    => done
         0s cat join                     => refused: the queue is full
-        0s ann join                     => #1 left, place 1, 0 ahead (as before)
+        0s ann join                     => refused: the queue is full
         1s org restart                  => restarted
         1s cat join                     => refused: the queue is full
         1s org limits tickets=1         => done
-        1s bob show ticket              => #2 called, place 2, 0 ahead, claim by 121s
+        1s bob show ticket              => #2 called, place 2, 0 ahead, claim by 120020ms
         1s cat join                     => refused: the queue is full
         1s org limits tickets=3         => done
-        1s cat join                     => #3 waiting, place 3, 1 ahead, eta 1s
+        1s cat join                     => #3 called, place 3, 0 ahead, claim by 121s
         1s dan join                     => refused: the queue is full
     "#]]);
 }

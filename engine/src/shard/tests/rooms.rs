@@ -24,8 +24,8 @@ fn run_admits_visitors_and_stores_nothing_else() {
 #[test]
 fn visitor_counts_until_the_idle_timeout_if_there_is_one() {
     let active_after = |run: &str, seconds: u64| {
-        let mut world = World::new();
-        script(&mut world, &format!("0s org raise 4; 0s org {run}; 0s ann join; 0s ann claim"));
+        let mut world = World::at_newest_level(Bounds::PRODUCTION);
+        script(&mut world, &format!("0s org {run}; 0s ann join; 0s ann claim"));
         (0..=seconds).step_by(15).for_each(|at| script(&mut world, &format!("{at}s gw hear")));
         world.shard.showtimes[&showtime_id()].queue.present()
     };

@@ -6,7 +6,7 @@ use expect_test::expect;
 /// The line `restore` stands for `ctl restore --pause-sales` with a directory that lacks the second date.
 #[track_caller]
 fn check(expect: Expect) {
-    let mut world = World::new();
+    let mut world = World::for_transcript(&expect, Bounds::PRODUCTION);
     crate::testing::transcript::check(expect, |line| match line {
         "restore" => {
             world.shard.close_unlisted_dates(|id| id != parse_showtime("date2"));

@@ -203,8 +203,8 @@ fn returned_money_has_its_own_ledger_entry() {
 
 #[test]
 fn stale_report_does_not_complete_a_failed_refund() {
-    let mut world = World::new();
-    let lines = "0s org raise 3; 0s org sale passthrough; 1s ann hold A1; 1s ann order h1; 2s gw pay o1 p1 ok 7; \
+    let mut world = World::at_newest_level(Bounds::PRODUCTION);
+    let lines = "0s org sale passthrough; 1s ann hold A1; 1s ann order h1; 2s gw pay o1 p1 ok 7; \
                  3s gw askback o1 planned 7";
     lines.split("; ").for_each(|line| assert!(!world.run(line).starts_with("refused"), "{line}"));
     let refund = world.shard.due_refunds.get(1).unwrap().refund.0;

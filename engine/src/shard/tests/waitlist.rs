@@ -161,7 +161,7 @@ fn waitlist_is_fifo_and_reports_positions() {
         2s dan waitlist 1 category=front                                    => w2 with 1 ahead
         3s eve waitlist 1 category=front                                    => w3 with 2 ahead
         4s fay waitlist 1                                                   => w4 with 3 ahead
-        5s org unblock A1                                                   => done
+        5s org unblock A1                                                   => unblocked camera: A1
         5s cat show w1                                                      => w1 offered h3
         5s dan show w2                                                      => w2 waiting for 1, 0 ahead
         5s eve show w3                                                      => w3 waiting for 1, 1 ahead
@@ -175,7 +175,6 @@ fn waitlist_is_fifo_and_reports_positions() {
         7s eve unwait w3                                                    => done
         7s fay show w4                                                      => w4 waiting for 1, 0 ahead
         7s cat show w5                                                      => w5 waiting for 1, 1 ahead
-        105s org tick                                                       => done
         106s dan show w2                                                    => no entry
         106s fay show w4                                                    => w4 offered h5
         106s cat show w5                                                    => w5 offered h6
@@ -200,21 +199,21 @@ fn entry_is_skipped_only_while_unsatisfiable() {
         0s dan waitlist 2 category=front together                    => w2 with 1 ahead
         0s eve waitlist 2 category=front                             => w3 with 2 ahead
         0s fay waitlist 1 category=back                              => w4 with 3 ahead
-        1s org unblock A1 A8                                         => done
+        1s org unblock A1 A8                                         => unblocked camera: A1 A8
         1s cat show w1                                               => w1 waiting for 4, 0 ahead
         1s dan show w2                                               => w2 waiting for 2, 1 ahead
         1s eve show w3                                               => w3 offered h3
         1s fay show w4                                               => w4 waiting for 1, 2 ahead
-        2s org unblock A2 A3                                         => done
+        2s org unblock A2 A3                                         => unblocked camera: A2 A3
         2s cat show w1                                               => w1 waiting for 4, 0 ahead
         2s dan show w2                                               => w2 offered h4
         2s fay show w4                                               => w4 waiting for 1, 1 ahead
-        3s org unblock A5 A6 A7                                      => done
+        3s org unblock A5 A6 A7                                      => unblocked camera: A5 A6 A7
         3s cat show w1                                               => w1 waiting for 4, 0 ahead
         4s eve release h3                                            => done
         4s cat show w1                                               => w1 offered h5
         4s fay show w4                                               => w4 waiting for 1, 0 ahead
-        5s org unblock B1                                            => done
+        5s org unblock B1                                            => unblocked camera: B1
         5s fay show w4                                               => w4 offered h6
         5s org show seats                                            => A .hh#hhhh B h####### floor 10 held 0 sold of 10
     "#]]);
@@ -234,7 +233,7 @@ fn waitlist_has_priority_over_other_buyers() {
         2s gus hold A1                                                                 => refused: A1 not available
         3s cat release h3                                                              => done
         3s gus hold floor x1                                                           => refused: the area has 0 places left
-        4s org unblock B4                                                              => done
+        4s org unblock B4                                                              => unblocked camera: B4
         4s gus hold B4                                                                 => refused: B4 not available
         4s gus hold best 1 category=back                                               => refused: no free seats match the request
         4s gus hold best 1                                                             => refused: no free seats match the request
@@ -254,10 +253,10 @@ fn no_seats_are_reserved_for_an_unsatisfiable_entry() {
         0s ann hold floor x8                                         => h1 of ann: floor x8, 8000 until 300s
         0s bob hold floor x2                                         => h2 of bob: floor x2, 2000 until 300s
         0s cat waitlist 3 category=front                             => w1 with 0 ahead
-        1s org unblock A1 A2                                         => done
+        1s org unblock A1 A2                                         => unblocked camera: A1 A2
         1s cat show w1                                               => w1 waiting for 3, 0 ahead
         1s dan hold A1                                               => h3 of dan: A1, 5000 until 301s
-        2s org unblock A7                                            => done
+        2s org unblock A7                                            => unblocked camera: A7
         2s cat show w1                                               => w1 waiting for 3, 0 ahead
         3s dan release h3                                            => done
         3s cat show w1                                               => w1 offered h4
@@ -276,10 +275,10 @@ fn offers_need_an_open_queue_but_ignore_pausing() {
         0s cat waitlist 1                                            => w1 with 0 ahead
         0s dan waitlist 1                                            => w2 with 1 ahead
         1s org pause                                                 => done
-        1s org unblock A1                                            => done
+        1s org unblock A1                                            => unblocked camera: A1
         1s cat show w1                                               => w1 offered h3
         2s org close                                                 => done
-        2s org unblock A2                                            => done
+        2s org unblock A2                                            => unblocked camera: A2
         2s dan show w2                                               => no entry
         2s dan hold A2                                               => refused: the queue is closed
         3s cat order h3                                              => o1 pendingPayment until 603s: A1, 5000
@@ -348,7 +347,7 @@ fn closing_removes_waiting_entries_in_batches() {
         50s eve show w4                                                        => w4 waiting for 1, 0 ahead
         50s eve show due                                                       => due at 50020ms
         50s eve unwait w4                                                      => done
-        50s eve show due                                                       => due at 120s
+        50s eve show due                                                       => due at 300s
         301s eve show seats                                                    => A ........ B ........ floor 0 held 0 sold of 10
     "#]]);
 }

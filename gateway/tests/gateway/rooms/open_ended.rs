@@ -6,7 +6,7 @@ use crate::support::notifications::{RelayFixture, assert_contains_all};
 use http::StatusCode;
 use serde_json::{Value, json};
 use std::time::Duration;
-use vestibule_engine::LEVEL_MAX;
+use vestibule_engine::{DirectoryCommand, PutSetting, RequestId};
 
 /// Lets the days pass, and on each lets two gateways check the rooms at once.
 async fn pass_days(site: &GuardedSite, days: u32) {
@@ -87,15 +87,23 @@ async fn organiser_sets_and_removes_the_end_and_moves_the_opening() {
     assert_eq!(schedule(json!({"closesAt": null})).await, "true 2027-03-31T09:00:00Z");
 }
 
-/// Below level 5 a room stores no options, and so no choice of an end.
+/// A room as releases before 0.5.0 stored it: without options, and so without a choice of an end.
+async fn room_without_options(settings: Value) -> GuardedSite {
+    let site = GuardedSite::new(settings).await;
+    let cluster = site.world.calls();
+    let organisation = cluster.showtime_record(site.run.parse().unwrap()).await.unwrap().unwrap().organisation;
+    let delete = PutSetting { organisation, name: "room-options".to_owned(), expected_version: None, value: None };
+    cluster.directory(RequestId(u128::MAX), DirectoryCommand::PutSetting(delete)).await.unwrap().outcome().unwrap();
+    site
+}
+
 #[tokio::test(start_paused = true)]
 async fn room_without_a_stored_choice_has_no_end_if_its_live_run_has_the_default_length() {
     for (settings, days_before_upgrade, is_open_ended) in
         [(json!({}), 20, true), (json!({}), 31, false), (json!({"closesAt": "2026-12-15T09:00:00Z"}), 20, false)]
     {
-        let site = GuardedSite::in_world(World::at_level(4), settings).await;
+        let site = room_without_options(settings).await;
         site.pass(days_before_upgrade * 24 * 60 * 60).await;
-        site.world.cluster.raise_to(LEVEL_MAX);
         pass_days(&site, 15).await;
         assert_eq!(room(&site).await["openEnded"], is_open_ended);
         assert_eq!(is_queueing(&site).await, is_open_ended);
@@ -104,9 +112,8 @@ async fn room_without_a_stored_choice_has_no_end_if_its_live_run_has_the_default
 
 #[tokio::test(start_paused = true)]
 async fn admins_hear_once_of_a_room_that_had_ended_by_default() {
-    let site = GuardedSite::in_world(World::at_level(4), json!({})).await;
+    let site = room_without_options(json!({})).await;
     site.pass(31 * 24 * 60 * 60).await;
-    site.world.cluster.raise_to(LEVEL_MAX);
     let mut fixture = RelayFixture::without_relay_in(&site.world).await;
     fixture.start_relay("").await;
     fixture.member("ann@theatre.example", "admin").await;

@@ -12,7 +12,8 @@ use std::sync::atomic::Ordering;
 use std::time::Duration;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    ActivateShowtime, DirectoryAnswer, DirectoryCommand, DirectoryQuery, GroupId, LEVEL_MAX, RequestId,
+    ActivateShowtime, DirectoryAnswer, DirectoryCommand, DirectoryQuery, FinishJob, GroupId, OrganisationId,
+    PutSetting, RequestId, Secret,
 };
 
 /// Returns the body with its start on the evening of that day in December.
@@ -213,11 +214,7 @@ const SHARD_SETTINGS: [&str; 4] = ["transfer", "returns", "waitlist", "blocks"];
 
 impl CrowdedSale {
     async fn open() -> Self {
-        Self::at_level(LEVEL_MAX).await
-    }
-
-    async fn at_level(level: u32) -> Self {
-        let world = World::at_level(level).with_public_url(ORIGIN);
+        let world = World::new().with_public_url(ORIGIN);
         let token = world.organizer().await;
         let body = planned(&world, &token).await;
         let old = crowded(&world, &token, &body).await;
@@ -283,9 +280,33 @@ impl CrowdedSale {
         other
     }
 
+    async fn organisation(&self) -> OrganisationId {
+        self.world.calls().showtime_record(self.old.parse().unwrap()).await.unwrap().unwrap().organisation
+    }
+
+    /// Stores the intent of an interrupted move as releases before 0.5.0 did, which had no jobs.
+    async fn move_intent_to_settings(&self) {
+        let (cluster, organisation) = (self.world.calls(), self.organisation().await);
+        for job in cluster.jobs_from(organisation, Consistency::Linearizable).await.unwrap() {
+            let mut commands = vec![DirectoryCommand::FinishJob(FinishJob { organisation, job: job.number })];
+            if let Some(intent) = serde_json::from_str::<Value>(&job.payload).unwrap().get("Relocate") {
+                let (name, value) = (format!("move_{}", self.old), Some(Secret(intent.to_string())));
+                commands.push(DirectoryCommand::PutSetting(PutSetting {
+                    organisation,
+                    name,
+                    expected_version: None,
+                    value,
+                }));
+            }
+            for (index, command) in (0..).zip(commands) {
+                let request = RequestId(u128::from(job.number) << 64 | index);
+                cluster.directory(request, command).await.unwrap().outcome().unwrap();
+            }
+        }
+    }
+
     async fn has_intent(&self) -> bool {
-        let showtime = read(&self.world, &self.token, &format!("/showtimes/{}", self.old)).await;
-        let organisation = text(&showtime["organisationId"]).parse().unwrap();
+        let organisation = self.organisation().await;
         self.world.calls().settings(organisation).await.unwrap().keys().any(|name| name.starts_with("move_"))
             || !self.world.calls().jobs_from(organisation, Consistency::Linearizable).await.unwrap().is_empty()
     }
@@ -379,17 +400,20 @@ async fn lists_omit_the_old_id() {
 
 #[tokio::test(start_paused = true)]
 async fn another_gateway_finishes_a_move_that_was_interrupted_at_any_step() {
-    for (level, fault) in
-        [4, LEVEL_MAX].into_iter().flat_map(|it| [(it, InjectedFault::LostReply), (it, InjectedFault::NoLeader)])
+    for (is_in_settings, fault) in
+        [true, false].into_iter().flat_map(|it| [(it, InjectedFault::LostReply), (it, InjectedFault::NoLeader)])
     {
         // If the first command fails, the move has not begun.
         for commands in u32::from(fault == InjectedFault::NoLeader).. {
-            let sale = CrowdedSale::at_level(level).await;
+            let sale = CrowdedSale::open().await;
             sale.customise().await;
             let before = sale.settings(&sale.world, &sale.old).await;
             if !sale.interrupt_move(commands, fault).await {
                 assert!(commands >= 10, "the move took only {commands} commands");
                 break;
+            }
+            if is_in_settings {
+                sale.move_intent_to_settings().await;
             }
             let other = sale.recover().await;
             let group = read(&other, &sale.token, &format!("/showtimes/{}/group", sale.old)).await;
@@ -402,11 +426,12 @@ async fn another_gateway_finishes_a_move_that_was_interrupted_at_any_step() {
 
 #[tokio::test(start_paused = true)]
 async fn settings_are_copied_after_the_controller_has_activated_the_successor() {
-    let sale = CrowdedSale::at_level(4).await;
+    let sale = CrowdedSale::open().await;
     sale.customise().await;
     let before = sale.settings(&sale.world, &sale.old).await;
     // The successor exists in its shard and has the blocked seats. The controller would activate it like this.
     assert!(sale.interrupt_move(7, InjectedFault::NoLeader).await);
+    sale.move_intent_to_settings().await;
     let cluster = sale.world.calls();
     let answer = cluster.ask_directory(&DirectoryQuery::Provisioning, Consistency::Linearizable).await.unwrap();
     let DirectoryAnswer::Showtimes(unfinished) = answer else { panic!("{answer:?}") };
@@ -435,11 +460,14 @@ async fn change_during_an_interrupted_move_reaches_the_new_id() {
 
 #[tokio::test(start_paused = true)]
 async fn interrupted_move_is_abandoned_if_the_sale_can_no_longer_move() {
-    // From level 5, a change of the entry rules finishes the move first.
-    for (has_buyer, level) in [(true, LEVEL_MAX), (true, 4), (false, 4)] {
-        let sale = CrowdedSale::at_level(level).await;
+    // A change of the entry rules finishes a job first, but overtakes an intent in the settings.
+    for (has_buyer, is_in_settings) in [(true, false), (true, true), (false, true)] {
+        let sale = CrowdedSale::open().await;
         // The intent is stored, but the sale is still open.
         assert!(sale.interrupt_move(1, InjectedFault::NoLeader).await);
+        if is_in_settings {
+            sale.move_intent_to_settings().await;
+        }
         if has_buyer {
             let other = sale.world.another_gateway();
             hold(&other, &sale.old, json!({"seats": ["Stalls-A-1"]})).await.1.expect(StatusCode::CREATED);
