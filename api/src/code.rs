@@ -99,7 +99,7 @@ codes! {
     409 HasPlace "has_place" "This person is already in this queue.";
     409 AddressTaken "address_taken" "Another account has this address or sign-in.";
     409 LastAdmin "last_admin" "The last admin of an organisation cannot leave.";
-    409 LastSignInMethod "last_way" "The account's last sign-in method cannot be removed.";
+    409 LastWay "last_way" "The account's last sign-in method cannot be removed.";
     409 InUse "in_use" "The resource is still in use.";
     409 SaleRejects "sale_rejects" "The method of this sale is `reject`: nobody gets in.";
     409 NoWaitlist "no_waitlist" "This sale has no waitlist.";
@@ -214,7 +214,7 @@ codes! {
     503 Upgrading "upgrading" "The cluster is being upgraded, and cannot do this yet.";
     503 NotReady "not_ready" "The gateway cannot serve yet. `detail` says why.";
     503 TooManyStreams "too_many_streams" "Too many streams are open. Poll every few seconds instead.";
-    503 NodesUnreachable "no_way_to_nodes" "This gateway is not configured for cluster administration.";
+    503 NoWayToNodes "no_way_to_nodes" "This gateway is not configured for cluster administration.";
 }
 
 impl Code {
@@ -331,7 +331,7 @@ impl Code {
                 Denial::SessionOver => Self::SessionOver,
                 Denial::TooOften(_) => Self::TooManyTries,
                 Denial::Taken => Self::AddressTaken,
-                Denial::LastSignInMethod => Self::LastSignInMethod,
+                Denial::LastSignInMethod => Self::LastWay,
                 Denial::LastAdmin => Self::LastAdmin,
                 Denial::OtherAddress => Self::OtherAddress,
                 Denial::Closed => Self::OrganisationClosed,

@@ -445,6 +445,7 @@ mod tests {
             node: 5,
             incarnation: "1".to_owned(),
             members: vec![member(address)],
+            level_max: vestibule_engine::LEVEL_MAX,
             ..v1::StatusResponse::default()
         };
         waiting.state().status = says("db5.example:7105");

@@ -89,11 +89,13 @@ struct Typed<M: StateMachine, N: Model<Command = M::Command>> {
     ask: fn(M::Command) -> Ask,
     /// Request ids whose commands took effect.
     done: BTreeSet<RequestId>,
+    /// Whether the model must give the machine's replies and events.
+    is_compared: bool,
 }
 
 impl<M: StateMachine, N: Model<Command = M::Command>> Typed<M, N> {
     fn new(group: GroupId, machine: M, model: N, request: fn(M::Command) -> Ask) -> Self {
-        Self { group, machine, model, ask: request, done: BTreeSet::new() }
+        Self { group, machine, model, ask: request, done: BTreeSet::new(), is_compared: true }
     }
 
     /// Events after `since`. Some may be dropped as soon as they are made; those are taken from the model.
@@ -124,7 +126,7 @@ impl<M: StateMachine, N: Model<Command = M::Command>> Typed<M, N> {
     fn compare_events(&self, since: u64, events: &[EventRecord]) -> Result<(), String> {
         let modelled =
             usize::try_from(since).ok().and_then(|since| self.model.records().get(since..)).unwrap_or_default();
-        if modelled == events {
+        if modelled == events || !self.is_compared {
             return Ok(());
         }
         let differs = modelled.iter().zip(events).position(|(modelled, event)| modelled != event);
@@ -152,7 +154,7 @@ impl<M: StateMachine, N: Model<Command = M::Command>> Machine for Typed<M, N> {
             let reply = self.machine.apply(at, std::slice::from_ref(&envelope)).pop();
             let reply = reply.ok_or("a command was not answered")?;
             let modelled = self.model.apply(at, &envelope);
-            if reply != modelled {
+            if reply != modelled && self.is_compared {
                 let command = (self.ask)(envelope.command);
                 return Err(format!("{}: {command:?} gave {reply:?}, but the model says {modelled:?}", self.group));
             }
@@ -223,6 +225,15 @@ impl Player {
     /// Creates a player for a whole run, which hashes and audits only a sample of the states.
     pub(crate) fn sampling() -> Self {
         Self { is_sampling: true, ..Self::default() }
+    }
+
+    /// Creates a player that does not compare this shard with the model, so that its faults reach the checkers.
+    #[cfg(test)]
+    pub(crate) fn without_model_for(group: GroupId) -> Self {
+        let request = |command| Ask::Shard(Box::new(command));
+        let typed = Typed::new(group, Shard::new(group), ShardModel::new(group), request);
+        let machine = Box::new(Typed { is_compared: false, ..typed });
+        Self { groups: [(group, Group { machine, ..Group::new(group) })].into(), ..Self::default() }
     }
 
     /// Each group's next deadline.

@@ -177,9 +177,8 @@ impl ReleasedCluster {
     fn check_sells(&self, showtime: &str) {
         let post = |path: &str, body: Value| {
             let head = format!(
-                "POST /api/v1{path} HTTP/1.1\r\nAuthorization: Bearer {}\r\nContent-Type: application/json\r\nIdempotency-Key: {}",
-                self.token,
-                path.len()
+                "POST /api/v1{path} HTTP/1.1\r\nAuthorization: Bearer {}\r\nContent-Type: application/json\r\nIdempotency-Key: {path}",
+                self.token
             );
             let answer = eventually("the cluster answers", || {
                 Some(http_request(self.http, &head, &body.to_string())).filter(|it| !it.starts_with("HTTP/1.1 503"))

@@ -64,7 +64,7 @@ pub(crate) struct ShopFields {
     /// `total` stays as it was ordered. This
     /// field is present where `userId` is.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(value_type = MoneyBody, inline, required = false)]
+    #[schema(value_type = MoneyBody, required = false)]
     current_total: Option<MoneyBody>,
     /// The reference that the order was placed with. Erasure removes it.
     #[serde(skip_serializing_if = "Option::is_none")]

@@ -41,7 +41,7 @@ fn tokens() -> Vec<Call> {
 }
 
 fn cluster() -> Vec<Call> {
-    const NODES: &[Code] = &[Code::NodesUnreachable, Code::OnlyOperators, Code::NotDone];
+    const NODES: &[Code] = &[Code::NoWayToNodes, Code::OnlyOperators, Code::NotDone];
     let forced = |call: Call| {
         call.query("force", flag(), "Proceed even if too few active nodes remain for all replicas. Default `false`.")
             .errors(&[Code::TooFewNodes])

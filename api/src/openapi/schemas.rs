@@ -66,11 +66,7 @@ impl Schemas {
         let mut found = vec![(T::name().into_owned(), T::schema())];
         T::schemas(&mut found);
         for (name, mut schema) in found {
-            visit_mut(&mut schema, &mut |part| {
-                if let RefOr::Ref(to) = part {
-                    to.ref_location = public_ref(name_of(to)).ref_location;
-                }
-            });
+            use_public_names(&mut schema);
             let name = public_name(&name).to_owned();
             if self.by_name.get(&name).is_some_and(|known| *known != schema) {
                 self.clashes.insert(name.clone());
@@ -88,7 +84,9 @@ impl Schemas {
             problem.additional_properties = Some(Box::new(AdditionalProperties::FreeForm(true)));
         }
         if let Some(RefOr::T(Schema::AllOf(order))) = self.by_name.get_mut("Order") {
-            order.items.push(ShopFields::schema());
+            let mut shop_fields = ShopFields::schema();
+            use_public_names(&mut shop_fields);
+            order.items.push(shop_fields);
         }
         let Self { by_name: mut found, request: asked, response: answered, paged, .. } = self;
         let simple: BTreeMap<_, _> = found
@@ -157,6 +155,14 @@ fn visit_mut(schema: &mut RefOr<Schema>, change: &mut dyn FnMut(&mut RefOr<Schem
     change(schema);
 }
 
+fn use_public_names(schema: &mut RefOr<Schema>) {
+    visit_mut(schema, &mut |part| {
+        if let RefOr::Ref(to) = part {
+            to.ref_location = public_ref(name_of(to)).ref_location;
+        }
+    });
+}
+
 /// Whether a schema is small enough to inline.
 fn is_simple(schema: &RefOr<Schema>) -> bool {
     match schema {
@@ -180,9 +186,9 @@ fn inline_simple(part: &mut RefOr<Schema>, simple: &BTreeMap<String, RefOr<Schem
         }
         *part = found;
     }
-    // Collapse `oneOf: [null, simple]` into one schema with two types.
+    // Collapse `oneOf: [simple, null]` into one schema with two types.
     if let RefOr::T(Schema::OneOf(either)) = part
-        && let [none, RefOr::T(Schema::Object(object))] = &either.items[..]
+        && let [RefOr::T(Schema::Object(object)), none] = &either.items[..]
         && is_null(none)
         && let SchemaType::Type(own) = &object.schema_type
         && object.properties.is_empty()
@@ -231,7 +237,7 @@ fn merge_all_of(schema: &mut RefOr<Schema>, parts: &BTreeMap<String, RefOr<Schem
     let others = all.items.iter().filter(|item| !matches!(item, RefOr::T(Schema::Object(_))));
     for item in own.chain(others) {
         let (item, is_optional) = match item {
-            RefOr::T(Schema::OneOf(either)) => (either.items.last().unwrap_or(item), true),
+            RefOr::T(Schema::OneOf(either)) => (either.items.first().unwrap_or(item), true),
             item => (item, false),
         };
         let mut item = if let RefOr::Ref(to) = item { parts.get(name_of(to)).unwrap_or(item) } else { item }.clone();
@@ -269,7 +275,7 @@ pub fn description(schema: &RefOr<Schema>) -> Option<&str> {
         RefOr::Ref(to) => Some(&to.description),
         RefOr::T(Schema::Object(object)) => object.description.as_ref(),
         RefOr::T(Schema::Array(array)) => array.description.as_ref(),
-        RefOr::T(Schema::OneOf(either)) => return either.items.last().and_then(description),
+        RefOr::T(Schema::OneOf(either)) => return either.items.first().and_then(description),
         _ => None,
     };
     about.map(String::as_str).filter(|about| !about.is_empty())
@@ -281,7 +287,7 @@ fn set_description(schema: &mut RefOr<Schema>, about: &str) {
         RefOr::T(Schema::Object(object)) => object.description = Some(about.to_owned()),
         RefOr::T(Schema::Array(array)) => array.description = Some(about.to_owned()),
         RefOr::T(Schema::OneOf(either)) => {
-            either.items.iter_mut().rev().take(1).for_each(|item| set_description(item, about))
+            either.items.iter_mut().take(1).for_each(|item| set_description(item, about))
         }
         _ => {}
     }

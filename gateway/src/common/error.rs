@@ -322,7 +322,7 @@ impl ServiceError {
             Self::NotRelayed(_) => Code::NotRelayed,
             Self::NoSuchEndpoint => Code::NoSuchEndpoint,
             Self::NoSuchRoom => Code::NoSuchRoom,
-            Self::AdminNotConfigured => Code::NodesUnreachable,
+            Self::AdminNotConfigured => Code::NoWayToNodes,
             Self::UseCommand { .. } | Self::OnlyOperators(_) => Code::OnlyOperators,
             Self::NoSuchNode(_) => Code::NoSuchNode,
             Self::TooFewNodes { .. } => Code::TooFewNodes,

@@ -52,7 +52,7 @@ pub(crate) fn replayed(mut response: Response, replayed: bool) -> Response {
 /// Serves a buyer's file as an attachment.
 pub(crate) fn download(file: vestibule_notifications::File) -> Result<Response, Problem> {
     let charset = if file.media_type.starts_with("text/") { "; charset=utf-8" } else { "" };
-    let value = |text: String| HeaderValue::try_from(text).map_err(Problem::internal);
+    let value = |text: String| HeaderValue::try_from(text.into_bytes()).map_err(Problem::internal);
     let headers = [
         (header::CONTENT_TYPE, value(format!("{}{charset}", file.media_type))?),
         (header::CONTENT_DISPOSITION, value(format!("attachment; filename=\"{}\"", file.name))?),
@@ -64,7 +64,7 @@ pub(crate) fn download(file: vestibule_notifications::File) -> Result<Response, 
 
 /// Adds a `Vestibule-Warning` header.
 pub(crate) fn warn(response: &mut Response, text: &str) {
-    if let Ok(text) = HeaderValue::from_str(text) {
+    if let Ok(text) = HeaderValue::from_bytes(text.as_bytes()) {
         response.headers_mut().append("vestibule-warning", text);
     }
 }

@@ -216,7 +216,7 @@ fn resolve_schema<'a>(document: &'a OpenApi, schema: &'a RefOr<Schema>) -> &'a R
             found.unwrap_or(schema)
         }
         RefOr::T(Schema::OneOf(either)) if is_nullable(schema) => {
-            either.items.last().map_or(schema, |item| resolve_schema(document, item))
+            either.items.first().map_or(schema, |item| resolve_schema(document, item))
         }
         schema => schema,
     }

@@ -302,11 +302,6 @@ impl Gateway {
         self.app.jobs.run_recovery().await;
     }
 
-    /// The same as [`finish_jobs`](Self::finish_jobs).
-    pub async fn finish_relocations(&self) {
-        self.finish_jobs().await;
-    }
-
     /// Starts to load the token keys, so that the first request need not wait for them. Retries until they are loaded.
     pub(crate) fn load_keys(&self) {
         let tokens = Arc::downgrade(&self.app.ctx.tokens);

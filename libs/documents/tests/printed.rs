@@ -14,7 +14,7 @@ fn pdf_is_small_tagged_and_deterministic() {
     assert!(file.len() < 60_000, "{} bytes", file.len());
     assert_eq!(file, pdf(&sample_document()).unwrap());
     assert!(String::from_utf8_lossy(&file).contains("pdfuaid:part"));
-    assert!(String::from_utf8_lossy(&file).contains("/Alt (Entry code)"));
+    assert!(String::from_utf8_lossy(&file).contains("/Alt(Entry code)"));
 }
 
 #[test]

@@ -8,8 +8,8 @@ use tokio::net::TcpListener;
 use tokio_stream::wrappers::TcpListenerStream;
 use vestibule_cluster::{Cluster, ClusterCalls, Consistency, GrpcCluster, Position};
 use vestibule_engine::{
-    CreateOrganisation, Directory, DirectoryAnswer, DirectoryCommand, DirectoryQuery, Envelope, GroupId,
-    LEVEL_SERVED_MIN, RegisterSink, RequestId, Shard, ShardCommand, Timestamp, UserId,
+    AcknowledgeEvents, CreateOrganisation, Directory, DirectoryAnswer, DirectoryCommand, DirectoryQuery, Envelope,
+    GroupId, LEVEL_SERVED_MIN, RegisterSink, RequestId, Shard, ShardCommand, Timestamp, UserId,
 };
 use vestibule_raft::data::DataDir;
 use vestibule_raft::data::backup::{self, BackupHead, BackupWriter, GroupHead, Verified};
@@ -223,8 +223,10 @@ async fn restored_cluster_matches_backup() {
     let calls = ClusterCalls::new(new.cluster.clone(), Arc::new(()), TIMEOUT, TIMEOUT);
     for group in (1..=GROUPS).map(GroupId) {
         eventually("all nodes agree on the restored shard", async || new.agreed_digest(group)).await;
-        let sinks = calls.sinks(group, None, Consistency::Linearizable).await.expect("an answer comes").sinks;
-        assert_eq!(Vec::from_iter(sinks.into_iter().map(|it| it.sink)), [format!("ledger of {group}")]);
+        let ack =
+            ShardCommand::AcknowledgeEvents(AcknowledgeEvents { sink: format!("ledger of {group}"), sequence: 0 });
+        let acked = calls.shard(group, RequestId(1), ack).await.expect("a reply comes");
+        acked.result.expect("the restored shard has the sink");
     }
     let status = calls.restore_status(Consistency::Linearizable).await.expect("an answer comes");
     assert!(status.is_some_and(|it| it.are_refunds_paused && it.is_email_paused), "{status:?}");

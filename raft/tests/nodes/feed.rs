@@ -7,7 +7,7 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 use tonic::Code;
 use tonic::transport::Endpoint;
-use vestibule_cluster::{Cluster, Consistency, WatchError};
+use vestibule_cluster::{Cluster, Consistency, WatchError, wire};
 use vestibule_engine::{
     Directory, DirectoryAnswer, DirectoryCommand, DirectoryQuery, Envelope, Event, EventRecord, GroupId, LEVEL_MAX,
     OrganisationId, SetLimits, codec,
@@ -89,7 +89,7 @@ async fn replica_removal_ends_watch_and_frees_replica() {
             let state = eventually("every node has every group", || async { running.node.state(group) }).await;
             let endpoint = Endpoint::from_shared(format!("http://{}", world.addresses[id])).expect("an address");
             let mut client = AccessClient::new(endpoint.connect().await.expect("the client connects"));
-            let watch = client.watch(v1::WatchRequest { group: group.0, from: 1 });
+            let watch = client.watch(wire::with_level(v1::WatchRequest { group: group.0, from: 1 }));
             readers.push((*id, group, Arc::downgrade(&state), watch.await.expect("the watch starts").into_inner()));
         }
     }

@@ -58,15 +58,14 @@ impl Checker for AddressLimit {
 mod tests {
     use super::super::stage::{Stage, joined, visited};
     use super::*;
-    use vestibule_engine::{CountAddresses, LEVEL_MAX, Method, RaiseLevel, Sale, SeatId, UserId};
+    use vestibule_engine::{CountAddresses, Method, Sale, SeatId, UserId};
 
     /// Two buyers order a seat each with one address, and a gateway refuses the second.
     fn check(counts: bool) -> Result<(), String> {
         let sale =
             Sale { method: Method::Passthrough, seats_per_hold_max: 1, seats_per_buyer_max: 1, ..Sale::default() };
         let mut stage = Stage::new(sale);
-        let mut observations =
-            vec![stage.run(ShardCommand::RaiseLevel(RaiseLevel { to: LEVEL_MAX, history: 1 })), stage.open()];
+        let mut observations = vec![stage.open()];
         observations
             .push(stage.run(ShardCommand::CountAddresses(CountAddresses { showtime: stage.showtime(), counts })));
         for number in [1, 2] {

@@ -136,14 +136,13 @@ impl Checker for Delivered {
 mod tests {
     use super::super::stage::Stage;
     use super::*;
-    use vestibule_engine::{LEVEL_MAX, LeaseSink, OutboxMessage, RaiseLevel};
+    use vestibule_engine::{LeaseSink, OutboxMessage};
 
     /// Applies `change` to a complete, ordered list of deliveries, and runs the checker.
     fn check_deliveries(change: impl Fn(&mut Vec<Arrival>)) -> Result<(), String> {
         let mut stage = Stage::without_queue();
         let observations = [
             stage.open(),
-            stage.run(ShardCommand::RaiseLevel(RaiseLevel { to: LEVEL_MAX, history: 1 })),
             stage.run(ShardCommand::LeaseSink(LeaseSink { sink: SINK.to_owned(), owner: 1, seconds: 15 })),
         ];
         let mut arrivals = Vec::new();

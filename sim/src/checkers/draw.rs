@@ -313,7 +313,7 @@ mod tests {
     use super::*;
     use std::rc::Rc;
     use vestibule_engine::{
-        BeaconPlan, JoinQueue, OpenQueue, RaiseLevel, RecordBeacon, Sale, SalePatch, TicketId, Timestamp, UpdateSale,
+        BeaconPlan, JoinQueue, OpenQueue, RecordBeacon, Sale, SalePatch, TicketId, Timestamp, UpdateSale,
     };
 
     fn drawn() -> (Stage, Observation) {
@@ -357,11 +357,10 @@ mod tests {
         let opens_at = Some(Timestamp(1_000_000));
         let mut stage = Stage::new(Sale { method: Method::Draw, prequeue_at, opens_at, beacon, ..Sale::default() });
         let showtime = stage.showtime();
-        let raise = ShardCommand::RaiseLevel(RaiseLevel { to: vestibule_engine::LEVEL_MAX, history: 1 });
-        let mut observations = vec![stage.run(raise), stage.create(), stage.tick(1)];
+        let mut observations = vec![stage.create(), stage.tick(1)];
         let join = |user| ShardCommand::JoinQueue(JoinQueue { showtime, user: UserId(user) });
         observations.extend((1..=11).map(|user| stage.run(join(user))));
-        observations.push(stage.run(ShardCommand::OpenQueue(OpenQueue { showtime })));
+        observations.push(stage.tick(1_000_000));
         observations.extend((12..=13).map(|user| stage.run(join(user))));
         let beacon = RecordBeacon { showtime, round: 7, randomness: vec![1, 2, 3] };
         observations.push(stage.run(ShardCommand::RecordBeacon(beacon)));
@@ -372,12 +371,7 @@ mod tests {
     fn entrants_that_change_once_they_are_public_are_noticed() {
         let check = |change: fn(&mut Entrants)| {
             let mut observation = awaited();
-            for record in observation
-                .played
-                .iter_mut()
-                .flat_map(|played| &mut played.commands)
-                .flat_map(|reported| &mut reported.events)
-            {
+            for record in observation.played.iter_mut().flat_map(|played| &mut played.due) {
                 if let Event::EntrantsFixed(entrants) = &mut record.event {
                     change(entrants);
                 }
@@ -389,8 +383,8 @@ mod tests {
         check(|entrants| entrants.merkle_root[0] ^= 1).expect_err("a wrong root must fail");
 
         let mut observation = awaited();
-        for reported in observation.played.iter_mut().flat_map(|played| &mut played.commands) {
-            reported.events.retain(|record| !matches!(record.event, Event::EntrantsFixed(_)));
+        for played in &mut observation.played {
+            played.due.retain(|record| !matches!(record.event, Event::EntrantsFixed(_)));
         }
         Draw::default().observe(&observation).expect_err("entrants must be published before the randomness");
     }

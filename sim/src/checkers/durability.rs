@@ -385,7 +385,7 @@ mod tests {
             .finish(&Observation { replicas: stage.replicas(&[1]), ..Observation::default() })
             .expect("the hold is active");
         ends_with(&stage, &mut checker, ShardAnswer::Hold(HoldAnswer::Gone)).expect_err("the hold must be active");
-        checker.observe(&stage.tick(400_000)).expect("a hold may expire");
+        checker.observe(&stage.tick(300_001)).expect("a hold may expire");
         ends_with(&stage, &mut checker, ShardAnswer::Hold(HoldAnswer::Gone)).expect("an expired hold may be gone");
         ends_with(&stage, &mut checker, ShardAnswer::Hold(HoldAnswer::Unknown)).expect_err("the hold must be known");
     }

@@ -38,7 +38,7 @@ impl Pass {
         self.has_offline_scan && self.has_exit
     }
 
-    /// Whether the log agrees about who is inside. From level 5, that can be a guest whom an offline door admitted wrongly.
+    /// Whether the log agrees about who is inside. That can be a guest whom an offline door admitted wrongly.
     fn allows(&self, inside: Option<&CheckIn>) -> bool {
         self.is_reordered()
             || inside.is_some() == self.is_inside
@@ -209,8 +209,8 @@ mod tests {
     use super::super::stage::{PRICE, Stage, joined};
     use super::*;
     use vestibule_engine::{
-        AcceptPassTransfer, LEVEL_MAX, LanguageCode, PassHolder, RaiseLevel, RecordScans, ReturnTerms, SeatId,
-        SetReturnTerms, Timestamp, TransferPass, UserId,
+        AcceptPassTransfer, LanguageCode, PassHolder, RecordScans, ReturnTerms, SeatId, SetReturnTerms, Timestamp,
+        TransferPass, UserId,
     };
 
     const LINE_ID: LineId = LineId::seat(SeatId(0));
@@ -218,7 +218,6 @@ mod tests {
     /// What the checker sees when these commands follow the sale of one seat.
     fn after_sale(commands: impl Fn(&Stage, OrderId) -> Vec<ShardCommand>) -> Observation {
         let mut stage = Stage::without_queue();
-        stage.run(ShardCommand::RaiseLevel(RaiseLevel { to: LEVEL_MAX, history: 1 }));
         stage.open();
         stage.hold(UserId(7), &[SeatId(0)]);
         stage.place(UserId(7), 1);

@@ -200,10 +200,10 @@ mod tests {
             Observation { happenings, ..Observation::default() }
         };
         let mut checker = Reads::default();
-        checker.observe(&stage.open()).expect("entry 2 is acknowledged");
-        checker.observe(&read(Consistency::Linearizable, 2)).expect("an up-to-date read is valid");
+        checker.observe(&stage.open()).expect("entry 3 is acknowledged");
+        checker.observe(&read(Consistency::Linearizable, 3)).expect("an up-to-date read is valid");
         checker.observe(&read(Consistency::AppliedMin(0), 1)).expect("a relaxed read may be stale");
-        checker.observe(&read(Consistency::Linearizable, 1)).expect_err("a linearizable read must not be stale");
+        checker.observe(&read(Consistency::Linearizable, 2)).expect_err("a linearizable read must not be stale");
         checker.observe(&read(Consistency::AppliedMin(1), 1)).expect("the read is at the requested position");
         checker.observe(&read(Consistency::AppliedMin(2), 1)).expect_err("a read must reach the requested position");
     }
@@ -213,15 +213,9 @@ mod tests {
         let mut stage = Stage::without_queue();
         let query = ShardQuery::Seats(stage.showtime());
         let mut checker = Reads::default();
-        let blank = crate::checkers::AppliedEntry {
-            node: 1,
-            group: stage.group(),
-            position: LogPosition { term: 1, node: 1, index: 0 },
-            body: EntryBody::Blank,
-        };
         checker
-            .observe(&Observation { applied: vec![blank], ..Observation::default() })
-            .expect("a leader's blank entry is valid");
+            .observe(&Observation { applied: stage.first_entries.clone(), ..Observation::default() })
+            .expect("the first entries are valid");
         let opened = stage.open();
         let index = opened.applied.last().expect("opening a sale applies entries").position.index;
         let before = stage.replicas(&[1])[&(1, stage.group())].ask(&query).expect("the query succeeds");

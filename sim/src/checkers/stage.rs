@@ -15,10 +15,10 @@ use std::time::Duration;
 use vestibule_cluster::Position;
 use vestibule_engine::{
     AreaId, ClaimAdmission, CounterPayment, CreateShowtime, Currency, DirectoryQuery, Envelope, EventRecord, Exchange,
-    ExchangeSeats, GroupId, HoldAtCounter, HoldId, HoldSeats, JoinQueue, LEVEL_MAX, LineId, Method, Money, OpenQueue,
-    OrderId, OrganisationId, PaymentId, PaymentOutcome, PlaceOrder, PromoCode, PromoEffect, PutPromoCode, RaiseLevel,
-    RecordPayment, RequestId, Sale, SeatChoice, SeatId, SellAtCounter, Sequence, SetTaxTerms, Settlement, Shard,
-    ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, StateMachine, TaxRate, TaxTerms, Tender, TicketNumber,
+    ExchangeSeats, GroupId, HoldAtCounter, HoldId, HoldSeats, JoinQueue, LEVEL_MAX, Level, LineId, Method, Money,
+    OpenQueue, OrderId, OrganisationId, PaymentId, PaymentOutcome, PlaceOrder, PromoCode, PromoEffect, PutPromoCode,
+    RaiseLevel, RecordPayment, RequestId, Sale, SeatChoice, SeatId, SellAtCounter, Sequence, SetTaxTerms, Settlement,
+    Shard, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, StateMachine, TaxRate, TaxTerms, Tender, TicketNumber,
     TicketSelection, Timestamp, UserId, codec,
 };
 use vestibule_raft::types::{Batch, NodeId};
@@ -31,6 +31,8 @@ pub(super) const PRICE: Money = Money { amount: 2_500, currency: Currency(*b"EUR
 
 /// A showtime with 60 seats and some standing areas. Each command gets its own log entry.
 pub(super) struct Stage {
+    /// The blank entry and the raise, which no observation reports.
+    pub(super) first_entries: Vec<AppliedEntry>,
     player: Player,
     shard: Rc<RefCell<Shard>>,
     sale: Sale,
@@ -41,12 +43,23 @@ pub(super) struct Stage {
 
 impl Stage {
     pub(super) fn new(sale: Sale) -> Self {
+        Self::start(sale, Player::default(), LEVEL_MAX)
+    }
+
+    /// The rules of an early level stand in for a faulty engine.
+    pub(super) fn faulty(sale: Sale) -> Self {
+        Self::start(sale, Player::without_model_for(GROUP), 2)
+    }
+
+    fn start(sale: Sale, mut player: Player, level: Level) -> Self {
         let shard = Rc::new(RefCell::new(Shard::new(GROUP)));
-        let mut player = Player::default();
         let position = LogPosition { term: 1, node: 1, index: 0 };
-        let first = AppliedEntry { node: 1, group: GROUP, position, body: EntryBody::Blank };
-        player.play(&[first]).expect("a blank entry needs no decoding");
-        Self { player, shard, sale, next: 1, at: 1, last: None }
+        let first_entries = vec![AppliedEntry { node: 1, group: GROUP, position, body: EntryBody::Blank }];
+        player.play(&first_entries).expect("a blank entry needs no decoding");
+        let mut stage = Self { first_entries, player, shard, sale, next: 1, at: 1, last: None };
+        let raised = stage.run(ShardCommand::RaiseLevel(RaiseLevel { to: level, history: 1 }));
+        stage.first_entries.extend(raised.applied);
+        stage
     }
 
     /// A showtime without a queue, so any user may hold seats.
@@ -98,8 +111,7 @@ impl Stage {
             settlement: Settlement::Now(Tender::Terminal),
             payment_id: PaymentId(2),
         };
-        let mut observations =
-            vec![stage.run(ShardCommand::RaiseLevel(RaiseLevel { to: LEVEL_MAX, history: 1 })), stage.open()];
+        let mut observations = vec![stage.open()];
         for command in [
             ShardCommand::PutPromoCode(PutPromoCode { showtime, promo }),
             ShardCommand::SetTaxTerms(Box::new(SetTaxTerms { showtime, terms })),

@@ -226,7 +226,8 @@ impl Link {
             let form = form_urlencoded::Serializer::new(String::new()).extend_pairs(fields).extend_pairs(key).finish();
             page = browser.request("POST", &action, &form);
         }
-        if page.starts_with("HTTP/1.1 200") && page.contains(&self.shows) { Ok(()) } else { Err(page) }
+        let is_shown = page.replace('\u{a0}', " ").contains(&self.shows);
+        if page.starts_with("HTTP/1.1 200") && is_shown { Ok(()) } else { Err(page) }
     }
 
     /// As `docs/operations/restore.md` says.

@@ -122,7 +122,7 @@ pub(super) async fn admit_or_queue(
         return visit.redirect(&target, None, None);
     }
     // `form-action 'self'` also applies to the redirects after a form, so the visitor leaves through a page.
-    let refresh = HeaderValue::try_from(format!("0; url={target}")).map_err(Problem::internal)?;
+    let refresh = HeaderValue::try_from(format!("0; url={target}").into_bytes()).map_err(Problem::internal)?;
     let mut response = render(visit, room, RoomExitKind::Admitted, target).await?;
     response.headers_mut().insert(header::REFRESH, refresh);
     Ok(response)

@@ -21,7 +21,7 @@ use axum::extract::Path;
 use axum::response::Response;
 use http::{HeaderMap, StatusCode};
 use vestibule_api::Code;
-use vestibule_engine::OrderId;
+use vestibule_engine::{OrderId, OrderState, OrderView};
 
 /// `GET /t/{code}`
 pub(crate) async fn open(
@@ -47,13 +47,12 @@ pub(crate) async fn open(
     SavedLinks::add(&mut visit, &headers, &code)?;
     visit.order_link = Some(short_link(&code));
     let (here, passes) = with_retry(|| app.checkout.with_passes((*bought).clone())).await?;
-    visit.details.ticket.is_on_buyers_device = visit.caller.is_some_and(|caller| caller.user == here.order.user);
+    note_buyers_device(&mut visit, &here.order).await?;
     visit.details.pay.email_form.is_saved = query.text("corrected").is_some();
     visit.details.ticket.gift = query.text("gift").is_some();
     visit.details.ticket.renewed = query.text("renewed").is_some();
     visit.details.ticket.passes.done = confirmation(&query);
-    let paying = OrderAccess::during_payment(&query)
-        .filter(|_| here.order.state == vestibule_engine::OrderState::PendingPayment);
+    let paying = OrderAccess::during_payment(&query).filter(|_| here.order.state == OrderState::PendingPayment);
     order_page(visit, &here, paying.unwrap_or(OrderAccess::ByLink { code, passes: Box::new(passes) }), None).await
 }
 
@@ -90,10 +89,19 @@ pub(crate) async fn renew(Id(id): Id<OrderId>, visit: Visit, form: Form) -> Resu
     visit.redirect(&format!("{path}?renewed=1#link"), Some((id.group(), written.index)), None)
 }
 
+/// The link of an unpaid order shows the payment form only in a browser that is known as its buyer's.
+async fn note_buyers_device(visit: &mut Visit, order: &OrderView) -> Result<(), Problem> {
+    if order.state == OrderState::PendingPayment {
+        visit.resolve_caller_for(order.showtime).await?;
+        visit.details.ticket.is_on_buyers_device = visit.caller.is_some_and(|caller| caller.user == order.user);
+    }
+    Ok(())
+}
+
 /// Lets this one request act for the buyer of a link's order.
 async fn act_for_buyer(visit: &mut Visit, code: &str) -> Result<Id<OrderId>, Problem> {
     let (bought, code) = with_retry(|| visit.app.checkout.open_ticket_link(code)).await?;
-    visit.details.ticket.is_on_buyers_device = visit.caller.is_some_and(|caller| caller.user == bought.order.user);
+    note_buyers_device(visit, &bought.order).await?;
     let buyer = visit.app.queue.link_caller(bought.order.user, bought.order.showtime, 0);
     visit.caller = Some(Caller { by_ticket_link: true, ..buyer });
     visit.order_link = Some(short_link(&code));

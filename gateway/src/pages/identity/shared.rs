@@ -81,7 +81,7 @@ pub(super) fn to_field_error(problem: Problem) -> Result<(&'static str, &'static
         }
         (Code::TooManyTries, _) => ("page", "often"),
         (Code::AddressTaken, _) => ("page", "in-use"),
-        (Code::LastSignInMethod, _) => ("page", "last-way"),
+        (Code::LastWay, _) => ("page", "last-way"),
         (Code::LastAdmin, _) => ("page", "last-admin"),
         (Code::AlreadyExists, _) => ("email", "member"),
         (Code::AtCapacity | Code::LimitReached, _) => ("page", "full"),

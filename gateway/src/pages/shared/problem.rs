@@ -113,7 +113,7 @@ pub(crate) async fn render_error_page(
 fn same_site_refresh(uri: &Uri, headers: &HeaderMap) -> Option<HeaderValue> {
     let is_link = headers.get("sec-fetch-site")? == "cross-site" && !headers.contains_key(header::ORIGIN);
     let query = uri.query().map(|query| format!("{query}&")).unwrap_or_default();
-    let again = HeaderValue::from_str(&format!("0; url={}?{query}again=1", uri.path()));
+    let again = HeaderValue::try_from(format!("0; url={}?{query}again=1", uri.path()).into_bytes());
     again.ok().filter(|_| is_link && !query.contains("again=1"))
 }
 

@@ -409,7 +409,7 @@ impl Visit {
         if let Some((group, index)) = change {
             self.cookies.push(session::seen_cookie(group, index, &self.app.ctx.site())?);
         }
-        let location = HeaderValue::from_str(path).map_err(Problem::internal)?;
+        let location = HeaderValue::from_bytes(path.as_bytes()).map_err(Problem::internal)?;
         let headers =
             [(header::LOCATION, location), (header::CACHE_CONTROL, HeaderValue::from_static(cache_control::PRIVATE))];
         Ok(with_cookies((StatusCode::SEE_OTHER, headers).into_response(), self.cookies, self.clears_storage))

@@ -72,7 +72,7 @@ fn hyper_error_status(bytes: &[u8]) -> Option<StatusCode> {
 /// The problem that replaces hyper's empty error response.
 fn problem(status: StatusCode) -> Problem {
     match status {
-        StatusCode::REQUEST_HEADER_FIELDS_TOO_LARGE => head_too_large(),
+        StatusCode::REQUEST_HEADER_FIELDS_TOO_LARGE | StatusCode::URI_TOO_LONG => head_too_large(),
         _ => Problem::malformed("this is not an HTTP request").with_status(status),
     }
 }
@@ -81,7 +81,9 @@ fn problem(status: StatusCode) -> Problem {
 fn full_response(edge: &Edge, status: StatusCode) -> Vec<u8> {
     let id = edge.ids.generate();
     let id = id.to_str().unwrap_or_default();
-    let body = problem(status).body(id);
+    let problem = problem(status);
+    let status = problem.status();
+    let body = problem.body(id);
     let mut headers = HeaderMap::new();
     add_security_headers(&edge.app, true, &mut headers);
     let line = |(name, value): (_, &http::HeaderValue)| format!("{name}: {}\r\n", value.to_str().unwrap_or_default());

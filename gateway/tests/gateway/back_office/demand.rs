@@ -5,7 +5,6 @@ use crate::support::{World, eur};
 use http::StatusCode;
 use serde_json::{Value, json};
 use std::time::Duration;
-use vestibule_engine::LEVEL_MAX;
 
 fn with_queue() -> Value {
     let admission = json!({"ratePerMinute": 600, "maxActive": 2, "claimSeconds": 30, "sessionSeconds": 120});
@@ -123,18 +122,6 @@ async fn rejoining_after_missed_turn_is_not_abandonment() {
     assert!(again.status.is_success());
     world.advance(Duration::from_secs(2)).await;
     assert_eq!(steps(&get_stats(&world, &showtime).await)[..2], ["queued 1 0 0", "called 1 1 0"]);
-}
-
-#[tokio::test(start_paused = true)]
-async fn funnel_omits_unrecorded_step() {
-    let world = World::at_level(2);
-    let showtime = world.showtime(with_queue()).await;
-    let (access, _, admission) = world.admitted(&showtime).await;
-    let held = hold(&world, &showtime, &admission, json!({"seats": ["Stalls-B-1"]})).await;
-    pay(&world, &access, &order(&world, &access, &held).await).await;
-    world.cluster.raise_to(LEVEL_MAX);
-    let steps = steps(&get_stats(&world, &showtime).await);
-    assert_eq!(steps, ["queued 1 0 0", "called 1 0 0", "entered 1 0 0", "ordered 1 0 0", "paid 1 0 0"]);
 }
 
 #[tokio::test(start_paused = true)]

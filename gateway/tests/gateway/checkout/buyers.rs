@@ -336,11 +336,6 @@ async fn concurrent_payments_charge_once() {
     world.advance(Duration::from_secs(61)).await;
     assert_eq!(pay(&third, "f").await.expect(StatusCode::OK)["order"]["state"], "completed");
     assert_eq!(bank.charged.lock().len(), 3);
-
-    // While the cluster is being upgraded, orders are paid as before.
-    let fourth = order("Stalls-B-1").await;
-    *world.cluster.injected_fault.lock() = Some((0, InjectedFault::LowLevel));
-    assert_eq!(pay(&fourth, "g").await.expect(StatusCode::OK)["order"]["state"], "completed");
     world.cluster.audit();
 }
 

@@ -1,6 +1,5 @@
 //! A room whose organiser chose no end keeps queueing.
 
-use crate::support::World;
 use crate::support::guarded_site::GuardedSite;
 use crate::support::notifications::{RelayFixture, assert_contains_all};
 use http::StatusCode;
@@ -91,9 +90,9 @@ async fn organiser_sets_and_removes_the_end_and_moves_the_opening() {
 async fn room_without_options(settings: Value) -> GuardedSite {
     let site = GuardedSite::new(settings).await;
     let cluster = site.world.calls();
-    let organisation = cluster.showtime_record(site.run.parse().unwrap()).await.unwrap().unwrap().organisation;
+    let organisation = site.world.gateway.organizer_token("Theatre Royal").await.unwrap().organisation;
     let delete = PutSetting { organisation, name: "room-options".to_owned(), expected_version: None, value: None };
-    cluster.directory(RequestId(u128::MAX), DirectoryCommand::PutSetting(delete)).await.unwrap().outcome().unwrap();
+    cluster.directory(RequestId(u128::MAX - 1), DirectoryCommand::PutSetting(delete)).await.unwrap().outcome().unwrap();
     site
 }
 

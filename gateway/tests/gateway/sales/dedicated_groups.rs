@@ -271,9 +271,9 @@ impl CrowdedSale {
     async fn recover(&self) -> World {
         let other = self.world.another_gateway();
         let gateway = other.gateway.clone();
-        let task = tokio::spawn(async move { gateway.finish_relocations().await });
+        let task = tokio::spawn(async move { gateway.finish_jobs().await });
         tokio::task::yield_now().await;
-        for _ in 0..11 {
+        for _ in 0..25 {
             self.world.advance(Duration::from_secs(1)).await;
         }
         task.abort();
@@ -286,11 +286,13 @@ impl CrowdedSale {
 
     /// Stores the intent of an interrupted move as releases before 0.5.0 did, which had no jobs.
     async fn move_intent_to_settings(&self) {
-        let (cluster, organisation) = (self.world.calls(), self.organisation().await);
+        let cluster = self.world.calls();
+        let organisation = self.organisation().await;
         for job in cluster.jobs_from(organisation, Consistency::Linearizable).await.unwrap() {
             let mut commands = vec![DirectoryCommand::FinishJob(FinishJob { organisation, job: job.number })];
-            if let Some(intent) = serde_json::from_str::<Value>(&job.payload).unwrap().get("Relocate") {
-                let (name, value) = (format!("move_{}", self.old), Some(Secret(intent.to_string())));
+            if let Some(intent) = job.payload.strip_prefix(r#"{"Relocate":"#).and_then(|it| it.strip_suffix('}')) {
+                let name = format!("move_{}", self.old);
+                let value = Some(Secret(intent.to_owned()));
                 commands.push(DirectoryCommand::PutSetting(PutSetting {
                     organisation,
                     name,

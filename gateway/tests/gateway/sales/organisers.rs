@@ -281,13 +281,11 @@ async fn a_venue_has_the_time_zone_that_it_is_given() {
         assert!(problem["detail"].as_str().unwrap().contains(&format!("{named:?}")), "{problem}");
     }
 
-    // The venue is made, but its time zone cannot be set: that needs the second level.
+    // The venue is made, but its time zone cannot be set.
     let send = || world.post("/venues").token(&token).key("venue").json(in_zone("europe/vienna")).send();
-    for (fault, code) in [(InjectedFault::NoLeader, "no_leader"), (InjectedFault::LowLevel, "upgrading")] {
-        *world.cluster.injected_fault.lock() = Some((1, fault));
-        send().await.expect_problem(503, code);
-        assert_eq!(time_zone(&world, 1).await, Some(None));
-    }
+    *world.cluster.injected_fault.lock() = Some((1, InjectedFault::NoLeader));
+    send().await.expect_problem(503, "no_leader");
+    assert_eq!(time_zone(&world, 1).await, Some(None));
     let made = send().await;
     assert_eq!(made.header("idempotency-replayed"), "true");
     assert_eq!(made.json()["timeZone"], "Europe/Vienna");

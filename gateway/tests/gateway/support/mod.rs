@@ -375,7 +375,7 @@ impl Call<'_> {
     }
 
     pub fn header(self, name: &str, value: &str) -> Self {
-        Self { request: self.request.header(name, value), ..self }
+        Self { request: self.request.header(name, value.as_bytes()), ..self }
     }
 
     /// Sets the client's IP address.

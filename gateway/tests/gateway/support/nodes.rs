@@ -92,7 +92,7 @@ impl Nodes for LocalCluster {
                 members: VOTERS.map(member).to_vec(),
                 incarnation: "1".to_owned(),
                 clock_ahead_ms: node as i64,
-                level_max: 2,
+                level_max: vestibule_engine::LEVEL_MAX,
                 version: "1.4.0".to_owned(),
                 disk_free_bytes: 138_000_000_000,
                 disk_size_bytes: 200_000_000_000,

@@ -3,7 +3,7 @@
 use super::super::stage::{Stage, StubReplica, joined};
 use super::*;
 use std::rc::Rc;
-use vestibule_engine::{Admission, ClaimAdmission, JoinQueue, LEVEL_MAX, LeaveQueue, Millis, RaiseLevel};
+use vestibule_engine::{Admission, ClaimAdmission, JoinQueue, LeaveQueue, Millis};
 
 /// Ten buyers join a queue with a burst of two, a rate of one per second and a concurrency limit of three. The
 /// first buyer claims admission.
@@ -105,18 +105,16 @@ fn detects_replica_queue_differing_from_log() {
     checker.finish(&last).expect_err("an empty replica must fail");
 }
 
-/// Runs a sale under the newest rules, or under old ones that stand in for a faulty engine.
+/// Runs a sale on a correct or a faulty engine.
 pub(super) fn run_sale(
-    is_new: bool,
+    is_correct: bool,
     admission: Admission,
     script: impl Fn(&mut Stage) -> Vec<Observation>,
 ) -> Observation {
     let sale = Sale { admission, seats_per_hold_max: 12, seats_per_buyer_max: 200, ..Sale::default() };
-    let mut stage = Stage::new(sale);
-    let raise = |to| ShardCommand::RaiseLevel(RaiseLevel { to, history: 1 });
-    let raised = stage.run(raise(if is_new { LEVEL_MAX } else { 2 }));
+    let mut stage = if is_correct { Stage::new(sale) } else { Stage::faulty(sale) };
     let opened = stage.open();
-    joined([raised, opened].into_iter().chain(script(&mut stage)))
+    joined([opened].into_iter().chain(script(&mut stage)))
 }
 
 /// With a concurrency limit of one, the first buyer misses the call and rejoins while the second shops and a third

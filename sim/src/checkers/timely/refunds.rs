@@ -89,13 +89,12 @@ mod tests {
     use super::*;
     use crate::checkers::NodeObservation;
     use crate::checkers::stage::{PRICE, Stage};
-    use vestibule_engine::{LEVEL_MAX, PaymentId, RaiseLevel, SeatId, ShardCommand, UserId};
+    use vestibule_engine::{PaymentId, SeatId, UserId};
     use vestibule_raft::node::inspect::GroupView;
 
     #[test]
     fn a_refund_that_stalls_is_noticed() {
         let mut stage = Stage::without_queue();
-        stage.run(ShardCommand::RaiseLevel(RaiseLevel { to: LEVEL_MAX, history: 1 }));
         stage.open();
         stage.hold(UserId(7), &[SeatId(0)]);
         stage.place(UserId(7), 1);
