@@ -101,10 +101,11 @@ pub(crate) async fn start_node(
         owner,
     };
     if let Some(file) = file {
-        backup::restore(file, &backup::verify(file)?, &config, seams.clone()).await?;
+        backup::restore(backup::RestoreOptions::default(), file, &backup::verify(file)?, &config, seams.clone())
+            .await?;
     }
     let incoming = net::listen(PORT, trace.clone(), Certificate::new(clock, tally)).await?;
-    Ok(Node::start(config, seams, incoming).await?)
+    Ok(Node::start(Default::default(), config, seams, incoming).await?)
 }
 
 impl Restore {

@@ -58,7 +58,7 @@ mod tests {
         let disk = SimDisk::new(1);
         Wal::create(&disk, OWNER).await.unwrap();
         let config = WalConfig { segment_len: 24 << 10, ballast_len: 24 << 10, ..WalConfig::default() };
-        let (wal, _) = Wal::open(Arc::new(disk.clone()), OWNER, config, &TaskSpawner).await.unwrap();
+        let (wal, _) = Wal::open(Arc::new(disk.clone()), OWNER, config, &TaskSpawner, None).await.unwrap();
         let log = wal.group(GroupId(1));
         let position = |index| LogPosition { term: 1, node: 1, index };
         for index in 0..10 {

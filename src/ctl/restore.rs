@@ -86,7 +86,7 @@ async fn restore_through(draft: &Path, args: RestoreArgs) -> anyhow::Result<Exit
         owner: directory.owner(),
     };
     let options = backup::RestoreOptions { pauses_sales: !args.no_pause_sales };
-    backup::restore_with(options, input.reader()?, &verified, &config, seams)
+    backup::restore(options, input.reader()?, &verified, &config, seams)
         .await
         .with_context(|| format!("{}", from.display()))?;
     drop(directory);

@@ -36,7 +36,7 @@ pub use brand::{brand_sheet, brand_sheet_path};
 pub use formats::{minor_digits, round_cash, round_cash_after};
 pub use plain_text::Words;
 pub use qr::qr_svg;
-pub use render::email::{render_email, render_email_with_images};
+pub use render::email::render_email;
 pub use render::queue_banner::render_queue_banner;
 pub use render::{CONTENT_SECURITY_POLICY, RenderError, word};
 pub use views::{Frame, Language, Page, PageView};

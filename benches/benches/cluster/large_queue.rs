@@ -77,7 +77,7 @@ async fn start(directory: &Path, config: NodeConfig) -> (Running, Times) {
     };
     let open = begun.elapsed();
     let incoming = TcpIncoming::from(listener).with_nodelay(Some(true));
-    let node = Node::start(config, seams, incoming).await.expect("the node starts");
+    let node = Node::start(Default::default(), config, seams, incoming).await.expect("the node starts");
     (Running { node, _data: data }, Times { open, start: begun.elapsed() - open })
 }
 

@@ -18,12 +18,7 @@ use crate::time::utc;
 use crate::{DocumentError, TICKETS_MAX, TicketDocument, TicketImages};
 
 /// The tickets as an accessible PDF (PDF/UA-1), one to a page.
-pub fn pdf(content: &TicketDocument) -> Result<Vec<u8>, DocumentError> {
-    pdf_with_images(content, &TicketImages::default())
-}
-
-/// Like [`pdf`], with the seller's logo and the event's artwork.
-pub fn pdf_with_images(content: &TicketDocument, images: &TicketImages) -> Result<Vec<u8>, DocumentError> {
+pub fn pdf(content: &TicketDocument, images: &TicketImages) -> Result<Vec<u8>, DocumentError> {
     if !(1..=TICKETS_MAX).contains(&content.tickets.len()) {
         return Err(DocumentError::TicketCount(content.tickets.len()));
     }

@@ -28,7 +28,7 @@ mod typeface;
 
 pub use calendar::{Appointment, calendar};
 pub use colour::text_colour_on;
-pub use document::{pdf, pdf_with_images};
+pub use document::pdf;
 pub use error::DocumentError;
 pub use paragraph::isolate;
 pub use qr_code::{CODE_LEN_MAX, code_png, payment_code_png};

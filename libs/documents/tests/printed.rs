@@ -12,7 +12,7 @@ use vestibule_documents::{DocumentError, Ticket, TicketDocument, code_png, pdf};
 fn pdf_is_small_tagged_and_deterministic() {
     let file = print("usual", &sample_document());
     assert!(file.len() < 60_000, "{} bytes", file.len());
-    assert_eq!(file, pdf(&sample_document()).unwrap());
+    assert_eq!(file, pdf(&sample_document(), &Default::default()).unwrap());
     assert!(String::from_utf8_lossy(&file).contains("pdfuaid:part"));
     assert!(String::from_utf8_lossy(&file).contains("/Alt(Entry code)"));
 }
@@ -20,7 +20,7 @@ fn pdf_is_small_tagged_and_deterministic() {
 #[test]
 #[ignore = "needs poppler: just integration"]
 fn a_pdf_reader_finds_title_pages_and_tags() {
-    let file = pdf(&sample_document()).unwrap();
+    let file = pdf(&sample_document(), &Default::default()).unwrap();
     let Some(info) = text(&file, "pdfinfo", &["FILE"]) else { return };
     for expected in ["Title: Your tickets", "Tagged: yes", "Pages: 2", "595 x 792"] {
         assert!(info.contains(expected), "{expected} is not in {info}");
@@ -60,7 +60,7 @@ fn names_can_be_extracted_as_text() {
 #[test]
 #[ignore = "needs poppler and zbar: just integration"]
 fn a_poor_print_scans() {
-    let file = pdf(&sample_document()).unwrap();
+    let file = pdf(&sample_document(), &Default::default()).unwrap();
     let Some(mut page) = Picture::of(&file, 75) else { return };
     let mut random = Random(1);
     for (at, pixel) in page.pixels.iter_mut().enumerate() {
@@ -85,7 +85,7 @@ fn qr_png_is_small_and_scans() {
 #[test]
 #[ignore = "needs poppler and zbar: just integration"]
 fn oversized_text_does_not_overlap_code_or_margins() {
-    let Some(plain) = Picture::of(&pdf(&sample_document()).unwrap(), 72) else { return };
+    let Some(plain) = Picture::of(&pdf(&sample_document(), &Default::default()).unwrap(), 72) else { return };
     for (name, word) in [("long", "Wolfgang Amadeus "), ("wide", "W"), ("arabic", "محمد حسن ")] {
         let long: String = word.chars().cycle().take(200).collect();
         let mut sheets = filled_with(&long, 12);
@@ -122,7 +122,7 @@ fn unusual_text_never_causes_an_error() {
         ["\u{301}", " \u{94d}", "\u{e000}\u{10ffff}", "👩‍👩‍👧 🇮🇪 ❤️", "\u{202e}abc", "<a>&)\\", "\u{378}", "﷽", &piled];
     for awkward in invisible.into_iter().chain(odd) {
         let sheets = TicketDocument { made_at_millis: u64::MAX, ..filled_with(awkward, 1) };
-        assert_eq!(pdf(&sheets).err(), None, "{awkward:?}");
+        assert_eq!(pdf(&sheets, &Default::default()).err(), None, "{awkward:?}");
     }
 }
 
@@ -131,7 +131,7 @@ fn any_mix_of_characters_prints() {
     let mut random = Random(2);
     for _ in 0..8 {
         let mix: String = (0..60).filter_map(|_| char::from_u32(random.below(0x3100))).collect();
-        assert_eq!(pdf(&filled_with(&mix, 1)).err(), None, "{mix:?}");
+        assert_eq!(pdf(&filled_with(&mix, 1), &Default::default()).err(), None, "{mix:?}");
     }
 }
 
@@ -139,7 +139,7 @@ fn any_mix_of_characters_prints() {
 fn tickets_and_codes_are_bounded() {
     for count in [0, 1_001] {
         assert_eq!(
-            pdf(&TicketDocument { tickets: vec![ticket(7); count], ..sample_document() }),
+            pdf(&TicketDocument { tickets: vec![ticket(7); count], ..sample_document() }, &Default::default()),
             Err(DocumentError::TicketCount(count))
         );
     }
@@ -147,7 +147,10 @@ fn tickets_and_codes_are_bounded() {
         let code = "A".repeat(len);
         assert_eq!(code_png(&code), Err(DocumentError::CodeLength(len)));
         assert_eq!(
-            pdf(&TicketDocument { tickets: vec![Ticket { code, ..ticket(7) }], ..sample_document() }),
+            pdf(
+                &TicketDocument { tickets: vec![Ticket { code, ..ticket(7) }], ..sample_document() },
+                &Default::default()
+            ),
             Err(DocumentError::CodeLength(len))
         );
     }
@@ -207,7 +210,7 @@ fn code(seed: u32) -> String {
 }
 
 fn print(name: &str, sheets: &TicketDocument) -> Vec<u8> {
-    let file = pdf(sheets).unwrap();
+    let file = pdf(sheets, &Default::default()).unwrap();
     if let Some(directory) = std::env::var_os("KEEP_PAPER") {
         std::fs::write(std::path::Path::new(&directory).join(format!("{name}.pdf")), &file).unwrap();
     }

@@ -117,7 +117,7 @@ impl BookingDetails {
             logo: thumbnail(self.organisation.logo.as_deref()),
             artwork: thumbnail(self.show.artwork.as_deref()),
         };
-        let bytes = vestibule_documents::pdf_with_images(&document, &images).map_err(ComposeError::internal)?;
+        let bytes = vestibule_documents::pdf(&document, &images).map_err(ComposeError::internal)?;
         Ok(File { name: self.pdf_name(), media_type: "application/pdf", bytes })
     }
 

@@ -358,8 +358,7 @@ impl Email {
             language: view.language,
             subject: view.subject.clone(),
             text: view.as_text(),
-            html: vestibule_web::render_email_with_images(view, &images.content_ids())
-                .map_err(ComposeError::internal)?,
+            html: vestibule_web::render_email(view, &images.content_ids()).map_err(ComposeError::internal)?,
             order: None,
             unsubscribe_url: None,
             written_at,

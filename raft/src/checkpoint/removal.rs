@@ -65,7 +65,7 @@ mod tests {
         let directory = tempfile::tempdir().expect("a temporary directory");
         let config = WalConfig { segment_len: 1 << 20, ..WalConfig::default() };
         let disk = Arc::new(StdDisk::open(directory.path()).expect("a disk"));
-        let (wal, _) = Wal::open(disk, OWNER, config, &ThreadSpawner).await.expect("the log opens");
+        let (wal, _) = Wal::open(disk, OWNER, config, &ThreadSpawner, None).await.expect("the log opens");
         let log = wal.group(GroupId(1));
         let at = |term, index| LogPosition { term, node: 1, index };
         let entries = (0..6).map(|index| (at(6, index), EntryBody::Blank)).collect();

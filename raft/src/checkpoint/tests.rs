@@ -128,7 +128,7 @@ impl Fixture {
         let dir = tempfile::tempdir().expect("a temporary directory");
         let config = WalConfig { segment_len: 256 << 10, ballast_len: 0, ..WalConfig::default() };
         let disk = Arc::new(StdDisk::open(dir.path()).expect("the disk opens"));
-        let (wal, _) = Wal::open(disk, OWNER, config, &ThreadSpawner).await.expect("an empty log");
+        let (wal, _) = Wal::open(disk, OWNER, config, &ThreadSpawner, None).await.expect("an empty log");
         let store = Arc::new(MemoryStore::default());
         let (checkpoints, task) = Checkpoints::new(store.clone(), OWNER, interval);
         tokio::spawn(task);

@@ -71,7 +71,7 @@ mod tests {
         let data = DataDir::open(directory.path(), "north", 1, &SystemIds).expect("a data directory");
         let config = WalConfig { segment_len: 1 << 20, ballast_len: 0, ..WalConfig::default() };
         let disk = data.wal_disk().expect("a disk");
-        let (wal, _) = Wal::open(disk, data.owner(), config, &ThreadSpawner).await.expect("the log opens");
+        let (wal, _) = Wal::open(disk, data.owner(), config, &ThreadSpawner, None).await.expect("the log opens");
         let log = wal.group(GroupId(3));
         let at = |term, index| LogPosition { term, node: 1, index };
         let entries = (0..6).map(|index| (at(6, index), EntryBody::Blank)).collect();

@@ -97,16 +97,8 @@ pub struct Node {
 impl Node {
     /// Opens the node's data, starts its groups and serves the connections from `incoming`, which must send without
     /// delay (`TCP_NODELAY`).
-    pub async fn start<I, S>(config: NodeConfig, seams: NodeSeams, incoming: I) -> Result<Self, StartError>
-    where
-        I: Stream<Item = io::Result<S>> + Send + 'static,
-        S: AsyncRead + AsyncWrite + Connected + Unpin + Send + 'static,
-    {
-        Self::start_as(Version::default(), config, seams, incoming).await
-    }
-
-    /// Like [`Self::start`], but emulates another version. For simulated upgrades.
-    pub async fn start_as<I, S>(
+    /// Simulated upgrades pass another `version` than the default.
+    pub async fn start<I, S>(
         version: Version,
         config: NodeConfig,
         seams: NodeSeams,
@@ -155,8 +147,7 @@ impl Node {
         let raft_config = config.raft_config()?;
         let owner = seams.owner;
         let run = seams.clock.now().0;
-        let (wal, recovery) =
-            Wal::open_for_run(seams.disk, owner, config.wal.clone(), &*seams.spawner, Some(run)).await?;
+        let (wal, recovery) = Wal::open(seams.disk, owner, config.wal.clone(), &*seams.spawner, Some(run)).await?;
         let instruments = Arc::new(Instruments::default());
         let store = Arc::new(TimedStore { store: seams.store, instruments: instruments.clone() });
         let (checkpoints, task) = Checkpoints::new(store, owner, config.checkpoint_interval);

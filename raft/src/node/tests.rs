@@ -44,7 +44,9 @@ pub(crate) async fn start_single_node_with(directory: &Path, tune: impl FnOnce(&
     let address = listener.local_addr().expect("the listener is bound").to_string();
     let mut config = NodeConfig::new(1, "test", BTreeMap::from([(1, address)]), 1);
     tune(&mut config);
-    let node = Node::start(config, seams, TcpListenerStream::new(listener)).await.expect("the node starts");
+    let node = Node::start(Default::default(), config, seams, TcpListenerStream::new(listener))
+        .await
+        .expect("the node starts");
     (node, data)
 }
 

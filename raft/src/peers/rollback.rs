@@ -288,8 +288,7 @@ mod tests {
         let data = DataDir::open(path, "north", 1, &SystemIds).expect("a data directory");
         let config = WalConfig { segment_len: 1 << 20, ballast_len: 0, ..WalConfig::default() };
         let disk = data.wal_disk().expect("a disk");
-        let (wal, _) =
-            Wal::open_for_run(disk, data.owner(), config, &ThreadSpawner, Some(run)).await.expect("the log opens");
+        let (wal, _) = Wal::open(disk, data.owner(), config, &ThreadSpawner, Some(run)).await.expect("the log opens");
         wal.write_empty_frame().await.expect("the disk is good");
         let roster = Arc::new(Roster::new(1, data.incarnation(), &BTreeMap::new()));
         (RollbackDetector::new(roster, wal, run), data)

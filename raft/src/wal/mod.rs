@@ -163,17 +163,8 @@ fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
 impl Wal {
     /// Opens the log in `disk`, verifies every byte of it, and starts its tasks. Reports what it found. An empty
     /// directory becomes an empty log.
+    /// A node must add its `run` to the run history before it contacts a peer.
     pub async fn open(
-        disk: Arc<dyn Disk>,
-        owner: Owner,
-        config: WalConfig,
-        spawner: &dyn Spawner,
-    ) -> Result<(Self, RecoveryReport), OpenError> {
-        Self::open_for_run(disk, owner, config, spawner, None).await
-    }
-
-    /// Like [`Self::open`], and adds `run` to the run history. A node must do so before it contacts a peer.
-    pub(crate) async fn open_for_run(
         disk: Arc<dyn Disk>,
         owner: Owner,
         config: WalConfig,

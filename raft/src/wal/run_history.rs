@@ -89,7 +89,7 @@ mod tests {
     /// Opens the log, writes one frame and closes it. Returns its history.
     async fn run_once(directory: &Path, run: Option<u64>) -> Vec<u64> {
         let disk = Arc::new(StdDisk::open(directory).unwrap());
-        let (wal, _) = Wal::open_for_run(disk, OWNER, small_config(), &ThreadSpawner, run).await.unwrap();
+        let (wal, _) = Wal::open(disk, OWNER, small_config(), &ThreadSpawner, run).await.unwrap();
         wal.write_empty_frame().await.unwrap();
         wal.close().await;
         wal.runs().words().collect()

@@ -27,7 +27,7 @@ pub(super) async fn open(dir: &Path) -> Result<(Wal, RecoveryReport), OpenError>
 
 async fn open_as(dir: &Path, owner: Owner) -> Result<(Wal, RecoveryReport), OpenError> {
     let disk = Arc::new(StdDisk::open(dir).expect("a temporary directory can be opened"));
-    Wal::open(disk, owner, small_config(), &ThreadSpawner).await
+    Wal::open(disk, owner, small_config(), &ThreadSpawner, None).await
 }
 
 pub(super) fn at(index: u64) -> LogPosition {
@@ -459,7 +459,7 @@ async fn disk_error_is_permanent() {
     let dir = tempfile::tempdir().expect("a temporary directory");
     let disk =
         Arc::new(FailingDisk { inner: StdDisk::open(dir.path()).expect("the disk opens"), fail: Arc::default() });
-    let (wal, _) = Wal::open(disk.clone(), OWNER, small_config(), &ThreadSpawner).await.expect("the log opens");
+    let (wal, _) = Wal::open(disk.clone(), OWNER, small_config(), &ThreadSpawner, None).await.expect("the log opens");
     append(&wal.group(GROUP), 0..3, 10).await;
     disk.fail.store(true, std::sync::atomic::Ordering::SeqCst);
     assert!(wal.group(GROUP).save_vote(Ballot { term: 1, node: 1, committed: false }).await.is_err());
@@ -629,7 +629,7 @@ async fn cold_reads_use_a_dedicated_thread() {
     let readers = Arc::<Mutex<Vec<String>>>::default();
     let disk = Arc::new(StdDisk::open(dir.path()).expect("a temporary directory can be opened"));
     let disk = Arc::new(WatchedDisk { disk, readers: readers.clone(), files_being_created: Arc::default() });
-    let (wal, _) = Wal::open(disk, OWNER, small_config(), &ThreadSpawner).await.expect("an empty log");
+    let (wal, _) = Wal::open(disk, OWNER, small_config(), &ThreadSpawner, None).await.expect("an empty log");
     let log = wal.group(GROUP);
     append(&log, 0..50, 1_000).await;
     // An entry is evicted by a later append, once it is on disk.
@@ -682,7 +682,7 @@ async fn closed_log_creates_no_files() {
     let disk = Arc::new(StdDisk::open(dir.path()).expect("the disk opens"));
     let in_making = Arc::<AtomicUsize>::default();
     let disk = Arc::new(WatchedDisk { disk, readers: Arc::default(), files_being_created: in_making.clone() });
-    let (wal, _) = Wal::open(disk, OWNER, small_config(), &ThreadSpawner).await.expect("an empty log");
+    let (wal, _) = Wal::open(disk, OWNER, small_config(), &ThreadSpawner, None).await.expect("an empty log");
     while in_making.load(Ordering::SeqCst) == 0 {
         tokio::task::yield_now().await;
     }

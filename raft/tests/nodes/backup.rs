@@ -74,7 +74,7 @@ impl TestCluster {
         } else {
             Version::default()
         };
-        let started = Node::start_as(version, config, seams(&data), TcpListenerStream::new(listener)).await;
+        let started = Node::start(version, config, seams(&data), TcpListenerStream::new(listener)).await;
         self.running.insert(id, (started.expect("the node starts"), data));
     }
 
@@ -163,7 +163,9 @@ async fn restore(root: &Path, file: &[u8], verified: &Verified, nodes: &TestClus
     for id in 1..=3 {
         let data = open(root, nodes.name, id);
         let config = config(nodes.name, id, &nodes.addresses);
-        backup::restore(file, verified, &config, seams(&data)).await.expect("the backup can be restored");
+        backup::restore(backup::RestoreOptions::default(), file, verified, &config, seams(&data))
+            .await
+            .expect("the backup can be restored");
     }
 }
 

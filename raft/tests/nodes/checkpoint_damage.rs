@@ -33,7 +33,7 @@ fn write_checkpoints(directory: &Path, log: &Path) -> BTreeMap<u64, [u8; 32]> {
     runtime().block_on(async {
         let disk = Arc::new(StdDisk::open(log).expect("the disk opens"));
         let config = WalConfig { segment_len: 256 << 10, ballast_len: 0, ..WalConfig::default() };
-        let (wal, _) = Wal::open(disk, OWNER, config, &ThreadSpawner).await.expect("an empty log");
+        let (wal, _) = Wal::open(disk, OWNER, config, &ThreadSpawner, None).await.expect("an empty log");
         let store = SledStore::open(directory, TIMEOUT).expect("sled opens");
         let (checkpoints, task) = Checkpoints::new(Arc::new(store), OWNER, Duration::from_secs(1_000));
         let task = tokio::spawn(task);

@@ -112,7 +112,7 @@ async fn start_damaged_node(hanging: &'static str) -> StartError {
         owner: data.owner(),
     };
     let config = NodeConfig::new(1, "test", [(1, address)].into(), 1);
-    let Err(error) = Node::start(config, seams, TcpListenerStream::new(listener)).await else {
+    let Err(error) = Node::start(Default::default(), config, seams, TcpListenerStream::new(listener)).await else {
         panic!("the node has started with damaged checkpoints");
     };
     error

@@ -46,7 +46,9 @@ async fn fill(path: &Path, snapshot_entries: u64, commands: u128) {
         store: data.checkpoint_store().expect("sled opens"),
         owner: data.owner(),
     };
-    let node = Node::start(config, seams, TcpListenerStream::new(listener)).await.expect("the node starts");
+    let node = Node::start(Default::default(), config, seams, TcpListenerStream::new(listener))
+        .await
+        .expect("the node starts");
     assert!(matches!(verify_once(path), Err(VerifyError::InUse(_))), "a node that runs must be left alone");
     let cluster: Arc<dyn Cluster> = GrpcCluster::new(vec![address], Arc::new(TcpConnector));
     for request in 1..commands {
@@ -266,7 +268,7 @@ async fn missing_checkpoints_of_a_purged_log_are_damage() {
     let dir = tempfile::tempdir().expect("a temporary directory");
     let data = open(dir.path());
     let disk = data.wal_disk().expect("a disk");
-    let opening = Wal::open(disk, data.owner(), WalConfig::default(), &ThreadSpawner);
+    let opening = Wal::open(disk, data.owner(), WalConfig::default(), &ThreadSpawner, None);
     let (wal, _) = opening.await.expect("an empty log");
     drop(data);
     assert_eq!(

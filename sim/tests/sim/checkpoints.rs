@@ -43,7 +43,8 @@ impl World {
 
     async fn open_on(store: Arc<dyn CheckpointStore>, interval: Duration) -> Self {
         let config = WalConfig { segment_len: 24 << 10, ballast_len: 0, ..WalConfig::default() };
-        let (wal, _) = Wal::open(Arc::new(SimDisk::new(1)), OWNER, config, &TaskSpawner).await.expect("the log opens");
+        let (wal, _) =
+            Wal::open(Arc::new(SimDisk::new(1)), OWNER, config, &TaskSpawner, None).await.expect("the log opens");
         let (checkpoints, task) = Checkpoints::new(store, OWNER, interval);
         tokio::spawn(task);
         let state = Arc::new(GroupState::open(GROUP, &checkpoints).await.expect("the checkpoint loads"));
@@ -305,7 +306,8 @@ impl LaggingLog {
     async fn open() -> Self {
         let disk = SimDisk::new(1);
         let config = WalConfig { segment_len: 1 << 20, ballast_len: 0, ..WalConfig::default() };
-        let (wal, _) = Wal::open(Arc::new(disk.clone()), OWNER, config, &TaskSpawner).await.expect("the log opens");
+        let (wal, _) =
+            Wal::open(Arc::new(disk.clone()), OWNER, config, &TaskSpawner, None).await.expect("the log opens");
         let (checkpoints, task) = Checkpoints::new(Arc::new(SimStore::new(7)), OWNER, INTERVAL);
         tokio::spawn(task);
         let state = Arc::new(GroupState::open(GROUP, &checkpoints).await.expect("an empty group opens"));

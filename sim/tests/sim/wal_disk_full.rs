@@ -25,7 +25,7 @@ fn config() -> WalConfig {
 }
 
 async fn open(disk: &SimDisk) -> Wal {
-    Wal::open(Arc::new(disk.clone()), OWNER, config(), &TaskSpawner).await.expect("the log opens").0
+    Wal::open(Arc::new(disk.clone()), OWNER, config(), &TaskSpawner, None).await.expect("the log opens").0
 }
 
 fn at(index: u64) -> LogPosition {

@@ -165,7 +165,7 @@ async fn run(seed: u64) -> (u64, u64) {
     for life in 0..LIVES {
         // The power may be cut at any time, even while the log is being opened.
         disk.cut_power_after(u64::from(random.next_u32() % 120));
-        match Wal::open(Arc::new(disk.clone()), OWNER, small(), &TaskSpawner).await {
+        match Wal::open(Arc::new(disk.clone()), OWNER, small(), &TaskSpawner, None).await {
             Ok((wal, report)) => {
                 trims += u64::from(report.trimmed.is_some());
                 check(&wal, &mut known, seed).await;
@@ -176,7 +176,7 @@ async fn run(seed: u64) -> (u64, u64) {
         }
         disk.restore_power();
     }
-    let (wal, _) = Wal::open(Arc::new(disk.clone()), OWNER, small(), &TaskSpawner).await.expect("the log opens");
+    let (wal, _) = Wal::open(Arc::new(disk.clone()), OWNER, small(), &TaskSpawner, None).await.expect("the log opens");
     check(&wal, &mut known, seed).await;
     wal.close().await;
     (disk.lost_sectors(), trims)
@@ -228,7 +228,8 @@ async fn churn(wal: &Wal, rounds: std::ops::Range<u64>) -> (u64, u64) {
 #[tokio::test(start_paused = true)]
 async fn segment_rotation_is_crash_safe() {
     let config = WalConfig { segment_len: 12 << 10, ..small() };
-    let open = async |disk: &SimDisk| Wal::open(Arc::new(disk.clone()), OWNER, config.clone(), &TaskSpawner).await;
+    let open =
+        async |disk: &SimDisk| Wal::open(Arc::new(disk.clone()), OWNER, config.clone(), &TaskSpawner, None).await;
     let whole = SimDisk::new(0);
     let (wal, _) = open(&whole).await.expect("the log opens");
     churn(&wal, 0..40).await;

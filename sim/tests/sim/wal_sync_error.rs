@@ -13,7 +13,7 @@ const GROUP: GroupId = GroupId(1);
 
 async fn open(disk: &SimDisk) -> Wal {
     let config = WalConfig { segment_len: 24 << 10, ballast_len: 0, ..WalConfig::default() };
-    Wal::open(Arc::new(disk.clone()), OWNER, config, &TaskSpawner).await.expect("the log opens").0
+    Wal::open(Arc::new(disk.clone()), OWNER, config, &TaskSpawner, None).await.expect("the log opens").0
 }
 
 async fn append(log: &WalGroup, index: u64) -> std::io::Result<()> {
@@ -36,6 +36,7 @@ async fn run_case(seed: u64, syncs: u64) {
             OWNER,
             WalConfig { segment_len: 24 << 10, ballast_len: 0, ..WalConfig::default() },
             &TaskSpawner,
+            None,
         )
         .await
         else {

@@ -5,12 +5,7 @@ use crate::views::{EmailImages, EmailView};
 use minijinja::{context, value::Serde};
 
 /// Renders an email as HTML. Styles are inline, since email clients support little else.
-pub fn render_email(view: &EmailView) -> Result<String, RenderError> {
-    render_email_with_images(view, &EmailImages::default())
-}
-
-/// Like [`render_email`], with a logo, artwork or payment code.
-pub fn render_email_with_images(view: &EmailView, images: &EmailImages) -> Result<String, RenderError> {
+pub fn render_email(view: &EmailView, images: &EmailImages) -> Result<String, RenderError> {
     let template = environment_for(view.language)?.get_template("email.html").map_err(RenderError::new)?;
     template.render(context! { view => Serde(view), images => Serde(images) }).map_err(RenderError::new)
 }

@@ -239,16 +239,6 @@ impl Default for RestoreOptions {
 ///
 /// The data distrusts the backup's credentials, and has sales, refunds and email paused: see [`Directory::secure_restored`].
 pub async fn restore<R: Read>(
-    input: R,
-    verified: &Verified,
-    config: &NodeConfig,
-    seams: NodeSeams,
-) -> Result<(), RestoreError> {
-    restore_with(RestoreOptions::default(), input, verified, config, seams).await
-}
-
-/// Like [`restore`], with options.
-pub async fn restore_with<R: Read>(
     options: RestoreOptions,
     input: R,
     verified: &Verified,
@@ -274,7 +264,7 @@ pub async fn restore_with<R: Read>(
     checkpoints.close().await?;
 
     // The log starts after the checkpoints. Its purge points record which groups this node hosts.
-    let (wal, _) = Wal::open(seams.disk, seams.owner, config.wal.clone(), &*seams.spawner)
+    let (wal, _) = Wal::open(seams.disk, seams.owner, config.wal.clone(), &*seams.spawner, None)
         .await
         .map_err(|error| io::Error::other(error.to_string()))?;
     for group in verified.groups.iter().filter(|group| hosted.contains(&group.head.group)) {

@@ -74,7 +74,7 @@ impl Survivor {
         let (checkpoints, task) = Checkpoints::new(store, data.owner(), Duration::from_secs(3_600));
         ThreadSpawner.spawn_blocking_task("checkpointer", Box::pin(task))?;
         let config = WalConfig { ballast_len: 0, ..WalConfig::default() };
-        let opened = Wal::open(data.wal_disk()?, data.owner(), config, &ThreadSpawner).await;
+        let opened = Wal::open(data.wal_disk()?, data.owner(), config, &ThreadSpawner, None).await;
         let (wal, _) = opened.map_err(|error| io::Error::other(error.to_string()))?;
         Ok(Self { cluster: cluster.to_owned(), node, wal, checkpoints, _data: data })
     }
