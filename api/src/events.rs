@@ -17,8 +17,7 @@ use vestibule_engine::{
     Sequence, UserId,
 };
 
-/// The event types up to rules level 3. [`published_event_types`] lists all.
-pub(crate) const EVENT_TYPES: [&str; 27] = [
+const EVENT_TYPES: &[&str] = &[
     "inventory.hold.created",
     "inventory.hold.changed",
     "inventory.hold.released",
@@ -46,10 +45,6 @@ pub(crate) const EVENT_TYPES: [&str; 27] = [
     "waitlist.offered",
     "waitlist.accepted",
     "waitlist.expired",
-];
-
-/// The event types from rules level 4 on. They are listed apart because the length of [`EVENT_TYPES`] is released.
-const LATER_EVENT_TYPES: &[&str] = &[
     "waitlist.left",
     "passes.checked_in",
     "passes.checked_out",
@@ -73,7 +68,7 @@ const LATER_EVENT_TYPES: &[&str] = &[
 
 /// The event types that an organisation can receive.
 pub fn published_event_types() -> impl Iterator<Item = &'static str> + Clone {
-    EVENT_TYPES.into_iter().chain(LATER_EVENT_TYPES.iter().copied())
+    EVENT_TYPES.iter().copied()
 }
 
 /// The event type used to test a webhook endpoint.

@@ -16,7 +16,7 @@ mod processes;
 mod redundancy;
 
 pub use advice::Advice;
-pub use health::{HealthIssue, LeaderReport, is_short_of_memory, version, voters};
+pub use health::{HealthIssue, LeaderReport, is_short_of_memory, voters};
 pub use nodes::Nodes;
 pub use processes::{Processes, WaitingEmail};
 
@@ -261,7 +261,7 @@ impl Admin {
                  or start it with `--advertise {address}`"
             )));
         }
-        let level = self.level().await.max(LEVEL_SERVED_MIN);
+        let level = self.level().await.unwrap_or_default().max(LEVEL_SERVED_MIN);
         let program_level = status.level_max.max(1);
         if program_level < level {
             return Err(AdminError::Failed(format!(
@@ -285,11 +285,11 @@ impl Admin {
         self.node(node).await
     }
 
-    /// The directory's level (cluster version) according to the reachable nodes, or 1 if no node responds.
-    async fn level(&self) -> Level {
+    /// The directory's level (cluster version) according to the reachable nodes, if any responds.
+    async fn level(&self) -> Option<Level> {
         let reports = self.fetch_reports(self.cluster.addresses(), STATUS_TIMEOUT).await;
         let groups = reports.into_iter().filter_map(|(_, report)| report.ok()).flat_map(|status| status.groups);
-        groups.filter(|group| group.group == GroupId::DIRECTORY.0).map(|group| group.level).max().unwrap_or(1)
+        groups.filter(|group| group.group == GroupId::DIRECTORY.0).map(|group| group.level).max()
     }
 
     /// Moves a node's replicas and leaderships to other nodes. The node stays a member and can be reactivated.
@@ -433,6 +433,21 @@ mod tests {
         assert_eq!((drained.state, drained.version), (NodeState::Draining, 2));
         let state = leader.state();
         assert_eq!((state.responses_to_drop, state.index), (0, 2), "the request is sent twice");
+    }
+
+    #[tokio::test]
+    async fn named_node_does_not_join_a_cluster_that_is_too_old() {
+        let (leader, address) = FakeNode::start().await;
+        register(&mut leader.state());
+        let admin = admin(vec![address]);
+        let join = async |level| {
+            leader.state().status.groups = vec![v1::GroupStatus { level, ..v1::GroupStatus::default() }];
+            admin.join("n5", "db5.example:7105", 5, Duration::ZERO, &mut tokio::time::Instant::now()).await
+        };
+        let refused = join(LEVEL_SERVED_MIN - 1).await.expect_err("the cluster is too old").to_string();
+        assert!(refused.contains("upgrade the running nodes first"), "{refused}");
+        assert_eq!(admin.nodes().await.expect("an answer").len(), 4);
+        assert_eq!(join(LEVEL_SERVED_MIN).await.expect("the node joins"), 5);
     }
 
     #[tokio::test]

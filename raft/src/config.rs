@@ -300,7 +300,7 @@ pub enum StartError {
     #[error("{0}")]
     Raft(String),
     /// A thread cannot be started, the disk has failed, or files cannot be closed.
-    #[error("{0}")]
+    #[error(transparent)]
     Io(#[from] io::Error),
 }
 

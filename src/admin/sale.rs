@@ -115,13 +115,7 @@ pub(crate) async fn create_show(client: &Client, token: &Token, show: &Show<'_>)
     let raw: Box<serde_json::value::RawValue> = serde_json::from_str(&venue.plan)?;
     let name = map.name.as_str();
     let new = NewVenue { name, city: venue.city, country: venue.country, plan: &raw, areas: venue.areas };
-    let made = match client.create_venue_in_zone(token, &new, venue.time_zone, &client.new_key()).await {
-        // Gateways and clusters at level 1 do not support time zones.
-        Err(error) if matches!(error.code(), Some("unknown_field" | "upgrading")) => {
-            client.create_venue(token, &new, &client.new_key()).await
-        }
-        made => made,
-    };
+    let made = client.create_venue_in_zone(token, &new, venue.time_zone, &client.new_key()).await;
     let venue = made.context("the venue was refused")?;
 
     let event = NewEvent {

@@ -13,7 +13,7 @@ use std::process::ExitCode;
 use std::time::{Duration, Instant};
 use vestibule_api::bodies::readiness::ReadinessItem;
 use vestibule_cluster::admin::{
-    Admin, HealthIssue, LeaderReport, Overview, Processes, WaitingEmail, is_short_of_memory, version, voters,
+    Admin, HealthIssue, LeaderReport, Overview, Processes, WaitingEmail, is_short_of_memory, voters,
 };
 use vestibule_cluster::node_health::{HealthReports, UNREACHABLE_MS};
 use vestibule_engine::{GroupId, NodeRecord, NodeState, PlacementRecord, Timestamp};
@@ -396,7 +396,7 @@ fn status_json(whole: &Status) -> Value {
         Ok(status) => json!({
             "address": address, "node": status.node, "cluster": status.cluster, "incarnation": status.incarnation,
             "clockAheadMs": status.clock_ahead_ms, "clockIsWild": status.clock_is_wild,
-            "diskFull": status.disk_full, "logSyncMicros": status.log_sync_micros, "version": version(status),
+            "diskFull": status.disk_full, "logSyncMicros": status.log_sync_micros, "version": status.version,
             "levelMax": status.level_max.max(1), "clientsLevel": status.clients_level,
             "certificateSecondsLeft": status.certificate_seconds_left,
             "authoritySecondsLeft": status.authority_seconds_left,
@@ -494,7 +494,7 @@ fn print_nodes(Status { overview, faults, health, names, .. }: &Status) {
         };
         let memory = memory(status);
         let zone = zone_column(&status.zone);
-        let version = version(status);
+        let version = &status.version;
         println!("{head} {state:<9} {hosts:>6} {leads:>6} {clock:>10}  {disk:<5} {memory:>6}  {zone}{version}");
     };
     let members = overview.present();

@@ -158,7 +158,7 @@ pub(crate) async fn run(command: CtlCommand) -> anyhow::Result<ExitCode> {
         CtlCommand::Replay(args) => backup::replay(&args).await,
         CtlCommand::RecordBackup { nodes } => {
             let admin = cluster_admin::admin(&nodes)?;
-            admin.record_backup(backup::cluster_time(&admin).await?).await?;
+            admin.record_backup(admin.cluster_time().await?).await?;
             Ok(ExitCode::SUCCESS)
         }
         CtlCommand::DisableBackupCheck { nodes } => {

@@ -592,9 +592,7 @@ impl Cluster {
         let showtime = line["showtimeId"].as_str().expect("an id").to_owned();
         eventually("the wheelchair reservation is lifted", || {
             let answer = self.patch_sale(token, &showtime, r#"{"accessibleOpensHours": null}"#);
-            // Older gateways and level 1 groups do not reserve wheelchair spaces.
-            let is_so = ["HTTP/1.1 200", "unknown_field", "upgrading"].iter().any(|sign| answer.contains(sign));
-            is_so.then_some(())
+            answer.starts_with("HTTP/1.1 200").then_some(())
         });
         showtime
     }

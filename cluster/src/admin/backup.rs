@@ -67,17 +67,16 @@ impl Admin {
     }
 
     /// The median of the nodes' clocks, without those that know that they are wrong. Backups are dated with it, so that they
-    /// can be compared with the log. `None` if no node says its time, as those of version 0.1.0 do not.
-    pub async fn cluster_time(&self) -> Result<Option<Timestamp>, AdminError> {
+    /// can be compared with the log.
+    pub async fn cluster_time(&self) -> Result<Timestamp, AdminError> {
         let overview = self.overview().await;
-        let trusted = overview.answers().filter(|it| !it.clock_is_wild);
+        let trusted = overview.answers().filter(|it| !it.clock_is_wild && it.now > 0);
         let mut times: Vec<u64> = trusted.map(|it| it.now).collect();
         if times.is_empty() {
             return Err(AdminError::Failed("no node with a correct clock answers".to_owned()));
         }
-        times.retain(|now| *now > 0);
         times.sort_unstable();
-        Ok(times.get(times.len().saturating_sub(1) / 2).copied().map(Timestamp))
+        Ok(Timestamp(times[(times.len() - 1) / 2]))
     }
 
     /// When the last successful backup of this cluster began, if one is recorded.

@@ -6,7 +6,9 @@ use futures::future::join_all;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 use tokio::time::Instant;
-use vestibule_engine::{DirectoryAnswer, DirectoryCommand, DirectoryQuery, NodeNumber, NodeState, RegisterNamedNode};
+use vestibule_engine::{
+    DirectoryAnswer, DirectoryCommand, DirectoryQuery, LEVEL_SERVED_MIN, NodeNumber, NodeState, RegisterNamedNode,
+};
 use vestibule_proto::v1::{Founder, InitPlan, NodeDescription};
 
 fn failed<T>(reason: String) -> Result<T, AdminError> {
@@ -90,6 +92,12 @@ impl Admin {
         grace: Duration,
         heard_at: &mut Instant,
     ) -> Result<NodeId, AdminError> {
+        // The node would refuse to start in such a cluster, and leave a dead member behind.
+        if self.level().await.is_some_and(|level| level < LEVEL_SERVED_MIN) {
+            return failed(format!(
+                "the cluster version is below {LEVEL_SERVED_MIN}: upgrade the running nodes first, see docs/operations/upgrade.md"
+            ));
+        }
         let names = self.node_names().await?;
         let nodes = self.nodes().await?;
         for holder in nodes.values().filter(|record| names.get(&record.node.0).is_some_and(|it| it == name)) {

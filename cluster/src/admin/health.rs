@@ -190,11 +190,6 @@ pub fn voters(placement: &PlacementRecord) -> Vec<NodeId> {
     placement.voters.iter().map(|voter| voter.0).collect()
 }
 
-/// A node's software version. Version 0.1.0 does not report it.
-pub fn version(status: &StatusResponse) -> &str {
-    if status.version.is_empty() { "0.1.0" } else { &status.version }
-}
-
 /// Whether a node has too little memory for new venues, drafts and performances.
 pub fn is_short_of_memory(status: &StatusResponse) -> bool {
     status.memory() >= MemoryState::Short

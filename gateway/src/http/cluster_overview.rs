@@ -3,7 +3,7 @@
 use crate::services::ClusterOverview;
 use vestibule_api::bodies::cluster::{ClusterBody, FollowerBody, GroupBody, LedBody, NodeBody, ReportBody};
 use vestibule_api::time::Time;
-use vestibule_cluster::admin::{HealthIssue, LeaderReport, is_short_of_memory, version, voters};
+use vestibule_cluster::admin::{HealthIssue, LeaderReport, is_short_of_memory, voters};
 
 /// Builds the overview shared by the API and the cluster page.
 pub(crate) fn cluster_body(seen: &ClusterOverview, may_change: bool) -> ClusterBody {
@@ -13,7 +13,7 @@ pub(crate) fn cluster_body(seen: &ClusterOverview, may_change: bool) -> ClusterB
         let report = overview.answers().find(|report| report.node == id).map(|report| ReportBody {
             groups: report.groups.len(),
             leads: overview.leads(id),
-            version: version(report).to_owned(),
+            version: report.version.clone(),
             level_max: report.level_max.max(1),
             clock_ahead_ms: report.clock_ahead_ms,
             clock_is_wild: report.clock_is_wild,

@@ -7,9 +7,9 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 use vestibule_cluster::admin::Admin;
 use vestibule_cluster::{Cluster, Consistency, GrpcCluster};
-use vestibule_engine::{Directory, DirectoryAnswer, DirectoryQuery, GroupId, Timestamp};
+use vestibule_engine::{Directory, DirectoryAnswer, DirectoryQuery, GroupId};
 use vestibule_raft::data::backup::{BackupHead, BackupWriter, GroupHead};
-use vestibule_raft::seams::{Clock, SystemClock, SystemIds};
+use vestibule_raft::seams::SystemIds;
 
 /// How long the cluster may be unresponsive before the backup fails.
 const TIMEOUT: Duration = Duration::from_secs(60);
@@ -38,12 +38,7 @@ pub(super) async fn head(cluster: &Arc<GrpcCluster>) -> anyhow::Result<BackupHea
     };
     let groups = group_count(&**cluster).await?;
     let admin = Admin::new(cluster.clone(), Arc::new(SystemIds));
-    Ok(BackupHead { cluster: name, begun_at: cluster_time(&admin).await?, groups })
-}
-
-/// The time by the nodes' clocks. This machine's clock may be wrong, and counts only if the nodes are too old to say theirs.
-pub(crate) async fn cluster_time(admin: &Admin) -> anyhow::Result<Timestamp> {
-    Ok(admin.cluster_time().await?.unwrap_or_else(|| SystemClock.now()))
+    Ok(BackupHead { cluster: name, begun_at: admin.cluster_time().await?, groups })
 }
 
 /// The metadata group's history id. It is 0 only if a cluster stays at level 1: a new or restored one gets an id within seconds.

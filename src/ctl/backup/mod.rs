@@ -16,7 +16,6 @@ mod log_directory;
 mod replay;
 mod store;
 
-pub(crate) use export::cluster_time;
 pub(crate) use files::{create_private_file, sync_parent, write_atomically};
 pub(crate) use input::Input;
 pub(crate) use replay::{replay, verify_log};

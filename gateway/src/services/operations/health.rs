@@ -33,9 +33,9 @@ impl OperationsService {
             Ok::<_, ServiceError>(self.ctx.cluster.level(Consistency::Linearizable).await?)
         };
         match tokio::time::timeout(timeout, check).await {
-            Ok(Ok(level)) if level < LEVEL_SERVED_MIN => {
-                Err(format!("the cluster is at level {level}, and has not been raised yet"))
-            }
+            Ok(Ok(level)) if level < LEVEL_SERVED_MIN => Err(format!(
+                "the cluster is at level {level}, and has not been raised yet: its nodes must run this release"
+            )),
             Ok(Ok(_)) => self.require_checked_clock().await.map(|()| self.unreachable_nodes()),
             Ok(Err(error)) => Err(error.to_string()),
             Err(_) => Err(self.ctx.cluster.isolation().unwrap_or_else(|| {

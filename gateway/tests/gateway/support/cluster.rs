@@ -271,7 +271,7 @@ impl Cluster for LocalCluster {
             match injected {
                 Some(InjectedFault::NoLeader) => return Err(ProposeError::NoLeader(group)),
                 Some(InjectedFault::LowLevel) => {
-                    return Err(ProposeError::Malformed("the command needs level 2".into()));
+                    return Err(ProposeError::Malformed("the command needs a higher level".into()));
                 }
                 Some(InjectedFault::Overloaded) => return Err(ProposeError::Overloaded(group)),
                 Some(InjectedFault::TooLarge) => {

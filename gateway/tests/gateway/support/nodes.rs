@@ -64,7 +64,7 @@ impl LocalCluster {
             last_log_index: 100,
             voters: VOTERS.to_vec(),
             followers: followers.map(follower).collect(),
-            level: 2,
+            level: vestibule_engine::LEVEL_MAX,
             ..GroupStatus::default()
         }
     }
