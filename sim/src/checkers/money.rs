@@ -8,13 +8,13 @@
 use super::exchange_rule::ExchangeRule;
 use super::price_list::{Line, Lines, PriceList, spread, total_of};
 use super::replica::Replica;
-use super::{Checker, Observation, ordered_hold, taken_back};
+use super::{Checker, Observation, accepted_command, ordered_hold, taken_back};
 use crate::history::Ask;
 use crate::player::{CommandResult, Played};
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{
-    CounterPayment, Currency, Event, ExchangeSeats, LineId, LineState, Money, OrderId, PaymentId, Places, Settlement,
-    ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, TicketSelection,
+    CounterPayment, Currency, Event, ExchangeSeats, GroupId, LineId, LineState, Money, OrderId, PaymentId, Places,
+    Rules, Settlement, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, TicketSelection,
 };
 
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
@@ -48,6 +48,8 @@ struct Order {
 #[derive(Default)]
 pub struct MoneyAtRest {
     prices: PriceList,
+    /// The groups whose level has the rule `applies_tiers`.
+    groups_with_tiers: BTreeSet<GroupId>,
     called_off: BTreeSet<ShowtimeId>,
     orders: BTreeMap<OrderId, Order>,
     payments: BTreeSet<(OrderId, PaymentId)>,
@@ -86,7 +88,10 @@ impl MoneyAtRest {
         let id = request.exchange.order;
         let places = added.iter().copied().collect();
         let old = self.lines(id, &request.exchange.line_ids)?;
-        let selection = TicketSelection { types: request.exchange.types.clone(), promo_code: None };
+        let mut selection = TicketSelection { types: request.exchange.types.clone(), promo_code: None };
+        if self.groups_with_tiers.contains(&id.group()) {
+            self.prices.keep_replaced_types(self.order(id)?.showtime, &places, &old, &mut selection)?;
+        }
         let mut new = self.prices.quote(request.exchange.hold, &places, &selection, true)?.lines;
         let listed = total_of(&new);
         let order = self.order(id)?;
@@ -169,7 +174,12 @@ impl MoneyAtRest {
         Ok(order.accounts.entry(currency).or_default())
     }
 
-    fn command(&mut self, reported: &CommandResult) -> Result<(), String> {
+    fn command(&mut self, group: GroupId, reported: &CommandResult) -> Result<(), String> {
+        if let Some(ShardCommand::RaiseLevel(raise)) = accepted_command(reported)
+            && Rules::at(raise.to).applies_tiers
+        {
+            self.groups_with_tiers.insert(group);
+        }
         self.prices.begin(reported);
         for record in &reported.events {
             let showtime = record.showtime.unwrap_or_default();
@@ -293,7 +303,7 @@ impl MoneyAtRest {
             let booked = self.event(record.showtime.unwrap_or_default(), &record.event, None);
             booked.map_err(|what| format!("event {}: {what}", record.sequence))?;
         }
-        played.commands.iter().try_for_each(|reported| self.command(reported))?;
+        played.commands.iter().try_for_each(|reported| self.command(played.group, reported))?;
         for (id, order) in self.orders.iter().filter(|(id, _)| id.group() == played.group) {
             for (currency, account) in &order.accounts {
                 let Account { captured, due, refunded, sold, spared } = *account;

@@ -174,6 +174,25 @@ impl PriceList {
         Ok(Line { ticket_type: TicketTypeId::FULL_PRICE, price, discount: 0 })
     }
 
+    /// Gives each place of an exchange that has no chosen type the type of the ticket that it replaces, if that is still offered.
+    pub(super) fn keep_replaced_types(
+        &self,
+        showtime: ShowtimeId,
+        places: &Places,
+        replaced: &Lines,
+        selection: &mut TicketSelection,
+    ) -> Result<(), String> {
+        let offer = self.offer(showtime)?;
+        for (line_id, former) in places.line_ids().into_iter().zip(replaced.values().map(|it| it.ticket_type)) {
+            let found = former.find_in(&offer.types);
+            let is_offered = found.is_some_and(|it| !it.is_retired && it.prices[offer.category(line_id)].is_some());
+            if is_offered && selection.types.iter().all(|it| it.0 != line_id) {
+                selection.types.push((line_id, former));
+            }
+        }
+        Ok(())
+    }
+
     /// Prices the order that a command has placed. `None` if the command has no selection.
     pub(super) fn quote_order(&self, command: &ShardCommand, places: &Places) -> Result<Option<Quote>, String> {
         let Some(((hold, user), selection)) = ordered_hold(command).zip(selection_of(command)) else { return Ok(None) };
