@@ -13,10 +13,10 @@ backend gateway1 { .host = "10.0.0.11"; .port = "8080"; .probe = serving; }
 backend gateway2 { .host = "10.0.0.12"; .port = "8080"; .probe = serving; }
 # If all fail the check, buyers still get a page that retries.
 backend unchecked { .host = "10.0.0.11"; .port = "8080"; }
-# Each live stream occupies one of Varnish's threads, of which there are 10,000 by default (`thread_pools` times
-# `thread_pool_max`). Keep the sum of these limits below half of that. Further browsers get 503, and poll instead.
-backend streams1 { .host = "10.0.0.11"; .port = "8080"; .probe = serving; .max_connections = 2000; }
-backend streams2 { .host = "10.0.0.12"; .port = "8080"; .probe = serving; .max_connections = 2000; }
+# Each live stream occupies two of Varnish's threads, of which there are 10,000 by default (`thread_pools` times
+# `thread_pool_max`). Keep the sum of these limits below a quarter of that. Further browsers get 503, and poll instead.
+backend streams1 { .host = "10.0.0.11"; .port = "8080"; .probe = serving; .max_connections = 1000; }
+backend streams2 { .host = "10.0.0.12"; .port = "8080"; .probe = serving; .max_connections = 1000; }
 
 sub vcl_init {
     new healthy = directors.round_robin();
@@ -37,10 +37,13 @@ sub vcl_recv {
     if (req.url ~ "^/metrics") {
         return (synth(404));
     }
-    # A live stream would otherwise be stored in memory for as long as it lasts.
     if (req.url ~ "^/api/v1/showtimes/[^/]+/(queue/)?live") {
         set req.backend_hint = streams.backend();
-        return (pipe);
+        # A pipe over the limit is closed without a 503, so only WebSockets get one.
+        if (req.http.Upgrade) {
+            return (pipe);
+        }
+        return (pass);
     }
     if (req.url !~ "^/(assets/|pictures/|api/v1/(showtimes/[^/]+/queue|rooms/[^/]+/status)$)") {
         return (pass);
@@ -49,10 +52,8 @@ sub vcl_recv {
 }
 
 sub vcl_pipe {
-    if (req.http.Upgrade) {
-        set bereq.http.Upgrade = req.http.Upgrade;
-        set bereq.http.Connection = req.http.Connection;
-    }
+    set bereq.http.Upgrade = req.http.Upgrade;
+    set bereq.http.Connection = req.http.Connection;
 }
 
 sub vcl_backend_response {

@@ -74,10 +74,14 @@ class CachingProxy(ClusterTest):
         def open_stream():
             stream = self.enterContext(socket.create_connection(("127.0.0.1", port), 30))
             stream.sendall(f"GET /api/v1{page}/queue/live HTTP/1.1\r\nHost: 127.0.0.1\r\n\r\n".encode())
-            return stream.recv(12, socket.MSG_WAITALL)[9:]
+            response = self.enterContext(http.client.HTTPResponse(stream))
+            response.begin()
+            if response.status == 200:
+                self.assertTrue(response.read1(), "the first event is not held back")
+            return response.status
 
         wait_for("Varnish", lambda: http_get(f"http://127.0.0.1:{port}{page}")[0] == 200)
-        wait_for("a stream", lambda: open_stream() == b"200")
-        self.assertEqual({open_stream() for _ in range(threads * pools + 10)}, {b"200", b"503"})
+        wait_for("a stream", lambda: open_stream() == 200)
+        self.assertEqual({open_stream() for _ in range(threads * pools + 10)}, {200, 503})
         for path in page, f"/api/v1{page}/queue":
             self.assertEqual(http_get(f"http://127.0.0.1:{port}{path}")[0], 200, path)

@@ -105,6 +105,7 @@ fn difference_of_an_exchange_is_paid_refunded_or_waived() {
         2s @1 exchange 1799 card p2 o1 h2 B1      => refused: the amount has changed to 1800 EUR
         2s @1 exchange 1800 card p2 o1 h2 B1      => o1 completed: A1, 2700, captured 4500
         3s @1 pick floor x2                       => h3 of @1: floor x2, 2000 until 903s
+        3s @1 sell h3 1999 cash                   => refused: the amount has changed to 2000 EUR
         3s @1 exchange -2700 refund p3 o1 h3 A1   => o1 completed: floor x2, 2700, captured 4500, due 2700
         4s @1 pick A2                             => h4 of @1: A2, 5000 until 904s
         4s @1 exchange 3600 waive p4 o1 h4 floor1 => o1 completed: A2 floor x1, 2700, captured 4500, due 2700
