@@ -43,7 +43,7 @@ fn emailed_tickets_scan_and_verify() {
     assert!(mail.subject().is_some_and(|subject| subject.starts_with("Your tickets")), "{:?}", mail.subject());
     let attached = |end: &str| {
         let found = mail.attachments().find(|part| part.attachment_name().is_some_and(|name| name.ends_with(end)));
-        found.unwrap_or_else(|| panic!("no {end} is attached")).contents()
+        found.unwrap_or_else(|| panic!("no {end} is attached")).decoded()
     };
     assert!(attached(".ics").starts_with(b"BEGIN:VCALENDAR"));
 
@@ -51,7 +51,7 @@ fn emailed_tickets_scan_and_verify() {
     let keys: Value = serde_json::from_str(answer.split_once("\r\n\r\n").expect("a body").1).expect("JSON");
     let showtime: ShowtimeId = showtime.parse().expect("an id");
     let mut seats = BTreeSet::new();
-    for mut pass in scan(attached(".pdf")).iter().map(|code| from_base45(code)) {
+    for mut pass in scan(&attached(".pdf")).iter().map(|code| from_base45(code)) {
         assert!(is_signed(&pass, &keys), "{pass:?}");
         assert_eq!(pass[2..18], [showtime.0.to_be_bytes(), order.0.to_be_bytes()].concat());
         seats.insert(pass[18..22].to_vec());
