@@ -29,7 +29,7 @@ class RealKubelet(ProcessTest):
         self.install_released("bab4449")
         values = self.directory / "values.yaml"
         values.write_text(json.dumps(self.values))
-        commands = upgrade_with_a_stop("Helm").replace("values.yaml", str(values)).replace("deploy/helm", str(CHART))
+        commands = upgrade_with_a_stop("Helm 4").replace("values.yaml", str(values)).replace("deploy/helm", str(CHART))
         self.lab("run", "bash", "-ec", commands)
         self.assert_sells()
         self.admin("ctl", "finalize-upgrade")

@@ -121,10 +121,11 @@ class Systemd(ProcessTest):
 
     def test_older_release_is_upgraded_with_a_stop(self):
         old = self.build_released_package("bab4449")
-        said = self.shell(f"dpkg --install old/*.deb\n{recipes(old)[0].splitlines()[1]}")
-        self.shell(rf"sed -i 's/^\[gateway]$/&\nsandbox_payments = true/' {CONFIG}; systemctl restart vestibule-gateway")
-        showtime = re.search(r"showtime_\w+", said)[0]
-        self.assert_sells(showtime)
+        self.shell(f"dpkg --install old/*.deb\n{recipes(old)[0].splitlines()[1]}")
+        self.assert_healthy()
+        sell = 'vestibule ctl sell --url http://127.0.0.1:8080 --token "$(vestibule ctl token)" --method passthrough --json'
+        showtime = json.loads(self.shell(sell))["showtimeId"]
+        self.shell(f"sed -i 's/^no_sandbox_payments/sandbox_payments/' {CONFIG}")
         self.shell(upgrade_with_a_stop("the package"))
         self.assert_sells(showtime)
         self.shell(f"systemctl is-active {SERVICES} vestibule-backup.timer | (! grep -vx active)")

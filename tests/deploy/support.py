@@ -67,9 +67,9 @@ def run(*command, env=None, cwd=None, stdin=None, timeout=120, check=True):
 
 
 def released(commit, parent):
-    """Returns a new directory with a release's `deploy`, `docs` and program."""
+    """Returns a new directory with a release's source and program."""
     directory, shared = parent / commit, Path(os.environ.get("VESTIBULE_SHARED", ROOT.parent / "shared"))
-    run("git", "archive", "--output", f"{directory}.tar", commit, "deploy", "docs", cwd=os.environ.get("VESTIBULE_CHECKOUT", ROOT))
+    run("git", "archive", "--output", f"{directory}.tar", commit, cwd=os.environ.get("VESTIBULE_CHECKOUT", ROOT))
     shutil.unpack_archive(f"{directory}.tar", directory)
     (directory / "vestibule").write_bytes(lzma.decompress((shared / "data/released" / commit / "vestibule.xz").read_bytes()))
     (directory / "vestibule").chmod(0o755)
