@@ -157,11 +157,11 @@ pub enum IdentityCommand {
         showtimes: Vec<ShowtimeId>,
     },
     /// Erases the name and address from an organisation's orders placed with this address up to the given time. Orders
-    /// with outstanding payments or refunds are skipped. Returns [`Mended`](crate::Outcome::DeadLettersResolved) with the count and
+    /// with outstanding payments or refunds are skipped. Returns [`crate::Outcome::DeadLettersResolved`] with the count and
     /// whether any remain.
     Erase(OrganisationId, ExactAddress, Timestamp),
     /// Erases one batch of a past showtime's personal data, starting at this order index. Returns
-    /// [`Mended`](crate::Outcome::DeadLettersResolved) with the next index and whether to continue.
+    /// [`crate::Outcome::DeadLettersResolved`] with the next index and whether to continue.
     Forget(ShowtimeId, ErasureLevel, u64),
     /// Removes unused invitation codes. Used and unknown codes are skipped. Requires level 4.
     WithdrawCodes(ShowtimeId, Vec<Fingerprint>),
