@@ -106,8 +106,7 @@ fn no_test_is_skipped_silently() {
             let recipe = ["long", "nightly"].into_iter().find(|recipe| test.contains(&format!("{recipe}_")));
             let recipe = recipe.unwrap_or("integration");
             let is_separate = ["tests/chaos", "tests/browser", "tests/program/brokers", "relay/brokers/tests"];
-            let is_nightly_upgrade = name == "tests/chaos/upgrade.rs" && recipe == "nightly";
-            if is_separate.iter().any(|place| name.starts_with(place)) && !is_nightly_upgrade {
+            if is_separate.iter().any(|place| name.starts_with(place)) {
                 wrong.push(format!("{name}: no recipe runs ignored tests here, so {test} would never run"));
             } else if !reason.ends_with(&format!("just {recipe}\"]")) {
                 wrong.push(format!("{name}: by its name, {test} needs #[ignore = \"…: just {recipe}\"]"));

@@ -13,7 +13,7 @@ use tokio::sync::watch;
 use tokio::task::JoinSet;
 use tokio::time::sleep;
 use vestibule_cluster::seams::{Clock, IdSource};
-use vestibule_cluster::{CallError, Cluster, ClusterCalls, Consistency};
+use vestibule_cluster::{Cluster, ClusterCalls, Consistency};
 use vestibule_engine::{DirectoryAnswer, DirectoryQuery, GroupId, SinksView};
 
 /// The default for how long a lane may fail before it is dead-lettered.
@@ -90,9 +90,8 @@ impl Relay {
     async fn publish_settings(&self) {
         loop {
             let results = join_all(self.deliverers.iter().map(|deliverer| deliverer.publish_settings())).await;
-            // A refusal lasts until the cluster is upgraded.
-            let may_retry = results.iter().any(|it| !matches!(it, Ok(()) | Err(CallError::Refused { .. })));
-            sleep(if may_retry { GROUP_POLL_INTERVAL } else { PUBLISH_INTERVAL }).await;
+            let has_failed = results.iter().any(Result::is_err);
+            sleep(if has_failed { GROUP_POLL_INTERVAL } else { PUBLISH_INTERVAL }).await;
         }
     }
 

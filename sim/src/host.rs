@@ -409,7 +409,7 @@ impl Machine {
         options.version.level = self.running.get();
         options.name.clone_from(&self.name.borrow());
         options.replace_dead_after = self.replace_dead_after.get().or(options.replace_dead_after);
-        Node::start_with(options, self.config.clone(), seams, incoming).await
+        Node::start(options, self.config.clone(), seams, incoming).await
     }
 
     /// The node's configured zone.

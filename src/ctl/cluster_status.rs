@@ -16,7 +16,7 @@ use vestibule_cluster::admin::{
     Admin, HealthIssue, LeaderReport, Overview, Processes, WaitingEmail, is_short_of_memory, voters,
 };
 use vestibule_cluster::node_health::{HealthReports, UNREACHABLE_MS};
-use vestibule_engine::{GroupId, NodeRecord, NodeState, PlacementRecord, Timestamp};
+use vestibule_engine::{GroupId, LEVEL_SERVED_MIN, NodeRecord, NodeState, PlacementRecord, Timestamp};
 use vestibule_proto::v1::{ClientProcess, GroupStatus, Move, StatusResponse};
 
 /// The maximum number of problems listed per kind, since every group may have one. The rest are only counted.
@@ -72,8 +72,8 @@ impl Status {
             (names.unwrap_or_default(), last_backup.unwrap_or_default(), paused)
         };
         let expects_backup = async {
-            // That the metadata group does not answer is a problem already.
-            if overview.silence.is_some() {
+            // A metadata group that does not answer, or is too old for the query, is a problem already.
+            if overview.silence.is_some() || overview.newest_level() < LEVEL_SERVED_MIN {
                 return Ok(false);
             }
             admin.expects_continuous_backup().await.map_err(|error| error.to_string())
@@ -148,7 +148,7 @@ impl Status {
         }
         let led = overview.led();
         let silent = overview.silent();
-        let mut problems = Vec::new();
+        let mut problems = Vec::from_iter(overview.too_old());
         if !silent.is_empty() {
             let leaders = self.leaders();
             problems.push(format!(
@@ -199,7 +199,7 @@ impl Status {
         problems
     }
 
-    /// Whether relays have served this cluster, and none does now. An older release does not say what it is.
+    /// Whether relays have served this cluster, and none does now.
     fn is_relay_stopped(&self) -> bool {
         let is_known = self.processes.0.len() == self.overview.answers().count();
         self.email.is_configured

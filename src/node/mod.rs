@@ -71,8 +71,7 @@ pub(crate) async fn start(
     };
     // Keep the original socket, since a second start attempt may need it.
     let listener = listener.into_std()?;
-    let begin =
-        |seams: NodeSeams, incoming: TcpIncoming| Node::start_with(options.clone(), config.clone(), seams, incoming);
+    let begin = |seams: NodeSeams, incoming: TcpIncoming| Node::start(options.clone(), config.clone(), seams, incoming);
     let node = match begin(seams.clone(), incoming(&listener)?).await {
         Err(StartError::Checkpoint(error)) => {
             drop(seams.store);

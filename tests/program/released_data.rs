@@ -125,7 +125,7 @@ impl Nodes {
             // No older client is connected, so the groups need not wait before raising their level.
             let version = Version { client_memory: Duration::ZERO, ..Version::default() };
             let options = NodeOptions { version, hold_cluster_version: start.holds_level, ..NodeOptions::default() };
-            let node = Node::start_with(options, config, seams, TcpListenerStream::new(listener)).await;
+            let node = Node::start(options, config, seams, TcpListenerStream::new(listener)).await;
             (node.expect("the node starts on what was released"), directory)
         };
         let running = futures::future::join_all(listeners.into_iter().map(start_node)).await;

@@ -95,7 +95,8 @@ impl Admin {
         // The node would refuse to start in such a cluster, and leave a dead member behind.
         if self.level().await.is_some_and(|level| level < LEVEL_SERVED_MIN) {
             return failed(format!(
-                "the cluster version is below {LEVEL_SERVED_MIN}: upgrade the running nodes first, see docs/operations/upgrade.md"
+                "the cluster version is below {LEVEL_SERVED_MIN}: upgrade the running nodes first, which needs a stop. \
+                 See docs/operations/upgrade.md"
             ));
         }
         let names = self.node_names().await?;

@@ -427,7 +427,8 @@ impl Overview {
             // Nodes also connect as clients, so outdated gateways and tools can be identified only once all nodes are
             // upgraded.
             let used = self.answers().filter(|report| report.clients_level > 0 && report.clients_level < newest);
-            let of_clients = |node| format!("a gateway or tool of an older version recently used node {node}");
+            let of_clients =
+                |node| format!("node {node} has just started, or an older gateway or tool recently used it");
             reasons.extend(used.map(|report| of_clients(report.node)));
         }
         reasons.into_iter().map(|reason| format!("the upgrade to level {newest} is pending: {reason}")).collect()
@@ -584,12 +585,27 @@ mod tests {
             overview.reports.iter_mut().for_each(|(_, report)| change(report.as_mut().expect("the node has a report")));
         };
         answering(&mut mixed, |report| report.level_max = 2);
-        let used = "a gateway or tool of an older version recently used node 3";
+        let used = "node 3 has just started, or an older gateway or tool recently used it";
         assert_eq!(mixed.outdated(), [waits(used)]);
         answering(&mut mixed, |report| report.groups[0].level = 2);
         assert!(mixed.outdated().is_empty(), "nothing is outdated once the level is raised");
         // A node with a full disk or a skewed clock can still be drained.
         assert!(full.differences().is_empty() && skewed.differences().is_empty());
+    }
+
+    #[test]
+    fn cluster_that_cannot_sell_with_this_release_is_reported() {
+        let too_old = |level_max, level| {
+            let mut overview = overview();
+            for report in overview.reports.iter_mut().flat_map(|(_, report)| report) {
+                report.level_max = level_max;
+                report.groups[0].level = level;
+            }
+            overview.too_old()
+        };
+        assert!(too_old(5, 5).is_some_and(|it| it.starts_with("node 1 runs a release before 0.6.0")));
+        assert_eq!(too_old(7, 2).as_deref(), Some("1 of 1 groups take no requests until they are raised to level 6"));
+        assert_eq!(too_old(7, 6), None);
     }
 
     #[test]

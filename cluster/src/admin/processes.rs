@@ -6,15 +6,15 @@ use crate::ids::NodeId;
 use futures::StreamExt;
 use std::collections::BTreeMap;
 use vestibule_engine::{
-    DirectoryAnswer, DirectoryCommand, DirectoryQuery, GroupId, Level, RaiseLevel, RestoreStatus, Shard, ShardAnswer,
-    ShardQuery, StaffAnswer, StaffQuery,
+    DirectoryAnswer, DirectoryCommand, DirectoryQuery, GroupId, LEVEL_SERVED_MIN, Level, RaiseLevel, RestoreStatus,
+    Shard, ShardAnswer, ShardQuery, StaffAnswer, StaffQuery,
 };
 use vestibule_proto::v1::{ClientProcess, NodeDescription};
 
 /// How many groups are queried concurrently.
 pub(super) const GROUP_CONCURRENCY: usize = 32;
 
-/// The descriptions of a cluster's nodes, by id. Older releases give none.
+/// The descriptions of a cluster's nodes, by id.
 #[derive(Debug, Clone, Default)]
 pub struct Processes(pub BTreeMap<NodeId, NodeDescription>);
 
@@ -69,6 +69,23 @@ impl Overview {
     pub fn level(&self) -> Level {
         let groups = self.answers().flat_map(|report| &report.groups);
         groups.filter(|it| it.group == GroupId::DIRECTORY.0).map(|it| it.level).max().unwrap_or_default().max(1)
+    }
+
+    /// Why this release cannot sell in the cluster, if a node or a group is too old for it.
+    pub fn too_old(&self) -> Option<String> {
+        if let Some(report) = self.answers().find(|report| report.level_max < LEVEL_SERVED_MIN) {
+            return Some(format!(
+                "node {} runs a release before 0.6.0: use that release's `ctl`, or upgrade with a stop. \
+                 See docs/operations/upgrade.md",
+                report.node
+            ));
+        }
+        let groups = self.led();
+        let count = groups.values().flatten().filter(|led| led.status.level < LEVEL_SERVED_MIN).count();
+        let total = groups.len();
+        (count > 0).then(|| {
+            format!("{count} of {total} groups take no requests until they are raised to level {LEVEL_SERVED_MIN}")
+        })
     }
 
     /// The newest level that any node supports.

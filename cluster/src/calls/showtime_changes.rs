@@ -78,7 +78,7 @@ impl ClusterCalls {
     }
 
     /// A showtime's sales per day, given the start of each day, and the value of each sales line.
-    pub async fn takings(
+    pub async fn sales_values(
         &self,
         showtime: ShowtimeId,
         days: Vec<Timestamp>,

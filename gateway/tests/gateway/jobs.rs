@@ -202,8 +202,9 @@ async fn move_first_finishes_the_interrupted_move_of_a_replaced_sale() {
 
 #[tokio::test(start_paused = true)]
 async fn staff_and_operators_see_a_stuck_job() {
-    // At this level, a replacement is in another group than the sale that it replaces.
+    // In the data of 0.5.0, a replacement is in another group than the sale that it replaces.
     let it = busy_performance_in(World::at_level(5)).await;
+    it.world.cluster.raise_to(vestibule_engine::LEVEL_MAX);
     let dead = it.sales[0].parse::<ShowtimeId>().unwrap().group();
     *it.world.cluster.injected_fault.lock() = Some((0, InjectedFault::LostReply));
     it.send("POST ~/cancel", json!({"reason": "Storm"})).await;

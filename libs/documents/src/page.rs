@@ -106,7 +106,7 @@ impl Layout {
             colour: document.colour,
             fonts,
             organisation: Block::fit(
-                &[&document.house],
+                &[&document.organiser],
                 ORGANISATION,
                 CARD_TEXT_WIDTH - indent(logo.as_ref()),
                 36.0,

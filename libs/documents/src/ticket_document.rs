@@ -14,7 +14,7 @@ pub struct TicketDocument {
     /// The title of the document.
     pub title: String,
     /// The name of the selling organisation.
-    pub house: String,
+    pub organiser: String,
     /// The organisation's brand colour, as RGB.
     pub colour: [u8; 3],
     /// The name of the show.

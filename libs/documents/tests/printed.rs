@@ -161,7 +161,7 @@ fn sample_document() -> TicketDocument {
     TicketDocument {
         language: "en".into(),
         title: "Your tickets".into(),
-        house: "Theatre Royal".into(),
+        organiser: "Theatre Royal".into(),
         colour: [0xff, 0xc7, 0x2c],
         show: "The Tempest".into(),
         when: "Sat 13 March 2027, 19:30".into(),
@@ -194,7 +194,7 @@ fn filled_with(text: &str, count: usize) -> TicketDocument {
     TicketDocument {
         language: text(),
         title: text(),
-        house: text(),
+        organiser: text(),
         show: text(),
         when: text(),
         lines: vec![text(); count],

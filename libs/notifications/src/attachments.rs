@@ -104,7 +104,7 @@ impl BookingDetails {
         let document = TicketDocument {
             language: self.language.code().to_owned(),
             title: words.say("email-paper-title", &[("show", &self.show.title), ("date", &self.date())]),
-            house: self.organisation.name.clone(),
+            organiser: self.organisation.name.clone(),
             colour: self.organisation.colour,
             show: self.show.title.clone(),
             when: self.date(),

@@ -15,7 +15,7 @@ pub async fn read<T: DeserializeOwned>(cluster: &ClusterCalls, name: &str) -> Re
     Ok(stored.and_then(|setting| serde_json::from_str(&setting.value.0).ok()))
 }
 
-/// Stores or removes a setting, if it has changed. The directory refuses that until the cluster is upgraded.
+/// Stores or removes a setting, if it has changed.
 pub async fn store(
     cluster: &ClusterCalls,
     request: RequestId,

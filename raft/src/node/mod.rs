@@ -97,22 +97,7 @@ pub struct Node {
 impl Node {
     /// Opens the node's data, starts its groups and serves the connections from `incoming`, which must send without
     /// delay (`TCP_NODELAY`).
-    /// Simulated upgrades pass another `version` than the default.
     pub async fn start<I, S>(
-        version: Version,
-        config: NodeConfig,
-        seams: NodeSeams,
-        incoming: I,
-    ) -> Result<Self, StartError>
-    where
-        I: Stream<Item = io::Result<S>> + Send + 'static,
-        S: AsyncRead + AsyncWrite + Connected + Unpin + Send + 'static,
-    {
-        Self::start_with(NodeOptions { version, ..NodeOptions::default() }, config, seams, incoming).await
-    }
-
-    /// Like [`Self::start`], with additional options.
-    pub async fn start_with<I, S>(
         options: NodeOptions,
         config: NodeConfig,
         seams: NodeSeams,

@@ -13,7 +13,7 @@ use vestibule_engine::{
 };
 use vestibule_raft::data::DataDir;
 use vestibule_raft::data::backup::{self, BackupHead, BackupWriter, GroupHead, Verified};
-use vestibule_raft::node::{Node, NodeConfig, NodeSeams, Version};
+use vestibule_raft::node::{Node, NodeConfig, NodeOptions, NodeSeams, Version};
 use vestibule_raft::seams::{SystemClock, SystemIds, TcpConnector, ThreadSpawner};
 
 const TIMEOUT: Duration = Duration::from_secs(60);
@@ -74,7 +74,13 @@ impl TestCluster {
         } else {
             Version::default()
         };
-        let started = Node::start(version, config, seams(&data), TcpListenerStream::new(listener)).await;
+        let started = Node::start(
+            NodeOptions { version, ..NodeOptions::default() },
+            config,
+            seams(&data),
+            TcpListenerStream::new(listener),
+        )
+        .await;
         self.running.insert(id, (started.expect("the node starts"), data));
     }
 

@@ -1,4 +1,4 @@
-//! Batch sessions: one response for each request, deadlines, and the fallback for older nodes.
+//! Batch sessions: one response for each request, and deadlines.
 
 use crate::support::{TIMEOUT, TestCluster, eventually};
 use futures::TryStreamExt;

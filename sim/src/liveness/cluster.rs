@@ -188,7 +188,7 @@ impl Cluster {
             options.version.level = self.level.get();
             options.version.client_memory = Duration::from_secs(1);
         }
-        let started = Rc::new(Node::start_with(options, config, seams, incoming).await?);
+        let started = Rc::new(Node::start(options, config, seams, incoming).await?);
         node.replace(Some(started.clone()));
         Err(format!("node {id} has failed: {}", started.failed().await).into())
     }

@@ -41,7 +41,7 @@ pub(super) async fn head(cluster: &Arc<GrpcCluster>) -> anyhow::Result<BackupHea
     Ok(BackupHead { cluster: name, begun_at: admin.cluster_time().await?, groups })
 }
 
-/// The metadata group's history id. It is 0 only if a cluster stays at level 1: a new or restored one gets an id within seconds.
+/// The metadata group's history id. A new or restored cluster gets one within seconds.
 pub(super) async fn history(cluster: &GrpcCluster) -> anyhow::Result<u64> {
     let deadline = Instant::now() + TIMEOUT;
     let mut history = None;

@@ -61,7 +61,7 @@ pub(super) async fn run(job: Job, store: Store) -> anyhow::Result<ExitCode> {
     }
 }
 
-/// Makes `ctl status` fail once this shipper stops. A failure is retried, and is normal until the cluster has level 6.
+/// Makes `ctl status` fail once this shipper stops. A failure is retried.
 async fn keep_expected(admin: &Admin) -> Infallible {
     let mut retry_delay = Duration::from_secs(1);
     loop {

@@ -299,6 +299,7 @@ fn check_after_a_restore(release: Release, killed: &Killed) {
     }
     killed.check_scans(&world, &killed.codes, "valid");
     killed.check_scans(&world, &killed.last_codes, "notFound");
+    world.check_sells(&killed.showtime);
 }
 
 fn check(release: Release) {

@@ -111,7 +111,9 @@ impl BackOfficeService {
             cached_event.as_ref().and_then(|cached_event| cached_event.zone(showtime.info.venue)),
         );
         let days = days_until(self.ctx.clock.now(), &zone)?;
-        let (found, worth) = self.sales_with_revenue(&showtime, days.iter().map(|(_, at)| *at).collect()).await?;
+        let starts = days.iter().map(|(_, at)| *at).collect();
+        let (found, worth) =
+            self.ctx.cluster.sales_values(showtime.id(), starts).await?.ok_or_else(no_such_showtime)?;
         let sold = found.sold.into_iter().zip(worth).filter_map(|(sold, revenue)| {
             let day = days.get(sold.day as usize)?.0;
             let category = usize::from(sold.category.0);
@@ -147,27 +149,6 @@ impl BackOfficeService {
         Ok(ShowtimeBreakdown { showtime, sales, pricing })
     }
 
-    /// The sales, and the revenue of each row in `sold`.
-    async fn sales_with_revenue(
-        &self,
-        showtime: &Showtime,
-        begins: Vec<Timestamp>,
-    ) -> Result<(SalesView, Vec<Money>), ServiceError> {
-        if let Some(takings) = self.ctx.cluster.takings(showtime.id(), begins.clone()).await? {
-            return Ok(takings);
-        }
-        // The cluster is being upgraded, so no price has changed yet.
-        let sales = self.ctx.cluster.sales(showtime.id(), begins).await?;
-        let terms = showtime.terms();
-        let worth = sales.sold.iter().map(|sold| {
-            let price = terms.prices.get(usize::from(sold.category.0)).map_or(0, |price| price.amount);
-            let amount = price.saturating_mul(i64::try_from(sold.quantity).unwrap_or(i64::MAX));
-            Money { amount, currency: showtime.info.currency }
-        });
-        let worth = worth.collect();
-        Ok((sales, worth))
-    }
-
     /// A showtime's sales in periods that start at the given times. Ownership must already have been checked.
     pub(crate) async fn sales_by_period(
         &self,
@@ -177,7 +158,7 @@ impl BackOfficeService {
         Ok(self.ctx.cluster.sales(showtime.id(), begins).await?)
     }
 
-    /// The number of queue tickets called over time. `None` during a cluster upgrade.
+    /// The number of queue tickets called over time. `None` before the queue opens.
     pub(crate) async fn get_queue_call_history(&self, id: ShowtimeId) -> Result<Option<Calls>, ServiceError> {
         Ok(self.ctx.cluster.calls(id).await?)
     }

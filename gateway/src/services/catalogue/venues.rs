@@ -167,7 +167,7 @@ impl CatalogueService {
         if !written.replayed {
             let texts = Profile::from([(CREATED_AT_FIELD.to_owned(), self.ctx.clock.now().0.to_string())]);
             let change = ChangeProfile { by, of: ProfileOf::Venue(written.value.0), texts };
-            // The time is only a label in lists, and clusters at an old level cannot store it.
+            // The time is only a label in lists, so a failure must not fail the venue, which exists now.
             let _ =
                 self.ctx.cluster.directory(step(request, "created at"), DirectoryCommand::ChangeProfile(change)).await;
         }

@@ -89,7 +89,12 @@ impl NotificationService {
                         after: None,
                         limit: (LISTED_MAX - *listed) as u32,
                     };
-                    let lanes = self.ctx.cluster.lanes(group, filter).await.unwrap_or_default();
+                    let Ok(lanes) = self.ctx.cluster.lanes(group, filter).await else {
+                        if !found.unreachable_groups.contains(&group) {
+                            found.unreachable_groups.push(group);
+                        }
+                        continue;
+                    };
                     *listed += lanes.len();
                     found.lanes.extend(lanes.into_iter().map(|it| DeadLetterLane {
                         sink: sink.sink.clone(),

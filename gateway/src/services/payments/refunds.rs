@@ -63,7 +63,7 @@ impl RefundSelection {
             Self::Lines(_) if keeps_places => {
                 return Err(out_of_bounds("keep", "these tickets cannot stay valid: refund an amount instead"));
             }
-            Self::Lines(spots) => return Ok(Refund::Passes(RefundPasses { order, line_ids: spots, reason })),
+            Self::Lines(line_ids) => return Ok(Refund::Passes(RefundPasses { order, line_ids, reason })),
         };
         Ok(Refund::Part(RefundPart { order, part, keeps_places, reason }))
     }
@@ -142,7 +142,7 @@ impl PaymentService {
             key.required()?;
         }
         let command = match part.resolve(id, &showtime.layout, keeps_places, reason)? {
-            // Prefers the older command, which works while the cluster is being upgraded.
+            // A retry through a gateway of the previous release must send the same command.
             Refund::Part(RefundPart { part: OrderPart::Whole, reason, .. }) if !keeps_places => {
                 ShardCommand::RefundOrder(RefundOrder { order: id, seats: None, reason })
             }

@@ -56,7 +56,6 @@ impl QueueService {
                 match self.report_showtime_presence(showtime, &received).await {
                     Ok(queue) => occupied.extend(queue),
                     Err(error) => {
-                        // This also happens during a cluster upgrade.
                         tracing::debug!(%showtime, code = %error.code(), "failed to report presence");
                         is_down = error.is_server_error();
                     }

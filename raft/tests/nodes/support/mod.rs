@@ -243,7 +243,7 @@ pub(crate) async fn start(
         version,
         ..vestibule_raft::node::NodeOptions::default()
     };
-    let node = Node::start_with(options, config, seams, incoming).await;
+    let node = Node::start(options, config, seams, incoming).await;
     let node = node.expect("the node starts");
     RunningNode { node, is_disk_dead, _data: data }
 }

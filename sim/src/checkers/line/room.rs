@@ -18,8 +18,7 @@ const STILL_MAX: u64 = 1_000;
 /// The reported activity of an admitted buyer.
 #[derive(Debug, Clone, Copy, Default)]
 pub(super) struct BuyerActivity {
-    /// Lower and upper bounds on the buyer's last activity. `None` for buyers admitted under older rules, who may use
-    /// capacity until they leave.
+    /// Lower and upper bounds on the buyer's last activity. `None` until any activity is recorded.
     earliest: Timestamp,
     latest: Option<Timestamp>,
     /// Whether the buyer possibly, or certainly, no longer uses capacity.
