@@ -191,7 +191,8 @@ pub struct Rules {
     pub carries_waivers: bool,
     /// Entries about reading entry codes can push out at most half of an audit log.
     pub limits_logged_reads: bool,
-    /// A new email address replaces an order's link and entry codes, and new codes are emailed to the buyer.
+    /// A new email address replaces an order's link and entry codes. New codes also end the buyer's pending transfers,
+    /// and are emailed to the buyer.
     pub reissues_tickets: bool,
     /// A buyer can correct the email address only of an unpaid order, and only a few times.
     pub limits_buyers_corrections: bool,

@@ -98,7 +98,7 @@ fn links() -> Vec<Call> {
         call("getShortLink", "GET /orders/{order}/short-link", "Returns the short link to an order's tickets.")
             .returns::<ShortLinkBody>(200, "The link"),
         call("reissuePasses", "POST /orders/{order}/reissue", "Replaces an order's short link and its entry codes.")
-            .about("The buyer is emailed the new tickets. Passes that were used or sent to somebody keep their codes.")
+            .about("The buyer is emailed the new tickets, and their pending transfers are taken back. Passes that were used or accepted by somebody keep their codes.")
             .takes_idempotency_key()
             .returns::<ShortLinkBody>(200, "The new link")
             .errors(&[Code::AtCapacity]),

@@ -383,7 +383,7 @@ fn reports() -> Vec<Call> {
         ),
         table(
             call("compareFigures", "GET /figures", "Compares the statistics of several showtimes.")
-                .query("showtimeIds", text(), "Up to 20 comma-separated ids. Default: the next 20 showtimes.")
+                .query("showtimeIds", text(), "Up to 20 comma-separated ids. Default: the next 20 showtimes, or for a file all upcoming ones, if there are at most 20.")
                 .returns::<FiguresList>(200, "The statistics per showtime")
                 .errors(&[Code::OutOfBounds, Code::NoSuchShowtime, Code::Upgrading]),
         ),

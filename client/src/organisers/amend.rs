@@ -113,7 +113,7 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::get(segments!["orders", order, "short-link"]).token(token)).await
     }
 
-    /// Replaces an order's short link. The old link stops working.
+    /// Replaces only an order's short link. The entry codes that the old link showed stay valid.
     pub async fn renew_short_link(
         &self,
         token: &Token,

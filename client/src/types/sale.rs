@@ -140,8 +140,7 @@ pub struct SaleChange {
     /// them. If this is cleared, anybody may take them.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub accessible_opens_hours: Option<Option<u32>>,
-    /// Whether `max_seats_per_buyer` also applies across all orders with the same email address. Not available for
-    /// drafts.
+    /// Whether `max_seats_per_buyer` also applies across all orders with the same email address.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub limit_by_address: Option<bool>,
 }

@@ -61,7 +61,7 @@ pub(crate) enum ServiceError {
     #[error("too many passes of this order were sent in the last hour")]
     TransferRateLimited(u32),
     /// Holds the number of seconds until another code is allowed.
-    #[error("this buyer has tried too many promo codes")]
+    #[error("this buyer, or guests at this address, have tried too many promo codes")]
     PromoCodesThrottled(u32),
     /// Holds the number of seconds until another code is allowed.
     #[error("this buyer has tried too many access codes")]

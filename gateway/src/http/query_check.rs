@@ -95,6 +95,10 @@ fn expected_language(value: &str) -> Option<String> {
 
 /// What the parameter accepts, unless that includes `value`. Handlers check ranges and formats.
 fn expected_instead(parameter: &Parameter, value: &str) -> Option<String> {
+    // A handler reads an empty filter as none, so a caller that lacks an id would get everybody's records.
+    if value.is_empty() && ["Id", "Ids", "Reference"].iter().any(|end| parameter.name.ends_with(end)) {
+        return Some("a value".to_owned());
+    }
     let Some(RefOr::T(Schema::Object(schema))) = &parameter.schema else { return None };
     if let Some(values) = &schema.enum_values {
         let values: Vec<&str> = values.iter().filter_map(|it| it.as_str()).collect();

@@ -2,6 +2,7 @@
 
 use super::pagination::Page;
 use crate::cache::Showtime;
+use crate::common::error::out_of_bounds;
 use crate::common::spreadsheet::{ExportFormat, Table, export_text};
 use crate::common::time_zones;
 use crate::http::cache_control;
@@ -98,18 +99,25 @@ pub(super) async fn compare(
 ) -> Result<Response, Problem> {
     let kind = parse_format(&query)?;
     let organisation = caller.organiser()?.organisation()?;
+    let mut upcoming_count = 0;
     let mut ids: Vec<ShowtimeId> = match query.text("showtimeIds") {
         Some(ids) => ids.split(',').map(|id| id.trim().parse()).collect::<Result<_, _>>().map_err(|_| {
             Problem::malformed("showtimeIds: expected comma-separated showtime ids").with("field", "showtimeIds")
         })?,
         None => {
             let mut dates = app.ctx.calendar(organisation, Period::Current(app.ctx.clock.now())).await?;
+            upcoming_count = dates.len();
             dates.truncate(COMPARED_MAX);
             let mut upcoming = app.ctx.performances_on(&dates).await?;
             upcoming.sort_by_key(|it| (it.record.starts_at, it.record.showtime));
             upcoming.iter().take(COMPARED_MAX).map(|it| it.record.showtime).collect()
         }
     };
+    if kind.is_some() && upcoming_count > COMPARED_MAX {
+        let reason =
+            format!("a file compares at most {COMPARED_MAX} of the {upcoming_count} upcoming showtimes: name them");
+        return Err(out_of_bounds("showtimeIds", reason).into());
+    }
     for id in ids.iter_mut().take(COMPARED_MAX) {
         *id = app.ctx.forwards.resolve(*id).await;
     }

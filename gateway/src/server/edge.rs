@@ -12,6 +12,7 @@ use super::reserved_slots::ReservedSlots;
 use super::security_headers::{add_nosniff, add_security_headers};
 use crate::common::error::no_such_showtime;
 use crate::common::metrics::{RouteMetrics, ShedReason};
+use crate::common::promo_guesses;
 use crate::common::secret::RawSecret;
 use crate::http::body::LeaseKeeper;
 use crate::http::problem::{OwnBody, Problem};
@@ -186,7 +187,9 @@ async fn handle(edge: &Edge, route: &str, request: Request, next: Next) -> Respo
             Some(rejection) => rejection,
             None => match forward_former_id(app, route, &mut parts).await {
                 Some(id) if !rehearsal::may_access(rehearsal, id) => Problem::from(no_such_showtime()).into_response(),
-                _ => next.run(Request::from_parts(parts, body)).await,
+                _ => {
+                    promo_guesses::scope(charges.promo_guesses.take(), next.run(Request::from_parts(parts, body))).await
+                }
             },
         };
         charges.finish(app, &mut response);

@@ -126,7 +126,7 @@ discount-code = Rabatt ({ $code })
 pricing-promo_code_unknown = Diesen Aktionscode kennen wir nicht.
 pricing-promo_code_expired = Dieser Aktionscode ist abgelaufen.
 pricing-promo_code_used_up = Dieser Aktionscode ist aufgebraucht.
-pricing-too_many_tries = Sie haben zu viele Codes ausprobiert. Bitte warten Sie einige Minuten.
+pricing-too_many_tries = Sie oder andere in Ihrem Netzwerk haben zu viele Codes ausprobiert. Bitte warten Sie einige Minuten, oder melden Sie sich an.
 pricing-ticket_type_not_available = Eine gewählte Ticketart ist für diesen Platz nicht erhältlich.
 pricing-ticket_type_limit = { $max ->
     [one] Sie können nur ein Ticket dieser Art bestellen.

@@ -126,7 +126,7 @@ discount-code = Discount ({ $code })
 pricing-promo_code_unknown = We don’t recognise this promo code.
 pricing-promo_code_expired = This promo code has expired.
 pricing-promo_code_used_up = This promo code has been used up.
-pricing-too_many_tries = You’ve tried too many codes. Please wait a few minutes.
+pricing-too_many_tries = You or others on your network have tried too many codes. Please wait a few minutes, or sign in.
 pricing-ticket_type_not_available = A ticket type that you chose isn’t available for this seat.
 pricing-ticket_type_limit = { $max ->
     [one] You can order only one ticket of this type.

@@ -172,7 +172,8 @@ impl Model {
         if self.level >= 7 && is_new && is_by_buyer && is_final {
             return Err(bounds("order", "only the box office can change this order's email address"));
         }
-        copy.execute(&ShardCommand::ReaddressOrder(ReaddressOrder { order, email: args.email.clone() }))?;
+        let readdress = ShardCommand::ReaddressOrder(ReaddressOrder { order, email: args.email.clone() });
+        self.clone().execute(&readdress)?;
         let is_other_mailbox = !before.email.eq_ignore_ascii_case(&args.email);
         let ends_links = self.level >= 7 && is_other_mailbox && before.email != ERASED_ADDRESS;
         if ends_links || is_new && is_by_buyer {
@@ -181,6 +182,7 @@ impl Model {
         if ends_links && !keeps_codes {
             copy.reissue_codes(&before);
         }
+        copy.execute(&readdress)?;
         if is_new && (before.state == OrderState::PendingPayment || self.level >= 7) {
             let _ = copy.execute(&ShardCommand::ResendTickets(ResendTickets { order }));
         }

@@ -116,6 +116,12 @@ impl Model {
     /// Gives the unused passes that the buyer holds new codes. An unpaid order has had codes only if a transfer was reversed.
     pub(super) fn reissue_codes(&mut self, order: &OrderView) {
         let id = order.order;
+        for transfer in self.passes.transfers.get(&id).cloned().unwrap_or_default() {
+            if self.level >= 7 && !self.passes.void.contains(&(id, transfer.line_id)) {
+                // Only a pending transfer of the buyer changes.
+                let _ = self.end_transfer(id, transfer.number, Some(PassHolder::Buyer));
+            }
+        }
         let had_codes = self.level >= 7 && self.transactions(id).iter().any(Transaction::is_reversed);
         for line_id in self.live_line_ids(order) {
             let is_reissued = match order.state {

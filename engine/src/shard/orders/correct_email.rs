@@ -41,7 +41,7 @@ impl Shard {
 
         // Only this first step can still be refused.
         if ends_links && !keeps_codes {
-            self.renew_link_and_codes(order)?;
+            self.renew_link_and_codes(order, events)?;
         } else if ends_links || is_new && is_by_buyer {
             self.renew_link(&RenewLink { order })?;
         }

@@ -19,7 +19,7 @@ impl Shard {
 
     /// Replaces an order's link and entry codes, and emails the new tickets.
     pub(in crate::shard) fn reissue_tickets(&mut self, id: OrderId, events: &mut Events) -> Result<Outcome, Refusal> {
-        let outcome = self.renew_link_and_codes(id)?;
+        let outcome = self.renew_link_and_codes(id, events)?;
         let order = self.order(id)?;
         let has_email = order.state == OrderState::Completed || self.is_emailed_while_unpaid(order);
         if self.state.rules().reissues_tickets && has_email && order.email != ERASED_ADDRESS {
@@ -56,11 +56,19 @@ impl Shard {
         self.passes.attributes.with_prefix(&[id.counter()]).any(|(_, it)| it.skipped_generations.count > 0)
     }
 
-    pub(in crate::shard) fn renew_link_and_codes(&mut self, id: OrderId) -> Result<Outcome, Refusal> {
-        let line_ids = self.reissuable_lines(self.order(id)?);
+    pub(in crate::shard) fn renew_link_and_codes(
+        &mut self,
+        id: OrderId,
+        events: &mut Events,
+    ) -> Result<Outcome, Refusal> {
+        self.order(id)?;
         self.check_generations_left(id)?;
         let outcome = self.renew_link(&RenewLink { order: id })?;
-        for line_id in line_ids {
+        if self.state.rules().reissues_tickets {
+            // Anybody who had the old link may have sent a pass to themselves.
+            self.cancel_buyers_transfers(id, events);
+        }
+        for line_id in self.reissuable_lines(self.order(id)?) {
             self.lines_mut(id);
             self.skip_lost_generations(id, line_id);
             self.passes.attributes.get_or_default(line_key(id, line_id)).skipped_generations.count += 1;

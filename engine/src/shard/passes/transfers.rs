@@ -120,6 +120,20 @@ impl Shard {
         }
     }
 
+    /// Takes back the passes that an order's buyer has sent, and that nobody has accepted.
+    pub(super) fn cancel_buyers_transfers(&mut self, id: OrderId, events: &mut Events) {
+        let Some(all) = self.passes.lines.get(id.counter()) else { return };
+        let is_open = |transfer: &&PassTransfer| {
+            transfer.state == PassTransferState::Pending
+                && transfer.from == PassHolder::Buyer
+                && all.line(transfer.line_id).is_some_and(|line| !line.is_void)
+        };
+        let numbers: Vec<u32> = all.transfers.iter().filter(is_open).map(|transfer| transfer.number).collect();
+        for number in numbers {
+            self.set_transfer_state(id, number, PassTransferState::Cancelled, events);
+        }
+    }
+
     fn set_transfer_state(
         &mut self,
         id: OrderId,

@@ -20,6 +20,23 @@ fn new_address_replaces_unused_codes_and_gets_the_tickets() {
 }
 
 #[test]
+fn new_address_takes_back_the_transfers_that_nobody_has_accepted() {
+    check(expect![[r#"
+        0s org sale passthrough            => created 1
+        1s ann hold A1 A2                  => h1 of ann: A1 A2, 10000 until 301s
+        1s ann order h1                    => o1 pendingPayment until 601s: A1 A2, 10000
+        1s ann pay o1 p1 ok 10000          => o1 completed: A1 A2, 10000, captured 10000
+        2s ann give o1 A1 eve@b.example    => t0 Pending
+        2s ann give o1 A2 bob@b.example    => t1 Pending
+        2s bob accept o1 t1                => t1 Accepted
+        3s org correct ann@b.example staff => o1 completed: A1 A2, 10000, captured 10000
+        4s eve accept o1 t0                => refused: the transfer was taken back
+        4s ann takeback o1 t1              => refused: the transfer has been accepted
+        4s north scan o1 A1 n1 gen=3       => Valid
+    "#]]);
+}
+
+#[test]
 fn staff_can_keep_the_codes_but_not_the_link() {
     check(expect![[r#"
         0s org sale passthrough           => created 1

@@ -1,4 +1,4 @@
-//! Limits per IP address on wrong access codes, passwords and ticket links, and on searches for tickets.
+//! Limits per IP address on wrong access codes, promo codes, passwords and ticket links, and on searches for tickets.
 //!
 //! Unless the operator has named the proxies, an address may be a CDN's, which all buyers share. No limit may then stop
 //! a sale, whatever one of them sends:
@@ -6,18 +6,21 @@
 //! | Beyond the limit on | A verified address | An address that may be a CDN's |
 //! |---|---|---|
 //! | access codes | needs a proof of work or an account | the same |
+//! | promo codes | needs an account to use one | the same |
 //! | passwords | needs an emailed link or a passkey | the same |
 //! | ticket links | opens none | opens a right link, unless it has guessed at that order |
 //! | searches | gets 429 | has no limit |
 
-use super::gcra::{RateLimiter, address_key};
 use super::proxies::nearest_public_address;
+use crate::common::gcra::{RateLimiter, address_key};
+use crate::common::promo_guesses::PromoGuesses;
 use crate::http::extract::{AccessCodesThrottled, PasswordsThrottled};
 use crate::http::links::SHORT_LINKS;
 use http::request::Parts;
 use http::{Method, StatusCode};
 use percent_encoding::percent_decode_str;
 use std::net::IpAddr;
+use std::sync::Arc;
 use std::time::Duration;
 use vestibule_engine::{OrderId, fingerprint};
 use vestibule_notifications::links::order_of_code;
@@ -26,6 +29,8 @@ use vestibule_notifications::links::order_of_code;
 const LINK_GUESSES_PER_MINUTE: u32 = 20;
 /// Failed attempts at entry gates per address and minute, after which a guest's access code needs a proof of work.
 const WRONG_CODES_PER_MINUTE: u32 = 30;
+/// Wrong promo codes per address and minute, after which a guest must wait or sign in to use one.
+const WRONG_PROMO_CODES_PER_MINUTE: u32 = 30;
 /// Searches for the tickets of an email address allowed per address and minute. Each asks every group.
 const TICKET_SEARCHES_PER_MINUTE: u32 = 60;
 const TICKET_SEARCH_PATHS: [&str; 2] = ["/api/v1/ticket-links", "/tickets/find"];
@@ -41,6 +46,7 @@ pub(crate) struct GuessLimits {
     /// Keyed by an address and an order.
     wrong_links_per_order: RateLimiter,
     wrong_codes: RateLimiter,
+    wrong_promo_codes: Arc<RateLimiter>,
     failed_sign_ins: Option<RateLimiter>,
     ticket_searches: RateLimiter,
 }
@@ -52,6 +58,15 @@ pub(super) enum ClientAddress {
     Verified(IpAddr),
     /// The proxies are unknown, or did not name the client.
     Unverified { peer: IpAddr },
+}
+
+impl ClientAddress {
+    fn key(self, request: &Parts) -> u64 {
+        address_key(match self {
+            Self::Verified(client) => client,
+            Self::Unverified { peer } => nearest_public_address(peer, &request.headers),
+        })
+    }
 }
 
 /// A request that counts against a limit if its response has one of the `statuses`.
@@ -71,6 +86,7 @@ impl GuessLimits {
             wrong_links: RateLimiter::new(LINK_GUESSES_PER_MINUTE, salt),
             wrong_links_per_order: RateLimiter::new(LINK_GUESSES_PER_MINUTE, salt),
             wrong_codes: RateLimiter::new(WRONG_CODES_PER_MINUTE, salt),
+            wrong_promo_codes: Arc::new(RateLimiter::new(WRONG_PROMO_CODES_PER_MINUTE, salt)),
             failed_sign_ins: (failed_sign_ins_per_hour > 0)
                 .then(|| RateLimiter::with_window(hour, failed_sign_ins_per_hour, salt)),
             ticket_searches: RateLimiter::new(TICKET_SEARCHES_PER_MINUTE, salt),
@@ -95,6 +111,14 @@ impl GuessLimits {
         Ok(None)
     }
 
+    /// The limit on promo codes. The API's routes below a showtime carry the rush, and take no buyer's code.
+    pub(super) fn of_promo_codes(&self, address: ClientAddress, request: &Parts) -> Option<PromoGuesses> {
+        if request.uri.path().starts_with("/api/v1/showtimes/") {
+            return None;
+        }
+        Some(PromoGuesses { limiter: Arc::clone(&self.wrong_promo_codes), address_key: address.key(request) })
+    }
+
     fn attempt_of(&self, address: ClientAddress, request: &Parts) -> Option<Attempt<'_>> {
         let path = request.uri.path();
         let is_post = request.method == Method::POST;
@@ -110,10 +134,7 @@ impl GuessLimits {
         } else {
             return None;
         };
-        let key = address_key(match address {
-            ClientAddress::Verified(client) => client,
-            ClientAddress::Unverified { peer } => nearest_public_address(peer, &request.headers),
-        });
+        let key = address.key(request);
         // Buyers pay and show their tickets through these links, so a stranger's guesses must not close them all.
         if !is_verified && let Some(order) = order_of_link(path) {
             return Some(Attempt {

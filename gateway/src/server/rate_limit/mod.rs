@@ -8,17 +8,17 @@
 //! trusted proxies, because all buyers behind an unknown CDN would share it. [Guesses](guesses) are limited without
 //! them. Each gateway counts separately. Requests from [shops] count only against their subjects.
 
-mod gcra;
 mod guesses;
 mod proxies;
 mod shops;
 mod subjects;
 
+use crate::common::gcra::{QuotaExceeded, RateLimiter, address_key};
+use crate::common::promo_guesses::PromoGuesses;
 use crate::http::problem::Problem;
 use crate::services::AppState;
 use axum::extract::ConnectInfo;
 use axum::response::{IntoResponse, Response};
-use gcra::{QuotaExceeded, RateLimiter, address_key};
 use guesses::{Attempt, ClientAddress};
 pub(super) use guesses::{FAILED_SIGN_INS_PER_HOUR, GuessLimits};
 use http::request::Parts;
@@ -189,6 +189,8 @@ pub(super) struct Charges<'a> {
     address: Option<(&'a Quota, u64)>,
     subject: Option<(&'a Quota, u64)>,
     attempt: Option<Attempt<'a>>,
+    /// The handler charges this limit itself.
+    pub(super) promo_guesses: Option<PromoGuesses>,
 }
 
 impl<'a> Charges<'a> {
@@ -211,6 +213,7 @@ impl<'a> Charges<'a> {
             && let Some(peer) = peer
         {
             let address = client.map_or(ClientAddress::Unverified { peer: peer.ip() }, ClientAddress::Verified);
+            self.promo_guesses = guesses.of_promo_codes(address, request);
             match guesses.begin(address, request) {
                 Ok(attempt) => self.attempt = attempt,
                 Err(wait) => return Some(too_many_attempts(app, wait)),

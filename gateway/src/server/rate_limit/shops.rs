@@ -3,7 +3,7 @@
 //! This runs before the address limit, so an invalid credential must stay cheap: tokens are verified in memory, and
 //! each address can have only a few unknown API keys looked up.
 
-use super::gcra::RateLimiter;
+use crate::common::gcra::RateLimiter;
 use crate::server::credential::{API_KEY_PREFIX, bearer_token};
 use crate::services::{AppState, KeyId};
 use crate::tokens::{AuthSource, Caller, Grant};

@@ -2,6 +2,7 @@
 
 use crate::common::code_attempts::CodeAttempts;
 use crate::common::error::ServiceError;
+use crate::common::promo_guesses;
 use crate::services::context::Context;
 use crate::services::inventory::InventoryService;
 use crate::services::notifications::NotificationService;
@@ -10,11 +11,13 @@ use crate::services::payments::PaymentService;
 use crate::services::queue::QueueService;
 use crate::services::sales::SalesService;
 use crate::services::sessions::SessionService;
+use crate::tokens::Caller;
 use lru::LruCache;
 use parking_lot::Mutex;
 use std::num::NonZeroUsize;
 use std::sync::Arc;
 use tokio::time::Instant;
+use vestibule_api::Code;
 use vestibule_engine::{OrderId, UserId, fingerprint, normalise_promo_code};
 
 const LOGGED_READS_MAX: NonZeroUsize = NonZeroUsize::new(10_000).expect("the number is not zero");
@@ -60,9 +63,28 @@ impl CheckoutService {
         })
     }
 
-    pub(super) fn count_promo_attempt(&self, user: UserId, code: Option<&str>) -> Result<(), ServiceError> {
+    /// Checks the limits on guessing before a promo code is looked up. Pass a failure of the lookup to [`count_wrong_promo_code`].
+    pub(super) fn count_promo_attempt(
+        &self,
+        caller: Caller,
+        user: UserId,
+        code: Option<&str>,
+    ) -> Result<(), ServiceError> {
         let Some(code) = code else { return Ok(()) };
+        // Guests cost nothing, so their own limit does not slow down somebody who keeps making new ones.
+        if !caller.has_credentials()
+            && let Some(wait) = promo_guesses::wait()
+        {
+            return Err(ServiceError::PromoCodesThrottled(wait.as_secs() as u32 + 1));
+        }
         let code = fingerprint(&[normalise_promo_code(code).as_bytes()]);
         self.promo_attempts.count(user, code).map_err(ServiceError::PromoCodesThrottled)
+    }
+}
+
+/// Counts an unknown promo code against the request's address.
+pub(super) fn count_wrong_promo_code(error: &ServiceError) {
+    if error.code() == Code::PromoCodeUnknown {
+        promo_guesses::record_wrong_code();
     }
 }

@@ -50,6 +50,9 @@ pub(super) fn new_run(before: &Sale, input: &RoomRunInput, now: Timestamp) -> Re
         return Err(out_of_bounds("opensAt", "a draw needs an opening in the future"));
     }
     let closes_at = input.closes_at.map_or(opens_at.max(now) + RUN_LEN_DEFAULT, |at| at.0);
+    if input.closes_at.is_none() && closes_at > now + RUN_LEN_MAX {
+        return Err(out_of_bounds("opensAt", format!("{} is more than eleven months ahead", time_text(opens_at))));
+    }
     check_end(closes_at, now)?;
     let prequeue_at = input.prequeue_at.map(|at| at.0);
     let sale = Sale { method, prequeue_at, opens_at: Some(opens_at), closes_at: Some(closes_at), ..before.clone() };

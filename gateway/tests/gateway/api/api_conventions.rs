@@ -44,6 +44,8 @@ async fn staff_request_with_an_ineffective_query_parameter_is_refused() {
         ("/ledger?format=pdf".to_owned(), "format is not valid: expected one of json, csv, xlsx"),
         ("/api-keys?suspended".to_owned(), "suspended is not valid: expected true or false"),
         ("/orders?state=".to_owned(), "state is not valid"),
+        ("/orders?showtimeId=".to_owned(), "showtimeId is not valid: expected a value"),
+        ("/orders?externalReference=".to_owned(), "externalReference is not valid: expected a value"),
         ("/ledger?lang=xx".to_owned(), "lang is not valid"),
         (format!("{guests}?limit=1&cursor=nonsense"), "cursor is not valid"),
     ] {

@@ -1,12 +1,14 @@
 //! Buyers choose ticket types and promo codes.
 
 use crate::support::browser::Browser;
+use crate::support::identity::PASSWORD;
 use crate::support::notifications::{RelayFixture, assert_contains_all};
 use crate::support::shop::{MINUTE, ORGANISATION, Order, SITE, Shop, lines, text};
 use crate::support::{TestResponse, World, eur, venue};
 use futures::future::join_all;
 use http::StatusCode;
 use serde_json::{Value, json};
+use vestibule_gateway::Gateway;
 
 const CONDITION: &str = "Student <b>ID</b>";
 const BUYER: [(&str, &str); 3] = [("name", "Ann"), ("email", "ann@example.org"), ("card", "tok_ok")];
@@ -175,6 +177,39 @@ async fn guesses_are_limited_in_quotes_and_orders() {
     }
     shop.world.advance(10 * MINUTE).await;
     assert_eq!(ann.quote(spring).await.code(), "hold_gone");
+}
+
+#[tokio::test(start_paused = true)]
+async fn new_guests_gain_no_new_guesses_at_promo_codes() {
+    let world = World::new().another_gateway_configured(Gateway::with_guess_limits);
+    let shop = Shop::open(world, ORGANISATION).await;
+    let world = &shop.world;
+    offer_code(&shop, "SPRING", json!({"amountOff": eur(500)})).await;
+    let quote = async |buyer: &Buyer<'_>, address: &str, choice: Value| {
+        world.post(&format!("/holds/{}/quote", buyer.hold)).token(&buyer.token).from(address).json(choice).send().await
+    };
+    let school = "198.51.100.4";
+    for number in 1..=3 {
+        let guesser = Buyer::holding(&shop, json!({"seats": [format!("Stalls-A-{number}")]})).await;
+        for guess in 0..5 {
+            let wrong = json!({"promoCode": format!("QUOTE{guess}")});
+            quote(&guesser, school, wrong).await.expect_problem(422, "promo_code_unknown");
+            let order = json!({
+                "holdId": guesser.hold, "email": "ann@example.org", "expectedTotal": eur(1),
+                "promoCode": format!("ORDER{guess}"),
+            });
+            let call = world.post("/orders").token(&guesser.token).key(&format!("order-{guess}")).from(school);
+            call.json(order).send().await.expect_problem(422, "promo_code_unknown");
+        }
+    }
+
+    let spring = json!({"promoCode": "SPRING"});
+    let mut fan = Buyer::holding(&shop, json!({"seats": ["Stalls-B-1"]})).await;
+    quote(&fan, school, spring.clone()).await.expect_problem(429, "too_many_tries");
+    quote(&fan, school, json!({})).await.expect(StatusCode::OK);
+    quote(&fan, "203.0.113.9", spring.clone()).await.expect(StatusCode::OK);
+    fan.token = world.register(&fan.token, "fan@example.org", PASSWORD).await.token;
+    quote(&fan, school, spring).await.expect(StatusCode::OK);
 }
 
 #[tokio::test(start_paused = true)]

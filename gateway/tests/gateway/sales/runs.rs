@@ -250,3 +250,18 @@ async fn correction_to_an_unknown_time_zone_is_refused() {
     let request = format!("POST /venues/{}/time-zone", text(&it.body["venueId"]));
     it.send(&request, json!({"timeZone": "Europe/Ulm"})).await.expect_problem(422, "unknown_time_zone");
 }
+
+#[tokio::test(start_paused = true)]
+async fn file_of_figures_is_refused_rather_than_cut() {
+    let it = open().await;
+    for day in 1..=19 {
+        add_date(&it, &format!("2026-12-{day:02}T19:30:00Z")).await;
+    }
+    it.world.advance(Duration::from_secs(10)).await;
+    assert_eq!(it.send("GET /figures?format=csv", Value::Null).await.status, StatusCode::OK);
+    add_date(&it, "2026-12-20T19:30:00Z").await;
+    it.world.advance(Duration::from_secs(10)).await;
+    let problem = it.send("GET /figures?format=csv", Value::Null).await.expect_problem(422, "out_of_bounds");
+    assert_eq!(problem["field"], "showtimeIds");
+    assert_eq!(lines(&it.get("/figures").await["items"], &["/showtimeId"]).len(), 20);
+}

@@ -16,7 +16,7 @@ const SETS: usize = 1 << SET_BITS;
 const SET_BITS: u32 = 14;
 const SET_LEN: usize = 8;
 
-pub(super) struct RateLimiter {
+pub(crate) struct RateLimiter {
     sets: Box<[Mutex<[Entry; SET_LEN]>]>,
     /// Prevents clients from predicting which keys share a set.
     salt: u64,
@@ -36,35 +36,35 @@ struct Entry {
 
 /// The remaining quota does not cover a request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) struct QuotaExceeded {
-    pub(super) left: u64,
+pub(crate) struct QuotaExceeded {
+    pub(crate) left: u64,
     /// The time until the quota covers the request.
-    pub(super) wait: Duration,
+    pub(crate) wait: Duration,
 }
 
 impl RateLimiter {
-    pub(super) fn new(per_minute: u32, salt: u64) -> Self {
+    pub(crate) fn new(per_minute: u32, salt: u64) -> Self {
         Self::with_window(Duration::from_secs(60), per_minute, salt)
     }
 
-    pub(super) fn with_window(window: Duration, quota: u32, salt: u64) -> Self {
+    pub(crate) fn with_window(window: Duration, quota: u32, salt: u64) -> Self {
         let sets = (0..SETS).map(|_| Mutex::default()).collect();
         Self { sets, salt, refill_interval: window / quota, window, created_at: Instant::now() }
     }
 
     /// Fails if the key has no quota left.
-    pub(super) fn check(&self, key: u64) -> Result<(), QuotaExceeded> {
+    pub(crate) fn check(&self, key: u64) -> Result<(), QuotaExceeded> {
         let last = self.window - self.refill_interval;
         self.spend(key, 0, last).map(drop)
     }
 
     /// Charges a request that was already served, even if concurrent requests have exhausted the quota.
-    pub(super) fn charge(&self, key: u64) {
+    pub(crate) fn charge(&self, key: u64) {
         let _ = self.spend(key, 1, DEBT_MAX);
     }
 
     /// Takes `count` requests from the key's quota. Returns the remaining quota.
-    pub(super) fn take(&self, key: u64, count: u32) -> Result<u64, QuotaExceeded> {
+    pub(crate) fn take(&self, key: u64, count: u32) -> Result<u64, QuotaExceeded> {
         self.spend(key, count, self.window)
     }
 
@@ -89,7 +89,7 @@ impl RateLimiter {
 
 /// The key of an IPv4 address, or of an IPv6 /64, the smallest network that a subscriber gets. The two cannot collide,
 /// since no IPv6 network begins with 31 zeros and a one.
-pub(super) fn address_key(address: IpAddr) -> u64 {
+pub(crate) fn address_key(address: IpAddr) -> u64 {
     match address {
         IpAddr::V4(address) => 1 << 32 | u64::from(address.to_bits()),
         IpAddr::V6(address) => (address.to_bits() >> 64) as u64,
