@@ -61,7 +61,10 @@ pub(crate) struct Venue<'a> {
 pub(crate) async fn put_on_sale(client: &Client, token: &Token, args: &SaleArgs) -> anyhow::Result<OnSale> {
     let plan = match &args.plan {
         Some(file) => {
-            String::from_utf8(crate::tools::plan::read(file)?).with_context(|| format!("{}", file.display()))?
+            let bytes = crate::tools::plan::read(file)?;
+            let text = vestibule_text::decode(&bytes).into_unicode();
+            text.with_context(|| format!("{} is in another encoding than UTF-8: save it as UTF-8", file.display()))?
+                .into_owned()
         }
         None => plan::theatre(),
     };

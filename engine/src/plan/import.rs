@@ -8,7 +8,6 @@ use super::location::{Location, LocationFormatter};
 use super::names::{NameMatch, Names};
 use super::problems::{PlanProblems, excerpt};
 use super::remarks::{Answers, Question};
-use super::text::json_text;
 use super::third_party::ThirdPartyFlags;
 use crate::neighbours::sort_seats_by_position;
 use crate::seat_map::{
@@ -127,8 +126,9 @@ fn parse(json: &[u8]) -> Result<Plan, PlanProblems> {
     if json.len() > PLAN_LEN_MAX {
         return Err(plan_level_problem(format!("is {} bytes long, more than the {PLAN_LEN_MAX} allowed", json.len())));
     }
-    let text =
-        json_text(json).ok_or_else(|| plan_level_problem("is in another encoding than UTF-8: save it as UTF-8"))?;
+    let Some(text) = vestibule_text::decode(json).into_unicode() else {
+        return Err(plan_level_problem("is in another encoding than UTF-8: save it as UTF-8"));
+    };
     if text.bytes().filter(|&byte| byte == b'{').count() > OBJECTS_MAX {
         return Err(plan_level_problem(format!("has more than {OBJECTS_MAX} objects")));
     }

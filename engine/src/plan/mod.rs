@@ -18,8 +18,8 @@
 //! - An area is on sale if it has an `x-vestibule` with name, category and capacity; otherwise it is a drawing.
 //! - Names are trimmed. Names that look identical but use different characters are rejected. A colour other than
 //!   `#rrggbb` is dropped, since it only affects drawing.
-//! - Numbers are accepted as strings, and numeric strings as numbers. The file may be UTF-8 or UTF-16. It may also be a
-//!   pretix API response, which has the plan under `layout`.
+//! - Numbers are accepted as strings, and numeric strings as numbers. The file may be UTF-8, or UTF-16 with a
+//!   byte-order mark. It may also be a pretix API response, which has the plan under `layout`.
 //!
 //! Unknown fields inside `x-vestibule` are rejected as likely typos.
 //!
@@ -37,7 +37,6 @@ mod names;
 mod order;
 mod problems;
 mod remarks;
-mod text;
 mod third_party;
 mod write;
 
@@ -48,7 +47,6 @@ pub use lay_out::{lay_out, lay_out_with_areas};
 pub use order::ListedSeat;
 pub use problems::{PROBLEMS_MAX, PlanProblem, PlanProblems};
 pub use remarks::{Answer, Answers, Question, Remarks};
-pub use text::json_text;
 
 #[cfg(doc)]
 use crate::seat_map::SeatMap;

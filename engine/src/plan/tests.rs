@@ -178,13 +178,11 @@ fn accepts_real_world_plan_variations() {
 #[test]
 fn accepts_json_text_encodings() {
     let plan = fixture().to_string();
-    let utf16 = |unit: fn(u16) -> [u8; 2], mark: &str| format!("{mark}{plan}").encode_utf16().flat_map(unit).collect();
-    let saved: [(&str, Vec<u8>); 5] = [
+    let utf16 = |unit: fn(u16) -> [u8; 2]| format!("\u{feff}{plan}").encode_utf16().flat_map(unit).collect();
+    let saved: [(&str, Vec<u8>); 3] = [
         ("UTF-8 with a mark", format!("\u{feff}{plan}").into_bytes()),
-        ("UTF-16, little end first", utf16(u16::to_le_bytes, "\u{feff}")),
-        ("UTF-16, big end first", utf16(u16::to_be_bytes, "\u{feff}")),
-        ("UTF-16 without a mark", utf16(u16::to_le_bytes, "")),
-        ("the same, big end first", utf16(u16::to_be_bytes, "")),
+        ("UTF-16, little end first", utf16(u16::to_le_bytes)),
+        ("UTF-16, big end first", utf16(u16::to_be_bytes)),
     ];
     let map = import_value(&fixture()).unwrap();
     for (how, bytes) in saved {

@@ -242,8 +242,6 @@ fn detects_common_encodings() {
         list.replace('\n', "\r").into_bytes(),
         utf16(u16::to_le_bytes, format!("\u{feff}{list}")),
         utf16(u16::to_be_bytes, format!("\u{feff}{list}")),
-        utf16(u16::to_le_bytes, list.to_owned()),
-        utf16(u16::to_be_bytes, list.to_owned()),
     ] {
         assert_eq!(transcript(&read(&file)), usual);
     }

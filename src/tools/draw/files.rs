@@ -104,18 +104,5 @@ pub(super) fn read_text(file: &Path) -> anyhow::Result<String> {
     let opened = std::fs::File::open(file).with_context(context)?;
     opened.take(FILE_LEN_MAX + 1).read_to_end(&mut bytes).with_context(context)?;
     anyhow::ensure!(bytes.len() as u64 <= FILE_LEN_MAX, "{} is longer than {FILE_LEN_MAX} bytes", file.display());
-    Ok(decode_text(&bytes))
-}
-
-/// Decodes text in any encoding in which browsers and editors save JSON.
-fn decode_text(bytes: &[u8]) -> String {
-    let units = |bytes: &[u8], read: fn([u8; 2]) -> u16| -> String {
-        String::from_utf16_lossy(&bytes.as_chunks().0.iter().map(|&unit| read(unit)).collect::<Vec<_>>())
-    };
-    match bytes {
-        [0xef, 0xbb, 0xbf, rest @ ..] => String::from_utf8_lossy(rest).into_owned(),
-        [0xff, 0xfe, rest @ ..] => units(rest, u16::from_le_bytes),
-        [0xfe, 0xff, rest @ ..] => units(rest, u16::from_be_bytes),
-        _ => String::from_utf8_lossy(bytes).into_owned(),
-    }
+    Ok(vestibule_text::decode(&bytes).text.into_owned())
 }

@@ -40,17 +40,23 @@ pub(crate) struct VenueFile {
 
 /// Decodes a UTF-8 or UTF-16 body, and strips the extra byte order mark that a pasted plan may contain.
 pub(crate) fn decode_body_text(body: &[u8]) -> Result<Cow<'_, str>, ServiceError> {
-    let text = plan::json_text(body)
+    let text = vestibule_text::decode(body)
+        .into_unicode()
         .ok_or_else(|| ServiceError::Malformed("the body is neither UTF-8 nor UTF-16".to_owned()))?;
     Ok(if text.contains("\u{feff}{") { Cow::Owned(text.replace("\u{feff}{", "{")) } else { text })
 }
 
 /// Reads a seating plan, or a seat list from a box office. Large files take seconds.
 pub(crate) fn parse_venue_file(file: &[u8], is_csv: bool, answers: &Answers) -> Result<VenueFile, ServiceError> {
-    let text = if is_csv || vestibule_seatlist::is_workbook(file) { None } else { decode_body_text(file).ok() };
-    let read = match text.filter(|text| text.trim_start().starts_with(['{', '['])) {
-        Some(text) => parse_seating_plan(&text, answers),
-        None => parse_seat_list(file, answers),
+    let is_blank = |letter: char| letter.is_whitespace() || letter == '\u{feff}';
+    let is_json = !is_csv && vestibule_text::decode(file).text.trim_start_matches(is_blank).starts_with(['{', '[']);
+    let read = if !is_json {
+        parse_seat_list(file, answers)
+    } else if let Ok(text) = decode_body_text(file) {
+        parse_seating_plan(&text, answers)
+    } else {
+        // The plan's reader names the encoding as the problem.
+        Ok(VenueFile { problems: plan::read(file, &[]).err().unwrap_or_default(), ..VenueFile::default() })
     };
     read.map_err(ServiceError::internal)
 }
@@ -190,5 +196,16 @@ impl CatalogueService {
     /// The venues of the caller's organisation.
     pub(crate) async fn list_own_venues(&self, caller: Caller) -> Result<Vec<VenueDetails>, ServiceError> {
         Ok(self.ctx.cluster.venues(caller.organiser()?.organisation()?).await?)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn plan_in_a_legacy_encoding_is_not_taken_for_a_seat_list() {
+        let file = parse_venue_file(b"{\"name\": \"Gro\xdfer Saal\"}", false, &Answers::new()).unwrap();
+        assert!(file.problems.to_string().contains("save it as UTF-8"), "{}", file.problems);
     }
 }

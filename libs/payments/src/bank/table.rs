@@ -1,16 +1,15 @@
-//! Parses CSV files, detecting the encoding, the delimiter and the header row.
+//! Finds the header and the rows of a table in a CSV file.
 
 use super::error::{BadFile, Expected, LINES_MAX, StatementError};
-use csv::StringRecord;
-use encoding_rs::{Encoding, ISO_8859_15, UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
+use std::cmp::Reverse;
 use vestibule_engine::Currency;
+use vestibule_text::{Csv, DELIMITERS, Record};
 
 /// The maximum number of records before the header.
 const PREAMBLE_LEN_MAX: usize = 50;
 const COLUMNS_MAX: usize = 256;
 /// The reader needs up to 24 bytes for each cell, even for an empty one.
 const CELLS_MAX: usize = 128 * LINES_MAX;
-const DELIMITERS: [u8; 4] = *b";,\t|";
 /// The maximum length of a heading or cell that is shown to the user, in characters.
 pub(super) const EXCERPT_LEN_MAX: usize = 60;
 
@@ -32,65 +31,59 @@ pub(super) struct Heading {
     pub(super) currency: Option<Currency>,
 }
 
-/// A row of a table.
-pub(super) struct Record {
-    /// The line number at which the record starts, counted from 1.
-    pub(super) line: usize,
-    cells: StringRecord,
+/// The place where a table begins, and how well it fits.
+struct Start {
+    /// The index of the header, or else of the first row.
+    at: usize,
+    has_header: bool,
+    /// The highest score chooses the delimiter.
+    score: usize,
 }
 
 impl Table {
     /// Parses a table. The header is the first record with the most `known` column names, and needs at least two.
     pub(super) fn read(text: &str, known: &[&[&str]]) -> Result<Self, BadFile> {
-        check_size(text)?;
         let is_known = |cell: &&str| {
             let name = Heading::new(cell).name;
             known.iter().any(|names| names.contains(&name.as_str()))
         };
-        let mut most = 1;
-        let mut best = None;
-        for delimiter in DELIMITERS {
-            for (at, record) in records(text, delimiter).take(PREAMBLE_LEN_MAX + 1).enumerate() {
-                let count = record.cells().take(COLUMNS_MAX).filter(is_known).count();
-                if count > most {
-                    most = count;
-                    best = Some((delimiter, at));
-                }
-            }
-        }
-        let (delimiter, at) = best.ok_or(BadFile::Format)?;
-        Self::split(text, delimiter, at, true)
+        Self::split(text, |csv| {
+            let head = csv.records().take(PREAMBLE_LEN_MAX + 1);
+            let counts = head.map(|record| record.cells().take(COLUMNS_MAX).filter(is_known).count());
+            let (at, score) = counts.enumerate().min_by_key(|&(_, count)| Reverse(count))?;
+            (score >= 2).then_some(Start { at, has_header: true, score })
+        })
     }
 
     /// Parses a table whose header is unknown or missing. Its body starts at the first of the widest records that
     /// satisfy `is_data`, and the record above is the header if it is about as wide.
     pub(super) fn read_by_content(text: &str, is_data: impl Fn(&Record) -> bool) -> Result<Self, BadFile> {
-        check_size(text)?;
-        let mut widest = 2;
-        let mut best = None;
-        for delimiter in DELIMITERS {
-            let head: Vec<_> = records(text, delimiter).take(PREAMBLE_LEN_MAX + 2).collect();
+        Self::split(text, |csv| {
+            let head: Vec<_> = csv.records().take(PREAMBLE_LEN_MAX + 2).collect();
+            let mut best = None::<Start>;
             for (at, record) in head.iter().enumerate() {
-                let width = record.cells.len();
+                let width = record.width();
+                let widest = best.as_ref().map_or(2, |start| start.score);
                 if width > widest && width <= COLUMNS_MAX && is_data(record) {
-                    let is_header = |above: &usize| head[*above].cells.len() + 1 >= width && !is_data(&head[*above]);
+                    let is_header = |above: &usize| head[*above].width() + 1 >= width && !is_data(&head[*above]);
                     let header = at.checked_sub(1).filter(is_header);
                     // A wider record further down is a damaged row of the same table.
-                    if best.is_none_or(|(other, _, _)| other != delimiter) || header.is_some() {
-                        widest = width;
-                        best = Some((delimiter, header.unwrap_or(at), header.is_some()));
+                    if best.is_none() || header.is_some() {
+                        best = Some(Start { at: header.unwrap_or(at), has_header: header.is_some(), score: width });
                     }
                 }
             }
-        }
-        let (delimiter, at, has_header) = best.ok_or(BadFile::Format)?;
-        Self::split(text, delimiter, at, has_header)
+            best
+        })
     }
 
-    /// Splits the records at `start`, the index of the header or of the first row.
-    fn split(text: &str, delimiter: u8, start: usize, has_header: bool) -> Result<Self, BadFile> {
-        let mut rest = records(text, delimiter).peekable();
-        let preamble = rest.by_ref().take(start).collect();
+    /// Splits the records at the best start that any delimiter gives.
+    fn split(text: &str, find_start: impl Fn(Csv<'_>) -> Option<Start>) -> Result<Self, BadFile> {
+        check_size(text)?;
+        let csv = Csv::with_best_delimiter(text, |csv| find_start(csv).map(|start| start.score));
+        let Start { at, has_header, .. } = find_start(csv).ok_or(BadFile::Format)?;
+        let mut rest = csv.records().peekable();
+        let preamble = rest.by_ref().take(at).collect();
         let first = rest.peek().ok_or(BadFile::Format)?.cells().take(COLUMNS_MAX);
         let headings = first.map(|cell| Heading::new(if has_header { cell } else { "" })).collect();
         let rows = rest.skip(usize::from(has_header)).filter(|it| it.cells().any(|cell| !cell.is_empty()));
@@ -148,32 +141,13 @@ impl Heading {
     }
 }
 
-impl Record {
-    /// Returns a cell's text, or an empty string if the column does not exist.
-    pub(super) fn cell(&self, column: impl Into<Option<usize>>) -> &str {
-        column.into().and_then(|at| self.cells.get(at)).map_or("", str::trim)
-    }
-
-    pub(super) fn cells(&self) -> impl Iterator<Item = &str> {
-        self.cells.iter().map(str::trim)
-    }
-}
-
 /// The text of a file, with `\n` for each line end.
 pub(super) fn decode(file: &[u8]) -> Result<String, BadFile> {
     // The magic numbers of ZIP (including XLSX), PDF and legacy XLS.
     if [&b"PK\x03\x04"[..], b"%PDF", b"\xd0\xcf\x11\xe0"].iter().any(|start| file.starts_with(start)) {
         return Err(BadFile::Format);
     }
-    let (encoding, bom_len) = Encoding::for_bom(file).unwrap_or_else(|| match file {
-        [_, 0, ..] => (UTF_16LE, 0),
-        [0, _, ..] => (UTF_16BE, 0),
-        _ if std::str::from_utf8(file).is_ok() => (UTF_8, 0),
-        // This byte is the euro sign in Latin-9, which leaves unused the range in which Windows-1252 has its own.
-        _ if file.contains(&0xa4) && !file.iter().any(|byte| (0x80..0xa0).contains(byte)) => (ISO_8859_15, 0),
-        _ => (WINDOWS_1252, 0),
-    });
-    Ok(encoding.decode_without_bom_handling(&file[bom_len..]).0.replace("\r\n", "\n").replace('\r', "\n"))
+    Ok(vestibule_text::decode(file).with_line_feeds())
 }
 
 /// Only the letters and digits of a text, in lower case.
@@ -204,16 +178,4 @@ fn check_size(text: &str) -> Result<(), BadFile> {
         return Ok(());
     }
     Err(if text.lines().nth(LINES_MAX).is_some() { BadFile::TooLong } else { BadFile::Format })
-}
-
-fn records(text: &str, delimiter: u8) -> impl Iterator<Item = Record> {
-    let bytes = text.as_bytes();
-    let reader = csv::ReaderBuilder::new().delimiter(delimiter).has_headers(false).flexible(true).from_reader(bytes);
-    // Reading cannot fail: the text is in memory and is UTF-8, and records may have any length.
-    reader.into_records().map_while(Result::ok).map(move |cells| {
-        // The position that the CSV reader reports is before any empty lines that precede the record.
-        let (line, at) = cells.position().map_or((1, 0), |it| (it.line() as usize, it.byte() as usize));
-        let empty = bytes.get(at..).unwrap_or_default().iter().take_while(|&&byte| byte == b'\n').count();
-        Record { line: line + empty, cells }
-    })
 }

@@ -2,9 +2,10 @@
 
 use super::Row;
 use crate::bank::statement::{BadFile, Expected, StatementError, dates::parse_date, numbers::Notation};
-use crate::bank::table::{self, Record, Table, normalise, one_line};
+use crate::bank::table::{self, Table, normalise, one_line};
 use std::collections::BTreeSet;
 use vestibule_engine::Money;
+use vestibule_text::Record;
 
 const LABEL_LEN_MAX: usize = 120;
 

@@ -10,7 +10,8 @@ use super::signs::find_sign_column;
 use super::{BadFile, Expected, Mapping, StatementError};
 use crate::bank::payee;
 use crate::bank::reference::orders_in;
-use crate::bank::table::{self, Record, Table};
+use crate::bank::table::{self, Table};
+use vestibule_text::Record;
 
 /// The statement's column indexes.
 pub(super) struct Columns {

@@ -8,9 +8,10 @@ use super::numbers::{Notation, currency_in};
 use super::signs::{is_certain_reversal, is_debit, mentions_reversal};
 use super::{DateFormat, Expected, Mapping, StatementError};
 use crate::bank::reference::{self, orders_in};
-use crate::bank::table::{self, Record, Table, normalise};
+use crate::bank::table::{self, Table, normalise};
 use jiff::civil::Date;
 use vestibule_engine::{Currency, Money};
+use vestibule_text::Record;
 
 /// A table with everything that was decided for the whole file.
 struct Reader<'a> {

@@ -1,9 +1,10 @@
 //! The user's description of a CSV layout, and the sample that helps to write it.
 
-use crate::bank::table::{EXCERPT_LEN_MAX, Record, Table, one_line};
+use crate::bank::table::{EXCERPT_LEN_MAX, Table, one_line};
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 use vestibule_engine::Currency;
+use vestibule_text::Record;
 
 const SAMPLE_ROWS_MAX: usize = 5;
 

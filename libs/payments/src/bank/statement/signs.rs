@@ -1,8 +1,9 @@
 //! Decides whether a CSV row without a minus sign is a credit or a debit.
 
 use super::headings::{FALLBACK_TEXT, NEUTRAL_PARTS, SIGN};
-use crate::bank::table::{Record, Table, normalise};
+use crate::bank::table::{Table, normalise};
 use std::collections::BTreeSet;
+use vestibule_text::Record;
 
 #[rustfmt::skip]
 const DEBIT_WORDS: &[&str] = &[

@@ -26,9 +26,22 @@ fn unusual_layouts_are_detected() {
 }
 
 #[test]
-fn latin_9_euro_sign_is_a_currency() {
-    let file = encoding_rs::ISO_8859_15.encode("Datum;Text;Betrag\n2.1.27;Grüße;45,00 €").0;
-    assert_eq!(read(&file, Currency(*b"CHF")).unwrap().credits[0].amount.to_string(), "4500 EUR");
+fn windows_1252_currency_signs_are_read() {
+    for (amount, expected) in [("45,00 €", "4500 EUR"), ("£45.00", "4500 GBP")] {
+        let text = format!("Date;Text;Amount\n2.1.27;Tickets;{amount}");
+        let file = encoding_rs::WINDOWS_1252.encode(&text).0;
+        assert_eq!(read(&file, Currency(*b"CHF")).unwrap().credits[0].amount.to_string(), expected);
+    }
+}
+
+#[test]
+fn unsupported_encodings_are_refused_and_not_misread() {
+    let text = "Datum;Text;Betrag\n2.1.27;Karten;45,00 €";
+    let latin_9 = encoding_rs::ISO_8859_15.encode(text).0.into_owned();
+    let unmarked_utf16 = text.encode_utf16().flat_map(u16::to_le_bytes).collect();
+    for file in [latin_9, unmarked_utf16] {
+        assert_eq!(read(&file, Currency(*b"CHF")), Err(BadFile::Line(2)));
+    }
 }
 
 #[test]
