@@ -110,8 +110,7 @@ mod tests {
     }
 
     fn bytes(hex: &str) -> [u8; 32] {
-        let byte = |index: usize| u8::from_str_radix(&hex[2 * index..2 * index + 2], 16).unwrap();
-        std::array::from_fn(byte)
+        data_encoding::HEXLOWER.decode(hex.as_bytes()).unwrap().try_into().unwrap()
     }
 
     #[test]

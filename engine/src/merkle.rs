@@ -183,7 +183,7 @@ mod tests {
     }
 
     fn bytes(hex: &str) -> Vec<u8> {
-        (0..hex.len() / 2).map(|index| u8::from_str_radix(&hex[2 * index..2 * index + 2], 16).unwrap()).collect()
+        data_encoding::HEXLOWER.decode(hex.as_bytes()).unwrap()
     }
 
     fn hash(hex: &str) -> Hash {

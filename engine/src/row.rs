@@ -6,6 +6,8 @@
 //! Small records share pages, which are rewritten whole. Indexes and deadlines are rebuilt at load. `storage::schema`
 //! explains how tables are declared, and `engine/tests/fixtures` pins their bytes.
 
+use data_encoding::HEXLOWER;
+
 /// One stored row.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Row {
@@ -60,8 +62,7 @@ pub(crate) fn row_value_with_capacity<T: serde::Serialize>(value: &T, len: usize
 impl Row {
     /// Builds a corruption error for this row.
     pub(crate) fn corrupt(&self, reason: impl Into<String>) -> CorruptRow {
-        let key = self.key.iter().map(|byte| format!("{byte:02x}")).collect();
-        CorruptRow { key, reason: reason.into() }
+        CorruptRow { key: HEXLOWER.encode(&self.key), reason: reason.into() }
     }
 
     /// The table it belongs to.

@@ -2,6 +2,7 @@
 //!
 //! Two runs of a seed are identical if and only if their traces are equal.
 
+use data_encoding::HEXLOWER;
 use sha2::{Digest, Sha256};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -160,16 +161,8 @@ impl Trace {
         }
         digest.update(inner.network_crc.to_le_bytes());
         digest.update(inner.wire_bytes.to_le_bytes());
-        hexadecimal(&digest.finalize()[..16])
+        HEXLOWER.encode(&digest.finalize()[..16])
     }
-}
-
-/// Bytes as hexadecimal digits.
-pub fn hexadecimal(bytes: &[u8]) -> String {
-    bytes.iter().fold(String::new(), |mut text, byte| {
-        write!(text, "{byte:02x}").expect("writing to a String cannot fail");
-        text
-    })
 }
 
 thread_local! {

@@ -2,8 +2,9 @@
 
 use crate::buyers::Crowd;
 use crate::support::{
-    Cluster, GROUPS, Origin, PROGRAM, clean_report, eventually, group_of, hex, released, repetitions, run_serially,
+    Cluster, GROUPS, Origin, PROGRAM, clean_report, eventually, group_of, released, repetitions, run_serially,
 };
+use data_encoding::HEXLOWER;
 use serde_json::Value;
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -288,7 +289,7 @@ fn state_digests(data: &Path, id: usize) -> BTreeMap<u64, StoredState> {
         let group = GroupId(group.try_into().expect("the group number fits in a group id"));
         let state = runtime.block_on(GroupState::open(group, &checkpoints)).expect("a good checkpoint");
         let (last, digest) = state.digest();
-        StoredState { index: last.map(|it| it.index), digest: hex(&digest) }
+        StoredState { index: last.map(|it| it.index), digest: HEXLOWER.encode(&digest) }
     };
     (0..=GROUPS).map(|group| (group, digest(group))).collect()
 }

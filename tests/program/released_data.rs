@@ -4,7 +4,8 @@
 mod killed;
 
 use crate::support::released::{FIFTH, FIRST, FOURTH, Release, SECOND, SIXTH, THIRD};
-use crate::support::{Cluster, TIMEOUT, eventually, hex, http_request, vestibule};
+use crate::support::{Cluster, TIMEOUT, eventually, http_request, vestibule};
+use data_encoding::HEXLOWER;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
@@ -346,7 +347,7 @@ fn check_replay(world: &ReleasedCluster, backup: &Value) {
                 if group == GroupId::DIRECTORY { replay::<Directory>(&log).await } else { replay::<Shard>(&log).await }
             });
             let backed_up = stored["index"].as_u64().expect("a number");
-            assert_eq!(hex(&replayed[&backed_up]), stored["digest"], "{group} as it was in the backup");
+            assert_eq!(HEXLOWER.encode(&replayed[&backed_up]), stored["digest"], "{group} as it was in the backup");
             assert_eq!(replayed[&last], state, "{group} as the nodes have it");
         }
     }

@@ -3,6 +3,7 @@
 use crate::client::{Call, Connector};
 use crate::path::segments;
 use crate::{Client, Error, IdempotencyKey, QueueDetails, QueueOrder, QueueStatus, ShowtimeId, Token};
+use data_encoding::HEXLOWER;
 use serde_json::json;
 
 /// Queue control. These calls require an organiser's token.
@@ -68,8 +69,7 @@ impl<C: Connector> Client<C> {
         key: &IdempotencyKey,
     ) -> Result<QueueStatus, Error> {
         let path = segments!["showtimes", showtime, "queue", "beacon"];
-        let hex: String = randomness.iter().map(|byte| format!("{byte:02x}")).collect();
-        let body = json!({"round": round, "randomness": hex});
+        let body = json!({"round": round, "randomness": HEXLOWER.encode(randomness)});
         self.fetch_json(Call::post(path).token(token).key(key).json(&body)).await
     }
 }

@@ -12,21 +12,18 @@ use crate::{
     OrderPart, OrderState, Outcome, PaymentOutcome, QueueState, Refusal, RequestId, Role, Row, SeatChoice, SeatState,
     ShardAnswer, ShardCommand, ShardQuery, ShowtimeState, TicketState, codec,
 };
+use data_encoding::HEXLOWER;
 use serde::{Serialize, de::DeserializeOwned};
 use std::collections::BTreeSet;
 use std::fmt::Debug;
 
-pub(super) fn hex(bytes: &[u8]) -> String {
-    bytes.iter().map(|byte| format!("{byte:02x}")).collect()
-}
-
 pub(super) fn unhex(hex: &str) -> Vec<u8> {
-    (0..hex.len()).step_by(2).map(|at| u8::from_str_radix(&hex[at..at + 2], 16).expect("hexadecimal digits")).collect()
+    HEXLOWER.decode(hex.as_bytes()).expect("hexadecimal digits")
 }
 
 /// Formats a row as a fixture line that [`rows_of`] can parse.
 pub(crate) fn row_line(row: &Row) -> String {
-    format!("{} = {}", hex(&row.key), hex(&row.value))
+    format!("{} = {}", HEXLOWER.encode(&row.key), HEXLOWER.encode(&row.value))
 }
 
 /// Formats a row as a fixture line, abbreviating a long value to its length and hash.
@@ -35,7 +32,7 @@ pub(crate) fn short_row_line(row: &Row) -> String {
         return row_line(row);
     }
     let hash: [u8; 32] = <sha2::Sha256 as sha2::Digest>::digest(&row.value).into();
-    format!("{} = {} bytes, sha256 {}", hex(&row.key), row.value.len(), hex(&hash))
+    format!("{} = {} bytes, sha256 {}", HEXLOWER.encode(&row.key), row.value.len(), HEXLOWER.encode(&hash))
 }
 
 /// The rows of a fixture.
@@ -54,14 +51,14 @@ where
 {
     let bytes = codec::encode(&Envelope { request: Some(RequestId(1)), command });
     let decoded: Envelope<C> = codec::decode(&bytes).unwrap();
-    format!("{} = {}", name_of(&decoded.command), hex(&bytes))
+    format!("{} = {}", name_of(&decoded.command), HEXLOWER.encode(&bytes))
 }
 
 /// Formats a value's name and encoding, and asserts that the encoding round-trips.
 pub(crate) fn value_line<T: Serialize + DeserializeOwned + Debug + PartialEq>(value: T) -> String {
     let bytes = codec::encode(&value);
     assert_eq!(codec::decode::<T>(&bytes).as_ref(), Ok(&value));
-    format!("{} = {}", name_of(&value), hex(&bytes))
+    format!("{} = {}", name_of(&value), HEXLOWER.encode(&bytes))
 }
 
 /// Compares lines with the fixture of this name: no line may be missing or changed, and a new one has to be added to

@@ -4,9 +4,10 @@
 //! A fixture is zlib-compressed text. The line `small` or `production` starts a new machine with those bounds. Every
 //! other line has a log time, an encoded envelope, and the [`checksum`] that the release had after it.
 
-use super::golden::{hex, unhex};
+use super::golden::unhex;
 use crate::bounds::Bounds;
 use crate::{Directory, Envelope, GroupId, LEVEL_SERVED_MIN, Reply, Rules, Shard, StateMachine, Timestamp, codec};
+use data_encoding::HEXLOWER;
 use sha2::{Digest, Sha256};
 use std::fmt::Debug;
 
@@ -14,7 +15,7 @@ use std::fmt::Debug;
 const SHARD: GroupId = GroupId(7);
 
 fn checksum(reply: &Reply, state_digest: [u8; 32]) -> String {
-    hex(&Sha256::digest(codec::encode(&(reply, state_digest)))[..2])
+    HEXLOWER.encode(&Sha256::digest(codec::encode(&(reply, state_digest)))[..2])
 }
 
 fn replay<M: StateMachine<Command: Debug>>(fixture: &[u8], new: impl Fn(Bounds) -> M) {

@@ -6,6 +6,7 @@ use crate::findings::{Finding, Report};
 use crate::seams::CheckpointStore;
 use crate::state::machine;
 use crate::wal::Owner;
+use data_encoding::HEXLOWER;
 use std::collections::BTreeMap;
 use std::io;
 use vestibule_engine::{GroupId, Row};
@@ -14,7 +15,7 @@ use vestibule_engine::{GroupId, Row};
 const LOCATION: &str = "checkpoint";
 
 fn finding(group: Option<GroupId>, key: Option<&[u8]>, reason: impl Into<String>) -> Finding {
-    let key = key.map(|key| key.iter().map(|byte| format!("{byte:02x}")).collect());
+    let key = key.map(|key| HEXLOWER.encode(key));
     Finding { group, key, ..Finding::damage(LOCATION, reason) }
 }
 

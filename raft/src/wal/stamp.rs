@@ -138,7 +138,7 @@ mod tests {
 
     #[test]
     fn stamp_encoding_is_stable() {
-        let hex: String = encode(MAGIC, OWNER, &[3]).iter().map(|byte| format!("{byte:02x}")).collect();
+        let hex = data_encoding::HEXLOWER.encode(&encode(MAGIC, OWNER, &[3]));
         let parts = [
             "5653544254455354", // magic
             "02000000",         // format

@@ -17,9 +17,9 @@ pub use crate::options::web::ProviderOptions;
 
 use crate::dice::Dice;
 use crate::ledger::RefundPlan;
-use crate::trace::hexadecimal;
 use crate::visits::Charged;
 use crate::workload::{Shop, Stage};
+use data_encoding::HEXLOWER;
 use sha2::{Digest, Sha256};
 use std::sync::Mutex;
 use std::time::Duration;
@@ -214,7 +214,7 @@ fn status_of(outcome: PaymentOutcome, amount: Money) -> Status {
 }
 
 fn signature_of(body: &[u8]) -> String {
-    hexadecimal(&<[u8; 32]>::from(Sha256::new_with_prefix(ACCOUNT).chain_update(body).finalize()))
+    HEXLOWER.encode(&<[u8; 32]>::from(Sha256::new_with_prefix(ACCOUNT).chain_update(body).finalize()))
 }
 
 #[cfg(test)]

@@ -7,6 +7,7 @@ use super::browser::{Browser, GatewayChoice, ParsedResponse};
 use crate::options::Options;
 use crate::visits::{HoldSeen, HttpAction, Said};
 use crate::workload::{Shop, Stage};
+use data_encoding::HEXLOWER_PERMISSIVE;
 use serde_json::Value;
 use std::time::Duration;
 use vestibule_client::{BestSeats, HoldRequest, TicketState, Token};
@@ -488,8 +489,7 @@ fn hash(value: &Value) -> Option<[u8; 32]> {
 
 /// Decodes a hexadecimal string.
 fn bytes(value: &Value) -> Option<Vec<u8>> {
-    let (pairs, []) = value.as_str()?.as_bytes().as_chunks::<2>() else { return None };
-    pairs.iter().map(|pair| u8::from_str_radix(std::str::from_utf8(pair).ok()?, 16).ok()).collect()
+    HEXLOWER_PERMISSIVE.decode(value.as_str()?.as_bytes()).ok()
 }
 
 /// Picks a showtime in the hold's group, to fetch its seats.

@@ -5,7 +5,7 @@ use crate::checkers::replica::Running;
 use crate::checkers::{AppliedEntry, NodeObservation, Observation, StateDigest};
 use crate::host::Standing;
 use crate::player::is_examined;
-use crate::trace::hexadecimal;
+use data_encoding::HEXLOWER;
 use futures::FutureExt;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
@@ -97,7 +97,7 @@ impl World {
                 if state.progress().level != LEVEL_MAX {
                     return false;
                 }
-                let here = (applied.index, hexadecimal(&digest));
+                let here = (applied.index, HEXLOWER.encode(&digest));
                 if *states.entry(group).or_insert_with(|| here.clone()) != here {
                     return false;
                 }

@@ -27,6 +27,7 @@ use crate::security;
 use anyhow::{Context, anyhow, bail, ensure};
 use catalogue::{Entry, Kind, Retention};
 use checksum::Checksum;
+use data_encoding::HEXLOWER;
 use log_directory::LogDirectory;
 use std::io::{self, BufRead, IsTerminal, Read, Write};
 use std::path::{Path, PathBuf};
@@ -228,7 +229,6 @@ pub(crate) async fn verify(from: &Path, source: &SourceArgs, json: bool) -> anyh
 }
 
 fn report(file: &Path, verified: &Verified, json: bool) -> String {
-    let hex = |bytes: &[u8]| bytes.iter().map(|byte| format!("{byte:02x}")).collect::<String>();
     let file = file.display().to_string();
     let head = &verified.head;
     if json {
@@ -237,7 +237,7 @@ fn report(file: &Path, verified: &Verified, json: bool) -> String {
             serde_json::json!({
                 "group": group.head.group.0,
                 "term": last.map(|last| last.term), "index": last.map(|last| last.index),
-                "rows": group.end.row_count, "digest": hex(&group.end.digest), "lastSequence": group.last_sequence,
+                "rows": group.end.row_count, "digest": HEXLOWER.encode(&group.end.digest), "lastSequence": group.last_sequence,
             })
         });
         let line = serde_json::json!({
@@ -259,7 +259,7 @@ fn report(file: &Path, verified: &Verified, json: bool) -> String {
             group.head.group.to_string(),
             group.end.row_count,
             group.last_sequence,
-            hex(&group.end.digest[..8])
+            HEXLOWER.encode(&group.end.digest[..8])
         );
     }
     text

@@ -9,6 +9,7 @@
 
 use crate::{Service, stripe, text};
 use aws_lc_rs::digest;
+use data_encoding::HEXLOWER;
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -134,7 +135,7 @@ impl Books {
     pub(crate) fn new_id(&mut self, prefix: &str, len: usize) -> String {
         self.ids_made += 1;
         let hash = digest::digest(&digest::SHA256, format!("{} {}", self.seed, self.ids_made).as_bytes());
-        format!("{prefix}_{}", &text::hex(hash.as_ref())[..len])
+        format!("{prefix}_{}", &HEXLOWER.encode(hash.as_ref())[..len])
     }
 
     /// The index of the payment with this id, if the id has the given prefix.

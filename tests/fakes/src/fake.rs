@@ -6,6 +6,7 @@ use crate::middleware::{Call, Middleware};
 use crate::{RefundFate, Trouble, payout, text};
 use aws_lc_rs::hmac;
 use bytes::Bytes;
+use data_encoding::HEXLOWER;
 use futures::future::BoxFuture;
 use http::{HeaderMap, Method};
 use parking_lot::{Mutex, MutexGuard};
@@ -219,7 +220,7 @@ impl Fake {
     pub fn signed(&self, body: &[u8], at_millis: u64) -> Sent {
         let key = hmac::Key::new(hmac::HMAC_SHA256, self.books().secret.as_bytes());
         let secs = at_millis / 1_000;
-        let signature = text::hex(hmac::sign(&key, &[format!("{secs}.").as_bytes(), body].concat()).as_ref());
+        let signature = HEXLOWER.encode(hmac::sign(&key, &[format!("{secs}.").as_bytes(), body].concat()).as_ref());
         let headers = vec![
             ("content-type".to_owned(), "application/json; charset=utf-8".to_owned()),
             ("stripe-signature".to_owned(), format!("t={secs},v1={signature}")),

@@ -39,10 +39,6 @@ pub(crate) fn time(millis: u64) -> String {
     format!("{year}-{month:02}-{:02} {:02}:{:02}:{:02}", day + 1, secs / 3_600, secs / 60 % 60, secs % 60)
 }
 
-pub(crate) fn hex(bytes: &[u8]) -> String {
-    bytes.iter().flat_map(|byte| [byte >> 4, byte & 15]).filter_map(|it| char::from_digit(it.into(), 16)).collect()
-}
-
 /// Whether the text is a valid redirect URL.
 pub(crate) fn is_url(text: &str) -> bool {
     let uri = text.parse::<http::Uri>();

@@ -1,12 +1,12 @@
 //! An in-memory S3 server with the bucket `books`. It checks each body against its signed hash. It injects the faults that
 //! the real server of `tests/deploy/test_s3.py` does not have.
 
-use crate::support::hex;
 use aws_lc_rs::digest::{SHA256, digest};
 use axum::body::Bytes;
 use axum::extract::{DefaultBodyLimit, Query, State};
 use axum::http::{HeaderMap, Method, StatusCode, Uri};
 use axum::response::{IntoResponse, Response};
+use data_encoding::HEXLOWER;
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard};
 
@@ -51,7 +51,7 @@ async fn handle(
     Query(query): Query<BTreeMap<String, String>>,
     body: Bytes,
 ) -> Response {
-    assert_eq!(headers["x-amz-content-sha256"], hex(digest(&SHA256, &body).as_ref()));
+    assert_eq!(headers["x-amz-content-sha256"], HEXLOWER.encode(digest(&SHA256, &body).as_ref()));
     let storage = &mut *storage.lock().expect("no request has panicked");
     if let Some(at) = storage.faults.iter().position(|(failing, _)| *failing == method) {
         let status = StatusCode::from_u16(storage.faults.remove(at).1).expect("a status");

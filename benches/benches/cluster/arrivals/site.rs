@@ -6,6 +6,7 @@ use crate::gateway::{Gateway, capture_output};
 use crate::http::{Connection, Request};
 use crate::processes::Nodes;
 use bytes::Bytes;
+use data_encoding::HEXLOWER;
 use http_body_util::Empty;
 use hyper::body::Incoming;
 use hyper::client::conn::http2::{SendRequest, handshake};
@@ -207,8 +208,10 @@ impl Site {
     pub(super) fn shuffle(&self, status: &Value) -> Option<&Shuffle> {
         let seed = status["drawSeed"].as_str()?;
         let entrants = status["entrants"].as_u64()?;
-        let byte = |at: usize| u8::from_str_radix(&seed[2 * at..2 * at + 2], 16).expect("hexadecimal");
-        Some(self.shuffle.get_or_init(|| Shuffle::new(std::array::from_fn(byte), entrants)))
+        Some(self.shuffle.get_or_init(|| {
+            let seed = HEXLOWER.decode(seed.as_bytes()).expect("hexadecimal");
+            Shuffle::new(seed.try_into().expect("a seed has 32 bytes"), entrants)
+        }))
     }
 }
 

@@ -1,6 +1,7 @@
 //! The verb `show`, which prints a part of the state.
 
 use super::*;
+use data_encoding::HEXLOWER;
 
 impl World {
     pub(super) fn show(&mut self, what: &str, showtime: ShowtimeId, user: UserId) -> String {
@@ -140,8 +141,7 @@ impl World {
                 ShardAnswer::Draw(Some(DrawView { bundle: Some(bundle), commitment })) => {
                     assert_eq!(bundle.commitment, commitment);
                     assert_eq!(bundle.seed, draw::seed(&bundle.secret, &bundle.merkle_root, bundle.beacon.as_deref()));
-                    let hex = |bytes: &[u8]| bytes.iter().map(|byte| format!("{byte:02x}")).collect::<String>();
-                    format!("{} entrants, seed {}…", bundle.entrants, hex(&bundle.seed[..4]))
+                    format!("{} entrants, seed {}…", bundle.entrants, HEXLOWER.encode(&bundle.seed[..4]))
                 }
                 ShardAnswer::Draw(Some(_)) => "not drawn".into(),
                 _ => "nothing".into(),
@@ -156,8 +156,7 @@ impl World {
             }
             "entrants" => match self.shard.query(&ShardQuery::Entrants(showtime)) {
                 ShardAnswer::Entrants(Some(Entrants { count, merkle_root })) => {
-                    let root: String = merkle_root[..4].iter().map(|byte| format!("{byte:02x}")).collect();
-                    format!("{count} entrants, root {root}…")
+                    format!("{count} entrants, root {}…", HEXLOWER.encode(&merkle_root[..4]))
                 }
                 _ => "not fixed".into(),
             },

@@ -6,6 +6,7 @@ use http::StatusCode;
 use serde_json::{Value, json};
 use std::sync::atomic::Ordering;
 use std::time::Duration;
+use vestibule_api::hex::bytes_of_hex;
 use vestibule_engine::draw::Shuffle;
 
 /// A sale whose draw is in ten minutes.
@@ -100,8 +101,8 @@ async fn shared_pages_equal_full_ones_and_the_status_gives_their_places() {
     world.advance(Duration::from_secs(601)).await;
     let after = status(&world, &path).await;
     assert_eq!(after["detailsVersion"], before["detailsVersion"], "the draw must not make browsers reload");
-    let byte = |at: usize| u8::from_str_radix(&after["drawSeed"].as_str().unwrap()[2 * at..][..2], 16).unwrap();
-    let shuffle = Shuffle::new(std::array::from_fn(byte), after["entrants"].as_u64().unwrap());
+    let seed = bytes_of_hex(after["drawSeed"].as_str().unwrap()).unwrap();
+    let shuffle = Shuffle::new(seed.try_into().unwrap(), after["entrants"].as_u64().unwrap());
     for (action, state) in [("pause", "paused"), ("resume", "waiting")] {
         control(action).send().await.expect(StatusCode::OK);
         for (index, browser) in (0..).zip(&mut crowd) {

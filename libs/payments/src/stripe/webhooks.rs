@@ -2,6 +2,7 @@
 
 use crate::{InvalidWebhook, WebhookEvent};
 use aws_lc_rs::hmac;
+use data_encoding::HEXLOWER_PERMISSIVE;
 use vestibule_engine::Timestamp;
 
 /// The tolerance for a signature's timestamp, in seconds.
@@ -23,15 +24,12 @@ pub(super) fn verify_signature(
         let mut keys = secrets.iter().map(|secret| hmac::Key::new(hmac::HMAC_SHA256, secret.as_bytes()));
         keys.any(|key| hmac::verify(&key, &signed, &signature).is_ok())
     };
-    if !values("v1").take(SIGNATURES_MAX).filter_map(|(_, hex)| decode_hex(hex)).any(is_ours) {
+    let signatures = values("v1").take(SIGNATURES_MAX);
+    if !signatures.filter_map(|(_, hex)| HEXLOWER_PERMISSIVE.decode(hex.as_bytes()).ok()).any(is_ours) {
         return Err(InvalidWebhook::Forged);
     }
     let is_fresh = time.parse().is_ok_and(|time: u64| time.abs_diff(now.0 / 1_000) <= TOLERANCE_SECS);
     if is_fresh { Ok(()) } else { Err(InvalidWebhook::Old) }
-}
-
-fn decode_hex(hex: &str) -> Option<Vec<u8>> {
-    (0..hex.len()).step_by(2).map(|at| u8::from_str_radix(hex.get(at..at + 2)?, 16).ok()).collect()
 }
 
 pub(super) fn parse_event(body: &[u8]) -> Result<Option<WebhookEvent>, InvalidWebhook> {

@@ -7,6 +7,7 @@ use super::{BadFile, Entry, EntryKind, LINES_MAX, ParsedStatement};
 use crate::bank::payee;
 use crate::bank::reference::orders_in;
 use crate::bank::table::{normalise, one_line};
+use data_encoding::HEXLOWER;
 use jiff::civil::Date;
 use sha2::{Digest, Sha256};
 use std::collections::BTreeMap;
@@ -143,7 +144,7 @@ impl Entries {
     fn next_checksum(&mut self, input: String) -> String {
         let hash = Sha256::new_with_prefix(&input);
         let before = self.occurrences.entry(input).or_default();
-        let checksum = super::hex(&hash.chain_update(before.to_string()).finalize()[..16]);
+        let checksum = HEXLOWER.encode(&hash.chain_update(before.to_string()).finalize()[..16]);
         *before += 1;
         checksum
     }

@@ -1,6 +1,7 @@
 //! The user's description of a CSV layout, and the sample that helps to write it.
 
 use crate::bank::table::{EXCERPT_LEN_MAX, Table, one_line};
+use data_encoding::HEXLOWER;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 use vestibule_engine::Currency;
@@ -65,7 +66,7 @@ pub struct Sample {
 impl Sample {
     pub(super) fn of(table: &Table) -> Self {
         let headings: Vec<String> = table.headings.iter().map(|it| it.label.clone()).collect();
-        let layout = super::hex(&Sha256::digest(headings.join("\n"))[..8]);
+        let layout = HEXLOWER.encode(&Sha256::digest(headings.join("\n"))[..8]);
         let row = |record: &Record| (0..headings.len()).map(|at| one_line(record.cell(at), EXCERPT_LEN_MAX)).collect();
         Self { layout, rows: table.records.iter().take(SAMPLE_ROWS_MAX).map(row).collect(), headings }
     }

@@ -166,7 +166,3 @@ pub fn read(file: &[u8], default_currency: Currency) -> Result<Statement, BadFil
 fn is_xml(text: &str) -> bool {
     text.trim_start().starts_with('<')
 }
-
-fn hex(bytes: &[u8]) -> String {
-    bytes.iter().map(|byte| format!("{byte:02x}")).collect()
-}

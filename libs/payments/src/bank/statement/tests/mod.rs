@@ -117,7 +117,7 @@ fn total_of_a_batch_is_never_an_orders_payment() {
 /// The checksum that releases compute from this input.
 fn released_checksum(amount: i64, about: &str) -> String {
     use sha2::Digest;
-    super::hex(&sha2::Sha256::digest(format!("2027-01-02\n{amount}\nEUR\n{about}\n0"))[..16])
+    data_encoding::HEXLOWER.encode(&sha2::Sha256::digest(format!("2027-01-02\n{amount}\nEUR\n{about}\n0"))[..16])
 }
 
 #[test]
