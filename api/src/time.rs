@@ -3,6 +3,8 @@
 use jiff::SignedDuration;
 use jiff::civil::{DateTime, date};
 use serde::{Deserialize, Deserializer, Serialize, de};
+use time::OffsetDateTime;
+use time::format_description::well_known::Rfc3339;
 use utoipa::ToSchema;
 use vestibule_engine::Timestamp;
 
@@ -24,30 +26,10 @@ pub fn time_text(at: Timestamp) -> String {
 
 /// Parses an RFC 3339 time with any offset and truncates it to milliseconds. Times before 1970 are rejected.
 ///
-/// jiff also accepts other ISO 8601 formats, such as times without seconds. This function therefore checks the format,
-/// and jiff validates the date.
+/// This does not use jiff, which also accepts other ISO 8601 formats, such as times without seconds.
 pub fn parse_time(text: &str) -> Option<Timestamp> {
-    // The RFC allows any separator between the day and the time.
-    let day = text.get(..10)?;
-    let clock = text.get(11..19)?;
-    let rest = text.get(19..)?;
-    let (fraction, offset) = match rest.strip_prefix('.') {
-        Some(rest) => rest.split_at(rest.find(|letter: char| !letter.is_ascii_digit()).filter(|&len| len > 0)?),
-        None => ("", rest),
-    };
-    if !has_shape(day, "0000-00-00") || !has_shape(clock, "00:00:00") {
-        return None;
-    }
-    let local: DateTime = format!("{day}T{clock}").parse().ok()?;
-    let since_epoch = local.duration_since(EPOCH).checked_sub(parse_offset(offset)?)?;
-    let millis: u64 = if clock.ends_with("60") {
-        // A leap second maps to the end of the previous second. Leap seconds occur only at the end of a UTC month.
-        let utc = EPOCH.checked_add(since_epoch).ok()?;
-        (utc == utc.date().last_of_month().at(23, 59, 59, 0)).then_some(999)?
-    } else {
-        format!("{fraction:0<3.3}").parse().ok()?
-    };
-    Some(Timestamp(u64::try_from(since_epoch.as_millis()).ok()? + millis))
+    let nanos = OffsetDateTime::parse(text, &Rfc3339).ok()?.unix_timestamp_nanos();
+    u64::try_from(nanos.div_euclid(1_000_000)).ok().map(Timestamp)
 }
 
 /// The beginning of a day given as `2027-03-13`, in UTC.
@@ -78,25 +60,6 @@ impl<'de> Deserialize<'de> for Time {
     }
 }
 
-/// Parses a UTC offset: `Z`, `+01:00`.
-fn parse_offset(text: &str) -> Option<SignedDuration> {
-    if text.eq_ignore_ascii_case("z") {
-        return Some(SignedDuration::ZERO);
-    }
-    let (sign, span) = text.split_at_checked(1).filter(|(_, span)| has_shape(span, "00:00"))?;
-    let span = span.parse::<jiff::civil::Time>().ok()?.duration_since(jiff::civil::Time::MIN);
-    match sign {
-        "+" => Some(span),
-        "-" => Some(-span),
-        _ => None,
-    }
-}
-
-/// Whether `text` matches `shape`, in which `0` stands for any digit.
-fn has_shape(text: &str, shape: &str) -> bool {
-    text.bytes().map(|byte| if byte.is_ascii_digit() { b'0' } else { byte }).eq(shape.bytes())
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -124,7 +87,7 @@ mod tests {
         let wrong = "2027-03-13 2027-03-13T19:30Z 2027-03-13T19:30:00 20270313T193000Z 2027-02-30T19:30:00Z 2027-03-13T24:00:00Z \
                      2027-03-13T19:30:60Z 2027-03-13T19:30:00.Z 2027-03-13T19:30:00,5Z 2027-03-13T19:30:00+01 \
                      2027-03-13T19:30:00+0100 2027-03-13T19:30:00+24:00 2027-03-13T19:30:00Z[UTC] 1969-12-31T23:59:59.999Z \
-                     2027-03-13é19:30:00Z";
+                     2027-03-13é19:30:00Z 1969-12-31T23:59:59.9999Z";
         wrong.split(' ').for_each(|text| assert_eq!(parse_time(text), None, "{text}"));
     }
 }

@@ -6,8 +6,8 @@ use serde::{Deserialize, Deserializer};
 use std::fmt::{Display, Formatter, Result as Written};
 use std::io::Read;
 use std::path::Path;
-use time::OffsetDateTime;
-use time::format_description::well_known::Rfc3339;
+use vestibule_api::hex::bytes_of_hex;
+use vestibule_api::time::{parse_time, time_text};
 use vestibule_engine::Timestamp;
 
 /// The maximum file size, in bytes. A draw or receipt takes one or two kilobytes.
@@ -65,15 +65,14 @@ pub(super) struct Time(pub(super) Timestamp);
 
 impl Display for Time {
     fn fmt(&self, f: &mut Formatter<'_>) -> Written {
-        let time = OffsetDateTime::from_unix_timestamp_nanos(i128::from(self.0.0) * 1_000_000).ok();
-        f.write_str(&time.and_then(|time| time.format(&Rfc3339).ok()).unwrap_or_default())
+        f.write_str(&time_text(self.0))
     }
 }
 
 impl<'de> Deserialize<'de> for Bytes {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         let text = String::deserialize(deserializer)?;
-        vestibule_gateway::drand::bytes_of_hex(&text).map(Self).ok_or_else(|| Error::custom("this is not hex"))
+        bytes_of_hex(&text).map(Self).ok_or_else(|| Error::custom("this is not hex"))
     }
 }
 
@@ -86,9 +85,8 @@ impl<'de> Deserialize<'de> for Hash {
 
 impl<'de> Deserialize<'de> for Time {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        let time = OffsetDateTime::parse(&String::deserialize(deserializer)?, &Rfc3339).map_err(Error::custom)?;
-        let millis = u64::try_from(time.unix_timestamp_nanos() / 1_000_000).map_err(Error::custom)?;
-        Ok(Self(Timestamp(millis)))
+        let text = String::deserialize(deserializer)?;
+        parse_time(&text).map(Self).ok_or_else(|| Error::custom("this is not a time in RFC 3339"))
     }
 }
 
