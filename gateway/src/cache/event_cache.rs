@@ -6,16 +6,13 @@ use super::forwards::relocated_from;
 use crate::common::error::{ServiceError, no_such_event};
 use crate::common::running_time::RunningTime;
 use crate::common::single_flight::SingleFlight;
+use crate::common::ttl_cache::TtlCache;
 use crate::common::{running_time, time_zones};
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
-use lru::LruCache;
-use parking_lot::Mutex;
 use std::collections::{BTreeMap, BTreeSet};
-use std::num::NonZeroUsize;
 use std::sync::Arc;
 use std::time::Duration;
-use tokio::time::Instant;
 use vestibule_cluster::{ClusterCalls, Consistency};
 use vestibule_engine::{
     DirectoryAnswer, DirectoryQuery, EventEntry, EventFilter, EventId, GroupId, OrganisationId, Profile, ProfileOf,
@@ -32,12 +29,9 @@ const TTL: Duration = Duration::from_secs(10);
 /// The maximum number of venues per event whose time zone is looked up. Times at further venues are shown in UTC.
 const ZONES_MAX: usize = 100;
 
-/// Cached events with their read times.
-type Entries = Mutex<LruCache<EventId, (Arc<CachedEvent>, Instant)>>;
-
 /// An LRU cache of events. Every showtime page needs its event, which rarely changes.
 pub(crate) struct EventCache {
-    entries: Arc<Entries>,
+    entries: Arc<TtlCache<EventId, Arc<CachedEvent>>>,
     reading: SingleFlight<EventId, Arc<CachedEvent>>,
 }
 
@@ -112,8 +106,7 @@ impl CachedEvent {
 
 impl Default for EventCache {
     fn default() -> Self {
-        let known = LruCache::new(NonZeroUsize::new(CAPACITY).unwrap_or(NonZeroUsize::MIN));
-        Self { entries: Arc::new(Mutex::new(known)), reading: SingleFlight::default() }
+        Self { entries: Arc::new(TtlCache::with_ttl(CAPACITY, TTL)), reading: SingleFlight::default() }
     }
 }
 
@@ -121,9 +114,12 @@ impl EventCache {
     /// An event with its showtimes as pages show them: up to ten seconds old, and older while the directory does not
     /// answer.
     pub(crate) async fn event(&self, cluster: &ClusterCalls, id: EventId) -> Result<Arc<CachedEvent>, ServiceError> {
-        let known = self.entries.lock().get(&id).cloned();
-        if let Some((entry, read_at)) = &known
-            && (read_at.elapsed() < TTL || cluster.is_silent(GroupId::DIRECTORY))
+        if let Some(entry) = self.entries.get_fresh(&id) {
+            return Ok(entry);
+        }
+        let known = self.entries.get_stale(&id);
+        if let Some(entry) = &known
+            && cluster.is_silent(GroupId::DIRECTORY)
         {
             return Ok(Arc::clone(entry));
         }
@@ -131,18 +127,18 @@ impl EventCache {
         let entries = Arc::clone(&self.entries);
         let read = || async move {
             let entry = Arc::new(load_entry(&cluster, id, Consistency::AppliedMin(0)).await?);
-            entries.lock().put(id, (Arc::clone(&entry), Instant::now()));
+            entries.put(id, Arc::clone(&entry));
             Ok(entry)
         };
         match (self.reading.join(id, read).await, known) {
             (Ok(entry), _) => Ok(entry),
             // Serve the stale entry, and retry after another TTL.
-            (Err(error), Some((entry, _))) if error.is_server_error() => {
-                self.entries.lock().put(id, (Arc::clone(&entry), Instant::now()));
+            (Err(error), Some(entry)) if error.is_server_error() => {
+                self.entries.put(id, Arc::clone(&entry));
                 Ok(entry)
             }
             (Err(error), _) => {
-                self.entries.lock().pop(&id);
+                self.entries.evict(&id);
                 Err(error)
             }
         }
@@ -151,21 +147,19 @@ impl EventCache {
     /// Reloads an event with a linearizable read and caches it.
     pub(crate) async fn refresh(&self, cluster: &ClusterCalls, id: EventId) -> Result<Arc<CachedEvent>, ServiceError> {
         let entry = Arc::new(load_entry(cluster, id, Consistency::Linearizable).await?);
-        self.entries.lock().put(id, (Arc::clone(&entry), Instant::now()));
+        self.entries.put(id, Arc::clone(&entry));
         Ok(entry)
     }
 
     /// Drops an event, because it has changed.
     pub(crate) fn evict(&self, id: EventId) {
         self.reading.invalidate(&id);
-        self.entries.lock().pop(&id);
+        self.entries.evict(&id);
     }
 
     /// Drops all events, because a seller or a venue has changed.
     pub(crate) fn evict_all(&self) {
-        let mut known = self.entries.lock();
-        known.iter().for_each(|(id, _)| self.reading.invalidate(id));
-        known.clear();
+        self.entries.clear_with(|id| self.reading.invalidate(id));
     }
 }
 

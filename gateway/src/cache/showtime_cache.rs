@@ -12,6 +12,7 @@ use crate::common::config::GatewayConfig;
 use crate::common::error::{ServiceError, no_such_showtime};
 use crate::common::metrics::Metrics;
 use crate::common::single_flight::SingleFlight;
+use crate::common::ttl_cache::TtlCache;
 use futures::future::BoxFuture;
 use lru::LruCache;
 use parking_lot::Mutex;
@@ -46,7 +47,7 @@ pub(crate) struct ShowtimeCache {
     /// Showtimes that are in use, for instance by open streams, even if they have dropped out of `showtimes`. Loading a
     /// second copy would take the feed away from the first.
     in_use: Mutex<BTreeMap<ShowtimeId, Weak<Showtime>>>,
-    absent: Mutex<LruCache<ShowtimeId, Instant>>,
+    absent: TtlCache<ShowtimeId, ()>,
     layouts: Mutex<LruCache<VenueId, Arc<Layout>>>,
     former_layouts: Mutex<LruCache<(VenueId, u32), Arc<Layout>>>,
     former_loading: SingleFlight<(VenueId, u32), Arc<Layout>>,
@@ -87,7 +88,7 @@ impl ShowtimeCache {
             metrics,
             showtimes: bounded(config.showtimes_max),
             in_use: Mutex::default(),
-            absent: bounded(ABSENT_MAX),
+            absent: TtlCache::with_ttl(ABSENT_MAX, ABSENT_AGE_MAX),
             layouts: bounded(config.layouts_max),
             former_layouts: bounded(config.layouts_max),
             former_loading: SingleFlight::default(),
@@ -171,7 +172,7 @@ impl ShowtimeCache {
         if let Some(showtime) = self.cached_showtime(id) {
             return Ok(Some(showtime));
         }
-        if self.absent.lock().get(&id).is_some_and(|since| since.elapsed() < ABSENT_AGE_MAX) {
+        if self.absent.get_fresh(&id).is_some() {
             return Err(no_such_showtime());
         }
         let held = self.in_use.lock().get(&id).and_then(Weak::upgrade).filter(|it| !it.is_outdated());
@@ -214,7 +215,7 @@ impl ShowtimeCache {
         {
             (record, Arc::new(Layout::new(&venue)?), None)
         } else {
-            self.absent.lock().put(id, Instant::now());
+            self.absent.put(id, ());
             return Err(no_such_showtime());
         };
         // The showtime's group exists, which saves the first command a directory query.
@@ -236,7 +237,7 @@ impl ShowtimeCache {
     /// Clears the negative cache entry of a newly created showtime.
     pub(crate) fn record_created(&self, id: ShowtimeId) {
         self.showtimes_loading.invalidate(&id);
-        self.absent.lock().pop(&id);
+        self.absent.evict(&id);
     }
 
     /// The shared event log state of a group.

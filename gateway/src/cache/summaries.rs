@@ -3,21 +3,16 @@
 
 use super::showtime::initial_terms;
 use crate::common::single_flight::SingleFlight;
-use lru::LruCache;
-use parking_lot::Mutex;
-use std::num::NonZeroUsize;
+use crate::common::ttl_cache::TtlCache;
 use std::sync::Arc;
 use std::time::Duration;
-use tokio::time::Instant;
 use vestibule_cluster::{ClusterCalls, Consistency};
 use vestibule_engine::{Money, PublicStatus, QueueState, ShowtimeId, ShowtimeRecord, ShowtimeTerms, Timestamp};
 
-const CAPACITY: NonZeroUsize = NonZeroUsize::new(4_096).expect("the constant is not zero");
+const CAPACITY: usize = 4_096;
 const AGE_MAX: Duration = Duration::from_secs(10);
 /// A group that is slow must not hold up the list of all shows.
 const WAIT_MAX: Duration = Duration::from_millis(300);
-
-type Entries = Mutex<LruCache<ShowtimeId, (Arc<Summary>, Instant)>>;
 
 /// What a listing shows of a showtime.
 pub(crate) struct Summary {
@@ -29,13 +24,13 @@ pub(crate) struct Summary {
 }
 
 pub(crate) struct SummaryCache {
-    entries: Arc<Entries>,
+    entries: Arc<TtlCache<ShowtimeId, Arc<Summary>>>,
     reading: SingleFlight<ShowtimeId, ()>,
 }
 
 impl Default for SummaryCache {
     fn default() -> Self {
-        Self { entries: Arc::new(Mutex::new(LruCache::new(CAPACITY))), reading: SingleFlight::default() }
+        Self { entries: Arc::new(TtlCache::with_ttl(CAPACITY, AGE_MAX)), reading: SingleFlight::default() }
     }
 }
 
@@ -44,10 +39,10 @@ impl SummaryCache {
     /// to the initial terms.
     pub(crate) async fn get(&self, cluster: &ClusterCalls, record: &ShowtimeRecord, now: Timestamp) -> Arc<Summary> {
         let id = record.showtime;
-        let before = match self.entries.lock().get(&id) {
-            Some((known, read_at)) if read_at.elapsed() < AGE_MAX => return Arc::clone(known),
-            known => known.map(|(known, _)| Arc::clone(known)),
-        };
+        if let Some(summary) = self.entries.get_fresh(&id) {
+            return summary;
+        }
+        let before = self.entries.get_stale(&id);
         let cluster = cluster.clone();
         let known = Arc::clone(&self.entries);
         let read = || async move {
@@ -59,24 +54,20 @@ impl SummaryCache {
                     is_upcoming: matches!(view.state, QueueState::Scheduled | QueueState::Prequeue),
                     price_from: sale.prices.range(&view.availability).map(|[lowest, _]| lowest),
                 };
-                known.lock().put(id, (Arc::new(summary), Instant::now()));
+                known.put(id, Arc::new(summary));
             }
             Ok(())
         };
         // A successful fetch stores its result in the cache.
         let _ = tokio::time::timeout(WAIT_MAX, self.reading.join(id, read)).await;
-        let mut known = self.entries.lock();
         let price_from = record.prices.iter().copied().min_by_key(|it| it.amount);
         let initial = || Arc::new(Summary { terms: initial_terms(record), is_upcoming: false, price_from });
-        let fallback = || (before.unwrap_or_else(initial), Instant::now());
-        let entry = known.get_or_insert_mut(id, fallback);
-        entry.1 = Instant::now();
-        Arc::clone(&entry.0)
+        self.entries.renew_or_insert(id, || before.unwrap_or_else(initial))
     }
 
     /// Drops a showtime, because it has changed.
     pub(crate) fn evict(&self, id: ShowtimeId) {
         self.reading.invalidate(&id);
-        self.entries.lock().pop(&id);
+        self.entries.evict(&id);
     }
 }

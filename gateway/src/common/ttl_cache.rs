@@ -28,13 +28,16 @@ impl<K: Hash + Eq, T: Clone> TtlCache<K, T> {
         is_usable: impl Fn(&T) -> bool,
         read: impl Future<Output = Result<T, E>>,
     ) -> Result<T, E> {
-        if let Some((value, _)) =
-            self.0.lock().get(&key).filter(|(value, at)| at.elapsed() < self.1 && is_usable(value))
-        {
-            return Ok(value.clone());
+        if let Some(value) = self.get_fresh(&key).filter(is_usable) {
+            return Ok(value);
         }
         let asked_at = Instant::now();
         read.await.inspect(|value| drop(self.0.lock().put(key, (value.clone(), asked_at))))
+    }
+
+    /// Returns the cached value if it is younger than the TTL.
+    pub(crate) fn get_fresh(&self, key: &K) -> Option<T> {
+        self.0.lock().get(key).filter(|(_, at)| at.elapsed() < self.1).map(|(value, _)| value.clone())
     }
 
     /// Returns the cached value regardless of its age.
@@ -47,11 +50,32 @@ impl<K: Hash + Eq, T: Clone> TtlCache<K, T> {
         self.0.lock().peek(key).filter(|(_, at)| at.elapsed() < age_max).map(|(value, _)| value.clone())
     }
 
+    /// Caches a value for one TTL from now.
+    pub(crate) fn put(&self, key: K, value: T) {
+        self.0.lock().put(key, (value, Instant::now()));
+    }
+
+    /// Keeps the cached value, or else `fallback`, for another TTL, and returns it.
+    pub(crate) fn renew_or_insert(&self, key: K, fallback: impl FnOnce() -> T) -> T {
+        let mut entries = self.0.lock();
+        let now = Instant::now();
+        let (value, at) = entries.get_or_insert_mut(key, || (fallback(), now));
+        *at = now;
+        value.clone()
+    }
+
     pub(crate) fn evict(&self, key: &K) {
         self.0.lock().pop(key);
     }
 
     pub(crate) fn clear(&self) {
-        self.0.lock().clear();
+        self.clear_with(|_| {});
+    }
+
+    /// Evicts all entries, and calls `on_evict` with the key of each.
+    pub(crate) fn clear_with(&self, on_evict: impl Fn(&K)) {
+        let mut entries = self.0.lock();
+        entries.iter().for_each(|(key, _)| on_evict(key));
+        entries.clear();
     }
 }

@@ -5,12 +5,7 @@ use crate::common::effects::Effects;
 use crate::common::error::ServiceError;
 use crate::services::context::orders::OrderWithShowtime;
 use crate::tokens::Caller;
-use std::time::Duration;
-use tokio::time::Instant;
 use vestibule_engine::READ_CODES_ACTION;
-
-/// One entry covers a reader's further requests for the same order for this long.
-const ENTRY_COVERS: Duration = Duration::from_secs(10 * 60);
 
 impl CheckoutService {
     /// Call this before giving out the codes. It logs nothing for the order's buyer.
@@ -19,8 +14,7 @@ impl CheckoutService {
             return Ok(());
         }
         let id = loaded.order.order;
-        let is_logged = self.logged_reads.lock().get(&(caller.user, id)).is_some_and(|at| at.elapsed() < ENTRY_COVERS);
-        if is_logged {
+        if self.logged_reads.get_fresh(&(caller.user, id)).is_some() {
             return Ok(());
         }
         let organisation = loaded.showtime.info.organisation;
@@ -31,7 +25,7 @@ impl CheckoutService {
             let mut effects = Effects::default();
             effects.has_changed = true;
             self.organisations.complete_audit_entry(organisation, number, effects).await;
-            self.logged_reads.lock().put((caller.user, id), Instant::now());
+            self.logged_reads.put((caller.user, id), ());
         }
         Ok(())
     }

@@ -2,6 +2,7 @@
 
 use crate::common::code_attempts::CodeAttempts;
 use crate::common::error::ServiceError;
+use crate::common::ttl_cache::TtlCache;
 use crate::services::context::Context;
 use crate::services::inventory::InventoryService;
 use crate::services::notifications::NotificationService;
@@ -10,14 +11,13 @@ use crate::services::payments::PaymentService;
 use crate::services::queue::QueueService;
 use crate::services::sales::SalesService;
 use crate::services::sessions::SessionService;
-use lru::LruCache;
-use parking_lot::Mutex;
-use std::num::NonZeroUsize;
 use std::sync::Arc;
-use tokio::time::Instant;
+use std::time::Duration;
 use vestibule_engine::{OrderId, UserId, fingerprint, normalise_promo_code};
 
-const LOGGED_READS_MAX: NonZeroUsize = NonZeroUsize::new(10_000).expect("the number is not zero");
+const LOGGED_READS_MAX: usize = 10_000;
+/// One audit entry covers a reader's further requests for the same order's codes for this long.
+const LOGGED_READ_TTL: Duration = Duration::from_secs(10 * 60);
 
 /// Holds, orders and tickets.
 pub(crate) struct CheckoutService {
@@ -29,8 +29,8 @@ pub(crate) struct CheckoutService {
     pub(super) inventory: Arc<InventoryService>,
     pub(super) payments: Arc<PaymentService>,
     pub(super) organisations: Arc<OrganisationService>,
-    /// When this gateway last logged that a member of staff read an order's codes.
-    pub(super) logged_reads: Mutex<LruCache<(UserId, OrderId), Instant>>,
+    /// The reads of an order's codes by staff that this gateway has logged recently.
+    pub(super) logged_reads: TtlCache<(UserId, OrderId), ()>,
     promo_attempts: CodeAttempts<UserId>,
 }
 
@@ -55,7 +55,7 @@ impl CheckoutService {
             inventory: Arc::clone(inventory),
             payments: Arc::clone(payments),
             organisations: Arc::clone(organisations),
-            logged_reads: Mutex::new(LruCache::sparse(LOGGED_READS_MAX)),
+            logged_reads: TtlCache::with_ttl(LOGGED_READS_MAX, LOGGED_READ_TTL),
             promo_attempts: CodeAttempts::default(),
         })
     }

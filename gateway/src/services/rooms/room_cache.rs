@@ -2,10 +2,9 @@
 
 use super::room::Room;
 use crate::common::single_flight::SingleFlight;
-use lru::LruCache;
-use parking_lot::{Mutex, RwLock};
+use crate::common::ttl_cache::TtlCache;
+use parking_lot::RwLock;
 use std::collections::BTreeMap;
-use std::num::NonZeroUsize;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::Instant;
@@ -20,13 +19,13 @@ const ROOMS_MAX: usize = 10_000;
 /// Rooms by id, each with the time of its last refresh.
 pub(super) struct RoomCache {
     pub(super) rooms: RwLock<BTreeMap<RoomId, (Arc<Room>, Instant)>>,
-    absent: Mutex<LruCache<RoomId, Instant>>,
+    absent: TtlCache<RoomId, ()>,
     pub(super) loading: SingleFlight<RoomId, Arc<Room>>,
 }
 
 impl Default for RoomCache {
     fn default() -> Self {
-        let absent = Mutex::new(LruCache::sparse(NonZeroUsize::new(ABSENT_MAX).unwrap_or(NonZeroUsize::MIN)));
+        let absent = TtlCache::with_ttl(ABSENT_MAX, ABSENT_AGE_MAX);
         Self { rooms: RwLock::default(), absent, loading: SingleFlight::default() }
     }
 }
@@ -36,7 +35,7 @@ impl RoomCache {
     pub(super) fn put(&self, room: Room) -> Arc<Room> {
         let id = room.record.room;
         let room = Arc::new(room);
-        self.absent.lock().pop(&id);
+        self.absent.evict(&id);
         let mut rooms = self.rooms.write();
         if rooms.len() >= ROOMS_MAX && !rooms.contains_key(&id) {
             let oldest = rooms.iter().min_by_key(|(_, (_, at))| *at).map(|(id, _)| *id);
@@ -53,11 +52,11 @@ impl RoomCache {
 
     pub(super) fn remove(&self, id: RoomId) {
         self.rooms.write().remove(&id);
-        self.absent.lock().put(id, Instant::now());
+        self.absent.put(id, ());
     }
 
     pub(super) fn is_absent(&self, id: RoomId) -> bool {
-        self.absent.lock().get(&id).is_some_and(|since| since.elapsed() < ABSENT_AGE_MAX)
+        self.absent.get_fresh(&id).is_some()
     }
 
     /// Keeps a room's settings in use while the cluster does not answer, so that admitted visitors still get in.
