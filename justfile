@@ -7,7 +7,7 @@ default:
 
 # Everything that CI checks, one after the other. `.ci/run` also installs the tools, and runs some of these in parallel.
 ci $VESTIBULE_SERVERS="required":
-    {{just_executable()}} fmt-check lint-scripts clippy types site unused features deny package build rebuilds proto-check test providers kiosk integration browser brokers graphql upgrade writes deploy sim
+    {{just_executable()}} fmt-check lint-scripts clippy types site unused features deny package build rebuilds proto-check test providers kiosk integration browser brokers encryption graphql upgrade writes deploy sim
 
 # What does not fit into CI, in independent parts. All of them run even if one fails. `just nightly engine` runs one.
 nightly *parts="tests long guard sim builds loom engine snapshots chaos availability chart kubelet systemd openapi":
@@ -179,6 +179,10 @@ screenshots:
 brokers:
     cargo test --locked --no-fail-fast --features full --test brokers
     cargo test --locked --no-fail-fast --features full --test program brokers::
+
+# Encrypted backups, also with the `age` program.
+encryption:
+    cargo test --locked --no-fail-fast --features full --bin vestibule --test program encryption::
 
 # The GraphQL API. `UPDATE_EXPECT=1 just graphql` also rewrites its checked-in schema.
 graphql:

@@ -105,7 +105,14 @@ fn no_test_is_skipped_silently() {
             let test = rest.split_once("fn ").and_then(|(_, rest)| rest.split('(').next()).expect("a test follows");
             let recipe = ["long", "nightly"].into_iter().find(|recipe| test.contains(&format!("{recipe}_")));
             let recipe = recipe.unwrap_or("integration");
-            let is_separate = ["tests/chaos", "tests/browser", "tests/program/brokers", "relay/brokers/tests"];
+            let is_separate = [
+                "tests/chaos",
+                "tests/browser",
+                "tests/program/brokers",
+                "tests/program/backup_storage/encryption",
+                "src/ctl/backup/encryption",
+                "relay/brokers/tests",
+            ];
             let is_nightly_upgrade = name == "tests/chaos/upgrade.rs" && recipe == "nightly";
             if is_separate.iter().any(|place| name.starts_with(place)) && !is_nightly_upgrade {
                 wrong.push(format!("{name}: no recipe runs ignored tests here, so {test} would never run"));

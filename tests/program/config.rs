@@ -94,7 +94,8 @@ fn variable_overrides_the_file() {
     let example = Example::new();
     example.write("[ctl.verify_backup]\nidentity = 'vestibule.toml'");
     let mut verify = example.command(&["ctl", "verify-backup", "absent"]);
-    assert!(run(&mut verify).1.contains("expected private keys"));
+    let refusal = if cfg!(feature = "encryption") { "expected private keys" } else { "--features encryption" };
+    assert!(run(&mut verify).1.contains(refusal));
     assert!(run(verify.env("VESTIBULE_BACKUP_IDENTITY", "absent")).1.contains("No such file"));
 }
 

@@ -36,7 +36,7 @@ impl Drop for Shipper {
 }
 
 pub(crate) async fn run(args: &Sizes) {
-    let nodes = Nodes::start(8);
+    let nodes = Nodes::built_with(8, &["--features", "vestibule/encryption"]);
     let cluster = nodes.client();
     let out = nodes.beside().join("backups/");
     nodes.settle(&cluster).await;

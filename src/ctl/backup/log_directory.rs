@@ -202,6 +202,5 @@ impl LogDirectory {
 
 /// The age format cannot tell a damaged recipient from another key, so that counts as damage too.
 pub(super) fn is_damage(error: &anyhow::Error) -> bool {
-    matches!(error.downcast_ref(), Some(vestibule_age::Error::InvalidHeader | vestibule_age::Error::NoMatchingKey))
-        || error.downcast_ref::<io::Error>().is_some_and(|it| it.kind() == io::ErrorKind::InvalidData)
+    error.downcast_ref::<io::Error>().is_some_and(|it| it.kind() == io::ErrorKind::InvalidData)
 }

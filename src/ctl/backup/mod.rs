@@ -7,12 +7,16 @@
 
 mod catalogue;
 mod checksum;
+#[cfg(feature = "encryption")]
+mod encryption;
 mod export;
 mod files;
 mod follow;
 mod input;
 mod keys;
 mod log_directory;
+#[cfg(not(feature = "encryption"))]
+mod no_encryption;
 mod replay;
 mod store;
 
@@ -28,13 +32,15 @@ use anyhow::{Context, anyhow, bail, ensure};
 use catalogue::{Entry, Kind, Retention};
 use checksum::Checksum;
 use data_encoding::HEXLOWER;
+use encryption::Recipient;
 use log_directory::LogDirectory;
+#[cfg(not(feature = "encryption"))]
+use no_encryption as encryption;
 use std::io::{self, BufRead, IsTerminal, Read, Write};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::sync::Arc;
 use store::{Location, Store};
-use vestibule_age::Recipient;
 use vestibule_cluster::GrpcCluster;
 use vestibule_cluster::admin::Admin;
 use vestibule_raft::data::backup::{BackupHead, Verified};
@@ -208,11 +214,14 @@ impl Job {
 
 /// Clap would print an invalid value, which may be the private key.
 fn parse_recipients(keys: &[String]) -> anyhow::Result<Vec<Recipient>> {
-    keys.iter().map(|key| key.trim().parse()).collect::<Result<_, _>>().context("invalid value for --encrypt-to")
+    keys.iter()
+        .map(|key| Recipient::parse(key.trim()))
+        .collect::<Result<_, _>>()
+        .context("cannot use the key in --encrypt-to")
 }
 
 fn encrypt<'r>(content: impl BufRead + 'r, recipients: &[Recipient]) -> anyhow::Result<Box<dyn Read + 'r>> {
-    Ok(if recipients.is_empty() { Box::new(content) } else { Box::new(vestibule_age::encrypt(content, recipients)?) })
+    if recipients.is_empty() { Ok(Box::new(content)) } else { encryption::encrypt(content, recipients) }
 }
 
 /// Reads a whole backup, and prints what is in it, or where it is damaged. For a directory, it reads the newest backup.
