@@ -1,6 +1,7 @@
-//! Reference models of the state machines, written to be obviously correct. They share only types and limits with the
-//! machines. Engine tests apply millions of random commands to a machine and its model; the simulator applies every log
-//! entry of a run to both. For testing only: a model scans all its data for every command.
+//! Reference models of the state machines, written to be obviously correct. They share types, limits and the validators
+//! of input with the machines, so comparing them cannot reveal a validator's fault. Engine tests apply millions of random commands
+//! to a machine and its model; the simulator applies every log entry of a run to both. For testing only: a model scans
+//! all its data for every command.
 
 pub use crate::directory::model::Model as DirectoryModel;
 pub use crate::shard::model::Model as ShardModel;
