@@ -21,10 +21,10 @@ pub use nodes::Nodes;
 pub use processes::{Processes, WaitingEmail};
 
 use crate::cluster::{Cluster, Consistency, ProposeError, QueryError};
-use crate::grpc::Isolation;
 use crate::ids::NodeId;
 use crate::placement::REPLICAS;
 use crate::placement::{Voters, Zones};
+use crate::reach::Isolation;
 use crate::seams::IdSource;
 use futures::future::{join, join_all};
 use std::collections::{BTreeMap, BTreeSet};

@@ -3,7 +3,7 @@
 //! In reading order:
 //!
 //! - [`seams`]: clock, random ids and connections, which the simulator replaces. [`tls`]: mutual TLS.
-//! - [`ids`], [`wire`]: node ids, log positions and RPC metadata. [`unreached`]: connection errors.
+//! - [`ids`], [`wire`]: node ids, log positions and RPC metadata. [`unreached`]: connection errors. `reach`: which nodes respond.
 //! - [`pending`]: the requests in flight on either end of a session. [`node_health`]: what nodes measure.
 //! - [`cluster`]: the client interface. [`grpc`]: its gRPC implementation. [`calls`]: typed commands and queries.
 //! - [`placement`]: replica placement. [`admin`]: administration. [`succession`]: seats inherited from replaced sales.
@@ -20,6 +20,7 @@ pub mod ids;
 pub mod node_health;
 pub mod pending;
 pub mod placement;
+mod reach;
 pub mod row_digest;
 pub mod seams;
 pub mod succession;
@@ -29,5 +30,6 @@ pub mod wire;
 
 pub use calls::{Applied, CallError, ClusterCalls};
 pub use cluster::{Cluster, Consistency, Position, ProposeError, QueryError, WatchError, on_behalf_of};
-pub use grpc::{GroupBackup, GrpcCluster, Isolation, NodeReach};
+pub use grpc::{GroupBackup, GrpcCluster};
 pub use ids::{LogPosition, NodeId};
+pub use reach::{Isolation, NodeReach};

@@ -4,7 +4,6 @@
 
 use crate::ids::NodeId;
 use crate::placement::GROUPS_MAX;
-use crate::tls::CertificateExpiry;
 use std::io;
 use std::net::IpAddr;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
@@ -79,6 +78,15 @@ pub trait Connector: Send + Sync + 'static {
     fn terms(&self) -> Option<CertificateExpiry> {
         None
     }
+}
+
+/// When the certificates of one member expire.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct CertificateExpiry {
+    /// The expiry of the member's own certificate, or of an intermediate certificate if that is earlier.
+    pub own: Timestamp,
+    /// The expiry of the trusted CA certificate.
+    pub authority: Timestamp,
 }
 
 /// Connections over TCP in plain text, to this machine only.

@@ -26,7 +26,7 @@ mod metrics;
 pub use connection::TlsConnector;
 pub use connection::accept;
 pub use expiry::runs_out;
-pub use expiry::{CertificateExpiry, CertificateStatus, Reminder, seconds_left};
+pub use expiry::{CertificateStatus, Reminder, seconds_left};
 pub use identity::{Tls, TlsError, certificate_expiry};
 pub use metrics::CertificateMetrics;
 

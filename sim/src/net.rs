@@ -17,7 +17,7 @@ use tokio::io::{AsyncRead, AsyncWrite, ReadBuf};
 use tonic::transport::server::Connected;
 use tonic::transport::{Channel, Uri};
 use turmoil::net::{TcpListener, TcpStream};
-use vestibule_cluster::tls::CertificateExpiry;
+use vestibule_cluster::seams::CertificateExpiry;
 use vestibule_engine::Timestamp;
 use vestibule_raft::seams::{Clock, Connector, endpoint};
 

@@ -5,7 +5,8 @@ use anyhow::Context;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 use time::OffsetDateTime;
-use vestibule_cluster::tls::{CertificateExpiry, CertificateStatus, GATEWAY, OPERATOR, Reminder, Tls};
+use vestibule_cluster::seams::CertificateExpiry;
+use vestibule_cluster::tls::{CertificateStatus, GATEWAY, OPERATOR, Reminder, Tls};
 use vestibule_engine::Timestamp;
 use vestibule_raft::seams::{Clock, SystemClock};
 

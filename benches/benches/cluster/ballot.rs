@@ -4,9 +4,9 @@
 //! the relay, so it sends no emails.
 
 use crate::buyers::next_request;
-use crate::gateway::{Gateway, OnSale, capture_output};
+use crate::gateway::{Gateway, OnSale};
 use crate::millis;
-use crate::processes::{Nodes, TIMEOUT, memory};
+use crate::processes::{Nodes, TIMEOUT, capture_output, memory};
 use clap::Args;
 use futures::{StreamExt, stream};
 use serde_json::{Value, json};

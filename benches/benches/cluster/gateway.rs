@@ -1,11 +1,11 @@
 //! Starts a gateway process and sets up a sale.
 
-use crate::peers::servers::free_address;
-use crate::processes::{Nodes, TIMEOUT, memory, target_directory};
+use crate::processes::{Nodes, TIMEOUT, capture_output, memory, target_directory};
+use crate::servers::free_address;
 use serde_json::Value;
 use std::fs;
 use std::net::SocketAddr;
-use std::process::{Child, Command, Stdio};
+use std::process::{Child, Stdio};
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
@@ -78,13 +78,6 @@ impl Gateway {
     pub(crate) fn memory(&self) -> f64 {
         memory(self.id())
     }
-}
-
-/// Runs a program and returns its output.
-pub(crate) fn capture_output(command: &mut Command) -> String {
-    let output = command.output().expect("the command runs");
-    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
-    String::from_utf8(output.stdout).expect("text").trim().to_owned()
 }
 
 /// An arena that is on sale.

@@ -2,9 +2,9 @@
 //! the costs per item is 1.
 
 use crate::buyers::{create, layout_of, open_showtime};
-use crate::gateway::{Gateway, OnSale, capture_output};
+use crate::gateway::{Gateway, OnSale};
 use crate::load::{FixedRequestClient, grpc_buyers, measure};
-use crate::processes::{NODES, Nodes, cpu_time, memory};
+use crate::processes::{NODES, Nodes, capture_output, cpu_time, memory};
 use crate::searches::fill_catalogue;
 use clap::{Args, ValueEnum};
 use futures::StreamExt;

@@ -25,6 +25,7 @@ mod profile;
 mod relay;
 mod scale;
 mod searches;
+mod servers;
 mod sign_ins;
 mod streams;
 

@@ -1,6 +1,5 @@
 //! Runs nodes as separate processes, as in production, with their data on the build disk.
 
-use crate::gateway::capture_output;
 use std::fs;
 use std::io::{self, Read, Write};
 use std::net::{SocketAddr, TcpListener, TcpStream};
@@ -50,6 +49,13 @@ fn build(into: &Path, options: &[&str]) -> PathBuf {
     assert!(built.expect("cargo runs").success(), "the binary cannot be built");
     fs::copy(target_directory().join("dist/vestibule"), &copy).expect("the binary can be copied");
     copy
+}
+
+/// Runs a program and returns its output.
+pub(crate) fn capture_output(command: &mut Command) -> String {
+    let output = command.output().expect("the command runs");
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+    String::from_utf8(output.stdout).expect("text").trim().to_owned()
 }
 
 /// The nodes of a cluster, killed when this is dropped.

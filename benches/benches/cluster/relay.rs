@@ -3,9 +3,9 @@
 //! The relay, receivers and buyers share this machine, and slow the sale down if it has few cores. The CPU time of the
 //! nodes and the gateway is therefore the better guide for a cluster whose relay runs elsewhere.
 
-use crate::gateway::{Gateway, OnSale, capture_output};
-use crate::peers::servers::free_address;
-use crate::processes::{Nodes, TIMEOUT, cpu_time, get};
+use crate::gateway::{Gateway, OnSale};
+use crate::processes::{Nodes, TIMEOUT, capture_output, cpu_time, get};
+use crate::servers::free_address;
 use crate::{millis, quantile};
 use clap::Args;
 use serde_json::{Value, json};

@@ -1,12 +1,10 @@
 //! The command line of `vestibule rush`.
 
 use super::settling::SETTLE_MAX;
-use super::{Absences, RedirectReport, Redirects, RushOptions, RushReport, progress_bar, run_with_redirects};
+use super::{Absences, Percent, RedirectReport, Redirects, RushOptions, RushReport, progress_bar, run_with_redirects};
 use crate::{Client, entropy_seed};
 use futures::future::BoxFuture;
 use indicatif::ProgressBar;
-use std::fmt;
-use std::str::FromStr;
 use std::time::Duration;
 
 /// Load-tests a showtime with simulated buyers, then checks that sales and payments are consistent.
@@ -109,29 +107,3 @@ type RushResult = Result<RedirectReport, Box<dyn std::error::Error + Send + Sync
 
 /// The timeout for the final checks after the last buyer finishes.
 const FINAL_CHECKS_TIMEOUT: Duration = Duration::from_secs(180);
-
-/// A percentage from 0 to 100. The `%` sign is optional.
-#[derive(Debug, Clone, Copy, PartialEq)]
-pub struct Percent(f64);
-
-impl Percent {
-    /// The percentage as a fraction from 0 to 1.
-    pub(super) fn share(self) -> f64 {
-        self.0 / 100.0
-    }
-}
-
-impl FromStr for Percent {
-    type Err = String;
-
-    fn from_str(text: &str) -> Result<Self, String> {
-        let share: f64 = text.trim_end_matches('%').parse().map_err(|_| format!("{text:?} is not a share like 10%"))?;
-        if (0.0..=100.0).contains(&share) { Ok(Self(share)) } else { Err("a share is from 0% to 100%".to_owned()) }
-    }
-}
-
-impl fmt::Display for Percent {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}%", self.0)
-    }
-}

@@ -35,6 +35,7 @@ mod journey;
 mod monitor;
 mod payment_checks;
 mod payment_page;
+mod percent;
 mod ramp;
 mod reconcile;
 mod record;
@@ -47,7 +48,8 @@ mod stock;
 mod timeline;
 
 pub use absence::{AbsenceArgs, Absences};
-pub use args::{Percent, RushArgs};
+pub use args::RushArgs;
+pub use percent::Percent;
 pub use ramp::run_ramped;
 pub use redirect::{RedirectArgs, Redirects};
 pub use redirect_report::{RedirectReport, RedirectStats};

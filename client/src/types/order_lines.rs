@@ -1,20 +1,8 @@
 //! Pass transfers and returns.
 
-use super::{Money, PassDetails, Refunder, times};
+use super::{Money, times};
 use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
-
-/// An order's passes, and the deadline for returning them.
-#[derive(Debug, Clone, Deserialize)]
-#[serde(rename_all = "camelCase")]
-#[non_exhaustive]
-pub struct OrderPasses {
-    /// The passes, the valid ones first.
-    pub items: Vec<PassDetails>,
-    /// The deadline for returns; `None` if the organiser does not allow them.
-    #[serde(default, with = "time::serde::rfc3339::option")]
-    pub returns_until: Option<OffsetDateTime>,
-}
 
 /// The state of a pass within its order.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
@@ -82,4 +70,18 @@ pub struct ReturnTermsChange {
     /// Whether somebody must be on the waitlist for the pass's category.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub only_with_waitlist: Option<bool>,
+}
+
+/// The party that pays a refund.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub enum Refunder {
+    /// The payment provider.
+    Provider,
+    /// The organiser must refund manually, because the provider cannot.
+    Organizer,
+    /// A value that this client does not recognise.
+    #[serde(other)]
+    Unknown,
 }

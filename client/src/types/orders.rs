@@ -1,6 +1,6 @@
 //! Orders, with their payments, refunds and passes.
 
-use super::{HoldId, Money, OrderId, PassId, PaymentId, PricedPlaces, PricedSeat, SeatDetails, ShowtimeId};
+use super::{HoldId, Money, OrderId, PassId, PaymentId, PricedPlaces, PricedSeat, Refunder, SeatDetails, ShowtimeId};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 use time::OffsetDateTime;
@@ -358,20 +358,6 @@ pub struct Refund {
     pub paid_back_by: Refunder,
 }
 
-/// The party that pays a refund.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
-#[serde(rename_all = "camelCase")]
-#[non_exhaustive]
-pub enum Refunder {
-    /// The payment provider.
-    Provider,
-    /// The organiser must refund manually, because the provider cannot.
-    Organizer,
-    /// A value that this client does not recognise.
-    #[serde(other)]
-    Unknown,
-}
-
 /// A pass with all fields of the API response.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(rename_all = "camelCase")]
@@ -423,4 +409,16 @@ pub struct PassDetails {
     /// The problem code with which a return would be refused.
     #[serde(default)]
     pub return_refusal: Option<String>,
+}
+
+/// An order's passes, and the deadline for returning them.
+#[derive(Debug, Clone, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct OrderPasses {
+    /// The passes, the valid ones first.
+    pub items: Vec<PassDetails>,
+    /// The deadline for returns; `None` if the organiser does not allow them.
+    #[serde(default, with = "time::serde::rfc3339::option")]
+    pub returns_until: Option<OffsetDateTime>,
 }

@@ -1,6 +1,6 @@
 //! The import preview of a seating plan or seat list.
 
-use super::VenueArea;
+use super::{PlanProblem, VenueArea};
 use serde::Deserialize;
 use serde_json::Value;
 
@@ -22,18 +22,6 @@ pub struct VenuePreview {
     pub problems: Vec<PlanProblem>,
     /// The plan for [`NewVenue`](super::NewVenue); `None` if there are errors.
     pub plan: Option<Box<serde_json::value::RawValue>>,
-}
-
-/// An error or warning about a plan or seat list.
-#[derive(Debug, Clone, Deserialize)]
-#[non_exhaustive]
-pub struct PlanProblem {
-    /// The human-readable location.
-    pub place: String,
-    /// The human-readable message.
-    pub message: String,
-    /// `error` prevents creating the venue; `warning` should be reviewed.
-    pub severity: String,
 }
 
 /// An import preview with all fields of the API response.

@@ -1,6 +1,6 @@
 //! Venues, and their layouts.
 
-use super::{PlanProblem, VenueId};
+use super::VenueId;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
@@ -203,4 +203,16 @@ pub struct MapArea {
     pub capacity: u32,
     /// Its price category.
     pub category: Option<String>,
+}
+
+/// An error or warning about a plan or seat list.
+#[derive(Debug, Clone, Deserialize)]
+#[non_exhaustive]
+pub struct PlanProblem {
+    /// The human-readable location.
+    pub place: String,
+    /// The human-readable message.
+    pub message: String,
+    /// `error` prevents creating the venue; `warning` should be reviewed.
+    pub severity: String,
 }

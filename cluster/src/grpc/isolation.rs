@@ -1,9 +1,7 @@
 //! Detects and logs that a client of the cluster can reach no node at all.
 
 use crate::grpc::{GrpcCluster, lock};
-use crate::unreached::Unreached;
-use std::collections::{BTreeMap, BTreeSet};
-use std::fmt;
+use crate::reach::Isolation;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 use tokio::time::Instant;
@@ -12,31 +10,6 @@ use tokio::time::Instant;
 const LOG_DELAY: Duration = Duration::from_secs(3);
 /// The minimum interval before an outage is logged again with different errors.
 const LOG_REPEAT_INTERVAL: Duration = Duration::from_secs(60);
-
-/// The connection error of each node, when all are unreachable. The `Display` text contains node addresses, which only
-/// operators may see.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Isolation(BTreeMap<String, Unreached>);
-
-impl Isolation {
-    /// The message without addresses, for readers who may not see the cluster's topology.
-    pub(crate) fn without_addresses(&self) -> String {
-        let kinds: BTreeSet<&str> = self.0.values().map(Unreached::kind).collect();
-        let kinds = kinds.into_iter().collect::<Vec<_>>().join(", or ");
-        format!("none of the cluster's nodes can be reached from here: {kinds}")
-    }
-
-    /// Each node's address and error.
-    fn errors(&self) -> String {
-        self.0.iter().map(|(address, why)| format!("{address}: {why}")).collect::<Vec<_>>().join("; ")
-    }
-}
-
-impl fmt::Display for Isolation {
-    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(out, "none of the cluster's nodes can be reached from here: {}", self.errors())
-    }
-}
 
 /// When all nodes became unreachable, and what was logged about it.
 #[derive(Debug, Default)]
@@ -91,6 +64,7 @@ impl GrpcCluster {
 mod tests {
     use super::*;
     use crate::seams::TcpConnector;
+    use crate::unreached::Unreached;
     use std::sync::Arc;
 
     #[tokio::test(start_paused = true)]

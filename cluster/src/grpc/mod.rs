@@ -11,12 +11,11 @@ mod session;
 pub(crate) mod tests;
 
 pub use group_backup::GroupBackup;
-pub use isolation::Isolation;
-pub use reachability::NodeReach;
 pub use session::{Session, SessionError};
 
 use crate::cluster::{Cluster, Consistency, Position, ProposeError, QueryError, WatchError, request_id};
 use crate::node_health::{HealthReports, NodeHealth};
+use crate::reach::{Isolation, NodeReach};
 use crate::seams::Connector;
 use crate::seams::{Clock, SystemClock};
 use crate::unreached::Unreached;

@@ -3,6 +3,7 @@
 use super::replacement::NodeIdentity;
 use crate::grpc::{GrpcCluster, lock};
 use crate::ids::NodeId;
+use crate::reach::NodeReach;
 use crate::unreached::Unreached;
 use std::collections::BTreeMap;
 use std::sync::Mutex;
@@ -20,37 +21,6 @@ const ROUND_TRIP_MAX: Duration = Duration::from_millis(1_500);
 const SLOW_STATUS: Duration = Duration::from_millis(400);
 /// A node is slow only if another one answers this many times as fast.
 const SLOW_RATIO: u32 = 4;
-
-/// A node's reachability from one client.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct NodeReach {
-    /// The node's host and port. Only operators may see them.
-    pub address: String,
-    /// The node's id, or 0 until some node has reported it.
-    pub node: NodeId,
-    /// The connection error and the duration of the outage. `None` if the node is reachable.
-    pub unreached: Option<(Unreached, Duration)>,
-    /// The current time on the node's clock, if the node has reported its time since it was last unreachable.
-    pub clock: Option<Timestamp>,
-    /// Whether the node is expected to report its time. The oldest releases never do.
-    pub reports_time: bool,
-    /// Whether the node itself considers its clock skewed or unchecked.
-    pub is_clock_untrusted: bool,
-}
-
-impl NodeReach {
-    /// A reachable node that has not reported its time.
-    pub fn new(node: NodeId, address: impl Into<String>) -> Self {
-        Self {
-            address: address.into(),
-            node,
-            unreached: None,
-            clock: None,
-            reports_time: false,
-            is_clock_untrusted: false,
-        }
-    }
-}
 
 /// The connection state of one node address.
 #[derive(Debug, Default)]

@@ -1,9 +1,9 @@
 //! TLS connections in both directions. Each uses the certificates that are current when it is made.
 
-use super::expiry::CertificateExpiry;
 use super::expiry_log::expired_at;
 use super::identity::Tls;
 use crate::ids::NodeId;
+use crate::seams::CertificateExpiry;
 use crate::seams::{CONNECT_TIMEOUT, Connector, endpoint};
 use crate::tls::{NODE, named_node, node_name};
 use futures::{Stream, StreamExt};

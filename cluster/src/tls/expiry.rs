@@ -12,15 +12,6 @@ const REMINDER_INTERVAL: Duration = DAY;
 /// A node steps down this long before its certificate expires.
 const STEP_DOWN_MARGIN: Duration = Duration::from_secs(600);
 
-/// When the certificates of one member expire.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct CertificateExpiry {
-    /// The expiry of the member's own certificate, or of an intermediate certificate if that is earlier.
-    pub own: Timestamp,
-    /// The expiry of the trusted CA certificate.
-    pub authority: Timestamp,
-}
-
 /// For how many seconds a certificate that expires at `until` is still valid. Zero or negative once it has expired.
 pub fn seconds_left(until: Timestamp, now: Timestamp) -> i64 {
     let signed = |time: Timestamp| i64::try_from(time.0 / 1_000).unwrap_or(i64::MAX);

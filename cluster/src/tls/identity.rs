@@ -1,7 +1,7 @@
 //! A cluster member's TLS certificates, which can be rotated without a restart.
 
-use super::expiry::CertificateExpiry;
 use super::expiry_log::{ExpiryLogThrottle, LoggingClientVerifier};
+use crate::seams::CertificateExpiry;
 use crate::tls::bears;
 use rustls_pki_types::pem::PemObject;
 use rustls_pki_types::{CertificateDer, PrivateKeyDer, UnixTime};

@@ -1,6 +1,7 @@
 //! Metrics about certificates, for nodes and gateways.
 
-use super::expiry::{CertificateExpiry, seconds_left};
+use super::expiry::seconds_left;
+use crate::seams::CertificateExpiry;
 use crate::seams::{Clock, Connector};
 use prometheus_client::collector::Collector;
 use prometheus_client::encoding::{DescriptorEncoder, EncodeMetric};

@@ -31,6 +31,6 @@ pub use colour::text_colour_on;
 pub use document::pdf;
 pub use error::DocumentError;
 pub use paragraph::isolate;
-pub use qr_code::{CODE_LEN_MAX, code_png, payment_code_png};
+pub use qr_code::{code_png, payment_code_png};
 pub use receipt::{Receipt, receipts_pdf};
-pub use ticket_document::{FACTS_MAX, TICKETS_MAX, Ticket, TicketDocument, TicketImages};
+pub use ticket_document::{CODE_LEN_MAX, FACTS_MAX, TICKETS_MAX, Ticket, TicketDocument, TicketImages};

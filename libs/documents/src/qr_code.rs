@@ -2,10 +2,7 @@
 
 use qrcode::{Color, EcLevel, QrCode};
 
-use crate::DocumentError;
-
-/// The maximum length of an entry code, in bytes. Longer codes make the modules too small for poor printers.
-pub const CODE_LEN_MAX: usize = 256;
+use crate::{CODE_LEN_MAX, DocumentError};
 
 /// The white margin that scanners need on each side, in modules. A module is one small square.
 pub(crate) const QUIET_MODULES: usize = 4;

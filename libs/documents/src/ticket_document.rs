@@ -3,6 +3,9 @@
 /// The maximum number of tickets in a document.
 pub const TICKETS_MAX: usize = 1_000;
 
+/// The maximum length of an entry code, in bytes. Longer codes make the modules too small for poor printers.
+pub const CODE_LEN_MAX: usize = 256;
+
 /// The maximum number of facts (labelled values, such as the price) on a ticket. Further facts are omitted.
 pub const FACTS_MAX: usize = 9;
 

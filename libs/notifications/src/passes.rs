@@ -224,7 +224,7 @@ fn ticket_number(order: OrderId, position: usize) -> String {
     format!("{}-{position}", order_number(order))
 }
 
-pub(crate) fn pass_id(order: OrderId, pass_place: PassPlace) -> String {
+fn pass_id(order: OrderId, pass_place: PassPlace) -> String {
     PassId::new(order, pass_place.id()).to_string()
 }
 

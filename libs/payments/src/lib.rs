@@ -36,5 +36,5 @@ pub mod stripe;
 pub use accounts::{Account, Accounts};
 pub use amounts::decimal;
 pub use api_client::{Reply, Transport};
-pub use movement::{ListedReturn, Movements, TakenPayment};
+pub use movement::{Cause, ListedReturn, Movements, Return, ReturnState, TakenPayment};
 pub use provider::*;

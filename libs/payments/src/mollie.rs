@@ -4,7 +4,8 @@
 use crate::amounts::{decimal, from_decimal};
 use crate::api_client::{self, ApiClient, Call, Transport};
 use crate::bank::payout::PAYPAL_CHARGE_PREFIX;
-use crate::movement::{LIST_LEN_MAX, id_in, too_many};
+use crate::movement::{LIST_LEN_MAX, id_in};
+use crate::provider::too_many;
 use crate::rate_limit::{Limits, RateLimiter};
 use crate::{
     BeginOutcome, BeginRequest, Cancel, Capabilities, Cause, InvalidWebhook, ListedReturn, Movements, Payment,

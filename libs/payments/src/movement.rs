@@ -1,8 +1,7 @@
 //! The money that moved in a provider account, for reconciling a cluster that has lost records.
 
-use crate::{ProviderError, Return};
 use serde_json::Value;
-use vestibule_engine::{Money, OrderId, OrganisationId, Timestamp};
+use vestibule_engine::{Money, OrderId, OrganisationId, PaymentId, Timestamp};
 
 /// The maximum number of items in each of a provider's lists.
 pub(crate) const LIST_LEN_MAX: usize = 200_000;
@@ -31,6 +30,41 @@ impl TakenPayment {
     }
 }
 
+/// A refund or dispute of a payment, in any state.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Return {
+    /// The provider's id. Empty if the provider rejected the refund immediately.
+    pub reference: String,
+    /// The initiator.
+    pub cause: Cause,
+    /// The amount.
+    pub amount: Money,
+    /// The current state.
+    pub state: ReturnState,
+}
+
+/// The initiator of a refund or dispute.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Cause {
+    /// Vestibule requested a refund with this id.
+    Refund(PaymentId),
+    /// A refund made in the provider's dashboard.
+    Outside,
+    /// A chargeback by the buyer's bank.
+    Dispute,
+}
+
+/// The state of a refund or dispute.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub enum ReturnState {
+    /// The refund is in progress, or the dispute is open.
+    Pending,
+    /// The buyer has received the money.
+    Done,
+    /// The organisation keeps the money: the refund failed, bounced or was cancelled, or the dispute was won.
+    Failed,
+}
+
 /// A refund or dispute of any payment of an account.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ListedReturn {
@@ -54,9 +88,4 @@ pub struct Movements {
 /// Parses an id in a provider's metadata.
 pub(crate) fn id_in<T: std::str::FromStr>(value: &Value) -> Option<T> {
     value.as_str()?.parse().ok()
-}
-
-/// A truncated list would hide money, so it is an error.
-pub(crate) fn too_many(what: &str) -> ProviderError {
-    ProviderError::Refused(format!("the period has more than {LIST_LEN_MAX} {what}"))
 }

@@ -1,6 +1,6 @@
 //! The payment provider interface.
 
-use crate::{Movements, TakenPayment};
+use crate::movement::{LIST_LEN_MAX, Movements, Return, ReturnState, TakenPayment};
 use futures::future::BoxFuture;
 use vestibule_engine::{Money, OrderId, OrganisationId, PaymentId, Timestamp};
 
@@ -192,41 +192,6 @@ pub struct ProviderRefundRequest {
     pub payments: Vec<PaymentId>,
 }
 
-/// A refund or dispute of a payment, in any state.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Return {
-    /// The provider's id. Empty if the provider rejected the refund immediately.
-    pub reference: String,
-    /// The initiator.
-    pub cause: Cause,
-    /// The amount.
-    pub amount: Money,
-    /// The current state.
-    pub state: ReturnState,
-}
-
-/// The initiator of a refund or dispute.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Cause {
-    /// Vestibule requested a refund with this id.
-    Refund(PaymentId),
-    /// A refund made in the provider's dashboard.
-    Outside,
-    /// A chargeback by the buyer's bank.
-    Dispute,
-}
-
-/// The state of a refund or dispute.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub enum ReturnState {
-    /// The refund is in progress, or the dispute is open.
-    Pending,
-    /// The buyer has received the money.
-    Done,
-    /// The organisation keeps the money: the refund failed, bounced or was cancelled, or the dispute was won.
-    Failed,
-}
-
 /// A provider webhook, reduced to the payment that should be queried.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct WebhookEvent {
@@ -286,4 +251,9 @@ pub enum ProviderError {
     /// The provider cannot issue this refund, so the organisation must pay it manually.
     #[error("the provider cannot issue this refund")]
     ByHand,
+}
+
+/// A truncated list would hide money, so it is an error.
+pub(crate) fn too_many(what: &str) -> ProviderError {
+    ProviderError::Refused(format!("the period has more than {LIST_LEN_MAX} {what}"))
 }

@@ -2,7 +2,6 @@
 
 use crate::columns::{Columns, Field};
 use crate::line::{Cell, Line};
-use crate::{csv_file, is_workbook, workbook};
 
 /// A spreadsheet keeps 15 digits of a number, so it has changed any number from this one on.
 const INEXACT_MIN: f64 = 1e15;
@@ -37,16 +36,6 @@ pub struct SeatColumns {
 }
 
 impl Table {
-    /// Reads the first `rows_max` rows, detecting the format, the encoding and the delimiter. The error says in English
-    /// why the file is unreadable.
-    pub fn read(file: &[u8], rows_max: usize) -> Result<Self, String> {
-        if is_workbook_archive(file) {
-            workbook::read_table(file, rows_max)
-        } else {
-            csv_file::read_table(file, rows_max)
-        }
-    }
-
     pub(crate) fn of_lines(lines: impl Iterator<Item = Result<Line, String>>, rows_max: usize) -> Result<Self, String> {
         let rows = lines.filter_map(|line| line.map(|line| TableRow::of_line(&line)).transpose());
         Ok(Self { rows: rows.take(rows_max).collect::<Result<_, _>>()?, unread_sheets: Vec::new() })
@@ -78,9 +67,4 @@ impl TableRow {
         let at = |field| columns.at(field).map(|column| column.at);
         Some(SeatColumns { section: at(Field::Section), row: at(Field::Row), seats: at(Field::Seat)? })
     }
-}
-
-/// Unlike a seat list's header, the first cell of any other table may begin with the “PK” of a ZIP archive.
-fn is_workbook_archive(file: &[u8]) -> bool {
-    is_workbook(file) && (!file.starts_with(b"PK") || file.starts_with(b"PK\x03\x04"))
 }

@@ -10,11 +10,13 @@
 #![warn(clippy::disallowed_methods)]
 
 mod context;
+mod record;
 mod span;
 #[cfg(test)]
 mod tests;
 mod tracer;
 
 pub use context::SpanContext;
-pub use span::{Span, SpanKind, SpanRecord, Value, current, inherit};
+pub use record::{SpanKind, SpanRecord, Value};
+pub use span::{Span, current, inherit};
 pub use tracer::{Backend, Sampling, install, is_enabled, set_cluster_name};

@@ -1,8 +1,9 @@
 //! The API with which tests control and inspect a fake provider account.
 
-use crate::books::{Books, Outflow, OutflowState, Payment, Stage};
+use crate::books::{Books, Outflow, OutflowState, Payment, Service, Stage};
+use crate::call::Call;
 use crate::faults::ActiveFault;
-use crate::middleware::{Call, Middleware};
+use crate::middleware::Middleware;
 use crate::{RefundFate, Trouble, payout, text};
 use aws_lc_rs::hmac;
 use bytes::Bytes;
@@ -23,15 +24,6 @@ static ACCOUNTS: AtomicU64 = AtomicU64::new(0);
 /// An unknown payment reference is a bug in the test, and panics in every method except [`page`](Self::page).
 #[derive(Clone)]
 pub struct Fake(Arc<Account>);
-
-/// The provider to emulate.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Service {
-    /// Checkout Sessions, refunds and disputes.
-    Stripe,
-    /// Payments, refunds and chargebacks.
-    Mollie,
-}
 
 /// A webhook as the provider would send it.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -11,13 +11,15 @@
 //! |---|---|
 //! | `fake` | the API with which tests control and inspect an account |
 //! | `books` | payments, refunds and disputes, shared by both providers |
-//! | `middleware` | request middleware |
+//! | `transitions` | the changes of their states, with the webhooks |
+//! | `call`, `middleware` | a request, and its middleware |
 //! | `faults`, `rate_limits`, `idempotency` | fault injection, rate limits and idempotency keys |
 //! | `stripe`, `mollie` | endpoints and responses |
 //! | `payout` | payout reports |
 //! | `text` | formatting of amounts and times |
 
 mod books;
+mod call;
 mod fake;
 mod faults;
 mod idempotency;
@@ -27,7 +29,8 @@ mod payout;
 mod rate_limits;
 mod stripe;
 mod text;
+mod transitions;
 
-pub use books::RefundFate;
-pub use fake::{Fake, Page, Paid, Refund, Sent, Service};
+pub use books::{RefundFate, Service};
+pub use fake::{Fake, Page, Paid, Refund, Sent};
 pub use faults::Trouble;

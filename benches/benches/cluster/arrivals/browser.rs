@@ -114,7 +114,7 @@ impl Browser {
         let site = self.site.clone();
         if let Some(cache) = &site.status_cache {
             self.requests += 1;
-            return cache.get(self).await;
+            return cache.get(&site.api, || self.headers(false), |bytes| site.parse(bytes)).await;
         }
         let answer = self.send("status", format!("{}/queue", site.api), "", Instant::now()).await;
         site.parse(answer.bytes())

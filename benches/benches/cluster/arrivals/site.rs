@@ -2,9 +2,9 @@
 
 use super::status_cache::StatusCache;
 use crate::crowd::Crowd;
-use crate::gateway::{Gateway, capture_output};
+use crate::gateway::Gateway;
 use crate::http::{Connection, Request};
-use crate::processes::Nodes;
+use crate::processes::{Nodes, capture_output};
 use bytes::Bytes;
 use data_encoding::HEXLOWER;
 use http_body_util::Empty;

@@ -1,10 +1,9 @@
 //! The sample nginx, which caches the queue's status for the browsers that poll.
 
-use super::browser::Browser;
 use crate::crowd::Crowd;
 use crate::gateway::Gateway;
 use crate::http::Request;
-use crate::peers::servers::{Server, find, free_address};
+use crate::servers::{Server, find, free_address};
 use serde_json::Value;
 use std::path::Path;
 use std::process::Command;
@@ -68,8 +67,13 @@ impl StatusCache {
         }
     }
 
-    /// Polls for a browser. Above the rate, it gets the answer that nginx last gave to another.
-    pub(super) async fn get(&self, browser: &Browser) -> Arc<Value> {
+    /// Polls for a browser. Above the rate, it gets the answer that nginx last gave to another, and builds no request.
+    pub(super) async fn get(
+        &self,
+        api: &str,
+        headers: impl FnOnce() -> String,
+        parse: impl FnOnce(&[u8]) -> Arc<Value>,
+    ) -> Arc<Value> {
         let now = Instant::now();
         {
             let mut latest = self.latest.lock().expect("no holder of this lock panics");
@@ -78,12 +82,12 @@ impl StatusCache {
                 _ => latest.next_poll_at = latest.next_poll_at.max(now) + self.interval,
             }
         }
-        let path = format!("{}/queue", browser.site.api);
-        let headers = browser.headers(false);
+        let path = format!("{api}/queue");
+        let headers = headers();
         let request = Request { headers: &headers, ..Request::get(&path) };
         let answer = Box::pin(self.crowd.send("status", 0, now, request)).await.expect("an answer");
         assert_eq!(answer.status, 200, "{}", answer.body());
-        let status = browser.site.parse(answer.bytes());
+        let status = parse(answer.bytes());
         self.latest.lock().expect("no holder of this lock panics").status = Some(status.clone());
         status
     }

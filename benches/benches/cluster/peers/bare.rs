@@ -1,6 +1,6 @@
 //! A bare axum server: the baseline cost of an HTTP request.
 
-use super::servers::{Server, free_address};
+use crate::servers::{Server, free_address};
 use axum::Router;
 use axum::routing::{get, post};
 use axum::serve::ListenerExt;

@@ -1,9 +1,9 @@
 //! A three-node etcd cluster. A hold is a transaction that creates the seat's key if absent. A release deletes the key
 //! if the buyer owns it.
 
-use super::servers::{Server, find, free_address};
 use crate::load::{Client, timed};
 use crate::processes::{NODES, TIMEOUT};
+use crate::servers::{Server, find, free_address};
 use std::net::SocketAddr;
 use std::path::Path;
 use std::process::Command;

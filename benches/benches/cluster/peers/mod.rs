@@ -7,7 +7,6 @@ mod etcd;
 mod postgres;
 mod redis;
 mod report;
-pub(crate) mod servers;
 
 use crate::buyers::open_showtime;
 use crate::gateway::{Gateway, OnSale};

@@ -1,9 +1,8 @@
 //! A single PostgreSQL server with default settings, driven by `pgbench`. A hold updates the seat's row if the seat is
 //! free. A release updates the row if the buyer owns the seat.
 
-use super::servers::{Server, find, free_address};
-use crate::gateway::capture_output;
-use crate::processes::TIMEOUT;
+use crate::processes::{TIMEOUT, capture_output};
+use crate::servers::{Server, find, free_address};
 use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
 use std::process::Command;

@@ -1,7 +1,7 @@
 //! One Redis that syncs every write before it answers. A hold sets a seat's key unless it exists; a release deletes it.
 
-use super::servers::{Server, find, free_address};
 use crate::load::{Client, timed};
+use crate::servers::{Server, find, free_address};
 use std::net::SocketAddr;
 use std::path::Path;
 use std::process::Command;

@@ -6,11 +6,11 @@
 mod stages;
 
 use crate::buyers::open_showtime;
-use crate::gateway::{Gateway, OnSale, capture_output};
+use crate::gateway::{Gateway, OnSale};
 use crate::load::{Client, FixedRequestClient, HttpBuyer, Joiner, Measured, grpc_buyers, measure};
 use crate::millis;
-use crate::peers::servers::find;
-use crate::processes::{Nodes, target_directory};
+use crate::processes::{Nodes, capture_output, target_directory};
+use crate::servers::find;
 use clap::{Args, ValueEnum};
 use stages::{Frame, stage_of};
 use std::collections::BTreeMap;

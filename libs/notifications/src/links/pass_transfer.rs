@@ -2,11 +2,11 @@
 //! both and the order. The time is included because numbers can repeat after a backup is restored.
 
 use super::LinkKey;
-use crate::passes::pass_id;
 use aws_lc_rs::constant_time::verify_slices_are_equal;
 use aws_lc_rs::hmac;
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
+use vestibule_api::pass_id::PassId;
 use vestibule_engine::{LineId, OrderId, PassTransfer, Timestamp};
 
 const MAC_LEN: usize = 16;
@@ -27,7 +27,7 @@ impl TransferToken {
 
 /// The path of the page that shows a transferred pass to its recipient.
 pub fn received_pass_path(order: OrderId, line_id: LineId, token: &str) -> String {
-    format!("/passes/{}/{token}", pass_id(order, line_id.into()))
+    format!("/passes/{}/{token}", PassId::new(order, line_id))
 }
 
 impl LinkKey {

@@ -2,7 +2,8 @@
 
 use super::{PAGE_LEN, RefundOrDispute, Session, Stripe, form};
 use crate::api_client::{Call, is_reference};
-use crate::movement::{LIST_LEN_MAX, id_in, too_many};
+use crate::movement::{LIST_LEN_MAX, id_in};
+use crate::provider::too_many;
 use crate::{ListedReturn, Movements, ProviderError, Return, Status, TakenPayment};
 use serde::Deserialize;
 use serde::de::DeserializeOwned;

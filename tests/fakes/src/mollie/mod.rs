@@ -3,7 +3,7 @@
 pub(crate) mod objects;
 
 use crate::books::{Books, Outflow, OutflowState, Payment, Stage};
-use crate::middleware::{Answer, Call, Refusal};
+use crate::call::{Answer, Call, Refusal};
 use crate::text::{decimal, is_url};
 use serde_json::{Value, json};
 

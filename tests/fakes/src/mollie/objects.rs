@@ -1,7 +1,7 @@
 //! Mollie's resources, as JSON.
 
 use crate::books::{Books, Outflow, OutflowState, Payment, Stage, unreversed_total};
-use crate::middleware::Refusal;
+use crate::call::Refusal;
 use crate::text;
 use serde_json::{Value, json};
 

@@ -1,6 +1,6 @@
 //! The form parameters of a Stripe request. An endpoint consumes those that it supports, and any others are rejected.
 
-use crate::middleware::{Call, Refusal};
+use crate::call::{Call, Refusal};
 use serde_json::{Map, Value};
 
 pub(super) struct Form(Vec<(String, String)>);

@@ -4,7 +4,7 @@ mod form;
 pub(crate) mod objects;
 
 use crate::books::{Books, Outflow, Payment, Stage, unreversed_total};
-use crate::middleware::{Answer, Call, Refusal};
+use crate::call::{Answer, Call, Refusal};
 use crate::text::is_url;
 use form::{Form, invalid, missing};
 use serde_json::{Value, json};

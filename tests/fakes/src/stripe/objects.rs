@@ -1,7 +1,7 @@
 //! Stripe's objects, as JSON.
 
 use crate::books::{Books, Outflow, OutflowState, Payment, Stage};
-use crate::middleware::Refusal;
+use crate::call::Refusal;
 use serde_json::{Value, json};
 
 pub(crate) fn session(books: &Books, payment: &Payment, expands_intent: bool) -> Value {

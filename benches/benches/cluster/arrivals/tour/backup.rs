@@ -2,10 +2,8 @@
 
 use super::super::site::LIMIT;
 use super::sale::Sale;
-use super::timeline::Timeline;
-use crate::gateway::capture_output;
-use crate::peers::servers::{Server, free_address};
-use crate::processes::{NODES, Nodes};
+use crate::processes::{NODES, Nodes, capture_output};
+use crate::servers::{Server, free_address};
 use std::collections::HashSet;
 use std::path::PathBuf;
 use std::process::Child;
@@ -45,13 +43,11 @@ impl Shipper {
         self.0.id()
     }
 
-    /// Ends the timeline, and then the shipper.
-    pub(super) async fn finish(mut self, nodes: &Nodes, timeline: &Timeline) {
+    /// Waits until the shipper has caught up, and returns how often the nodes gave up on it.
+    pub(super) async fn catch_up(&mut self, nodes: &Nodes) -> f64 {
         sleep(LAG_MAX).await;
         assert!(matches!(self.0.try_wait(), Ok(None)), "the shipper still runs");
-        let lapses = (1..=NODES).map(|id| nodes.metric(id, "vestibule_node_archive_lapses_total"));
-        timeline.write(&format!("The nodes gave up on the shipper {} times.", lapses.sum::<f64>()));
-        timeline.finish();
+        (1..=NODES).map(|id| nodes.metric(id, "vestibule_node_archive_lapses_total")).sum()
     }
 }
 

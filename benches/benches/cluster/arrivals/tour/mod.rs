@@ -16,8 +16,7 @@ use super::site::{Organiser, Site};
 use super::status_cache::StatusCache;
 use super::{PAUSE, arrive, costs, draw_delays, start_gateways};
 use crate::crowd::HEADING;
-use crate::gateway::capture_output;
-use crate::processes::Nodes;
+use crate::processes::{Nodes, capture_output};
 use backup::Shipper;
 use clap::Args;
 use direct::DirectEntrants;
@@ -92,7 +91,7 @@ pub(crate) async fn run(args: &Sizes) {
     let (round, dates) = organiser.create_tour(args.dates, &admission).await;
     let idle_site = Site::new(&gateways, round, Instant::now(), 0).with_dates(&dates);
     let bare_micros = costs::bare_request(&Arc::new(idle_site)).await;
-    let shipper = Shipper::start(&nodes, args.full_every_minutes);
+    let mut shipper = Shipper::start(&nodes, args.full_every_minutes);
     let sale = Arc::new(Sale::new(round, args.all_seats()));
     let timeline = Timeline::start(&nodes, &gateways, &shipper, &sale);
     timeline.write(&format!("{args:?}"));
@@ -142,7 +141,10 @@ pub(crate) async fn run(args: &Sizes) {
     direct.check_places(&shuffle).await;
     timeline.write(&format!("All {} direct entrants have the place that the draw gave them.", args.direct));
 
-    shipper.finish(&nodes, &timeline).await;
+    let lapses = shipper.catch_up(&nodes).await;
+    timeline.write(&format!("The nodes gave up on the shipper {lapses} times."));
+    timeline.finish();
+    drop(shipper);
     drop((gateways, site));
     (1..=nodes.pids().len()).for_each(|id| nodes.kill(id));
     timeline.write(&backup::check_replay(&nodes, &sale).await);

@@ -3,8 +3,7 @@
 use super::super::site::LIMIT;
 use super::Sizes;
 use super::timeline::Usage;
-use crate::gateway::capture_output;
-use crate::processes::Nodes;
+use crate::processes::{Nodes, capture_output};
 use serde_json::Value;
 use std::fmt;
 
