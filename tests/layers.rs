@@ -1,5 +1,5 @@
 //! Architecture tests. A `layers.txt` lists its folder's modules, lowest layer first, and each module may use only
-//! those before it. Test code is exempt.
+//! those before it. No crate may have an import cycle. Test code is exempt.
 //!
 //! The code is read as text, so this program needs none of the crates that it checks.
 
@@ -10,10 +10,19 @@ use std::path::{Path, PathBuf};
 const SERVICE_METHODS_MAX: usize = 60;
 
 #[test]
+fn no_crate_has_an_import_cycle() {
+    let roots = crate_roots();
+    assert!(roots.len() > 30, "crates were missed: {roots:?}");
+    let cycles = |root: &String| {
+        let cycles = Source::read(root).cycles();
+        cycles.into_iter().map(|cycle| format!("{root}: {cycle}")).collect::<Vec<_>>()
+    };
+    assert_none(roots.iter().flat_map(cycles).collect());
+}
+
+#[test]
 fn engine_follows_its_layers() {
-    let source = Source::read("engine/src/lib.rs");
-    assert_none(source.upward_uses(""));
-    assert_none(source.cycles());
+    assert_none(Source::read("engine/src/lib.rs").upward_uses(""));
 }
 
 #[test]
@@ -24,9 +33,7 @@ fn reference_models_have_no_import_cycles() {
 
 #[test]
 fn program_follows_its_layers() {
-    let source = Source::read("src/main.rs");
-    assert_none(source.upward_uses(""));
-    assert_none(source.cycles());
+    assert_none(Source::read("src/main.rs").upward_uses(""));
 }
 
 #[test]
@@ -36,16 +43,12 @@ fn raft_follows_its_layers() {
 
 #[test]
 fn simulator_follows_its_layers() {
-    let source = Source::read("sim/src/lib.rs");
-    assert_none(source.upward_uses(""));
-    assert_none(source.cycles());
+    assert_none(Source::read("sim/src/lib.rs").upward_uses(""));
 }
 
 #[test]
 fn gateway_follows_its_layers() {
-    let source = Source::read("gateway/src/lib.rs");
-    assert_none(source.upward_uses(""));
-    assert_none(source.cycles());
+    assert_none(Source::read("gateway/src/lib.rs").upward_uses(""));
 }
 
 #[test]
@@ -74,11 +77,6 @@ fn lower_gateway_layers_do_not_depend_on_http() {
     assert!(below.contains(&"services"), "{below:?}");
     let crates = ["http::", "axum::", "hyper::", "hyper_util::", "http_body_util::", "cookie::"];
     assert_none(Source::read("gateway/src/lib.rs").mentions(&below, &crates));
-}
-
-#[test]
-fn api_has_no_import_cycles() {
-    assert_none(Source::read("api/src/lib.rs").cycles());
 }
 
 #[test]
@@ -233,6 +231,17 @@ fn end_of_value(code: &[String], start: usize) -> usize {
     code.len()
 }
 
+/// The `lib.rs` or `main.rs` of every library, program and benchmark, as a path in the repository.
+fn crate_roots() -> Vec<String> {
+    let is_root = |file: &&Path| {
+        let is_benchmark = file.starts_with("benches") && file.ends_with("main.rs");
+        is_benchmark || file.ends_with("src/lib.rs") || file.ends_with("src/main.rs")
+    };
+    let files = rust_files(repository());
+    let paths = files.iter().map(|file| file.strip_prefix(repository()).expect("the file is inside the repository"));
+    paths.filter(is_root).map(|file| file.display().to_string()).collect()
+}
+
 fn rust_files(path: &Path) -> Vec<PathBuf> {
     match fs::read_dir(path) {
         Ok(_) if path.ends_with("target") || path.ends_with(".git") => Vec::new(),
@@ -250,6 +259,7 @@ fn parser_finds_every_form_of_path() {
         mod inner { use super::super::sibling::X; }
         fn f<'a>(_: &'a str) { ('"', "crate::no \" //", r#"" crate::no"#, crate::data::open(), child::g()); } // crate::no
         #[cfg(test)]
+        #[allow(unused, reason = "a test")]
         mod tests { use crate::no; }
         const LAST: u8 = /* crate::no */ super::LAST;
     "##;
@@ -342,13 +352,13 @@ impl Source {
             }
             modules.insert(own, module);
         }
-        let found: usize = modules.values().map(|module| module.uses.len()).sum();
-        assert!(found > 2 * modules.len(), "only {found} uses were found: the parser is missing imports");
         Self { folder, modules }
     }
 
     /// Lists the violations of a folder's `layers.txt`.
     fn upward_uses(&self, folder: &str) -> Vec<String> {
+        let found: usize = self.modules.values().map(|module| module.uses.len()).sum();
+        assert!(found > 2 * self.modules.len(), "only {found} uses were found: the parser is missing imports");
         self.layer_violations(folder, &read(&self.folder.join(folder).join("layers.txt")))
     }
 
@@ -588,7 +598,7 @@ fn without_exempt_items(code: &[String]) -> Vec<String> {
     while at < code.len() {
         let is_visibility = |token: &&String| ["pub", "(", "crate", "super", ")"].contains(&token.as_str());
         let marked = marks.iter().find_map(|mark| code[at..].strip_prefix(&mark[..]));
-        let item = marked.and_then(|rest| rest.iter().find(|token| !is_visibility(token)));
+        let item = marked.and_then(|rest| without_attributes(rest).iter().find(|token| !is_visibility(token)));
         if item.is_some_and(|item| item == "mod" || item == "use") {
             at = end_of_item(code, at);
         } else {
@@ -597,6 +607,14 @@ fn without_exempt_items(code: &[String]) -> Vec<String> {
         }
     }
     kept
+}
+
+/// Skips the `#[…]` at the start of the code.
+fn without_attributes(mut code: &[String]) -> &[String] {
+    while code.first().is_some_and(|token| token == "#") {
+        code = &code[end_of_value(code, 2) + 1..];
+    }
+    code
 }
 
 /// The position after the first `;` or the first pair of braces from `start` on.
