@@ -7,12 +7,16 @@
 
 mod catalogue;
 mod checksum;
+#[cfg(feature = "encryption")]
+mod encryption;
 mod export;
 mod files;
 mod follow;
 mod input;
 mod keys;
 mod log_directory;
+#[cfg(not(feature = "encryption"))]
+mod no_encryption;
 mod replay;
 mod store;
 
@@ -27,13 +31,16 @@ use crate::security;
 use anyhow::{Context, anyhow, bail, ensure};
 use catalogue::{Entry, Kind, Retention};
 use checksum::Checksum;
+use data_encoding::HEXLOWER;
+use encryption::Recipient;
 use log_directory::LogDirectory;
+#[cfg(not(feature = "encryption"))]
+use no_encryption as encryption;
 use std::io::{self, BufRead, IsTerminal, Read, Write};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::sync::Arc;
 use store::{Location, Store};
-use vestibule_age::Recipient;
 use vestibule_cluster::GrpcCluster;
 use vestibule_cluster::admin::Admin;
 use vestibule_raft::data::backup::{BackupHead, Verified};
@@ -207,11 +214,14 @@ impl Job {
 
 /// Clap would print an invalid value, which may be the private key.
 fn parse_recipients(keys: &[String]) -> anyhow::Result<Vec<Recipient>> {
-    keys.iter().map(|key| key.trim().parse()).collect::<Result<_, _>>().context("invalid value for --encrypt-to")
+    keys.iter()
+        .map(|key| Recipient::parse(key.trim()))
+        .collect::<Result<_, _>>()
+        .context("cannot use the key in --encrypt-to")
 }
 
 fn encrypt<'r>(content: impl BufRead + 'r, recipients: &[Recipient]) -> anyhow::Result<Box<dyn Read + 'r>> {
-    Ok(if recipients.is_empty() { Box::new(content) } else { Box::new(vestibule_age::encrypt(content, recipients)?) })
+    if recipients.is_empty() { Ok(Box::new(content)) } else { encryption::encrypt(content, recipients) }
 }
 
 /// Reads a whole backup, and prints what is in it, or where it is damaged. For a directory, it reads the newest backup.
@@ -228,7 +238,6 @@ pub(crate) async fn verify(from: &Path, source: &SourceArgs, json: bool) -> anyh
 }
 
 fn report(file: &Path, verified: &Verified, json: bool) -> String {
-    let hex = |bytes: &[u8]| bytes.iter().map(|byte| format!("{byte:02x}")).collect::<String>();
     let file = file.display().to_string();
     let head = &verified.head;
     if json {
@@ -237,7 +246,7 @@ fn report(file: &Path, verified: &Verified, json: bool) -> String {
             serde_json::json!({
                 "group": group.head.group.0,
                 "term": last.map(|last| last.term), "index": last.map(|last| last.index),
-                "rows": group.end.row_count, "digest": hex(&group.end.digest), "lastSequence": group.last_sequence,
+                "rows": group.end.row_count, "digest": HEXLOWER.encode(&group.end.digest), "lastSequence": group.last_sequence,
             })
         });
         let line = serde_json::json!({
@@ -259,7 +268,7 @@ fn report(file: &Path, verified: &Verified, json: bool) -> String {
             group.head.group.to_string(),
             group.end.row_count,
             group.last_sequence,
-            hex(&group.end.digest[..8])
+            HEXLOWER.encode(&group.end.digest[..8])
         );
     }
     text

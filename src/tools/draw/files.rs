@@ -6,8 +6,8 @@ use serde::{Deserialize, Deserializer};
 use std::fmt::{Display, Formatter, Result as Written};
 use std::io::Read;
 use std::path::Path;
-use time::OffsetDateTime;
-use time::format_description::well_known::Rfc3339;
+use vestibule_api::hex::bytes_of_hex;
+use vestibule_api::time::{parse_time, time_text};
 use vestibule_engine::Timestamp;
 
 /// The maximum file size, in bytes. A draw or receipt takes one or two kilobytes.
@@ -65,15 +65,14 @@ pub(super) struct Time(pub(super) Timestamp);
 
 impl Display for Time {
     fn fmt(&self, f: &mut Formatter<'_>) -> Written {
-        let time = OffsetDateTime::from_unix_timestamp_nanos(i128::from(self.0.0) * 1_000_000).ok();
-        f.write_str(&time.and_then(|time| time.format(&Rfc3339).ok()).unwrap_or_default())
+        f.write_str(&time_text(self.0))
     }
 }
 
 impl<'de> Deserialize<'de> for Bytes {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         let text = String::deserialize(deserializer)?;
-        vestibule_gateway::drand::bytes_of_hex(&text).map(Self).ok_or_else(|| Error::custom("this is not hex"))
+        bytes_of_hex(&text).map(Self).ok_or_else(|| Error::custom("this is not hex"))
     }
 }
 
@@ -86,9 +85,8 @@ impl<'de> Deserialize<'de> for Hash {
 
 impl<'de> Deserialize<'de> for Time {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        let time = OffsetDateTime::parse(&String::deserialize(deserializer)?, &Rfc3339).map_err(Error::custom)?;
-        let millis = u64::try_from(time.unix_timestamp_nanos() / 1_000_000).map_err(Error::custom)?;
-        Ok(Self(Timestamp(millis)))
+        let text = String::deserialize(deserializer)?;
+        parse_time(&text).map(Self).ok_or_else(|| Error::custom("this is not a time in RFC 3339"))
     }
 }
 
@@ -104,18 +102,5 @@ pub(super) fn read_text(file: &Path) -> anyhow::Result<String> {
     let opened = std::fs::File::open(file).with_context(context)?;
     opened.take(FILE_LEN_MAX + 1).read_to_end(&mut bytes).with_context(context)?;
     anyhow::ensure!(bytes.len() as u64 <= FILE_LEN_MAX, "{} is longer than {FILE_LEN_MAX} bytes", file.display());
-    Ok(decode_text(&bytes))
-}
-
-/// Decodes text in any encoding in which browsers and editors save JSON.
-fn decode_text(bytes: &[u8]) -> String {
-    let units = |bytes: &[u8], read: fn([u8; 2]) -> u16| -> String {
-        String::from_utf16_lossy(&bytes.as_chunks().0.iter().map(|&unit| read(unit)).collect::<Vec<_>>())
-    };
-    match bytes {
-        [0xef, 0xbb, 0xbf, rest @ ..] => String::from_utf8_lossy(rest).into_owned(),
-        [0xff, 0xfe, rest @ ..] => units(rest, u16::from_le_bytes),
-        [0xfe, 0xff, rest @ ..] => units(rest, u16::from_be_bytes),
-        _ => String::from_utf8_lossy(bytes).into_owned(),
-    }
+    Ok(vestibule_text::decode(&bytes).text.into_owned())
 }

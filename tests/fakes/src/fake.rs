@@ -1,11 +1,13 @@
 //! The API with which tests control and inspect a fake provider account.
 
-use crate::books::{Books, Outflow, OutflowState, Payment, Stage};
+use crate::books::{Books, Outflow, OutflowState, Payment, Service, Stage};
+use crate::call::Call;
 use crate::faults::ActiveFault;
-use crate::middleware::{Call, Middleware};
+use crate::middleware::Middleware;
 use crate::{RefundFate, Trouble, payout, text};
 use aws_lc_rs::hmac;
 use bytes::Bytes;
+use data_encoding::HEXLOWER;
 use futures::future::BoxFuture;
 use http::{HeaderMap, Method};
 use parking_lot::{Mutex, MutexGuard};
@@ -22,15 +24,6 @@ static ACCOUNTS: AtomicU64 = AtomicU64::new(0);
 /// An unknown payment reference is a bug in the test, and panics in every method except [`page`](Self::page).
 #[derive(Clone)]
 pub struct Fake(Arc<Account>);
-
-/// The provider to emulate.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Service {
-    /// Checkout Sessions, refunds and disputes.
-    Stripe,
-    /// Payments, refunds and chargebacks.
-    Mollie,
-}
 
 /// A webhook as the provider would send it.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -219,7 +212,7 @@ impl Fake {
     pub fn signed(&self, body: &[u8], at_millis: u64) -> Sent {
         let key = hmac::Key::new(hmac::HMAC_SHA256, self.books().secret.as_bytes());
         let secs = at_millis / 1_000;
-        let signature = text::hex(hmac::sign(&key, &[format!("{secs}.").as_bytes(), body].concat()).as_ref());
+        let signature = HEXLOWER.encode(hmac::sign(&key, &[format!("{secs}.").as_bytes(), body].concat()).as_ref());
         let headers = vec![
             ("content-type".to_owned(), "application/json; charset=utf-8".to_owned()),
             ("stripe-signature".to_owned(), format!("t={secs},v1={signature}")),
