@@ -1,9 +1,9 @@
-//! HTML pages for buyers, organisers and operators. The gateway fills a [`Page`], a [`Frame`] and
-//! [`views::PageDetails`], and [`Page::render`] turns them into HTML. This crate does not depend on clusters, requests
-//! or cookies, and reads neither the clock nor files.
+//! HTML pages for buyers, organisers and operators. The gateway fills a page's [`PageView`] and a [`Frame`], and
+//! [`render_page`] turns them into HTML. This crate does not depend on clusters, requests or cookies, and reads neither
+//! the clock nor files.
 //!
 //! ```text
-//!   Page, Frame ──▶ render ──▶ templates/*.html ──▶ HTML
+//!   view, Frame ──▶ render ──▶ templates/*.html ──▶ HTML
 //!                                  │  texts/*/*.ftl   Fluent translations
 //!                                  └─ formats         money, times, numbers
 //! ```
@@ -11,7 +11,7 @@
 //! In reading order:
 //!
 //! - [`views`]: the view model of each page, as plain data.
-//! - `render`: the template of each page, and the functions that templates can call.
+//! - `render`: the template context, and the functions that templates can call.
 //! - `texts`: Fluent messages. `phrases`: translations of other crates' English messages.
 //! - `formats`, `times`: locale-aware numbers, money and times. `qr`: QR codes.
 //! - [`Words`]: messages and formats as plain text, for emails.
@@ -38,13 +38,12 @@ pub use plain_text::Words;
 pub use qr::qr_svg;
 pub use render::email::render_email;
 pub use render::queue_banner::render_queue_banner;
-pub use render::{CONTENT_SECURITY_POLICY, RenderError, word};
-pub use views::{Frame, Language, Page, PageView};
+pub use render::{CONTENT_SECURITY_POLICY, RenderError, render_page, word};
+pub use views::{Frame, Language, PageView};
 
 #[cfg(test)]
 extern crate self as vestibule_web;
 #[cfg(test)]
-#[allow(clippy::field_reassign_with_default, reason = "the example, as another crate, cannot use struct literals")]
 #[path = "../examples/gallery/samples.rs"]
 mod samples;
 #[cfg(test)]

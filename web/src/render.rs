@@ -1,17 +1,17 @@
-//! Template rendering: selects each page's template and defines the functions that templates can call.
+//! Template rendering: builds the context of a page, and defines the functions that templates can call.
 
 mod about;
 pub(crate) mod email;
 mod personal;
 pub(crate) mod queue_banner;
-mod seats;
-mod timeline;
+pub(crate) mod seats;
+pub(crate) mod timeline;
 
 use crate::{
-    Frame, Language, Page, assets_url, formats, phrases, qr,
+    Frame, Language, PageView, assets_url, formats, phrases, qr,
     texts::{TextError, Texts},
     times::{self, Local},
-    views::{Checkout, HoldItem, Moment, OrganiserDetails, PageDetails, PlanStep, Problem, QueueViewState, Seats},
+    views::Moment,
 };
 use fluent_bundle::FluentArgs;
 use minijinja::{
@@ -20,6 +20,7 @@ use minijinja::{
 };
 use qrcode::EcLevel;
 use rust_embed::RustEmbed;
+use serde::Serialize;
 use std::{
     fmt::Write,
     sync::{Arc, LazyLock},
@@ -35,23 +36,10 @@ pub const CONTENT_SECURITY_POLICY: &str = "default-src 'none'; script-src 'self'
 #[error("failed to render page: {0}")]
 pub struct RenderError(pub(crate) String);
 
-impl Page {
-    /// Renders the page as a complete HTML document.
-    ///
-    /// ```
-    /// use vestibule_web::views::{Home, PageDetails};
-    /// use vestibule_web::{Frame, Language, Page};
-    ///
-    /// let frame = Frame::new(Language::English, "/", "form-key");
-    /// let html = Page::Home(Home::default()).render(&frame, &PageDetails::default())?;
-    /// assert!(html.ends_with("</html>"));
-    /// # Ok::<(), vestibule_web::RenderError>(())
-    /// ```
-    pub fn render(&self, frame: &Frame, details: &PageDetails) -> Result<String, RenderError> {
-        let template =
-            environment_for(language_of(self, frame))?.get_template(template(self)).map_err(RenderError::new)?;
-        template.render(context(self, frame, details)).map_err(RenderError::new)
-    }
+/// Renders a page as a complete HTML document. [`PageView`] has an example.
+pub fn render_page(view: &dyn PageView, frame: &Frame) -> Result<String, RenderError> {
+    let template = environment_for(view.language(frame))?.get_template(view.template()).map_err(RenderError::new)?;
+    template.render(context(view, frame)).map_err(RenderError::new)
 }
 
 /// Looks up a message without variables, such as a column header of an export.
@@ -81,228 +69,62 @@ fn texts_for(language: Language) -> Result<&'static Arc<Texts>, RenderError> {
 static ENVIRONMENTS: LazyLock<[(Language, Result<Environment<'static>, RenderError>); 2]> =
     LazyLock::new(|| Language::OFFERED.map(|language| (language, environment(language))));
 
-fn template(page: &Page) -> &'static str {
-    match page {
-        Page::Home(_) => "home.html",
-        Page::Event(_) => "event.html",
-        Page::Queue(_) => "queue.html",
-        Page::Draw(_) => "draw.html",
-        Page::Seats(_) => "seats.html",
-        Page::Checkout(_) => "checkout.html",
-        Page::Order(_) => "order.html",
-        Page::Tickets(_) => "tickets.html",
-        Page::DeviceTransfer(_) => "device-transfer.html",
-        Page::Pass(_, page) => page.template(),
-        Page::Waitlist(_, page) => page.template(),
-        Page::RoomExit(_) => "room-exit.html",
-        Page::SignIn(_) => "organiser/sign-in.html",
-        Page::ShowtimeList(_) => "organiser/showtimes.html",
-        Page::Statistics(_) => "organiser/statistics.html",
-        Page::Comparison(_) => "organiser/comparison.html",
-        Page::CheckIn(_) => "organiser/check-in.html",
-        Page::Scanner(_) => "scanner.html",
-        Page::Counter(page) => page.template(),
-        Page::CashUp(_) => "organiser/finance/cash-up.html",
-        Page::RoomList(_) => "organiser/rooms/list.html",
-        Page::Room(_) => "organiser/rooms/room.html",
-        Page::Settings(page) => page.template(),
-        Page::Console(_) => "organiser/console.html",
-        Page::OrderList(_) => "organiser/orders.html",
-        Page::OrganiserOrder(_) => "organiser/order.html",
-        Page::RefundConfirmation(_) => "organiser/refund.html",
-        Page::SalesReport(_) => "organiser/report.html",
-        Page::GuestList(_) => "organiser/guests.html",
-        Page::BlockedSeats(_) => "organiser/blocked-seats.html",
-        Page::SaleSettings(_) => "organiser/sale.html",
-        Page::Problem(_) => "problem.html",
-        Page::Cluster(_) => "cluster.html",
-        Page::ApiReference(_) => "api.html",
-        Page::Canceled(_) => "canceled.html",
-        Page::ChangeShowtime(_) => "organiser/change.html",
-        Page::Phases(..) => "organiser/phases.html",
-        Page::EntryDays(..) => "organiser/days.html",
-        Page::OtherDates(..) => "organiser/dates.html",
-        Page::View(view) => view.template,
-        Page::Pricing(..) => "organiser/pricing.html",
-        Page::EventDetails(_) => "organiser/about.html",
-        Page::Sandbox(_) => "sandbox.html",
-        Page::PaymentReturn(_) => "paid-elsewhere.html",
-        Page::Finance(_) => "organiser/finance/ledger.html",
-        Page::Statement(_) => "organiser/finance/statement.html",
-        Page::Payout(_) => "organiser/finance/payout.html",
-        Page::Branding(_) => "organiser/branding.html",
-        Page::Notifications(page) => page.template(),
-        Page::Identity(page) => page.template(),
-        Page::Planner(planner) => match planner.now {
-            PlanStep::Show(_) => "organiser/plan/show.html",
-            PlanStep::House(_) => "organiser/plan/venue.html",
-            PlanStep::Prices(_) => "organiser/plan/prices.html",
-            PlanStep::Schedule(_) => "organiser/plan/schedule.html",
-            PlanStep::Limits(_) => "organiser/plan/limits.html",
-            PlanStep::Review(_) => "organiser/plan/review.html",
-        },
-    }
-}
-
-/// The API reference is always in English.
-fn language_of(page: &Page, frame: &Frame) -> Language {
-    if matches!(page, Page::ApiReference(_)) { Language::English } else { frame.language }
-}
-
 fn environment_for(language: Language) -> Result<&'static Environment<'static>, RenderError> {
     let (_, pages) = ENVIRONMENTS.iter().find(|(offered, _)| *offered == language).unwrap_or(&ENVIRONMENTS[0]);
     pages.as_ref().map_err(Clone::clone)
 }
 
-/// Builds the template context: the values that all templates share, plus page-specific ones.
-fn context(page: &Page, frame: &Frame, details: &PageDetails) -> Value {
+/// The template variable `frame`: the fields of the [`Frame`], and what follows from them.
+#[derive(Serialize)]
+struct FrameValues<'a> {
+    #[serde(flatten)]
+    frame: &'a Frame,
+    house: Option<&'a str>,
+    /// The page's path, or `/` if that would lead to another host.
+    path: &'a str,
+    /// The path, ready for one more parameter.
+    here: String,
+    /// The path, unless the visitor has disabled auto-refresh.
+    again: Option<&'a str>,
+    renew: Option<Renewal<'a>>,
+}
+
+/// The delay and URL of a page's automatic refresh when scripts are disabled.
+#[derive(Serialize)]
+struct Renewal<'a> {
+    seconds: u32,
+    path: &'a str,
+}
+
+fn context(view: &dyn PageView, frame: &Frame) -> Value {
     // Browsers interpret a path such as `//host` as a URL on another host.
     let path = match frame.path.as_bytes() {
         [b'/', b'/' | b'\\', ..] => "/",
         [b'/', ..] => &frame.path,
         _ => "/",
     };
-    let here = format!("{path}{}", if path.contains('?') { '&' } else { '?' });
-    let renew = (!frame.still).then(|| auto_refresh(page, frame, path)).flatten();
-    let held: &[HoldItem] = match page {
-        Page::Seats(Seats { hold: Some(hold), .. }) | Page::Checkout(Checkout { hold, .. }) => &hold.items,
-        _ => &[],
-    };
-    let seller =
-        details.about.seller.as_ref().map(|seller| Frame { house: Some(seller.name.clone()), ..frame.clone() });
-    let view = serialise_view(page);
-    context! {
-        frame => Serde(seller.as_ref().unwrap_or(frame)),
-        details => Serde(details),
-        page => page_data(page, &view, &details.organiser),
-        view,
-        in_room => details.room.is_some(),
+    let refresh = if frame.still { None } else { view.auto_refresh(frame) };
+    let frame = FrameValues {
+        frame,
+        house: frame.seller.as_ref().map(|seller| seller.name.as_str()).or(frame.house.as_deref()),
         path,
-        here,
-        renew,
-        again => (!frame.still).then_some(path),
-        quantity => quantity(held),
-        list => match page {
-            Page::Seats(seats) => seats::context(seats, path),
-            Page::OrganiserOrder(order) => Value::from(Serde(&timeline::entries(order, &details.organiser.order))),
-            _ => Value::UNDEFINED,
-        },
-    }
-}
-
-/// The template variable `page`. Only the current page's data is serialised, so that other pages avoid the cost.
-fn page_data(page: &Page, view: &Value, details: &OrganiserDetails) -> Value {
-    match page {
-        Page::Pass(_, page) => Serde(page).into(),
-        Page::Waitlist(_, page) => Serde(page).into(),
-        Page::Phases(_, page) | Page::EntryDays(_, page) | Page::OtherDates(_, page) => Serde(page).into(),
-        Page::Pricing(_, page) => Serde(page).into(),
-        Page::CheckIn(_) | Page::CashUp(_) => view.clone(),
-        Page::Counter(_) => context! { cash_before => details.exchange_cash_before, ..view.clone() },
-        Page::RefundConfirmation(_) => context! { transfers => Serde(&details.refund_transfers) },
-        Page::Scanner(_) => context! { scanner => Serde(&details.scanner), ..view.clone() },
-        Page::Settings(_) => context! { correction => Serde(&details.plan_correction), ..view.clone() },
-        Page::Console(_) => Serde(&details.console).into(),
-        Page::SaleSettings(_) => Serde(&details.terms).into(),
-        Page::BlockedSeats(_) => Serde(&details.blocked_seats).into(),
-        Page::OrderList(_) => Serde(&details.order_list).into(),
-        Page::OrganiserOrder(_) => Serde(&details.order).into(),
-        Page::Statement(_) => Serde(&details.statement).into(),
-        Page::GuestList(_) => Serde(&details.guest_list).into(),
-        Page::Identity(page) if matches!(page.topic, crate::views::Topic::Log { .. }) => {
-            Serde(&details.audit_log).into()
-        }
-        Page::Identity(page) if matches!(page.topic, crate::views::Topic::Privacy { .. }) => {
-            Serde(&details.erasure).into()
-        }
-        Page::SalesReport(_) => Serde(&details.report).into(),
-        Page::Finance(_) => Serde(&details.finance).into(),
-        Page::Statistics(_) | Page::Comparison(_) => Serde(&details.statistics).into(),
-        Page::ChangeShowtime(_) => Serde(&details.change).into(),
-        Page::Planner(_) => Serde(&details.planner).into(),
-        Page::Notifications(crate::views::NotificationsPage::Messages { .. }) => {
-            context! { recipients => Serde(&details.message_recipients) }
-        }
-        _ => Value::UNDEFINED,
-    }
-}
-
-/// The template variable `view`.
-fn serialise_view(page: &Page) -> Value {
-    match page {
-        Page::Home(view) => Serde(view).into(),
-        Page::Event(view) => Serde(view).into(),
-        Page::Queue(view) => Serde(view).into(),
-        Page::Draw(view) => Serde(view).into(),
-        Page::Seats(view) => Serde(view).into(),
-        Page::Checkout(view) => Serde(view).into(),
-        Page::Order(view) => Serde(view).into(),
-        Page::Tickets(view) => Serde(view).into(),
-        Page::DeviceTransfer(view) => Serde(view).into(),
-        Page::Pass(show, _) => context! { show => Serde(show) },
-        Page::Waitlist(view, _) | Page::Pricing(view, _) => Serde(view).into(),
-        Page::Phases(view, _) | Page::EntryDays(view, _) | Page::OtherDates(view, _) => Serde(view).into(),
-        Page::View(view) => view.values.clone(),
-        Page::RoomExit(view) => Serde(view).into(),
-        Page::Statistics(view) => Serde(view).into(),
-        Page::Comparison(view) => Serde(view).into(),
-        Page::CheckIn(view) => Serde(view).into(),
-        Page::Scanner(view) => Serde(view).into(),
-        Page::Counter(view) => Serde(view).into(),
-        Page::CashUp(view) => Serde(view).into(),
-        Page::RoomList(view) => Serde(view).into(),
-        Page::Room(view) => Serde(view).into(),
-        Page::Settings(view) => Serde(view).into(),
-        Page::Branding(view) => Serde(view).into(),
-        Page::SignIn(view) => Serde(view).into(),
-        Page::ShowtimeList(view) => Serde(view).into(),
-        Page::Console(view) => Serde(view).into(),
-        Page::OrderList(view) => Serde(view).into(),
-        Page::OrganiserOrder(view) => Serde(view).into(),
-        Page::RefundConfirmation(view) => Serde(view).into(),
-        Page::SalesReport(view) => Serde(view).into(),
-        Page::GuestList(view) => Serde(view).into(),
-        Page::BlockedSeats(view) => Serde(view).into(),
-        Page::SaleSettings(view) => Serde(view).into(),
-        Page::Problem(view) => Serde(view).into(),
-        Page::Cluster(view) => Serde(view).into(),
-        Page::ApiReference(view) => Serde(view).into(),
-        Page::Canceled(view) => Serde(view).into(),
-        Page::ChangeShowtime(view) => Serde(view).into(),
-        Page::EventDetails(view) => Serde(view).into(),
-        Page::Planner(view) => Serde(view).into(),
-        Page::Sandbox(view) => Serde(view).into(),
-        Page::PaymentReturn(view) => Serde(view).into(),
-        Page::Finance(view) => Serde(view).into(),
-        Page::Statement(view) => Serde(view).into(),
-        Page::Payout(view) => Serde(view).into(),
-        Page::Notifications(view) => Serde(view).into(),
-        Page::Identity(view) => Serde(view).into(),
-    }
-}
-
-/// The delay and URL of a page's automatic refresh when scripts are disabled.
-fn auto_refresh(page: &Page, frame: &Frame, path: &str) -> Option<Value> {
-    let (seconds, path) = match page {
-        Page::Problem(Problem::PaymentUnknown { order_href, retry_after }) => (Some(*retry_after), order_href.as_str()),
-        Page::Problem(Problem::TooMany { retry_after } | Problem::Unavailable { retry_after }) => {
-            (Some(*retry_after), path)
-        }
-        Page::Queue(line) => match line.stand {
-            QueueViewState::Lost { retry_after, .. } => (Some(retry_after), path),
-            _ => (frame.renew_after, path),
-        },
-        _ => (frame.renew_after, path),
+        here: format!("{path}{}", if path.contains('?') { '&' } else { '?' }),
+        again: (!frame.still).then_some(path),
+        renew: refresh.map(|it| Renewal { seconds: it.seconds.max(1), path: it.path.unwrap_or(path) }),
     };
-    seconds.map(|seconds| context! { seconds => seconds.max(1), path })
+    let view = match view.derived_list(path) {
+        Some(list) => context! { list, ..view.to_value() },
+        None => view.to_value(),
+    };
+    context! { view, frame => Serde(&frame) }
 }
 
-fn quantity(items: &[HoldItem]) -> u32 {
-    let each = items.iter().map(|item| match item {
-        HoldItem::Seat { .. } => 1,
-        HoldItem::Places { quantity, .. } => *quantity,
-    });
-    each.fold(0, u32::saturating_add)
+/// The number of seats and standing places in a hold.
+fn place_count(hold: &Value) -> Result<i64, Error> {
+    if hold.is_none() {
+        return Ok(0);
+    }
+    hold.get_attr("items")?.try_iter()?.map(|item| Ok(item.get_attr("quantity")?.as_i64().unwrap_or(1))).sum()
 }
 
 fn environment(language: Language) -> Result<Environment<'static>, RenderError> {
@@ -342,7 +164,12 @@ fn add_globals(pages: &mut Environment<'static>, texts: &Texts) {
 
 /// The id of a message, or of its variant for rooms if the page is about a room.
 fn message_id<'a>(state: &State<'_, '_>, texts: &'a Texts, id: &'a str) -> &'a str {
-    texts.room_variant(id).filter(|_| state.lookup("in_room").is_some_and(|value| value.is_true())).unwrap_or(id)
+    let is_in_room =
+        || state.lookup("frame").and_then(|frame| frame.get_attr("room").ok()).is_some_and(|room| room.is_true());
+    match texts.room_variant(id) {
+        Some(variant) if is_in_room() => variant,
+        _ => id,
+    }
 }
 
 /// Registers the template functions. Templates get messages only through `t`, so that a test can track which are used.
@@ -394,7 +221,7 @@ fn add_functions(pages: &mut Environment<'static>, texts: &Arc<Texts>) {
 
     // Whether the member viewing an organiser page has this scope.
     pages.add_function("may", |state: &State<'_, '_>, scope: &str| -> Result<bool, Error> {
-        let member = state.lookup("details").unwrap_or_default().get_attr("member")?;
+        let member = state.lookup("frame").unwrap_or_default().get_attr("member")?;
         Ok(member.is_none() || member.get_attr("scopes")?.try_iter()?.any(|own| own.as_str() == Some(scope)))
     });
 
@@ -443,6 +270,7 @@ fn add_functions(pages: &mut Environment<'static>, texts: &Arc<Texts>) {
     pages.add_function("wait", move |seconds: u64| times::format_wait(seconds, &words));
     let words = with(texts);
     pages.add_function("span", move |seconds: u64| times::format_duration(seconds, &words));
+    pages.add_function("place_count", place_count);
     pages.add_function("digits", times::format_countdown);
     pages.add_function("countdown", countdown);
 

@@ -3,23 +3,20 @@
 mod escaping;
 
 use crate::{
-    Frame, Language, Page,
+    Frame, Language, render_page,
     samples::{self, Sample},
     texts::{Texts, used},
-    views::{
-        Awaited, ClusterIssue, ClusterRefusal, CounterPage, EventPage, OrderHistoryEvent, OrderState, PlanStep,
-        QueueViewState, Randomness, Seats, SoldBy, Undo, WaitlistPage,
-    },
+    views::{QueuePage, QueueViewState, Seats},
 };
 use std::{io::Write, time::Instant};
 
 fn page(sample: &Sample) -> String {
-    sample.page.render(&sample.frame, &sample.details).expect("a page").replace("&#x2f;", "/")
+    render_page(&*sample.page, &sample.frame).expect("a page").replace("&#x2f;", "/")
 }
 
 /// Unescapes slashes, to keep URLs in assertions readable.
-fn html(page: &Page, frame: &Frame) -> String {
-    page.render(frame, &Default::default()).expect("a page").replace("&#x2f;", "/")
+fn html(page: &QueuePage, frame: &Frame) -> String {
+    render_page(page, frame).expect("a page").replace("&#x2f;", "/")
 }
 
 /// The text between two delimiters.
@@ -31,7 +28,7 @@ fn between<'a>(page: &'a str, from: &str, to: &str) -> &'a str {
 fn waiting(language: Language, state: QueueViewState) -> String {
     let mut frame = Frame::new(language, "/showtimes/showtime_13", "key-1");
     frame.renew_after = Some(5);
-    html(&Page::Queue(samples::queue_page(state)), &frame)
+    html(&samples::queue_page(state), &frame)
 }
 
 #[test]
@@ -111,7 +108,7 @@ fn seat_map_tells_scripts_the_decimals_of_its_currency() {
     let mut sample =
         samples::all(Language::English).into_iter().find(|sample| sample.name == "seats").expect("a sample");
     for (currency, unit) in [("EUR", 100), ("JPY", 1), ("KWD", 1_000)] {
-        let Page::Seats(seats) = &mut sample.page else { panic!("not a seat page") };
+        let seats = sample.view::<Seats>();
         seats.prices.iter_mut().flat_map(|group| &mut group.price).for_each(|it| it.currency = currency.to_owned());
         assert!(page(&sample).contains(&format!(r#"data-currency="{currency}" data-unit="{unit}""#)), "{currency}");
     }
@@ -120,7 +117,7 @@ fn seat_map_tells_scripts_the_decimals_of_its_currency() {
 #[test]
 fn seat_map_links_to_standing_tickets() {
     let pages = samples::all(Language::English).into_iter().filter(|sample| {
-        matches!(&sample.page, Page::Seats(seats) if seats.open.is_some() && !seats.areas.is_empty() && seats.max_seats > 0)
+        sample.get().is_some_and(|seats: &Seats| seats.open.is_some() && !seats.areas.is_empty() && seats.max_seats > 0)
     });
     let pages: Vec<String> = pages.map(|sample| page(&sample)).collect();
     assert!(!pages.is_empty());
@@ -165,7 +162,7 @@ fn draw_page_shows_entry_closing_date() {
 fn queue_page_auto_refreshes_without_scripts_unless_disabled() {
     let mut frame = Frame::new(Language::English, "/showtimes/showtime_13?lang=en", "key-1");
     frame.renew_after = Some(5);
-    let view = Page::Queue(samples::queue_page(samples::waiting()));
+    let view = samples::queue_page(samples::waiting());
     let moving = html(&view, &frame);
     assert!(moving.contains(
         r#"<noscript><meta http-equiv="refresh" content="5;url=/showtimes/showtime_13?lang=en"></noscript>"#
@@ -205,7 +202,7 @@ fn page_path_cannot_link_to_another_host() {
     for path in ["//evil.example/", "/\\evil.example", "https://evil.example", "javascript:alert(1)", ""] {
         let mut frame = Frame::new(Language::English, path, "key-1");
         frame.renew_after = Some(5);
-        let page = html(&Page::Queue(samples::queue_page(samples::waiting())), &frame);
+        let page = html(&samples::queue_page(samples::waiting()), &frame);
         assert!(page.contains(r#"content="5;url=/""#) && page.contains(r#"href="/?lang=de""#), "{path}");
         assert!(!page.contains("evil") && !page.contains("javascript:"), "{path}");
     }

@@ -6,10 +6,11 @@
 use crate::common::shared_body::SharedBody;
 use lru::LruCache;
 use parking_lot::Mutex;
+use std::any::Any;
 use std::num::NonZeroUsize;
 use std::sync::Arc;
-use vestibule_web::views::PageDetails;
-use vestibule_web::{Frame, Page, RenderError};
+use vestibule_web::views::QueuePage;
+use vestibule_web::{Frame, PageView, RenderError, render_page};
 
 /// How many pages are kept.
 const PAGES_MAX: NonZeroUsize = NonZeroUsize::new(256).expect("the constant is not zero");
@@ -28,9 +29,8 @@ pub(crate) struct PageCache {
 type Name = (String, &'static str, Option<u8>);
 
 struct CachedPage {
-    page: Page,
+    view: Box<dyn PageView>,
     frame: Frame,
-    details: PageDetails,
     text: Text,
 }
 
@@ -66,34 +66,29 @@ impl PageCache {
         }
     }
 
-    /// Renders a page, unless that was done before. This may leave placeholders in `details`.
-    pub(crate) fn render(
-        &self,
-        page: &Page,
-        mut frame: Frame,
-        details: &mut PageDetails,
-    ) -> Result<PageBody, RenderError> {
-        let is_shared = match page {
+    /// Renders a page, unless that was done before.
+    pub(crate) fn render(&self, mut view: Box<dyn PageView>, mut frame: Frame) -> Result<PageBody, RenderError> {
+        let is_shared = match as_queue(&*view) {
             // Other pages show what their query string asks for. A queue page only repeats it in its links.
-            Page::Queue(_) => query_of(&frame).is_none_or(is_form_encoded),
-            Page::Home(_) | Page::Event(_) | Page::Canceled(_) => query_of(&frame).is_none(),
-            _ => false,
+            Some(queue) => queue.waitlist_position.is_none() && query_of(&frame).is_none_or(is_form_encoded),
+            None => view.is_public() && query_of(&frame).is_none(),
         };
-        if !is_shared || has_personal_notice(details) {
-            return page.render(&frame, details).map(PageBody::Private);
+        if !is_shared || has_personal_notice(&frame) {
+            return render_page(&*view, &frame).map(PageBody::Private);
         }
-        let Page::Queue(queue) = page else { return self.render_shared(page, frame, details, None, Vec::new()) };
+        let Some(queue) = (&mut *view as &mut dyn Any).downcast_mut::<QueuePage>() else {
+            return self.render_shared(view, frame, None, Vec::new());
+        };
         // This makes every test that opens a queue page a test of the placeholders.
-        let expected = cfg!(debug_assertions).then(|| page.render(&frame, details)).transpose()?;
+        let expected = cfg!(debug_assertions).then(|| render_page(queue, &frame)).transpose()?;
         let body = if queue.ticket.is_some() {
-            let values = queue.personal_values(&frame, &details.queue)?;
-            let mut shared = queue.clone();
-            match shared.anonymise(&mut frame, &mut details.queue, self.secret) {
-                None => return page.render(&frame, details).map(PageBody::Private),
-                variant => self.render_shared(&Page::Queue(shared), frame, details, variant, values)?,
+            let values = queue.personal_values(&frame)?;
+            match queue.anonymise(&mut frame, self.secret) {
+                None => return render_page(queue, &frame).map(PageBody::Private),
+                variant => self.render_shared(view, frame, variant, values)?,
             }
         } else {
-            self.render_shared(page, frame, details, None, Vec::new())?
+            self.render_shared(view, frame, None, Vec::new())?
         };
         debug_assert!(expected.is_some_and(|text| text.as_bytes() == body.bytes()), "the cached page differs");
         Ok(body)
@@ -109,9 +104,8 @@ impl PageCache {
 
     fn render_shared(
         &self,
-        page: &Page,
+        view: Box<dyn PageView>,
         mut frame: Frame,
-        details: &PageDetails,
         variant: Option<u8>,
         mut values: Vec<String>,
     ) -> Result<PageBody, RenderError> {
@@ -120,26 +114,23 @@ impl PageCache {
         let name = (frame.path.clone(), frame.language.code(), variant);
         let known = self.pages.lock().get(&name).cloned();
         if let Some(known) = known
-            && known.page == *page
+            && known.view.equals(&*view)
             && known.frame == frame
-            && known.details.is_same_for_buyers(details)
         {
             return Ok(known.text.fill(&values));
         }
-        let mut placeholders = match (page, variant) {
-            (Page::Queue(queue), Some(_)) => queue.personal_values(&frame, &details.queue)?,
+        let mut placeholders = match (as_queue(&*view), variant) {
+            (Some(queue), Some(_)) => queue.personal_values(&frame)?,
             _ => Vec::new(),
         };
         placeholders.push(self.placeholder.clone());
         placeholders.push(self.query_placeholder.clone());
-        let html = page.render(&frame, details)?;
+        let html = render_page(&*view, &frame)?;
         let len = html.len() + frame.path.len();
         let text = Text::split(html, &placeholders);
         let rendered = text.fill(&values);
         if len <= LEN_MAX {
-            self.pages
-                .lock()
-                .put(name, Arc::new(CachedPage { page: page.clone(), frame, details: details.clone(), text }));
+            self.pages.lock().put(name, Arc::new(CachedPage { view, frame, text }));
         }
         Ok(rendered)
     }
@@ -180,6 +171,10 @@ impl Text {
     }
 }
 
+fn as_queue(view: &dyn PageView) -> Option<&QueuePage> {
+    (view as &dyn Any).downcast_ref()
+}
+
 fn query_of(frame: &Frame) -> Option<&str> {
     frame.path.split_once('?').map(|(_, query)| query)
 }
@@ -189,11 +184,10 @@ fn is_form_encoded(query: &str) -> bool {
     query.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"*-._+%=&".contains(&byte))
 }
 
-/// Whether the page mentions the visitor's orders, waitlist entry or other queues.
-fn has_personal_notice(details: &PageDetails) -> bool {
-    details.pay.bought.is_some()
-        || details.pay.unpaid.is_some()
-        || details.waitlist.position.is_some()
-        || details.queue.has_more_queues
-        || details.queue.turns.as_ref().is_some_and(|turns| !turns.is_empty())
+/// Whether the page mentions the visitor's orders or other queues.
+fn has_personal_notice(frame: &Frame) -> bool {
+    frame.bought.is_some()
+        || frame.unpaid.is_some()
+        || frame.has_more_queues
+        || frame.turns.as_ref().is_some_and(|turns| !turns.is_empty())
 }

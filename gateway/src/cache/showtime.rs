@@ -38,7 +38,7 @@ use vestibule_engine::{
     Currency, Event, EventId, EventRecord, GroupId, Money, OrganisationId, PublicStatus, QueueState, RoomId,
     SaleStatus, SeatsView, Sequence, ShowtimeId, ShowtimeRecord, ShowtimeView, Timestamp, TourListing, VenueId,
 };
-use vestibule_web::views::SerialisedView;
+use vestibule_web::views::{Preserialised, TourView};
 
 /// Stale-while-revalidate: during a refresh, the old status is served for up to this multiple of its TTL.
 const STALE_FACTOR: u32 = 4;
@@ -139,7 +139,7 @@ pub(crate) struct Status {
     fetched_at: Instant,
     stale_age: Option<Duration>,
     /// The pages' view of the tour, which the first of them builds.
-    pub(crate) tour_view: Arc<OnceLock<Option<SerialisedView>>>,
+    pub(crate) tour_view: Arc<OnceLock<Option<Preserialised<TourView>>>>,
 }
 
 impl Status {

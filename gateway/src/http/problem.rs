@@ -90,6 +90,11 @@ impl Problem {
         self.0.members.get(name)
     }
 
+    /// The input field that the problem is about, as the API names it.
+    pub(crate) fn field(&self) -> Option<&str> {
+        self.member("field")?.as_str()
+    }
+
     /// The `Retry-After` value, if a retry can help.
     pub(crate) fn retry_after_secs(&self) -> Option<u32> {
         self.0.retry_after_secs

@@ -18,13 +18,13 @@ use utoipa::openapi::schema::{
 use utoipa::openapi::{Content, OpenApi, RefOr, Required};
 use vestibule_api::Code;
 use vestibule_api::openapi::{COMMON, GENERAL, RULES, description, is_nullable, name_of};
-use vestibule_web::views::{ApiAnswer, ApiCall, ApiGroup, ApiMember, ApiPage, ApiProblem, ApiRule, PageDetails};
-use vestibule_web::{Frame, Language, Page};
+use vestibule_web::views::{ApiAnswer, ApiCall, ApiGroup, ApiMember, ApiPage, ApiProblem, ApiRule};
+use vestibule_web::{Frame, Language, render_page};
 
 /// The page is the same for everybody.
 static PAGE: LazyLock<Result<SharedBody, String>> = LazyLock::new(|| {
     let frame = Frame::new(Language::English, "/api/docs", "");
-    let html = Page::ApiReference(page(&DOCUMENT)).render(&frame, &PageDetails::default());
+    let html = render_page(&page(&DOCUMENT), &frame);
     html.map(SharedBody::new).map_err(|error| error.to_string())
 });
 

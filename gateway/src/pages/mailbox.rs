@@ -15,8 +15,7 @@ use http::request::Parts;
 use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_notifications::{Email, Mailbox};
-use vestibule_web::Page;
-use vestibule_web::views::{MailRow, NotificationsPage};
+use vestibule_web::views::{MailRow, MailboxPage};
 
 /// Extracts the mailbox only if the request names a loopback host and has no proxy headers.
 pub(super) struct LocalMailbox(Arc<Mailbox>);
@@ -77,6 +76,6 @@ async fn render_page(mailbox: &Mailbox, visit: Visit, open: Option<(String, Arc<
         at: moment(letter.written_at, None),
     };
     let open = open.map(|open| (row(&open), open.1.text.clone(), open.1.attachment_names()));
-    let page = NotificationsPage::Mailbox { mails: mailbox.all().iter().map(row).collect(), open };
-    visit.render(StatusCode::OK, &Page::Notifications(page), FrameSettings::default()).await
+    let page = MailboxPage { mails: mailbox.all().iter().map(row).collect(), open };
+    visit.render(StatusCode::OK, page, FrameSettings::default()).await
 }

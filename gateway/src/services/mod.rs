@@ -103,7 +103,6 @@ pub(crate) use organisations::api_keys::ApiKeyParams;
 pub(crate) use organisations::team::{Membership, VerifiedInvitation};
 pub(crate) use passes::access::PassAccess;
 pub(crate) use passes::returns::{ReturnQuote, ReturnTermsChange, parse_pass_ids};
-pub(crate) use passes::terms::LateMailing;
 pub(crate) use payments::card_payments::CardPaymentResult;
 pub(crate) use payments::hosted_payments::{HostedPayment, PROVIDER_WEBHOOK_PATH, PaymentStage, return_path};
 pub(crate) use payments::provider_comparison::compare_with_providers;
@@ -150,7 +149,7 @@ pub(crate) use payments::outflows::{
     COUNTER_LIMIT_FIELD, REDUCTION_LIMIT_FIELD, handed_over, rounded_for_cash, rounded_for_cash_after,
 };
 pub(crate) use queue::access_codes::{NewCodes, check_shared_code};
-pub(crate) use queue::code_list::{CodeList, CodeListError, ListedCode, parse_code_list};
+pub(crate) use queue::code_list::{CodeList, CodeListError, parse_code_list};
 pub(crate) use queue::entry_gate::invitation_code_ids;
 pub(crate) use sales::batches::Completion;
 pub(crate) use sales::differences::{Fact, Facts};

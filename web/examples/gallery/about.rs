@@ -1,92 +1,111 @@
 //! Sample pages for event information, rescheduled and cancelled showtimes, and ticket links.
 
-use super::details::{add_variant, copy_sample};
+use super::sample::{add_variant, copy_sample};
 use super::{DAY, SATURDAY, Sample, euros, moment, show};
-use vestibule_web::Page;
-use vestibule_web::views::{About, Change, ChangeShow, DescribeShow, Forms, Picture, Repayment, Seller, ShowtimeState};
+use vestibule_web::views::{
+    CanceledPage, Change, ChangeShow, Checkout, DescribeShow, EventPage, Facts, Forms, Home, MyTickets, Notice, Order,
+    OrderState, PendingChange, Picture, Repayment, Seller, Show, ShowtimeState, VenueAccess,
+};
 
-fn fill_about(about: &mut About) {
-    let mut seller = Seller::default();
-    "Theatre Royal".clone_into(&mut seller.name);
-    seller.email = Some("tickets@example.org".to_owned());
-    seller.phone = Some("+353 21 000 0000".to_owned());
-    seller.returns = Some("We take tickets back until a week before the show.".to_owned());
+fn seller() -> Option<Seller> {
     let link = |what| (what, format!("https://theatre.example/{what}"));
-    seller.links = ["terms", "imprint", "privacy", "accessibility"].map(link).into();
-    about.seller = Some(seller);
+    Some(Seller {
+        name: "Theatre Royal".to_owned(),
+        email: Some("tickets@example.org".to_owned()),
+        phone: Some("+353 21 000 0000".to_owned()),
+        returns: Some("We take tickets back until a week before the show.".to_owned()),
+        links: ["terms", "imprint", "privacy", "accessibility"].map(link).into(),
+        consent: None,
+    })
+}
+
+fn picture() -> Option<Picture> {
     let path = format!("{}/icon.svg", vestibule_web::assets_url());
-    let picture =
-        Picture { small: path.clone(), large: path.clone(), url: path, text: "A ship in a storm.".to_owned() };
-    about.pictures = show().event.into_iter().chain(["event_1".to_owned()]).map(|id| (id, picture.clone())).collect();
-    about.facts.length = Some(165);
-    about.facts.interval = Some(20);
-    about.facts.doors = Some(45);
-    about.facts.age = Some(12);
-    about.way.address = Some("1 Example Quay".to_owned());
-    about.way.access = Some("A lift serves all floors.".to_owned());
-    about.way.map = Some("https://map.example/".to_owned());
-    about.url = Some("https://tickets.example/".to_owned());
+    Some(Picture { small: path.clone(), large: path.clone(), url: path, text: "A ship in a storm.".to_owned() })
 }
 
-fn canceled(showtime: &str) -> (String, Change) {
-    (showtime.to_owned(), Change { moved_from: None, reason: "A storm is coming.".to_owned() })
+fn directions() -> VenueAccess {
+    VenueAccess {
+        address: Some("1 Example Quay".to_owned()),
+        access: Some("A lift serves all floors.".to_owned()),
+        map: Some("https://map.example/".to_owned()),
+    }
 }
 
-fn moved(showtime: &str) -> (String, Change) {
-    (
-        showtime.to_owned(),
-        Change { moved_from: Some(moment(SATURDAY - 7 * DAY)), reason: "The singer is ill.".to_owned() },
-    )
+fn canceled() -> Option<Change> {
+    Some(Change { moved_from: None, reason: "A storm is coming.".to_owned() })
+}
+
+fn moved() -> Option<Change> {
+    Some(Change { moved_from: Some(moment(SATURDAY - 7 * DAY)), reason: "The singer is ill.".to_owned() })
 }
 
 pub(super) fn add_all(samples: &mut Vec<Sample>) {
-    let id = &show().showtime;
-    let about = &mut add_variant(samples, "home", "pictures").about;
-    fill_about(about);
-    about.sold_out = vec!["event_2".to_owned()];
-    about.canceled = vec!["event_4".to_owned()];
-    let card = about.cards.entry("event_1".to_owned()).or_default();
-    card.performers = vec!["The Harbour Players".to_owned()];
-    card.venue = Some("Main stage".to_owned());
-    card.is_upcoming = true;
-    let about = &mut add_variant(samples, "event", "told").about;
-    fill_about(about);
-    about.changes.extend([canceled("showtime_0"), moved("showtime_1")]);
-    if let Page::Event(event) = &mut copy_sample(samples, "event-one", "event-sold-out").page {
-        event.showtimes[0].state = ShowtimeState::SoldOut;
-    }
-    if let Page::Event(event) = &mut copy_sample(samples, "event-one", "event-few-left").page {
-        event.showtimes[0].state = ShowtimeState::Open;
-        event.showtimes[0].left = Some(12);
-    }
+    add_catalogue_pages(samples);
+    add_ticket_pages(samples);
+    add_organiser_pages(samples);
+}
 
-    let details = add_variant(samples, "order-tickets", "linked");
-    fill_about(&mut details.about);
+fn add_catalogue_pages(samples: &mut Vec<Sample>) {
+    let sample = add_variant(samples, "home", "pictures");
+    sample.frame.seller = seller();
+    let cards = &mut sample.view::<Home>().events;
+    cards[0].picture = picture();
+    cards[0].performers = vec!["The Harbour Players".to_owned()];
+    cards[0].venue = Some("Main stage".to_owned());
+    cards[0].is_upcoming = true;
+    cards[1].is_sold_out = true;
+    cards[3].is_canceled = true;
+
+    let sample = add_variant(samples, "event", "told");
+    sample.frame.seller = seller();
+    let event = sample.view::<EventPage>();
+    event.picture = picture();
+    event.facts = Facts { length: Some(165), interval: Some(20), doors: Some(45), age: Some(12) };
+    event.directions = directions();
+    event.url = Some("https://tickets.example/".to_owned());
+    event.showtimes[0].show.change = canceled();
+    event.showtimes[1].show.change = moved();
+    copy_sample(samples, "event-one", "event-sold-out").view::<EventPage>().showtimes[0].state = ShowtimeState::SoldOut;
+    let row = &mut copy_sample(samples, "event-one", "event-few-left").view::<EventPage>().showtimes[0];
+    row.state = ShowtimeState::Open;
+    row.left = Some(12);
+}
+
+fn add_ticket_pages(samples: &mut Vec<Sample>) {
+    let sample = add_variant(samples, "order-tickets", "linked");
+    sample.frame.seller = seller();
+    let order = sample.view::<Order>();
     let code = "0070-0001-7Q2M-X9AB-CDEF";
-    details.ticket.link = Some((format!("https://tickets.example/t/{code}"), code.to_owned()));
-    details.ticket.number = "8-0001".to_owned();
-    details.ticket.marks = vec![Some("wheelchair"), Some("companion")];
-    details.ticket.doors_at = Some(moment(SATURDAY - 45 * 60_000));
-    add_variant(samples, "order-tickets-linked", "renewed").ticket.renewed = true;
-    let ticket = &mut add_variant(samples, "order-tickets-linked", "gift").ticket;
-    ticket.gift = true;
-    add_variant(samples, "order-tickets-linked", "by-link").ticket.by_link = true;
-    add_variant(samples, "order-tickets-linked", "moved").about.changes.extend([moved(id)]);
-    add_variant(samples, "order-refunding", "called-off").about.changes.extend([canceled(id)]);
-    add_variant(samples, "order-canceled", "called-off").about.changes.extend([canceled(id)]);
-    add_variant(samples, "tickets", "called-off").about.changes.extend([canceled(id)]);
-    let details = add_variant(samples, "tickets", "moved");
-    details.about.changes.extend([moved(id)]);
-    details.ticket.returned.insert("order_8F3K22".to_owned(), euros(95));
-    add_variant(samples, "tickets-none", "wrong").ticket.wrong_code = Some((code.to_owned(), false));
-    add_variant(samples, "tickets-none", "replaced").ticket.wrong_code = Some((code.to_owned(), true));
-    let sample = copy_sample(samples, "order-canceled-called-off", "called-off");
-    sample.page = Page::Canceled(show());
-    add_variant(samples, "checkout", "moved").about.changes.extend([moved(id)]);
-    let sample = copy_sample(samples, "checkout-moved", "just-now");
-    sample.frame.notice = Some(vestibule_web::views::Notice::HoldChanged);
-    sample.details.about.is_just_moved = true;
-    add_organiser_pages(samples, id);
+    order.show.thumbnail = picture().map(|it| it.small);
+    order.directions = directions();
+    order.link = Some((format!("https://tickets.example/t/{code}"), code.to_owned()));
+    order.number = "8-0001".to_owned();
+    order.doors_at = Some(moment(SATURDAY - 45 * 60_000));
+    if let OrderState::Paid { passes } = &mut order.state {
+        passes[0].mark = Some("wheelchair");
+        passes[1].mark = Some("companion");
+    }
+    add_variant(samples, "order-tickets-linked", "renewed").view::<Order>().renewed = true;
+    add_variant(samples, "order-tickets-linked", "gift").view::<Order>().gift = true;
+    add_variant(samples, "order-tickets-linked", "by-link").view::<Order>().by_link = true;
+    add_variant(samples, "order-tickets-linked", "moved").view::<Order>().show.change = moved();
+    add_variant(samples, "order-refunding", "called-off").view::<Order>().show.change = canceled();
+    add_variant(samples, "order-canceled", "called-off").view::<Order>().show.change = canceled();
+    let tickets = add_variant(samples, "tickets", "called-off").view::<MyTickets>();
+    tickets.orders.iter_mut().for_each(|order| order.show.change = canceled());
+    let tickets = add_variant(samples, "tickets", "moved").view::<MyTickets>();
+    tickets.orders.iter_mut().for_each(|order| order.show.change = moved());
+    tickets.orders[0].returned = Some(euros(95));
+    add_variant(samples, "tickets-none", "wrong").view::<MyTickets>().wrong_code = Some((code.to_owned(), false));
+    add_variant(samples, "tickets-none", "replaced").view::<MyTickets>().wrong_code = Some((code.to_owned(), true));
+
+    copy_sample(samples, "order-canceled-called-off", "called-off").page =
+        Box::new(CanceledPage { show: Show { change: canceled(), ..show() } });
+    add_variant(samples, "checkout", "moved").view::<Checkout>().show.change = moved();
+    let frame = &mut copy_sample(samples, "checkout-moved", "just-now").frame;
+    frame.notice = Some(Notice::HoldChanged);
+    frame.is_just_moved = true;
 }
 
 fn forms(values: &[(&str, &str)], wrong: &[(&str, &'static str)], done: Option<&str>) -> Forms {
@@ -98,13 +117,13 @@ fn forms(values: &[(&str, &str)], wrong: &[(&str, &'static str)], done: Option<&
     forms
 }
 
-fn add_organiser_pages(samples: &mut Vec<Sample>, id: &str) {
+fn add_organiser_pages(samples: &mut Vec<Sample>) {
     let change = |[waiting, under_way, failed, refunded]: [u64; 4], wrong: &[_], done| {
         let failures = (0..failed).map(|at| (format!("order_{at}"), format!("8-000{at}"), euros(95))).collect();
         let returned = euros(95 * refunded as i64);
         let outstanding = euros(95 * (waiting + under_way + failed) as i64);
         let by_hand = under_way == 1;
-        Page::ChangeShowtime(ChangeShow {
+        Box::new(ChangeShow {
             show: show(),
             sale_ends_at: Some(moment(SATURDAY)),
             forms: forms(
@@ -120,6 +139,10 @@ fn add_organiser_pages(samples: &mut Vec<Sample>, id: &str) {
             categories: vec!["Stalls".to_owned(), "Balcony".to_owned()],
             currency: "EUR".to_owned(),
             repayment: Repayment { waiting, under_way, failed, refunded, returned, outstanding, failures, by_hand },
+            pending: PendingChange::default(),
+            unreachable: Vec::new(),
+            payouts: Vec::new(),
+            dearer_types: Vec::new(),
         })
     };
     let selling = [63, 0, 0, 0];
@@ -135,20 +158,22 @@ fn add_organiser_pages(samples: &mut Vec<Sample>, id: &str) {
         let sample = copy_sample(samples, "event-bare", &format!("office-{name}"));
         sample.page = change(counts, &[], None);
         sample.frame.renew_after = (name == "repaying").then_some(5);
-        sample.details.about.changes.extend([canceled(id)]);
+        sample.view::<ChangeShow>().show.change = canceled();
     }
 
     let describe = |wrong: &[_], done| {
         let values = [("title", "The Tempest"), ("category", "Theatre"), ("venueId", "venue_1")];
-        Page::EventDetails(DescribeShow {
+        Box::new(DescribeShow {
             show: show(),
             forms: forms(&values, wrong, done),
             zones: vec!["Europe/Dublin".to_owned()],
+            picture: None,
         })
     };
     let sample = copy_sample(samples, "event-bare", "office-about-show");
     sample.page = describe(&[], Some("show"));
-    fill_about(&mut sample.details.about);
+    sample.frame.seller = seller();
+    sample.view::<DescribeShow>().picture = picture();
     for why in ["no-picture", "large", "small", "quota"] {
         let wrong = [("picture", why), ("ageMin", "number"), ("pictureText", "text")];
         copy_sample(samples, "event-bare", &format!("office-about-{why}")).page = describe(&wrong, None);

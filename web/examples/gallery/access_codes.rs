@@ -1,26 +1,11 @@
 //! Samples of the pages about access codes.
 
-use super::details::copy_sample;
+use super::sample::{copy_sample, find_name, form_state};
 use super::{Sample, show};
-use serde::Serialize;
-use serde_json::{Value, json};
-use vestibule_web::views::Topic;
-use vestibule_web::{Page, PageView};
-
-#[derive(Serialize)]
-struct AccessCodes(Value);
-
-impl PageView for AccessCodes {
-    const TEMPLATE: &'static str = "identity/access-codes.html";
-}
-
-fn name_of(samples: &[Sample], is_wanted: fn(&Topic) -> bool) -> String {
-    let found = samples.iter().find(|it| matches!(&it.page, Page::Identity(page) if is_wanted(&page.topic)));
-    found.expect("a sample of the topic").name.clone()
-}
+use vestibule_web::views::{AccessCodesPage, CodeUse, IdentityPage, OrderLink, Topic};
 
 pub(super) fn add_all(samples: &mut Vec<Sample>) {
-    let gate = name_of(samples, |it| matches!(it, Topic::Gate { .. }));
+    let gate = find_name(samples, |it: &IdentityPage| matches!(it.topic, Topic::Gate { .. }));
     let cases = [
         ("unknown", None, "revoked"),
         ("unused", None, "released"),
@@ -30,15 +15,22 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         ("shared", None, "saved"),
     ];
     for (number, (state, position, done)) in cases.into_iter().enumerate() {
-        let orders = json!([{"id": "order_8F3K22", "number": "1-0042"}]);
-        let found = json!({"state": state, "has_place": true, "position": position, "has_hold": true, "is_on_waitlist": true, "orders": orders});
-        let wrong =
-            if number == 0 { json!({"sharedCode": "shared-code", "maxOrders": "shared-orders"}) } else { json!({}) };
-        let forms = json!({"values": {"code": "7Q2M-X9AB-CDEF", "sharedCode": "NEWSLETTER"}, "saved": {}, "wrong": wrong, "done": done});
-        let view = json!({"show": show(), "path": "/access-codes", "forms": forms, "needs_code": number > 0, "found": found, "shared_orders": number});
-        copy_sample(samples, &gate, &format!("codes-{number}")).page = Page::from_view(&AccessCodes(view));
+        let orders = vec![OrderLink { id: "order_8F3K22".to_owned(), number: "1-0042".to_owned() }];
+        let found = Some(CodeUse { state, has_place: true, position, has_hold: true, is_on_waitlist: true, orders });
+        let wrong: &[_] =
+            if number == 0 { &[("sharedCode", "shared-code"), ("maxOrders", "shared-orders")] } else { &[] };
+        let forms = form_state(&[("code", "7Q2M-X9AB-CDEF"), ("sharedCode", "NEWSLETTER")], wrong, Some(done));
+        let view = AccessCodesPage {
+            show: show(),
+            path: "/access-codes".to_owned(),
+            forms,
+            needs_code: number > 0,
+            found,
+            shared_orders: number as u32,
+        };
+        copy_sample(samples, &gate, &format!("codes-{number}")).page = Box::new(view);
     }
-    let entry = name_of(samples, |it| matches!(it, Topic::Entry { lacks: None, .. }));
+    let entry = find_name(samples, |it: &IdentityPage| matches!(it.topic, Topic::Entry { lacks: None, .. }));
     for (field, error) in [
         ("invitation", "code-in-use"),
         ("invitation", "code-used-up"),
@@ -46,11 +38,9 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         ("page", "needs-work"),
         ("page", "code-dates"),
     ] {
-        if let Page::Identity(page) = &mut copy_sample(samples, &entry, error).page {
-            page.forms.wrong.insert(field.to_owned(), error);
-        }
+        let page = copy_sample(samples, &entry, error).view::<IdentityPage>();
+        page.forms.wrong.insert(field.to_owned(), error);
     }
-    if let Page::Identity(page) = &mut copy_sample(samples, &entry, "accepted").page {
-        page.forms.done = Some("accepted".to_owned());
-    }
+    let page = copy_sample(samples, &entry, "accepted").view::<IdentityPage>();
+    page.forms.done = Some("accepted".to_owned());
 }

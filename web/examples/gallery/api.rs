@@ -1,12 +1,13 @@
 //! Samples of the API reference page.
 
 use super::Change;
+use super::sample::AnyPage;
 use vestibule_web::{
-    Frame, Page,
+    Frame,
     views::{ApiAnswer, ApiCall, ApiGroup, ApiMember, ApiPage, ApiProblem, ApiRule},
 };
 
-pub(super) fn all(add: &mut dyn FnMut(&str, Page, Change<'_>)) {
+pub(super) fn all(add: &mut dyn FnMut(&str, AnyPage, Change<'_>)) {
     let here = |frame: &mut Frame| {
         frame.path = "/api/docs".to_owned();
         frame.house = None;
@@ -55,5 +56,5 @@ pub(super) fn all(add: &mut dyn FnMut(&str, Page, Change<'_>)) {
         }],
         general: vec![problem(503, "overloaded")],
     };
-    add("api", Page::ApiReference(page), &here);
+    add("api", Box::new(page), &here);
 }

@@ -1,98 +1,103 @@
 //! Samples of a ballot, and of the terms that limit resale.
 
-use super::details::copy_sample;
+use super::sample::{copy_sample, form_state};
 use super::{DAY, OPENING, Sample, moment, show};
-use serde::Serialize;
-use serde_json::{Value, json};
-use vestibule_web::views::{OrderState, PlannerFieldError, SerialisedView, Show};
-use vestibule_web::{Page, PageView};
+use vestibule_web::views::{
+    BallotPage, BallotState, BallotStats, Checkout, Console, EventPage, LateMailing, Order, OrderState, PassTerm,
+    PassTermsView, Planner, PlannerFieldError, ResalePage, SaleSchedule, Show,
+};
 
-const STATES: [&str; 11] =
-    ["not-yet", "open", "drawn", "over", "entered", "waiting", "invited", "used", "expired", "not-invited", "left"];
+const STATES: [(&str, BallotState); 11] = [
+    ("not-yet", BallotState::NotYet),
+    ("open", BallotState::Open),
+    ("drawn", BallotState::Drawn),
+    ("over", BallotState::Over),
+    ("entered", BallotState::Entered),
+    ("waiting", BallotState::Waiting),
+    ("invited", BallotState::Invited),
+    ("used", BallotState::Used),
+    ("expired", BallotState::Expired),
+    ("not-invited", BallotState::NotInvited),
+    ("left", BallotState::Left),
+];
 
-#[derive(Serialize)]
-struct Ballot(Value);
-
-impl PageView for Ballot {
-    const TEMPLATE: &'static str = "tour/ballot.html";
-}
-
-#[derive(Serialize)]
-struct Resale(Value);
-
-impl PageView for Resale {
-    const TEMPLATE: &'static str = "organiser/resale.html";
-}
-
-fn strict_terms() -> Value {
-    let terms = json!([{"name": "codes", "hours": 24}, {"name": "names"}, {"name": "transfers-never"}]);
-    json!({"terms": terms, "forbids_transfers": true, "codes_at": moment(OPENING + 59 * DAY)})
+fn strict_terms() -> PassTermsView {
+    let terms =
+        [("codes", Some(24)), ("names", None), ("transfers-never", None)].map(|(name, hours)| PassTerm { name, hours });
+    PassTermsView {
+        terms: terms.into(),
+        varies: false,
+        forbids_transfers: true,
+        codes_at: Some(moment(OPENING + 59 * DAY)),
+    }
 }
 
 fn add_ballots(samples: &mut Vec<Sample>) {
-    for (index, state) in STATES.into_iter().enumerate() {
-        let view = json!({
-            "show": Show { venue: None, ..show() },
-            "round": "/showtimes/showtime_31",
-            "state": state,
-            "entries_open_at": moment(OPENING - 5 * DAY),
-            "draw_at": (state != "not-yet").then(|| moment(OPENING)),
-            "turn_seconds": 172_800,
-            "limit": 4,
-            "entries": 412_806,
-            "invited": 9_120,
-            "has_ended": state.ends_with("over") || state == "not-invited",
-            "is_signed_in": index >= 4,
-            "ticket": (index >= 4).then_some("ticket_13"),
-            "place": (index >= 5).then_some(if state == "waiting" { 14_377 } else { 8_204 }),
-            "claim_by": moment(OPENING + 2 * DAY),
+    let terms = PassTermsView {
+        terms: [PassTerm { name: "transfers-from", hours: Some(72) }].into(),
+        varies: true,
+        ..PassTermsView::default()
+    };
+    for (index, (name, state)) in STATES.into_iter().enumerate() {
+        let view = BallotPage {
+            show: Show { venue: None, ..show() },
+            round: "/showtimes/showtime_31".to_owned(),
+            entries_open_at: Some(moment(OPENING - 5 * DAY)),
+            draw_at: (state != BallotState::NotYet).then(|| moment(OPENING)),
+            turn_seconds: 172_800,
+            limit: Some(4),
+            entries: 412_806,
+            invited: 9_120,
+            has_ended: matches!(state, BallotState::Over | BallotState::NotInvited),
+            is_signed_in: index >= 4,
+            ticket: (index >= 4).then(|| "ticket_13".to_owned()),
+            place: (index >= 5).then_some(if state == BallotState::Waiting { 14_377 } else { 8_204 }),
+            claim_by: Some(moment(OPENING + 2 * DAY)),
+            pass_terms: Some(terms.clone()),
+            state,
+        };
+        copy_sample(samples, "tour-before", &format!("ballot-{name}")).page = Box::new(view);
+    }
+    for (index, row) in
+        copy_sample(samples, "event", "ballot-event").view::<EventPage>().showtimes.iter_mut().enumerate()
+    {
+        row.schedule = Some(SaleSchedule {
+            is_ballot: true,
+            entries_close_at: (index > 0).then(|| moment(OPENING)),
+            ..SaleSchedule::default()
         });
-        let sample = copy_sample(samples, "tour-before", &format!("ballot-{state}"));
-        sample.page = Page::from_view(&Ballot(view));
-        let terms = json!({"terms": [{"name": "transfers-from", "hours": 72}], "varies": true});
-        sample.details.pass_terms = Some(SerialisedView::part(&terms));
     }
-    let event = copy_sample(samples, "event", "ballot-event");
-    if let Page::Event(page) = &event.page {
-        for (index, row) in page.showtimes.iter().enumerate() {
-            let schedule = event.details.run.schedules.entry(row.show.showtime.clone()).or_default();
-            schedule.is_ballot = true;
-            schedule.entries_close_at = (index > 0).then(|| moment(OPENING));
-        }
-    }
-    let figures = json!({"entries": 412_806, "invited": 9_120, "purchases": 6_411, "undeliverable": 38, "unsent": 500});
+    let figures = BallotStats { entries: 412_806, invited: 9_120, purchases: 6_411, undeliverable: 38, unsent: 500 };
     for (base, name) in [("tour-dashboard", "ballot-dashboard"), ("tour-superseded", "ballot-dashboard-ended")] {
-        copy_sample(samples, base, name).details.organiser.console.ballot = Some(SerialisedView::part(&figures));
+        copy_sample(samples, base, name).view::<Console>().ballot = Some(figures.clone());
     }
-    if let Page::Planner(planner) = &mut copy_sample(samples, "tour-review", "ballot-review").page {
-        planner.wrong = [("ballot".to_owned(), PlannerFieldError::Order)].into();
-    }
+    let planner = copy_sample(samples, "tour-review", "ballot-review").view::<Planner>();
+    planner.wrong = [("ballot".to_owned(), PlannerFieldError::Order)].into();
 }
 
 fn add_withheld_tickets(samples: &mut Vec<Sample>) {
     let mut terms = strict_terms();
     for name in ["order-withheld", "order-withheld-undated"] {
         let sample = copy_sample(samples, "order-tickets", name);
-        sample.details.pass_terms = Some(SerialisedView::part(&terms));
-        if let Page::Order(order) = &mut sample.page
-            && let OrderState::Paid { passes } = &mut order.state
-        {
+        sample.view::<Order>().pass_terms = Some(terms.clone());
+        let order = sample.view::<Order>();
+        if let OrderState::Paid { passes } = &mut order.state {
             passes.iter_mut().for_each(|pass| pass.code.clear());
         }
-        terms["codes_at"] = Value::Null;
+        terms.codes_at = None;
     }
-    copy_sample(samples, "checkout", "checkout-resale").details.pass_terms = Some(SerialisedView::part(&terms));
+    copy_sample(samples, "checkout", "checkout-resale").view::<Checkout>().pass_terms = Some(terms);
 }
 
 fn add_resale_settings(samples: &mut Vec<Sample>) {
-    let wrong = json!({"transfers": "resale-stricter", "code-hours": "resale-hours", "names": "resale-names"});
-    let values = json!({"transfers": "from", "transfer-hours": "72", "code-hours": "2"});
-    for (name, wrong, done) in [("resale", json!({}), Some("resale")), ("resale-wrong", wrong, None)] {
-        let forms = json!({"values": values, "saved": {}, "wrong": wrong, "done": done});
-        let late = json!({"emails": 30_000, "per_minute": 600, "hours_min": 3});
-        let view = json!({"show": show(), "forms": forms, "late_mailing": late, "has_other_dates": true});
+    let wrong = [("transfers", "resale-stricter"), ("code-hours", "resale-hours"), ("names", "resale-names")];
+    let values = [("transfers", "from"), ("transfer-hours", "72"), ("code-hours", "2")];
+    for (name, wrong, done) in [("resale", &[][..], Some("resale")), ("resale-wrong", &wrong, None)] {
+        let late_mailing = Some(LateMailing { emails: 30_000, per_minute: 600, hours_min: 3 });
+        let view =
+            ResalePage { show: show(), forms: form_state(&values, wrong, done), late_mailing, has_other_dates: true };
         let sample = copy_sample(samples, "organiser-terms", name);
-        sample.page = Page::from_view(&Resale(view));
+        sample.page = Box::new(view);
         sample.frame.path = sample.frame.path.replace("/sale", "/resale");
     }
 }

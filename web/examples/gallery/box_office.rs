@@ -1,8 +1,9 @@
 //! Sample box office pages.
 
+use super::sample::AnyPage;
 use super::{Change, HOUR, OPENING, euros, hold, moment, show};
 use vestibule_web::{
-    Frame, Page,
+    Frame,
     views::{
         FieldProblem, FormField, FoundOrder, FoundOrders, HoldItem, OrderDone, OrderHistoryEntry, OrderHistoryEvent,
         OrderStatusView, OrganiserOrder, Outcome, RefundQuestion, RefundRow, Search,
@@ -19,40 +20,41 @@ const ORDER_STATUSES: [OrderStatusView; 7] = [
     OrderStatusView::Expired,
 ];
 
-pub(super) fn add_all(add: &mut dyn FnMut(&str, Page, Change<'_>)) {
+pub(super) fn add_all(add: &mut dyn FnMut(&str, AnyPage, Change<'_>)) {
     let of_organisation = |frame: &mut Frame| frame.path = "/organiser/orders".to_owned();
-    add("office-orders", Page::OrderList(orders()), &of_organisation);
+    add("office-orders", Box::new(orders()), &of_organisation);
     let search = Search { showtime: "showtime_13".to_owned(), state: "completed".to_owned(), ..Search::default() };
-    let outcome =
-        |order: &str, problem: Option<&str>| Outcome { order: order.to_owned(), problem: problem.map(str::to_owned) };
+    let outcome = |order: &str, number: &str, problem: Option<&str>| Outcome {
+        order: order.to_owned(),
+        number: number.to_owned(),
+        problem: problem.map(str::to_owned),
+    };
     let outcomes = vec![
-        outcome("order_8F3K22", None),
-        outcome("order_8F3J91", Some("wrong_order_state")),
-        outcome("order_8F3D07", Some("outcome_unknown")),
-        outcome("order_8F3D08", Some("more_than_due")),
+        outcome("order_8F3K22", "1-0047", None),
+        outcome("order_8F3J91", "1-0048", Some("wrong_order_state")),
+        outcome("order_8F3D07", "1-0049", Some("outcome_unknown")),
+        outcome("order_8F3D08", "1-0050", Some("more_than_due")),
     ];
-    add(
-        "office-orders-returned",
-        Page::OrderList(FoundOrders { search, outcomes, next: None, ..orders() }),
-        &of_organisation,
-    );
+    let mut returned = FoundOrders { search, outcomes, next: None, ..orders() };
+    returned.rows[2].number = "1-0047".to_owned();
+    add("office-orders-returned", Box::new(returned), &of_organisation);
     let search = Search { state: "oldCodes".to_owned(), ..Search::default() };
-    add("office-orders-old-codes", Page::OrderList(FoundOrders { search, ..orders() }), &of_organisation);
-    add("office-orders-none", Page::OrderList(FoundOrders { rows: Vec::new(), ..orders() }), &of_organisation);
+    add("office-orders-old-codes", Box::new(FoundOrders { search, ..orders() }), &of_organisation);
+    add("office-orders-none", Box::new(FoundOrders { rows: Vec::new(), ..orders() }), &of_organisation);
 
     let several = refund_confirmation(&[Some(190), None, Some(95)], false);
-    add("office-refund", Page::RefundConfirmation(several), &of_organisation);
-    add("office-refund-kept", Page::RefundConfirmation(refund_confirmation(&[Some(190)], true)), &of_organisation);
-    add("office-refund-nothing", Page::RefundConfirmation(refund_confirmation(&[None], false)), &of_organisation);
+    add("office-refund", Box::new(several), &of_organisation);
+    add("office-refund-kept", Box::new(refund_confirmation(&[Some(190)], true)), &of_organisation);
+    add("office-refund-nothing", Box::new(refund_confirmation(&[None], false)), &of_organisation);
 
-    add("office-order", Page::OrganiserOrder(order()), &of_organisation);
+    add("office-order", Box::new(order()), &of_organisation);
     let reissued = OrganiserOrder { done: Some(OrderDone::Reissue), ..order() };
-    add("office-order-reissued", Page::OrganiserOrder(reissued), &of_organisation);
+    add("office-order-reissued", Box::new(reissued), &of_organisation);
     let done = Some(OrderDone::Refund);
     let left = Some(euros(95));
     add(
         "office-order-refunded",
-        Page::OrganiserOrder(OrganiserOrder { done, standing: OrderStatusView::PartBack, left, ..order() }),
+        Box::new(OrganiserOrder { done, standing: OrderStatusView::PartBack, left, ..order() }),
         &of_organisation,
     );
     let email = FormField { value: "ann.example.org".to_owned(), problem: Some(FieldProblem::NoAt) };
@@ -66,8 +68,8 @@ pub(super) fn add_all(add: &mut dyn FnMut(&str, Page, Change<'_>)) {
         done: Some(OrderDone::Address),
         ..order()
     };
-    add("office-order-over", Page::OrganiserOrder(over.clone()), &of_organisation);
-    add("office-order-empty", Page::OrganiserOrder(OrganiserOrder { items: Vec::new(), ..over }), &of_organisation);
+    add("office-order-over", Box::new(over.clone()), &of_organisation);
+    add("office-order-empty", Box::new(OrganiserOrder { items: Vec::new(), ..over }), &of_organisation);
 }
 
 fn refund_confirmation(amounts: &[Option<i64>], keeps_seats: bool) -> RefundQuestion {
@@ -77,6 +79,7 @@ fn refund_confirmation(amounts: &[Option<i64>], keeps_seats: bool) -> RefundQues
         name: row.name,
         places: row.places,
         amount: amount.map(euros),
+        ..RefundRow::default()
     });
     let sum: i64 = amounts.iter().flatten().sum();
     RefundQuestion {
@@ -92,6 +95,7 @@ fn refund_confirmation(amounts: &[Option<i64>], keeps_seats: bool) -> RefundQues
 fn orders() -> FoundOrders {
     let rows = ORDER_STATUSES.into_iter().zip(0..).map(|(standing, minutes)| FoundOrder {
         order: format!("order_8F3K2{minutes}"),
+        number: format!("1-004{minutes}"),
         show: show(),
         email: ["ann.byrne@example.org", "tom.b@example.org"][minutes as usize % 2].to_owned(),
         name: (minutes != 3).then(|| ["Ann Byrne", "Tom Byrne"][minutes as usize % 2].to_owned()),
@@ -103,6 +107,7 @@ fn orders() -> FoundOrders {
         standing,
         placed_at: moment(OPENING + minutes * HOUR / 60),
         total: euros(190),
+        payment_method: None,
     });
     FoundOrders {
         search: Search { q: "byrne".to_owned(), ..Search::default() },
@@ -110,6 +115,7 @@ fn orders() -> FoundOrders {
         rows: rows.collect(),
         next: Some("/organiser/orders?q=byrne&cursor=1f-0".to_owned()),
         outcomes: Vec::new(),
+        ..FoundOrders::default()
     }
 }
 
@@ -147,5 +153,7 @@ fn order() -> OrganiserOrder {
         left: Some(euros(190)),
         history: history.collect(),
         done: None,
+        number: "1-0042".to_owned(),
+        ..OrganiserOrder::default()
     }
 }

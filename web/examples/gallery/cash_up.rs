@@ -1,9 +1,10 @@
 //! Samples of the cash-up, and of what the counter adds to orders and reports.
 
-use super::details::{add_variant, copy_sample};
+use super::sample::{add_variant, copy_sample, find_name};
 use super::{HOUR, OPENING, Sample, euros, moment};
-use vestibule_web::Page;
-use vestibule_web::views::{BreakdownRow, CashUpPage, CashUpRow, CashUpSumRow};
+use vestibule_web::views::{
+    BreakdownRow, CashUpPage, CashUpRow, CashUpSumRow, FoundOrders, GuestList, MoneyPage, OrganiserOrder, SalesReport,
+};
 
 pub(super) fn add_all(samples: &mut Vec<Sample>) {
     add_cash_up(samples);
@@ -45,18 +46,17 @@ fn add_cash_up(samples: &mut Vec<Sample>) {
     full.count = 612;
     for (name, page) in [("office-cash-up", full), ("office-cash-up-empty", empty)] {
         let sample = copy_sample(samples, "office-report", name);
-        sample.page = Page::CashUp(page);
+        sample.page = Box::new(page);
         sample.frame.path = "/organiser/box-office/cash-up".to_owned();
     }
-    let ledger = samples.iter_mut().find_map(|sample| match &mut sample.page {
-        Page::Finance(page) => page.ledger.as_mut().filter(|ledger| !ledger.rows.is_empty()),
-        _ => None,
-    });
+    let ledger = samples
+        .iter_mut()
+        .find_map(|sample| sample.get_mut::<MoneyPage>()?.ledger.as_mut().filter(|ledger| !ledger.rows.is_empty()));
     ledger.expect("a sample has a ledger").ways.push("card terminal".to_owned());
 }
 
 fn add_orders(samples: &mut Vec<Sample>) {
-    let order = &mut add_variant(samples, "office-order-by_hand", "counter").organiser.order;
+    let order = add_variant(samples, "office-order-by_hand", "counter").view::<OrganiserOrder>();
     order.sale.entries = vec![
         entry("sale", "terminal", 2, 190),
         entry("payment", "cash", 0, 10),
@@ -68,18 +68,16 @@ fn add_orders(samples: &mut Vec<Sample>) {
     order.sale.exchanged = vec!["Balcony C 4".to_owned()];
     order.sale.is_payable_at_counter = true;
     order.finances.as_mut().expect("the sample has transactions").rows[0].way = "card terminal".to_owned();
-    let sale = &mut add_variant(samples, "office-order", "voided").organiser.order.sale;
+    let sale = &mut add_variant(samples, "office-order", "voided").view::<OrganiserOrder>().sale;
     sale.entries = vec![entry("sale", "complimentary", 2, 0), entry("void", "complimentary", -2, 0)];
     sale.reason = "Press".to_owned();
-    let unpaid = samples.iter().find(|it| !it.details.organiser.order.payee.is_empty()).map(|it| it.name.clone());
-    let unpaid = unpaid.expect("a sample awaits a transfer");
-    copy_sample(samples, &unpaid, "office-order-pro-forma").details.organiser.order.sale.shows_pro_forma = true;
+    let unpaid = find_name(samples, |it: &OrganiserOrder| !it.payee.is_empty());
+    copy_sample(samples, &unpaid, "office-order-pro-forma").view::<OrganiserOrder>().sale.shows_pro_forma = true;
 
-    let sample = copy_sample(samples, "office-orders", "office-orders-counter");
-    let Page::OrderList(found) = &mut sample.page else { panic!("the sample is an order list") };
+    let found = copy_sample(samples, "office-orders", "office-orders-counter").view::<FoundOrders>();
     found.rows[0].name = None;
     found.rows[0].email = String::new();
-    sample.details.organiser.order_list.summary.methods.insert(found.rows[0].order.clone(), "free".to_owned());
+    found.rows[0].payment_method = Some("free".to_owned());
 }
 
 fn add_reports(samples: &mut Vec<Sample>) {
@@ -90,11 +88,11 @@ fn add_reports(samples: &mut Vec<Sample>) {
         discount: euros(discount),
         revenue: euros(revenue),
     };
-    let tables = &mut add_variant(samples, "office-report-books", "breakdown").organiser.report.breakdown;
+    let tables = &mut add_variant(samples, "office-report-books", "breakdown").view::<SalesReport>().breakdown;
     tables.types = vec![row("", Some("Stalls"), 412, 380, 38_760), row("Concession", Some("Balcony"), 162, 0, 4_860)];
     tables.codes = vec![row("SPRING10", None, 40, 380, 3_420)];
     tables.outlets = vec![row("online", None, 441, 380, 36_891), row("counter", None, 133, 0, 6_729)];
     tables.taxes = vec![("13.5".to_owned(), [38_432, 5_188, 43_620].map(euros))];
-    add_variant(samples, "office-guests", "types").organiser.guest_list.ticket_types =
-        vec![vec![("Child".to_owned(), 1), ("Concession".to_owned(), 1)]];
+    add_variant(samples, "office-guests", "types").view::<GuestList>().rows[0].ticket_types =
+        vec![("Child".to_owned(), 1), ("Concession".to_owned(), 1)];
 }

@@ -1,27 +1,27 @@
 //! Samples of the check-in page and the ticket scanner.
 
+use super::sample::AnyPage;
 use super::{SATURDAY, Sample, moment, show};
-use vestibule_web::views::{ArrivalsPage, ConflictRow, DoorRow, Forms, PageDetails, ScannerRow};
-use vestibule_web::{Frame, Language, Page};
+use vestibule_web::views::{ArrivalsPage, ConflictRow, DoorRow, Forms, ScannerPage, ScannerRow};
+use vestibule_web::{Frame, Language};
 
 pub(super) fn add_all(samples: &mut Vec<Sample>, language: Language) {
-    let mut add = |name: &str, path: &str, page: Page| {
+    let mut add = |name: &str, path: &str, page: AnyPage| {
         let mut frame = Frame::new(language, path, "key-1");
-        let details = PageDetails::default();
         frame.house = Some("Theatre Royal".to_owned());
-        samples.push(Sample { name: name.to_owned(), page, frame, details });
+        samples.push(Sample { name: name.to_owned(), page, frame });
     };
     let path = "/organiser/showtimes/showtime_13/door";
-    add("scanner", "/door/showtime_13", Page::Scanner(show()));
-    add("check-in", path, Page::CheckIn(arrivals()));
+    add("scanner", "/door/showtime_13", Box::new(ScannerPage { show: show(), former_ids: Vec::new() }));
+    add("check-in", path, Box::new(arrivals()));
     let pairing = ("North".to_owned(), "https://tickets.example/door/showtime_13#key=vst_1&door=North".to_owned());
-    add("check-in-paired", path, Page::CheckIn(ArrivalsPage { pairing: Some(pairing), ..arrivals() }));
+    add("check-in-paired", path, Box::new(ArrivalsPage { pairing: Some(pairing), ..arrivals() }));
     for error in ["door", "scanners-full"] {
         let mut page = ArrivalsPage { doors: Vec::new(), conflicts: Vec::new(), scanners: Vec::new(), ..arrivals() };
         page.arrived = 0;
         page.inside = 0;
         page.forms.wrong.insert("door".to_owned(), error);
-        add(&format!("check-in-error-{error}"), path, Page::CheckIn(page));
+        add(&format!("check-in-error-{error}"), path, Box::new(page));
     }
 }
 

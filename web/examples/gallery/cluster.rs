@@ -1,8 +1,9 @@
 //! Samples of the cluster status page in every state.
 
 use super::Change;
+use super::sample::AnyPage;
 use vestibule_web::{
-    Frame, Page,
+    Frame,
     views::{
         Cluster, ClusterGroup, ClusterIssue, ClusterNode, ClusterRefusal, DiskRoom, GroupPart, Moment, NodeAction,
         NodeChange, NodeState, NodeStatsView,
@@ -12,7 +13,7 @@ use vestibule_web::{
 /// 13 March 2027, 10:12:40.
 const NOW: i64 = 1_804_932_760_000;
 
-pub(super) fn all(add: &mut dyn FnMut(&str, Page, Change<'_>)) {
+pub(super) fn all(add: &mut dyn FnMut(&str, AnyPage, Change<'_>)) {
     let here = |frame: &mut Frame| {
         frame.path = "/cluster".to_owned();
         frame.house = None;
@@ -22,7 +23,7 @@ pub(super) fn all(add: &mut dyn FnMut(&str, Page, Change<'_>)) {
         here(frame);
         frame.still = true;
     };
-    add("cluster", Page::Cluster(cluster()), &here);
+    add("cluster", Box::new(cluster()), &here);
 
     let mut silent = cluster();
     silent.troubles = vec![ClusterIssue::Silent { nodes: vec!["2".to_owned()], stuck: 0 }];
@@ -31,14 +32,14 @@ pub(super) fn all(add: &mut dyn FnMut(&str, Page, Change<'_>)) {
     for group in &mut silent.groups {
         group.parts = vec![GroupPart::Leads, GroupPart::Silent, GroupPart::Behind { entries: 14 }];
     }
-    add("cluster-silent", Page::Cluster(silent.clone()), &here);
+    add("cluster-silent", Box::new(silent.clone()), &here);
     let to_remove = Some(2);
-    add("cluster-remove", Page::Cluster(Cluster { to_remove, ..silent.clone() }), &still);
+    add("cluster-remove", Box::new(Cluster { to_remove, ..silent.clone() }), &still);
     silent.troubles = vec![
         ClusterIssue::Silent { nodes: vec!["2".to_owned(), "3".to_owned()], stuck: 9 },
         ClusterIssue::NoLeader { groups: 2 },
     ];
-    add("cluster-stuck", Page::Cluster(Cluster { may_change: false, ..silent }), &here);
+    add("cluster-stuck", Box::new(Cluster { may_change: false, ..silent }), &here);
 
     let mut drained = cluster();
     drained.troubles = vec![
@@ -58,25 +59,25 @@ pub(super) fn all(add: &mut dyn FnMut(&str, Page, Change<'_>)) {
     let state = NodeState::Draining { left: 2 };
     drained.nodes[2] = ClusterNode { state, order: Some(NodeAction::Activate), ..drained.nodes[2].clone() };
     let done = |given: Option<NodeAction>| Some(NodeChange { given, back: given.and_then(NodeAction::back), node: 3 });
-    add("cluster-draining", Page::Cluster(Cluster { done: done(Some(NodeAction::Drain)), ..drained.clone() }), &here);
+    add("cluster-draining", Box::new(Cluster { done: done(Some(NodeAction::Drain)), ..drained.clone() }), &here);
     drained.troubles.clear();
     drained.nodes[2].state = NodeState::Drained;
     drained.nodes[2].may_go = true;
-    add("cluster-drained", Page::Cluster(Cluster { done: done(None), ..drained.clone() }), &here);
+    add("cluster-drained", Box::new(Cluster { done: done(None), ..drained.clone() }), &here);
     drained.nodes[2].state = NodeState::Leaving { left: 1 };
     drained.nodes[2].order = None;
-    add("cluster-leaving", Page::Cluster(Cluster { done: done(Some(NodeAction::Remove)), ..drained }), &here);
-    add("cluster-back", Page::Cluster(Cluster { done: done(Some(NodeAction::Activate)), ..cluster() }), &here);
+    add("cluster-leaving", Box::new(Cluster { done: done(Some(NodeAction::Remove)), ..drained }), &here);
+    add("cluster-back", Box::new(Cluster { done: done(Some(NodeAction::Activate)), ..cluster() }), &here);
 
     for order in [NodeAction::Drain, NodeAction::Remove] {
         let refused = Some(ClusterRefusal::TooFew { order, node: 3, left: 2 });
         let name = format!("cluster-too-few-{}", order.as_str());
-        add(&name, Page::Cluster(Cluster { refused, ..cluster() }), &here);
+        add(&name, Box::new(Cluster { refused, ..cluster() }), &here);
     }
     let refused = Some(ClusterRefusal::Other { why: "there is no node 7".to_owned() });
-    add("cluster-refused", Page::Cluster(Cluster { refused, ..cluster() }), &here);
+    add("cluster-refused", Box::new(Cluster { refused, ..cluster() }), &here);
     let nobody = Cluster { troubles: vec![ClusterIssue::Nobody], nodes: Vec::new(), groups: Vec::new(), ..cluster() };
-    add("cluster-nobody", Page::Cluster(nobody), &here);
+    add("cluster-nobody", Box::new(nobody), &here);
 }
 
 /// Three nodes with nine groups, without any problem.
@@ -93,6 +94,8 @@ fn cluster() -> Cluster {
             clock: id as i64 - 2,
             version: "1.4.0".to_owned(),
         }),
+        zone: None,
+        is_running: None,
     };
     let group = |id: u32| ClusterGroup {
         id,
@@ -112,5 +115,7 @@ fn cluster() -> Cluster {
         to_remove: None,
         done: None,
         refused: None,
+        advice: Vec::new(),
+        moves: Vec::new(),
     }
 }

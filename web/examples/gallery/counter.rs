@@ -1,34 +1,31 @@
 //! Samples of the box office.
 
-use super::office::copy_sample;
+use super::sample::{AnyPage, add_variant};
 use super::{SATURDAY, Sample, moment, show};
 use vestibule_web::views::{
-    COUNTER_ERRORS, CounterBasket, CounterExchange, CounterForm, CounterLine, CounterPage, CounterPerformance,
-    CounterResult, CounterSource, CounterTicket, Money, PageDetails, SeatKind, SeatName,
+    COUNTER_ERRORS, CounterBasket, CounterExchange, CounterForm, CounterLine, CounterPerformance, CounterPerformances,
+    CounterResult, CounterSource, CounterTicket, Money, OrganiserOrder, SeatKind, SeatName,
 };
-use vestibule_web::{Frame, Language, Page};
+use vestibule_web::{Frame, Language};
 
 pub(super) fn add_all(samples: &mut Vec<Sample>, language: Language) {
-    let sale = copy_sample(samples, "office-order", "counter");
-    sale.details.organiser.order.can_exchange = true;
-    sale.details.organiser.order.can_void = true;
-    if let Page::OrganiserOrder(order) = &mut sale.page {
-        order.name = None;
-        order.address = String::new();
-    }
-    let mut add = |name: &str, page: CounterPage| {
+    let order = add_variant(samples, "office-order", "counter").view::<OrganiserOrder>();
+    order.can_exchange = true;
+    order.can_void = true;
+    order.name = None;
+    order.address = String::new();
+    let mut add = |name: &str, page: AnyPage| {
         let mut frame = Frame::new(language, "/organiser/box-office", "key-1");
-        let mut details = PageDetails::default();
         frame.house = Some("Theatre Royal".to_owned());
-        details.channels.mail = true;
-        samples.push(Sample { name: format!("counter-{name}"), page: Page::Counter(page), frame, details });
+        frame.channels.mail = true;
+        samples.push(Sample { name: format!("counter-{name}"), page, frame });
     };
     let row = |is_today, left| CounterPerformance { show: show(), is_today, left };
     let rows = vec![row(true, Some(112)), row(false, Some(0)), row(false, None)];
-    add("performances", CounterPage::Performances { rows });
-    add("no-performances", CounterPage::Performances { rows: Vec::new() });
+    add("performances", Box::new(CounterPerformances { rows, pager: None }));
+    add("no-performances", Box::new(CounterPerformances { rows: Vec::new(), pager: None }));
 
-    let mut add = |name: &str, form: CounterForm| add(name, CounterPage::Sale(Box::new(form)));
+    let mut add = |name: &str, form: CounterForm| add(name, Box::new(form));
     add("empty", form());
     add("standing", CounterForm { example: None, is_today: false, ..form() });
     add("canceled", CounterForm { is_canceled: true, ..form() });
@@ -92,6 +89,8 @@ fn form() -> CounterForm {
         exchange: None,
         result: None,
         error: None,
+        behind_stage: None,
+        cash_before: 0,
     }
 }
 

@@ -1,11 +1,10 @@
 //! Sample pages for accounts, teams and sale entry rules.
 
-use super::details::{add_variant, copy_sample};
+use super::sample::{add_variant, copy_sample, find_name};
 use super::{DAY, OPENING, Sample, moment, show};
-use vestibule_web::Page;
 use vestibule_web::views::{
     AccountView, AuditChange, AuditEntryRow, CurrentMember, EntryRequirements, Forms, IdentityPage, KeyRow, Listed,
-    NewPasskey, OrderState, OrganisationRow, SignIn, Topic,
+    NewPasskey, Order, OrderState, OrganisationRow, OrganiserOrder, QueuePage, ShowtimeListPage, SignIn, Topic,
 };
 
 const STEPS: &str = "register forgotten mailed reset confirm confirm-password link move over failed taken closed invited \
@@ -80,13 +79,12 @@ fn add<'a>(samples: &'a mut Vec<Sample>, name: &str, topic: Topic, values: &[(&s
     forms.values.extend(values.iter().map(|&(name, value)| (name.to_owned(), value.to_owned())));
     let sample = copy_sample(samples, "home", &format!("identity-{name}"));
     if matches!(topic, Topic::Team { .. } | Topic::Keys { .. } | Topic::Log { .. } | Topic::Gate { .. }) {
-        sample.details.member = Some(current_member("admin", &SCOPES[..10]));
+        sample.frame.member = Some(current_member("admin", &SCOPES[..10]));
     }
-    sample.details.channels.mail = true;
-    sample.details.channels.mailbox = name == "mailed";
-    sample.page = Page::Identity(IdentityPage { topic, forms, onward: "?next=%2Ftickets".to_owned() });
-    let Page::Identity(page) = &mut sample.page else { unreachable!("it was just set") };
-    &mut page.forms
+    sample.frame.channels.mail = true;
+    sample.frame.channels.mailbox = name == "mailed";
+    sample.page = Box::new(IdentityPage { topic, forms, onward: "?next=%2Ftickets".to_owned() });
+    &mut sample.view::<IdentityPage>().forms
 }
 
 fn current_member(role: &'static str, scopes: &[&'static str]) -> CurrentMember {
@@ -95,7 +93,15 @@ fn current_member(role: &'static str, scopes: &[&'static str]) -> CurrentMember 
 
 fn listed(name: &str, role: &'static str, is_marked: bool) -> Listed {
     let email = format!("{}@example.org", name.to_lowercase().replace(' ', "."));
-    Listed { id: "1".to_owned(), name: name.to_owned(), email, role, at: Some(moment(OPENING)), is_marked }
+    Listed {
+        id: "1".to_owned(),
+        name: name.to_owned(),
+        email,
+        role,
+        at: Some(moment(OPENING)),
+        is_marked,
+        key_names: Vec::new(),
+    }
 }
 
 fn providers() -> Vec<(String, String)> {
@@ -116,6 +122,7 @@ fn audit_entry(action: &str) -> AuditEntryRow {
             .collect(),
         more: u64::from(is_refund),
         is_done: action != "bank",
+        changes: audit_changes(action),
     }
 }
 
@@ -183,15 +190,10 @@ fn add_account_pages(samples: &mut Vec<Sample>) {
     add(samples, "account-linked", Topic::Account(Box::new(linked.clone())), &[]);
     add(samples, "account-password", Topic::Account(Box::new(AccountView { has_password: true, ..linked })), &[]);
     add(samples, "closed-emailed", Topic::Step { step: "closed" }, &[("emailed", "1")]);
-    add(samples, "close-unpaid", Topic::Step { step: "close-unpaid" }, &[]);
-    let unpaid = &mut samples.last_mut().expect("a sample was just added").details.ticket.paths;
-    unpaid.insert("1-0013".to_owned(), "/orders/order_13".to_owned());
-    let is_unpaid = |it: &&Sample| {
-        matches!(&it.page, Page::Order(order) if matches!(order.state, OrderState::ToPay { .. }))
-            && it.details.pay.awaited.is_none()
-    };
-    let unpaid = samples.iter().find(is_unpaid).expect("an unpaid order").name.clone();
-    add_variant(samples, &unpaid, "by-link").ticket.by_link = true;
+    let orders = [("1-0013".to_owned(), "/orders/order_13".to_owned())].into();
+    add(samples, "close-unpaid", Topic::CloseUnpaid { orders }, &[]);
+    let unpaid = find_name(samples, |it: &Order| matches!(it.state, OrderState::ToPay { .. }) && it.awaited.is_none());
+    add_variant(samples, &unpaid, "by-link").view::<Order>().by_link = true;
     add(samples, "account-bare", Topic::Account(Box::default()), &[]);
 }
 
@@ -214,23 +216,50 @@ fn add_team_pages(samples: &mut Vec<Sample>) {
     let keys = vec![key(None), key(Some(moment(OPENING)))];
     let scopes = SCOPES.map(|scope| (scope, false)).to_vec();
     let made = Some(("key_13".to_owned(), format!("vst_{}", "k7Qm2".repeat(14))));
-    add(samples, "keys", Topic::Keys { keys, scopes: scopes.clone(), made }, &[]);
+    add(samples, "keys", Topic::Keys { keys, scopes: scopes.clone(), made, suspended_keys: Vec::new() }, &[]);
     let unknown = KeyRow { id: "key_14".to_owned(), review: Some("unknown"), ..key(None) };
     let keys = vec![key(None), unknown, KeyRow { id: "key_15".to_owned(), review: Some("former"), ..key(None) }];
-    add(samples, "keys-suspended", Topic::Keys { keys, scopes: scopes.clone(), made: None }, &[]);
-    samples.last_mut().expect("a sample was just added").details.suspended_keys = vec!["key_13".to_owned()];
-    add(samples, "keys-none", Topic::Keys { keys: Vec::new(), scopes, made: None }, &[]);
+    add(
+        samples,
+        "keys-suspended",
+        Topic::Keys { keys, scopes: scopes.clone(), made: None, suspended_keys: vec!["key_13".to_owned()] },
+        &[],
+    );
+    add(samples, "keys-none", Topic::Keys { keys: Vec::new(), scopes, made: None, suspended_keys: Vec::new() }, &[]);
     let unlimited = AuditEntryRow { detail: vec!["0".to_owned()], ..audit_entry("retention") };
     let audit_entries = ACTIONS.split(' ').map(audit_entry).chain([unlimited]).collect();
-    add(samples, "log", Topic::Log { deeds: audit_entries, older: Some("/organiser/log?before=7".to_owned()) }, &[]);
-    let log = &mut samples.last_mut().expect("a sample was just added").details.organiser.audit_log;
-    log.changes = ACTIONS.split(' ').map(audit_changes).collect();
-    log.time_zone = "Europe/Dublin".to_owned();
-    log.url = "/organiser/log?".to_owned();
-    add(samples, "log-no-match", Topic::Log { deeds: Vec::new(), older: None }, &[("user", "Tom")]);
-    add(samples, "log-none", Topic::Log { deeds: Vec::new(), older: None }, &[]);
-    add(samples, "privacy", Topic::Privacy { asks: false }, &[("months", "24")]);
-    add(samples, "privacy-asks", Topic::Privacy { asks: true }, &[ANN]);
+    let older = Some("/organiser/log?before=7".to_owned());
+    let log = Topic::Log {
+        deeds: audit_entries,
+        older,
+        time_zone: "Europe/Dublin".to_owned(),
+        url: "/organiser/log?".to_owned(),
+    };
+    add(samples, "log", log, &[]);
+    add(
+        samples,
+        "log-no-match",
+        Topic::Log { deeds: Vec::new(), older: None, time_zone: String::new(), url: String::new() },
+        &[("user", "Tom")],
+    );
+    add(
+        samples,
+        "log-none",
+        Topic::Log { deeds: Vec::new(), older: None, time_zone: String::new(), url: String::new() },
+        &[],
+    );
+    add(
+        samples,
+        "privacy",
+        Topic::Privacy { asks: false, order_numbers: None, records: Vec::new(), related_addresses: Vec::new() },
+        &[("months", "24")],
+    );
+    add(
+        samples,
+        "privacy-asks",
+        Topic::Privacy { asks: true, order_numbers: None, records: Vec::new(), related_addresses: Vec::new() },
+        &[ANN],
+    );
     let organisation = |name: &str, members| OrganisationRow {
         id: format!("org_{members}"),
         name: name.to_owned(),
@@ -241,19 +270,26 @@ fn add_team_pages(samples: &mut Vec<Sample>) {
     add(samples, "organisations", Topic::Organisations { houses: organisations }, &[("id", "org_7")]);
     add(samples, "organisations-none", Topic::Organisations { houses: Vec::new() }, &[]);
     let operator = copy_sample(samples, "home", "identity-operator");
-    operator.page = Page::SignIn(SignIn { code: None, over: false });
+    operator.page = Box::new(SignIn { code: None, over: false, site_url: String::new() });
     operator.frame.path = "/cluster".to_owned();
     let order = add_variant(samples, "office-order", "box-office");
-    order.member = Some(current_member("staff", &SCOPES[..3]));
-    order.organiser.order.audit_entries = vec![audit_entry("refund"), audit_entry("deadline")];
-    let list = samples.iter().find(|it| matches!(&it.page, Page::ShowtimeList(list) if !list.rows.is_empty()));
-    let list = list.expect("a list of showtimes").name.clone();
-    copy_sample(samples, &list, "identity-door").details.member = Some(current_member("door", &SCOPES[..2]));
+    order.frame.member = Some(current_member("staff", &SCOPES[..3]));
+    order.view::<OrganiserOrder>().audit_entries = vec![audit_entry("refund"), audit_entry("deadline")];
+    let list = find_name(samples, |it: &ShowtimeListPage| !it.rows.is_empty());
+    copy_sample(samples, &list, "identity-door").frame.member = Some(current_member("door", &SCOPES[..2]));
 }
 
 fn add_entry_rule_pages(samples: &mut Vec<Sample>) {
     let made = vec!["K7QM-2XPD-9RTW".to_owned(); 3];
-    let gate = Topic::Gate { show: show(), providers: providers(), codes: 200, used: 31, made };
+    let gate = Topic::Gate {
+        show: show(),
+        providers: providers(),
+        codes: 200,
+        used: 31,
+        made,
+        imported_count: None,
+        site_url: String::new(),
+    };
     add(samples, "gate", gate, &[("admits", "confirmed")]);
     let asks = |admits| EntryRequirements { admits, provider: "GitHub".to_owned(), needs_work: admits == "invited" };
     let cases = [
@@ -267,9 +303,10 @@ fn add_entry_rule_pages(samples: &mut Vec<Sample>) {
     for (admits, name) in cases {
         let lacks = (name != "code").then_some(name);
         let challenge = Some(CHALLENGE.to_owned());
-        let topic = Topic::Entry { show: show(), asks: asks(admits), lacks, challenge };
+        let topic =
+            Topic::Entry { show: show(), asks: asks(admits), lacks, challenge, terms: None, follows_entry: false };
         add(samples, &format!("entry-{name}"), topic, &[("url", "/account/with/github")]);
     }
-    add_variant(samples, "queue-outside", "gate").entry_requirements = Some(asks("confirmed"));
-    add_variant(samples, "queue-before", "gate").entry_requirements = Some(asks("confirmed"));
+    add_variant(samples, "queue-outside", "gate").view::<QueuePage>().entry_requirements = Some(asks("confirmed"));
+    add_variant(samples, "queue-before", "gate").view::<QueuePage>().entry_requirements = Some(asks("confirmed"));
 }

@@ -10,7 +10,7 @@
 mod samples;
 
 use std::{env, error::Error, fmt::Write, fs, path::PathBuf};
-use vestibule_web::{Language, asset, asset_paths, assets_url};
+use vestibule_web::{Language, asset, asset_paths, assets_url, render_page};
 
 fn main() -> Result<(), Box<dyn Error>> {
     let folder = PathBuf::from(env::args().nth(1).unwrap_or_else(|| "target/gallery".to_owned()));
@@ -22,7 +22,7 @@ fn main() -> Result<(), Box<dyn Error>> {
         for sample in samples::all(language) {
             fs::write(
                 folder.join(code).join(format!("{}.html", sample.name)),
-                sample.page.render(&sample.frame, &sample.details)?,
+                render_page(&*sample.page, &sample.frame)?,
             )?;
             write!(index, "<li><a href=\"{code}/{0}.html\">{0}</a>", sample.name)?;
         }

@@ -1,12 +1,12 @@
 //! Sample pages for asynchronous payments, transfers, the sandbox and the ledger.
 
-use super::office::copy_sample;
+use super::sample::{AnyPage, add_variant, find_name, form_state};
 use super::{DAY, HOUR, OPENING, Sample, euros, moment};
-use vestibule_web::Page;
 use vestibule_web::views::{
-    Awaited, Forms, Invoice, LedgerPart, MoneyPage, MoneyRow, Notice, OrderFinances, OrderState, OrderStatusView,
-    Outstanding, OwingRow, PaidElsewhere, PaymentOptions, PayoutPage, PayoutRow, SandboxPage, StatementPage,
-    StatementPreview, StatementQuestion, StatementRow, StatementRowNote, UnmatchedPaymentRow, Unreadable,
+    Awaited, Checkout, Forms, Invoice, LedgerPart, MoneyPage, MoneyRow, Notice, Order, OrderFinances, OrderState,
+    OrderStatusView, OrganiserOrder, Outstanding, OwingRow, PaidElsewhere, PaymentOptions, PayoutPage, PayoutRow,
+    SaleTerms, SandboxPage, StatementPage, StatementPreview, StatementQuestion, StatementRow, UnmatchedPaymentRow,
+    Unreadable,
 };
 
 const REFERENCE: &str = "RF18 5390 0754 7034";
@@ -21,12 +21,11 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
 
 /// The name of the first order sample whose state matches.
 fn find_order_sample(samples: &[Sample], is: fn(&OrderState) -> bool) -> String {
-    let found = samples.iter().find(|sample| matches!(&sample.page, Page::Order(order) if is(&order.state)));
-    found.expect("a sample in this state").name.clone()
+    find_name(samples, |order: &Order| is(&order.state))
 }
 
-fn page(samples: &mut Vec<Sample>, base: &str, name: &str, path: &str, view: Page) {
-    let sample = copy_sample(samples, base, "");
+fn page(samples: &mut Vec<Sample>, base: &str, name: &str, path: &str, view: AnyPage) {
+    let sample = add_variant(samples, base, "");
     sample.name = name.to_owned();
     sample.page = view;
     sample.frame.path = path.to_owned();
@@ -36,14 +35,6 @@ fn order() -> (String, String) {
     ("order_8F3K22".to_owned(), "1-0042".to_owned())
 }
 
-fn forms(values: &[(&str, &str)], wrong: &[(&str, &'static str)], done: Option<&str>) -> Forms {
-    let mut forms = Forms::default();
-    forms.values.extend(values.iter().map(|&(name, text)| (name.to_owned(), text.to_owned())));
-    forms.wrong.extend(wrong.iter().map(|&(name, why)| (name.to_owned(), why)));
-    forms.done = done.map(str::to_owned);
-    forms
-}
-
 fn add_buyer_pages(samples: &mut Vec<Sample>) {
     let options = PaymentOptions { has_page: true, is_test: false, transfer_by: Some(moment(OPENING + 7 * DAY)) };
     for (what, options) in [
@@ -51,11 +42,10 @@ fn add_buyer_pages(samples: &mut Vec<Sample>) {
         ("test", PaymentOptions { is_test: true, ..options }),
         ("no-way", PaymentOptions::default()),
     ] {
-        let sample = copy_sample(samples, "checkout", what);
-        sample.details.pay.ways = Some(options);
-        if let Page::Checkout(checkout) = &mut sample.page {
-            checkout.pay.cards.clear();
-        }
+        let sample = add_variant(samples, "checkout", what);
+        let checkout = sample.view::<Checkout>();
+        checkout.payment_options = Some(options);
+        checkout.pay.cards.clear();
     }
     let to_pay = find_order_sample(samples, |state| matches!(state, OrderState::ToPay { .. }));
     let notices = [
@@ -64,11 +54,9 @@ fn add_buyer_pages(samples: &mut Vec<Sample>) {
         ("refused", Notice::ProviderRefuses),
     ];
     for (what, notice) in notices {
-        copy_sample(samples, &to_pay, what).frame.notice = Some(notice);
+        add_variant(samples, &to_pay, what).frame.notice = Some(notice);
     }
-    if let Page::Order(order) = &mut copy_sample(samples, &to_pay, "mismatch").page {
-        order.back = vec![super::refund_view(19, false)];
-    }
+    add_variant(samples, &to_pay, "mismatch").view::<Order>().back = vec![super::refund_view(19, false)];
     let fields = [("accountHolder", "City Theatre"), ("iban", "DE89 3704 0044 0532 0130 00"), ("bic", "COBADEFFXXX")];
     let invoice = Invoice {
         fields: fields
@@ -93,28 +81,27 @@ fn add_buyer_pages(samples: &mut Vec<Sample>) {
         ("transfer", Awaited::Transfer(Box::new(invoice))),
         ("transfer-part", Awaited::Transfer(Box::new(part))),
     ] {
-        let sample = copy_sample(samples, &to_pay, what);
-        sample.details.pay.awaited = Some(awaited);
-        sample.details.ticket.number = order().1;
+        let sample = add_variant(samples, &to_pay, what);
+        sample.view::<Order>().awaited = Some(awaited);
         sample.frame.renew_after = (what == "pending").then_some(10);
-        sample.details.pay.email_form.is_offered = what != "leaving";
+        sample.view::<Order>().email_form.is_offered = what != "leaving";
     }
-    let email = &mut copy_sample(samples, &to_pay, "email-saved").details.pay.email_form;
+    let email = &mut add_variant(samples, &to_pay, "email-saved").view::<Order>().email_form;
     email.is_offered = true;
     email.is_saved = true;
-    let email = &mut copy_sample(samples, &to_pay, "email-wrong").details.pay.email_form;
+    let email = &mut add_variant(samples, &to_pay, "email-wrong").view::<Order>().email_form;
     email.is_offered = true;
     email.rejected = Some("ann.example.org".to_owned());
-    let email = &mut copy_sample(samples, &to_pay, "email-limit").details.pay.email_form;
+    let email = &mut add_variant(samples, &to_pay, "email-limit").view::<Order>().email_form;
     email.is_offered = true;
     email.is_over_limit = true;
     email.rejected = Some("bob@example.org".to_owned());
-    copy_sample(samples, &to_pay, "email-refused").details.pay.email_form.is_refused = true;
+    add_variant(samples, &to_pay, "email-refused").view::<Order>().email_form.is_refused = true;
     let expired = find_order_sample(samples, |state| *state == OrderState::Expired);
-    copy_sample(samples, &expired, "may-arrive").details.pay.may_arrive = true;
+    add_variant(samples, &expired, "may-arrive").view::<Order>().may_arrive = true;
     let refunding = find_order_sample(samples, |state| matches!(state, OrderState::Refunded(back) if !back.done));
     for (repayment, unbought) in [("pending", Some("late")), ("failed", Some("canceled")), ("by_hand", None)] {
-        let pay = &mut copy_sample(samples, &refunding, repayment).details.pay;
+        let pay = add_variant(samples, &refunding, repayment).view::<Order>();
         pay.repayment = Some(repayment);
         pay.unbought = unbought;
     }
@@ -122,14 +109,13 @@ fn add_buyer_pages(samples: &mut Vec<Sample>) {
         let notices = "late".to_owned();
         let refunds = "arrive".to_owned();
         let back_href = "/paid/order_1/pay_1".to_owned();
-        let view =
-            Page::Sandbox(SandboxPage { number: order().1, amount: euros(190), step, notices, refunds, back_href });
+        let view = Box::new(SandboxPage { number: order().1, amount: euros(190), step, notices, refunds, back_href });
         page(samples, "checkout", &format!("sandbox-{step}"), "/sandbox/order_1-pay_1", view);
     }
     for state in ["paid", "pending", "unpaid"] {
-        let view = Page::PaymentReturn(PaidElsewhere { number: order().1, state });
+        let view = Box::new(PaidElsewhere { number: order().1, state });
         page(samples, "checkout", &format!("elsewhere-{state}"), "/paid/order_1/pay_1", view);
-        copy_sample(samples, &format!("elsewhere-{state}"), "mailed").details.channels.mail = true;
+        add_variant(samples, &format!("elsewhere-{state}"), "mailed").frame.channels.mail = true;
     }
 }
 
@@ -185,26 +171,27 @@ fn add_ledger_pages(samples: &mut Vec<Sample>) {
         ("iban", "DE89370400440532013000"),
     ];
     let full = MoneyPage {
-        forms: forms(&values, &[], Some("bank")),
+        forms: form_state(&values, &[], Some("bank")),
         ledger: Some(ledger.clone()),
         owing: owing.into(),
         owing_more: 12,
         organisation: "org_5TQ0A7".to_owned(),
         account: Some(("stripe".to_owned(), true)),
         unreadable: None,
+        ..MoneyPage::default()
     };
     let ledger = Some(LedgerPart { rows: Vec::new(), count: 0, ..ledger });
     let empty = MoneyPage { forms: Forms::default(), ledger, owing: Vec::new(), account: None, ..full.clone() };
-    let wrong = forms(&values, &[("from", "span"), ("to", "day"), ("iban", "iban"), ("bic", "bic")], None);
+    let wrong = form_state(&values, &[("from", "span"), ("to", "day"), ("iban", "iban"), ("bic", "bic")], None);
     let mut all = vec![("books", full), ("wrong", MoneyPage { forms: wrong, ledger: None, ..empty.clone() })];
     for why in ["format", "date", "amount", "text", "currency", "id", "line", "long"] {
         let unreadable = Some(Unreadable { of: "statement", why: why.to_owned(), line: 14 });
         all.push((why, MoneyPage { unreadable, ..empty.clone() }));
     }
     for (name, view) in all {
-        page(samples, "office-report", &format!("money-{name}"), "/organiser/money", Page::Finance(view));
+        page(samples, "office-report", &format!("money-{name}"), "/organiser/money", Box::new(view));
     }
-    let finance = &mut copy_sample(samples, "money-books", "restored").details.organiser.finance;
+    let finance = add_variant(samples, "money-books", "restored").view::<MoneyPage>();
     finance.are_refunds_paused = true;
     finance.unmatched_payments = vec![UnmatchedPaymentRow {
         id: "5f3a9c01d2e4b687".to_owned(),
@@ -213,12 +200,9 @@ fn add_ledger_pages(samples: &mut Vec<Sample>) {
         at: moment(OPENING),
         amount: euros(144),
     }];
-    let sample = copy_sample(samples, "money-books", "settings");
-    let finance = &mut sample.details.organiser.finance;
+    let finance = add_variant(samples, "money-books", "settings").view::<MoneyPage>();
     finance.outstanding = vec![Outstanding::new(euros(432), euros(72))];
-    if let Page::Finance(view) = &mut sample.page {
-        view.ledger.iter_mut().flat_map(|ledger| ledger.rows.first_mut()).for_each(|row| row.kind = "reversal");
-    }
+    finance.ledger.iter_mut().flat_map(|ledger| ledger.rows.first_mut()).for_each(|row| row.kind = "reversal");
 
     let values = [("booked", "1"), ("arrived", "90.00"), ("returned", "72.00")];
     for (state, done) in
@@ -231,23 +215,23 @@ fn add_ledger_pages(samples: &mut Vec<Sample>) {
         };
         let transfer =
             ["asked", "part"].contains(&state).then(|| (REFERENCE.to_owned(), euros(90), moment(OPENING + 7 * DAY)));
-        let sample = copy_sample(samples, "office-order", state);
-        sample.details.organiser.order.payer_ibans = vec!["DE02 1203 0000 0000 2020 51".to_owned()];
-        sample.details.organiser.order.finances = Some(OrderFinances {
+        let order = add_variant(samples, "office-order", state).view::<OrganiserOrder>();
+        order.payer_ibans = vec!["DE02 1203 0000 0000 2020 51".to_owned()];
+        order.finances = Some(OrderFinances {
             rows: rows(),
             transfer,
             owes: Some((euros(72), state)),
-            forms: forms(&values, wrong, Some(done)),
+            forms: form_state(&values, wrong, Some(done)),
         });
-        if let (Page::OrganiserOrder(order), "part") = (&mut sample.page, state) {
+        if state == "part" {
             order.standing = OrderStatusView::ToPay;
             order.left = None;
-            sample.details.organiser.order.payee =
+            order.payee =
                 vec![("accountHolder", "City Theatre".to_owned()), ("iban", "DE89 3704 0044 0532 0130 00".to_owned())];
         }
     }
     for done in ["sync", "reverse", "paid_back"] {
-        let order = &mut copy_sample(samples, "office-order", done).details.organiser.order;
+        let order = add_variant(samples, "office-order", done).view::<OrganiserOrder>();
         let mut rows = rows();
         rows[1].state = "reversed";
         order.corrections.reversible = rows.iter().map(|row| (row.way == "cash").then(|| "pay_1".to_owned())).collect();
@@ -255,7 +239,7 @@ fn add_ledger_pages(samples: &mut Vec<Sample>) {
         order.corrections.failure = Some("expired_or_canceled_card".to_owned());
         order.corrections.has_provider = true;
         let owes = Some((euros(72), "by_hand"));
-        let forms = forms(&values, &[], Some(done));
+        let forms = form_state(&values, &[], Some(done));
         order.finances = Some(OrderFinances { rows, transfer: None, owes, forms });
     }
 }
@@ -272,16 +256,17 @@ fn add_import_pages(samples: &mut Vec<Sample>) {
         carried: if at < 3 { "line" } else { "" }.to_owned(),
         refused: (at == 1).then(|| "1-9999".to_owned()),
         buyer: None,
+        ..StatementRow::default()
     });
     let counts = vec![("unknown", 2), ("part", 1), ("paid", 340)];
-    let loaded = StatementPage { counts, rows: rows.collect(), more: 40, others: 7 };
+    let loaded = StatementPage { counts, rows: rows.collect(), more: 40, others: 7, ..StatementPage::default() };
     let buyer = Some(("Ann Byrne".to_owned(), euros(190), OrderStatusView::ToPay));
     let rows = vec![StatementRow { result: "check", buyer, ..loaded.rows[2].clone() }];
     let asked = StatementPage { counts: vec![("check", 1)], rows, ..StatementPage::default() };
     for (name, view) in
         [("statement", loaded), ("statement-asked", asked), ("statement-empty", StatementPage::default())]
     {
-        page(samples, "office-report", name, "/organiser/money", Page::Statement(view));
+        page(samples, "office-report", name, "/organiser/money", Box::new(view));
     }
     add_statement_steps(samples);
     let rows = ["differs", "unknown", "missing", "same", "account"].map(|result| PayoutRow {
@@ -293,7 +278,7 @@ fn add_import_pages(samples: &mut Vec<Sample>) {
     });
     let view =
         PayoutPage { sums: vec![[48_210, 930, 47_280].map(euros)], differences: 3, rows: rows.into(), more: 312 };
-    page(samples, "office-report", "payout", "/organiser/money", Page::Payout(view));
+    page(samples, "office-report", "payout", "/organiser/money", Box::new(view));
 }
 
 /// The preview with its questions, the result with its debits, and the undo.
@@ -309,6 +294,7 @@ fn add_statement_steps(samples: &mut Vec<Sample>) {
         carried: carried.to_owned(),
         refused: None,
         buyer: None,
+        ..StatementRow::default()
     };
     let mut preview = StatementPreview::default();
     preview.headings = ["Date", "Text", "Amount", "Smer"].map(str::to_owned).into();
@@ -322,38 +308,32 @@ fn add_statement_steps(samples: &mut Vec<Sample>) {
         question.line = 2;
         question.column = 4;
         question.cell = "Prijem".to_owned();
-        let details = &mut copy_sample(samples, "statement-empty", about).details.organiser.statement;
-        details.preview.insert(preview.clone()).question = Some(question);
+        let page = add_variant(samples, "statement-empty", about).view::<StatementPage>();
+        page.preview.insert(preview.clone()).question = Some(question);
     }
-    let notes = ["currency", "date", "split", "batch", "duplicate", "reversed", "undone"].map(|reason| {
-        let mut note = StatementRowNote::default();
-        note.reason = Some(reason);
-        note
-    });
+    let reasons = ["currency", "date", "split", "batch", "duplicate", "reversed", "undone"];
     for (name, preview) in [("preview", Some(preview)), ("booked", None)] {
-        let sample = copy_sample(samples, "statement-empty", name);
-        let rows = vec![row("doubtful", ""); notes.len()];
-        sample.page =
-            Page::Statement(StatementPage { counts: vec![("doubtful", 7)], rows, ..StatementPage::default() });
-        let details = &mut sample.details.organiser.statement;
-        details.preview = preview;
-        details.notes = notes.to_vec();
-        details.booked = vec!["transfer".to_owned()];
-        details.has_balance_mismatch = true;
-        details.debits = vec![row("reversible", "transfer"), row("refund", ""), row("unmatched", "")];
+        let sample = add_variant(samples, "statement-empty", name);
+        let rows = reasons.map(|reason| StatementRow { reason: Some(reason), ..row("doubtful", "") }).into();
+        sample.page = Box::new(StatementPage { counts: vec![("doubtful", 7)], rows, ..StatementPage::default() });
+        let page = sample.view::<StatementPage>();
+        page.preview = preview;
+        page.booked = vec!["transfer".to_owned()];
+        page.has_balance_mismatch = true;
+        page.debits = vec![row("reversible", "transfer"), row("refund", ""), row("unmatched", "")];
     }
-    let details = &mut copy_sample(samples, "statement-empty", "undone").details.organiser.statement;
-    details.reversed = Some(12);
-    details.not_reversed = vec![order()];
+    let page = add_variant(samples, "statement-empty", "undone").view::<StatementPage>();
+    page.reversed = Some(12);
+    page.not_reversed = vec![order()];
 }
 
 fn add_sale_pages(samples: &mut Vec<Sample>) {
     let values = [("offered", "yes"), ("days", "7"), ("until", "2027-03-10T12:00")];
     for (what, forms, has_account) in [
-        ("transfers", forms(&values, &[], Some("transfers")), true),
-        ("transfers-wrong", forms(&values[1..], &[("until", "until")], None), true),
+        ("transfers", form_state(&values, &[], Some("transfers")), true),
+        ("transfers-wrong", form_state(&values[1..], &[("until", "until")], None), true),
         ("no-account", Forms::default(), false),
     ] {
-        copy_sample(samples, "organiser-terms", what).details.organiser.terms.transfers = Some((forms, has_account));
+        add_variant(samples, "organiser-terms", what).view::<SaleTerms>().transfers = Some((forms, has_account));
     }
 }

@@ -1,29 +1,17 @@
 //! Sample back office pages: statistics, guest list markers, order selection and order notes.
 
+use super::sample::{AnyPage, add_variant, find_name};
 use super::{DAY, HOUR, OPENING, SATURDAY, Sample, euros, moment, show};
-use vestibule_web::Page;
 use vestibule_web::views::{
-    AreaPlaces, Comparison, FunnelStep, GuestMarks, HeldSeats, OrderNoteView, OrderSelection, OrganiserDetails,
-    SeatsDone, Show, ShowChoice, ShowtimeStatsView, StatisticsDetails,
+    AreaPlaces, BlockedSeatsPage, Comparison, Console, FoundOrders, FunnelStep, GuestList, HeldSeats, OrderNoteView,
+    OrderSelection, OrganiserOrder, SaleTerms, SeatsDone, Show, ShowChoice, ShowtimeStatsView, StatisticsPage,
 };
 
-/// Adds a copy of the sample named `base`.
-pub(super) fn copy_sample<'a>(samples: &'a mut Vec<Sample>, base: &str, suffix: &str) -> &'a mut Sample {
-    let sample = samples.iter().find(|sample| sample.name == base).unwrap_or_else(|| panic!("no sample {base}"));
-    samples.push(Sample { name: format!("{base}-{suffix}"), ..sample.clone() });
-    samples.last_mut().expect("it was just added")
-}
-
-fn add_variant<'a>(samples: &'a mut Vec<Sample>, base: &str, suffix: &str) -> &'a mut OrganiserDetails {
-    &mut copy_sample(samples, base, suffix).details.organiser
-}
-
 /// Adds a statistics page at this path.
-fn add_page<'a>(samples: &'a mut Vec<Sample>, suffix: &str, path: &str, page: Page) -> &'a mut StatisticsDetails {
-    let sample = copy_sample(samples, "office-report", suffix);
+fn add_page(samples: &mut Vec<Sample>, suffix: &str, path: &str, page: AnyPage) {
+    let sample = add_variant(samples, "office-report", suffix);
     sample.page = page;
     sample.frame.path = path.to_owned();
-    &mut sample.details.organiser.statistics
 }
 
 /// Statistics for a showtime `later` days ahead. Each funnel stage has its counts of current and departed buyers.
@@ -53,52 +41,52 @@ fn showtime_stats(later: i64, stages: &[(&str, u64, u64)], paid: u64, sold: u64)
         gross: euros(gross + gross / 50),
         returned: euros(gross / 50),
         net: euros(gross),
+        outstanding: None,
     }
 }
 
 pub(super) fn add_all(samples: &mut Vec<Sample>) {
     add_stats_pages(samples);
     let area = AreaPlaces { name: "Floor".to_owned(), capacity: 3_000, kept_back: 200, taken: 1_204, free: 1_596 };
-    copy_sample(samples, "organiser-live-early", "areas").details.areas = vec![area.clone()];
+    add_variant(samples, "organiser-live-early", "areas").view::<Console>().areas = vec![area.clone()];
 
-    let guests = &mut copy_sample(samples, "office-guests", "marks").details;
-    guests.organiser.guest_list.marks =
-        vec![GuestMarks { name: ["Ann ", "Byrne", ""].map(str::to_owned), wheelchairs: 1 }];
+    let guests = add_variant(samples, "office-guests", "marks").view::<GuestList>();
+    guests.rows[0].name_parts = Some(["Ann ", "Byrne", ""].map(str::to_owned));
+    guests.rows[0].wheelchairs = 1;
     let held = |name: &str, channel: Option<&str>| HeldSeats {
         name: name.to_owned(),
         channel: channel.map(str::to_owned),
         places: vec!["Stalls A 1–4".to_owned()],
         quantity: 4,
     };
-    guests.organiser.guest_list.blocks = vec![held("City Bank", Some("City Bank")), held("", None)];
+    guests.blocks = vec![held("City Bank", Some("City Bank")), held("", None)];
     guests.areas = vec![area.clone()];
 
-    let summary = &mut add_variant(samples, "office-orders", "counted").order_list.summary;
+    let summary = add_variant(samples, "office-orders", "counted").view::<FoundOrders>();
     for (row, method) in ["stripe", "card", "transfer", "sandbox", "card"].into_iter().enumerate() {
-        summary.methods.insert(format!("order_8F3K2{row}"), method.to_owned());
+        summary.rows[row].payment_method = Some(method.to_owned());
     }
-    summary.numbers.extend((0..7).map(|row| (format!("order_8F3K2{row}"), format!("1-004{row}"))));
     summary.count = 312;
     summary.zone = "Europe/Vienna".to_owned();
     summary.path = "/organiser/orders".to_owned();
-    let summary = &mut add_variant(samples, "office-orders-counted", "cut").order_list.summary;
+    let summary = add_variant(samples, "office-orders-counted", "cut").view::<FoundOrders>();
     summary.count = 10_000;
     summary.is_cut = true;
     summary.sort = "highest".to_owned();
-    add_variant(samples, "office-orders-none", "range").order_list.summary.is_range_invalid = true;
+    add_variant(samples, "office-orders-none", "range").view::<FoundOrders>().is_range_invalid = true;
 
     let ticked = vec!["order_1".to_owned(), "order_2".to_owned()];
     let ticks =
         OrderSelection { elsewhere: ticked.clone(), ticked, next: "1f".to_owned(), ..OrderSelection::default() };
-    add_variant(samples, "office-orders", "ticked").order_list.selection = ticks.clone();
-    add_variant(samples, "office-orders", "ticked-full").order_list.selection =
+    add_variant(samples, "office-orders", "ticked").view::<FoundOrders>().selection = ticks.clone();
+    add_variant(samples, "office-orders", "ticked-full").view::<FoundOrders>().selection =
         OrderSelection { is_full: true, ..ticks };
 
-    let ticket = &mut copy_sample(samples, "office-order", "renewed").details.ticket;
+    let ticket = add_variant(samples, "office-order", "renewed").view::<OrganiserOrder>();
     let code = "7K2M-9QXA-4T0B-HW3E-C8RN";
     ticket.link = Some((format!("https://tickets.example/t/{code}"), code.to_owned()));
     ticket.renewed = true;
-    let order = &mut add_variant(samples, "office-order", "notes").order;
+    let order = add_variant(samples, "office-order", "notes").view::<OrganiserOrder>();
     let note = |suffix: &str, amount, text: &str| OrderNoteView {
         what: suffix.to_owned(),
         amount,
@@ -114,35 +102,27 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         note("refunded", Some(euros(72)), "Child is ill"),
     ];
 
-    if let Page::BlockedSeats(kept) = &mut copy_sample(samples, "office-seats", "partly").page {
-        kept.done = Some(SeatsDone::Kept);
-        kept.taken = vec!["Stalls A 3".to_owned()];
-    }
-    let unnamed = &mut add_variant(samples, "office-seats", "no-name").blocked_seats;
+    let kept = add_variant(samples, "office-seats", "partly").view::<BlockedSeatsPage>();
+    kept.done = Some(SeatsDone::Kept);
+    kept.taken = vec!["Stalls A 3".to_owned()];
+    let unnamed = add_variant(samples, "office-seats", "no-name").view::<BlockedSeatsPage>();
     unnamed.lacks_name = true;
     unnamed.wants_code = true;
-    let typed = |sample: &&Sample| matches!(&sample.page, Page::BlockedSeats(kept) if kept.code.is_some());
-    let coded = samples.iter().find(typed).expect("a sample with a code").name.clone();
-    let sponsor = copy_sample(samples, &coded, "sponsor");
-    sponsor.details.organiser.blocked_seats.code_channel = "City Bank".to_owned();
-    sponsor.details.areas = vec![area];
-    if let Page::BlockedSeats(kept) = &mut sponsor.page {
-        kept.typed.wrong = Some("Floor".to_owned());
-        for block in kept.blocks.iter_mut().take(1) {
-            block.reason = "City Bank".to_owned();
-            block.channel = Some("City Bank".to_owned());
-        }
+    let coded = find_name(samples, |it: &BlockedSeatsPage| it.code.is_some());
+    let sponsor = add_variant(samples, &coded, "sponsor").view::<BlockedSeatsPage>();
+    sponsor.code_channel = "City Bank".to_owned();
+    sponsor.areas = vec![area];
+    sponsor.typed.wrong = Some("Floor".to_owned());
+    for block in sponsor.blocks.iter_mut().take(1) {
+        block.reason = "City Bank".to_owned();
+        block.channel = Some("City Bank".to_owned());
     }
 
-    let terms = copy_sample(samples, "organiser-terms", "all");
-    terms.details.organiser.terms.other_dates = 4;
-    terms.details.organiser.terms.is_for_all_dates = true;
-    if let Page::SaleSettings(terms) = &mut terms.page {
-        terms.done = true;
-    }
-    let failed = add_variant(samples, "organiser-terms", "failed");
-    failed.terms.other_dates = 1;
-    failed.terms.failed_dates = vec![moment(SATURDAY + DAY)];
+    let terms = add_variant(samples, "organiser-terms", "all").view::<SaleTerms>();
+    terms.other_dates = 4;
+    terms.is_for_all_dates = true;
+    terms.done = true;
+    add_variant(samples, "organiser-terms", "failed").view::<SaleTerms>().other_dates = 1;
 }
 
 fn add_stats_pages(samples: &mut Vec<Sample>) {
@@ -159,9 +139,9 @@ fn add_stats_pages(samples: &mut Vec<Sample>) {
     let unordered = showtime_stats(4, &[("ordered", 0, 0)], 0, 0);
     let all = [("selling", selling), ("over", over), ("direct", direct), ("ahead", ahead), ("unordered", unordered)];
     for (suffix, figures) in &all {
-        let page = Page::Statistics(figures.clone());
-        let details = add_page(samples, &format!("figures-{suffix}"), "/organiser/showtimes/showtime_13/figures", page);
-        details.dates = if *suffix == "direct" { Vec::new() } else { vec![show().showtime; 2] };
+        let dates = if *suffix == "direct" { Vec::new() } else { vec![show().showtime; 2] };
+        let page = Box::new(StatisticsPage { stats: figures.clone(), dates });
+        add_page(samples, &format!("figures-{suffix}"), "/organiser/showtimes/showtime_13/figures", page);
     }
     let shows: Vec<ShowtimeStatsView> = all.into_iter().take(4).map(|(_, figures)| figures).collect();
     let choices = shows.iter().map(|it| ShowChoice {
@@ -175,6 +155,6 @@ fn add_stats_pages(samples: &mut Vec<Sample>) {
     for (suffix, comparison) in
         [("compared", compared), ("compared-lacking", lacking), ("compared-none", Comparison::default())]
     {
-        add_page(samples, suffix, "/organiser/figures", Page::Comparison(comparison));
+        add_page(samples, suffix, "/organiser/figures", Box::new(comparison));
     }
 }

@@ -1,11 +1,19 @@
 //! Samples of the sign-in, the list of showtimes, the console and the sale settings.
 
+use super::Change;
+use super::sample::AnyPage;
 use super::*;
+use vestibule_web::Frame;
+use vestibule_web::views::{
+    Console, Fixed, PlannerFieldError, QueueAction, QueueStatsView, SaleState, SaleStatsView, SaleTerms, SalesChart,
+    Show, ShowtimeListPage, ShowtimeListRow, SignIn, Undo,
+};
 
 /// Adds the organiser pages.
-pub(super) fn add_organiser_pages(add: &mut dyn FnMut(&str, Page, Change<'_>)) {
+pub(super) fn add_organiser_pages(add: &mut dyn FnMut(&str, AnyPage, Change<'_>)) {
     let of_organisation = |frame: &mut Frame| frame.path = "/organiser".to_owned();
-    let sign_in = |code: Option<&str>, over| Page::SignIn(SignIn { code: code.map(str::to_owned), over });
+    let sign_in =
+        |code: Option<&str>, over| Box::new(SignIn { code: code.map(str::to_owned), over, site_url: String::new() });
     add("sign-in", sign_in(Some("0f3a"), false), &of_organisation);
     add("sign-in-over", sign_in(Some("0f3a"), true), &of_organisation);
     add("sign-in-none", sign_in(None, false), &of_organisation);
@@ -24,18 +32,20 @@ pub(super) fn add_organiser_pages(add: &mut dyn FnMut(&str, Page, Change<'_>)) {
             .map(|(days, (state, sold))| ShowtimeListRow {
                 show: Show { starts_at: moment(SATURDAY + days * DAY), ..show() },
                 figures: Some(sale_stats(state, sold)),
+                totals: None,
             })
-            .chain((count > 0).then(|| ShowtimeListRow { show: show(), figures: None }))
+            .chain((count > 0).then(|| ShowtimeListRow { show: show(), figures: None, totals: None }))
             .collect(),
         past,
         next: (count > 3).then(|| "/organiser?cursor=event_9".to_owned()),
         draft_count: 2,
         drafts: None,
+        pager: None,
     };
     planner::add_all(&mut |name, view| add(name, view, &of_organisation));
-    add("organiser-evenings", Page::ShowtimeList(evenings(5, false)), &of_organisation);
-    add("organiser-none", Page::ShowtimeList(evenings(0, false)), &of_organisation);
-    add("organiser-none-past", Page::ShowtimeList(evenings(0, true)), &of_organisation);
+    add("organiser-evenings", Box::new(evenings(5, false)), &of_organisation);
+    add("organiser-none", Box::new(evenings(0, false)), &of_organisation);
+    add("organiser-none-past", Box::new(evenings(0, true)), &of_organisation);
 
     let console = |state, undo| {
         let message = "All eight evenings are on sale here today.".to_owned();
@@ -45,7 +55,7 @@ pub(super) fn add_organiser_pages(add: &mut dyn FnMut(&str, Page, Change<'_>)) {
         if let Some(course) = &mut course {
             course.draw_let_in(OPENING, 60_000, &[40, 40, 39, 40, 40, 38, 40, 40, 31, 37, 40, 40], 40);
         }
-        Page::Console(Console {
+        Box::new(Console {
             show: show(),
             figures: sale_stats(state, 574),
             course,
@@ -56,6 +66,7 @@ pub(super) fn add_organiser_pages(add: &mut dyn FnMut(&str, Page, Change<'_>)) {
             opens_for_good: false,
             early: None,
             is_new: false,
+            ..Console::default()
         })
     };
     for (state, given) in [
@@ -77,47 +88,43 @@ pub(super) fn add_organiser_pages(add: &mut dyn FnMut(&str, Page, Change<'_>)) {
     let of_free = |state, given: QueueAction| {
         let undo = Some(Undo::Order { given, back: given.back() });
         let figures = SaleStatsView { line: None, ..sale_stats(state, 12) };
-        Page::Console(Console { undo, ..basic_console(figures) })
+        Box::new(Console { undo, ..basic_console(figures) })
     };
     add("organiser-live-free", of_free(SaleState::Selling, QueueAction::Resume), &of_organisation);
     add("organiser-live-free-paused", of_free(SaleState::Paused, QueueAction::Pause), &of_organisation);
-    let plain = |figures| Page::Console(basic_console(figures));
+    let plain = |figures| Box::new(basic_console(figures));
     let by_hand = SaleStatsView { opens_at: None, ..sale_stats(SaleState::Soon, 0) };
     add("organiser-live-by-hand", plain(by_hand), &of_organisation);
     add(
         "organiser-live-new",
-        Page::Console(Console { is_new: true, ..basic_console(sale_stats(SaleState::Soon, 0)) }),
+        Box::new(Console { is_new: true, ..basic_console(sale_stats(SaleState::Soon, 0)) }),
         &of_organisation,
     );
     let drawn = Console { opens_for_good: true, ..basic_console(sale_stats(SaleState::Soon, 0)) };
-    add("organiser-live-drawn", Page::Console(drawn), &of_organisation);
+    add("organiser-live-drawn", Box::new(drawn), &of_organisation);
     let by_hand = SaleStatsView { opens_at: None, ..sale_stats(SaleState::Soon, 0) };
     add(
         "organiser-live-drawn-by-hand",
-        Page::Console(Console { opens_for_good: true, ..basic_console(by_hand) }),
+        Box::new(Console { opens_for_good: true, ..basic_console(by_hand) }),
         &of_organisation,
     );
     let open = Console { is_new: true, ..basic_console(sale_stats(SaleState::Selling, 0)) };
-    add("organiser-live-new-open", Page::Console(open), &of_organisation);
+    add("organiser-live-new-open", Box::new(open), &of_organisation);
     for (name, line) in
         [("organiser-live-early", sale_stats(SaleState::Selling, 3).line), ("organiser-live-free-early", None)]
     {
         let figures = SaleStatsView { line, ..sale_stats(SaleState::Selling, 3) };
         let undo = Some(Undo::Order { given: QueueAction::Open, back: QueueAction::Wait });
-        add(
-            name,
-            Page::Console(Console { early: Some(moment(OPENING)), undo, ..basic_console(figures) }),
-            &of_organisation,
-        );
+        add(name, Box::new(Console { early: Some(moment(OPENING)), undo, ..basic_console(figures) }), &of_organisation);
     }
     let undo = Some(Undo::Order { given: QueueAction::Wait, back: QueueAction::Open });
     add(
         "organiser-live-waits",
-        Page::Console(Console { undo, ..basic_console(sale_stats(SaleState::Soon, 3)) }),
+        Box::new(Console { undo, ..basic_console(sale_stats(SaleState::Soon, 3)) }),
         &of_organisation,
     );
 
-    add("organiser-terms", Page::SaleSettings(terms()), &of_organisation);
+    add("organiser-terms", Box::new(terms()), &of_organisation);
     let wrong = [
         ("opens", PlannerFieldError::Passed),
         ("closes", PlannerFieldError::Order),
@@ -125,12 +132,12 @@ pub(super) fn add_organiser_pages(add: &mut dyn FnMut(&str, Page, Change<'_>)) {
         ("choose", PlannerFieldError::Needed),
     ];
     let wrong = wrong.map(|(field, wrong)| (field.to_owned(), wrong)).into();
-    add("organiser-terms-wrong", Page::SaleSettings(SaleTerms { wrong, ..terms() }), &of_organisation);
+    add("organiser-terms-wrong", Box::new(SaleTerms { wrong, ..terms() }), &of_organisation);
     let fixed = |at| Some(Fixed { at });
     let opens_fixed = fixed(Some(moment(OPENING)));
     let closes_fixed = fixed(None);
     let open = SaleTerms { opens_fixed, closes_fixed, choose: None, done: true, ..terms() };
-    add("organiser-terms-open", Page::SaleSettings(open), &of_organisation);
+    add("organiser-terms-open", Box::new(open), &of_organisation);
 }
 
 pub(super) fn basic_console(figures: SaleStatsView) -> Console {
@@ -145,6 +152,7 @@ pub(super) fn basic_console(figures: SaleStatsView) -> Console {
         early: None,
         undo: None,
         is_new: false,
+        ..Console::default()
     }
 }
 
@@ -161,6 +169,7 @@ fn terms() -> SaleTerms {
         minutes: "5".to_owned(),
         wrong: std::collections::BTreeMap::new(),
         done: false,
+        ..SaleTerms::default()
     }
 }
 

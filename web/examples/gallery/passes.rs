@@ -1,11 +1,12 @@
 //! Sample pages for transferring and returning tickets.
 
-use super::details::{add_variant, copy_sample};
+use super::sample::{add_variant, copy_sample, find_name};
 use super::{DAY, SATURDAY, Sample, euros, moment, show};
-use vestibule_web::Page;
+use vestibule_web::PageView;
 use vestibule_web::views::{
-    Forms, OrderNoteView, OrderState, PASS_CONFIRMATIONS, PASS_REFUSALS, PassDetails, PassPage, PassRow, PassState,
-    ReceivedCard, SeatName,
+    ChangeShow, Forms, GuestList, Moment, MyTickets, Order, OrderNoteView, OrderState, OrganiserOrder,
+    PASS_CONFIRMATIONS, PASS_REFUSALS, PassRow, PassState, ReceivedCard, ReceivedPassPage, ReturnPage, ReturnRefund,
+    SaleTerms, SeatName, SendPassPage,
 };
 
 fn row(seat: &str) -> PassRow {
@@ -36,24 +37,33 @@ fn scanned(seat: &str) -> PassRow {
     row
 }
 
-/// Adds a copy of `base` with these tickets.
-fn add<'a>(samples: &'a mut Vec<Sample>, base: &str, name: &str, rows: Vec<PassRow>) -> &'a mut PassDetails {
-    let details = &mut copy_sample(samples, base, &format!("passes-{name}")).details;
-    details.channels.mail = true;
-    details.ticket.number = "8-0001".to_owned();
-    let passes = &mut details.ticket.passes;
-    passes.base = Some("/orders/order_8F3K22".to_owned());
-    passes.rows = rows;
-    passes.returns_until = Some(moment(SATURDAY - DAY));
-    passes
+fn base_path() -> Option<String> {
+    Some("/orders/order_8F3K22".to_owned())
 }
 
-/// Adds a page about these tickets.
-fn add_page<'a>(samples: &'a mut Vec<Sample>, name: &str, rows: Vec<PassRow>, page: PassPage) -> &'a mut PassDetails {
-    add(samples, "place", name, rows);
-    let sample = samples.last_mut().expect("it was just added");
-    sample.page = Page::Pass(show(), page);
-    &mut sample.details.ticket.passes
+fn returns_until() -> Option<Moment> {
+    Some(moment(SATURDAY - DAY))
+}
+
+/// Adds a copy of `base` on a site that sends emails.
+fn add_copy<'a>(samples: &'a mut Vec<Sample>, base: &str, name: &str) -> &'a mut Sample {
+    let sample = copy_sample(samples, base, &format!("passes-{name}"));
+    sample.frame.channels.mail = true;
+    sample
+}
+
+/// Adds a copy of the order `base` with these tickets.
+fn add<'a>(samples: &'a mut Vec<Sample>, base: &str, name: &str, rows: Vec<PassRow>) -> &'a mut Order {
+    let order = add_copy(samples, base, name).view::<Order>();
+    order.number = "8-0001".to_owned();
+    order.base = base_path();
+    order.rows = rows;
+    order.returns_until = returns_until();
+    order
+}
+
+fn add_page(samples: &mut Vec<Sample>, name: &str, page: impl PageView + Clone) {
+    add_copy(samples, "place", name).page = Box::new(page);
 }
 
 pub(super) fn add_all(samples: &mut Vec<Sample>) {
@@ -63,66 +73,77 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     add(samples, "order-tickets-used", "pending", vec![sent("7", true)]);
     let mut erased = sent("9", false);
     erased.is_recipient_erased = true;
-    add(samples, "order-tickets-linked", "all-sent", vec![sent("7", true), erased]);
-    if let Some(Sample { page: Page::Order(order), .. }) = samples.last_mut()
-        && let OrderState::Paid { passes } = &mut order.state
-    {
+    let order = add(samples, "order-tickets-linked", "all-sent", vec![sent("7", true), erased]);
+    if let OrderState::Paid { passes } = &mut order.state {
         passes.iter_mut().for_each(|pass| pass.state = PassState::Used);
     }
-    add_page(samples, "send", vec![row("7")], PassPage::Send { forms: Forms::default() });
+    let send = |row, refusal| SendPassPage {
+        show: show(),
+        base: base_path(),
+        rows: vec![row],
+        refusal,
+        ..SendPassPage::default()
+    };
+    add_page(samples, "send", send(row("7"), None));
     for refusal in PASS_REFUSALS.into_iter().chain(["wheelchair_space_required", "transfers_not_allowed"]) {
-        let page = PassPage::Send { forms: Forms::default() };
-        add_page(samples, refusal, vec![sent("7", false)], page).refusal = Some(refusal);
+        add_page(samples, refusal, send(sent("7", false), Some(refusal)));
     }
+    let received = |state, row| ReceivedPassPage {
+        state,
+        show: show(),
+        base: base_path(),
+        rows: vec![row],
+        number: "8-0001".to_owned(),
+        returns_until: returns_until(),
+        ..ReceivedPassPage::default()
+    };
     for state in ["pending", "accepted", "forwarded", "taken-back", "void"] {
         let row = if state == "forwarded" { sent("7", true) } else { row("7") };
-        let code = Some("SAMPLE".to_owned());
-        add_page(samples, &format!("received-{state}"), vec![row], PassPage::Received { state, code });
+        let page = ReceivedPassPage { code: Some("SAMPLE".to_owned()), ..received(state, row) };
+        add_page(samples, &format!("received-{state}"), page);
     }
-    add_page(samples, "return", vec![row("7"), sent("9", true), scanned("11")], PassPage::Return);
-    add_page(samples, "received-from", vec![row("7")], PassPage::Received { state: "pending", code: None }).sender =
-        Some("Ann Byrne".to_owned());
-    add_page(samples, "return-nothing", Vec::new(), PassPage::Return);
-    for (name, amount, is_manual) in [("card", 95, false), ("manual", 95, true), ("free", 0, false)] {
-        add_page(
-            samples,
-            &format!("return-{name}"),
-            vec![row("7")],
-            PassPage::ConfirmReturn { amount: euros(amount), is_manual },
-        );
-    }
-    let list = copy_sample(samples, "tickets", "passes-received-list");
-    let Page::Tickets(tickets) = &list.page else { unreachable!("the sample is a list of tickets") };
-    let card = |is_pending| ReceivedCard {
-        show: tickets.orders[0].show.clone(),
-        path: "/passes/pass_7/x".to_owned(),
-        is_pending,
+    let returning = |rows, refund| ReturnPage {
+        show: show(),
+        refund,
+        base: base_path(),
+        rows,
+        returns_until: returns_until(),
+        ..ReturnPage::default()
     };
-    list.details.ticket.passes.received = vec![card(true), card(false)];
+    add_page(samples, "return", returning(vec![row("7"), sent("9", true), scanned("11")], None));
+    let sender = Some("Ann Byrne".to_owned());
+    add_page(samples, "received-from", ReceivedPassPage { sender, ..received("pending", row("7")) });
+    add_page(samples, "return-nothing", returning(Vec::new(), None));
+    for (name, amount, is_manual) in [("card", 95, false), ("manual", 95, true), ("free", 0, false)] {
+        let refund = Some(ReturnRefund { amount: euros(amount), is_manual });
+        add_page(samples, &format!("return-{name}"), returning(vec![row("7")], refund));
+    }
+
+    let card = |is_pending| ReceivedCard { show: show(), path: "/passes/pass_7/x".to_owned(), is_pending };
+    copy_sample(samples, "tickets", "passes-received-list").view::<MyTickets>().received =
+        vec![card(true), card(false)];
     add_organiser_pages(samples);
 }
 
 fn add_organiser_pages(samples: &mut Vec<Sample>) {
     let mut inside = scanned("9");
     inside.inside = Some(("Main door".to_owned(), moment(SATURDAY)));
-    let order = add_variant(samples, "office-order", "passes");
-    order.ticket.passes.rows = vec![sent("7", false), inside, scanned("11")];
+    let order = add_variant(samples, "office-order", "passes").view::<OrganiserOrder>();
+    order.passes = vec![sent("7", false), inside, scanned("11")];
     let at = moment(SATURDAY - DAY);
-    order.organiser.order.notes =
+    order.notes =
         vec![OrderNoteView { what: "returned".to_owned(), amount: Some(euros(95)), text: String::new(), at, after: 1 }];
 
     let mut forms = Forms::default();
     forms.wrong.insert("returns-until".to_owned(), "returns-until");
-    add_variant(samples, "organiser-terms", "returns-off").organiser.terms.returns = Some(forms);
+    add_variant(samples, "organiser-terms", "returns-off").view::<SaleTerms>().returns = Some(forms);
     let mut forms = Forms::default();
     let values = [("allowed", "yes"), ("returns-waitlist", "yes"), ("returns-until", "2027-03-12T19:30")];
     forms.values = values.map(|(name, value)| (name.to_owned(), value.to_owned())).into();
     forms.done = Some("returns".to_owned());
-    add_variant(samples, "organiser-terms", "returns-on").organiser.terms.returns = Some(forms);
+    add_variant(samples, "organiser-terms", "returns-on").view::<SaleTerms>().returns = Some(forms);
 
-    add_variant(samples, "office-guests", "sent").organiser.guest_list.sent = vec![1];
-    let is_moved =
-        |it: &&Sample| matches!(&it.page, Page::ChangeShowtime(it) if it.forms.done.as_deref() == Some("move"));
-    let moved = samples.iter().find(is_moved).expect("a sample moves a show").name.clone();
-    add(samples, &moved, "move", Vec::new());
+    add_variant(samples, "office-guests", "sent").view::<GuestList>().rows[0].sent = 1;
+    let moved = find_name(samples, |it: &ChangeShow| it.forms.done.as_deref() == Some("move"));
+    add_copy(samples, &moved, "move");
 }

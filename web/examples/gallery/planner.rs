@@ -1,26 +1,37 @@
 //! Samples of every step of the new sale wizard.
 
+use super::sample::AnyPage;
 use super::{DAY, HOUR, OPENING, SATURDAY, euros, moment};
 use std::collections::BTreeMap;
-use vestibule_web::{
-    Page,
-    views::{
-        ChosenVenue, CurrencyChoice, DraftRow, Drawing, LimitsStep, Missing, PlanNote, PlanStep, Planner,
-        PlannerFieldError, PriceField, PricedGroup, PricesStep, ReviewStep, SavedField, ScheduleStep, ShowStep,
-        ShowtimeListPage, VenueChoice, VenuePart, VenueStep,
-    },
+use vestibule_web::views::{
+    ChosenVenue, CurrencyChoice, DraftRow, Drawing, LimitsStep, Missing, PlanNote, PlanStep, Planner,
+    PlannerFieldError, PriceField, PricedGroup, PricesStep, ReviewStep, SavedField, ScheduleStep, ShowStep,
+    ShowtimeListPage, VenueChoice, VenuePart, VenueStep,
 };
 
 fn words(words: &[&str]) -> Vec<String> {
     words.iter().map(|&word| word.to_owned()).collect()
 }
 
-pub(super) fn add_all(add: &mut dyn FnMut(&str, Page)) {
+pub(super) fn add_all(add: &mut dyn FnMut(&str, AnyPage)) {
     let mut step = |name: &str, now: PlanStep, wrong: BTreeMap<String, PlannerFieldError>| {
         let draft = (name != "new").then(|| "showtime_21".to_owned());
         let saved_at = draft.as_ref().map(|_| moment(OPENING - DAY));
         let seen = draft.as_ref().map(|_| "7 title:0123abcd".to_owned()).unwrap_or_default();
-        add(&format!("plan-{name}"), Page::Planner(Planner { draft, saved_at, wrong, now, seen, theirs: None }));
+        add(
+            &format!("plan-{name}"),
+            Box::new(Planner {
+                draft,
+                saved_at,
+                wrong,
+                now,
+                seen,
+                conflicts: None,
+                wants_dedicated_group: false,
+                submitted: BTreeMap::new(),
+                adds_tour_date: false,
+            }),
+        );
     };
     let none = BTreeMap::new;
     step("new", PlanStep::Show(ShowStep { dates: words(&["", ""]), ..ShowStep::default() }), none());
@@ -96,6 +107,7 @@ pub(super) fn add_all(add: &mut dyn FnMut(&str, Page)) {
         groups: vec![group("Premium", 154, Some(95)), group("Stalls", 454, Some(72)), group("Circle", 596, None)],
         seats: 1_204,
         total: None,
+        ticket_types: Vec::new(),
     };
     step("prices", PlanStep::Prices(prices.clone()), [("price-2".to_owned(), PlannerFieldError::Price)].into());
     step("prices-unpriced", PlanStep::Prices(prices.clone()), none());
@@ -145,6 +157,7 @@ pub(super) fn add_all(add: &mut dyn FnMut(&str, Page)) {
         rate: 40,
         inside: 60,
         missing: Vec::new(),
+        ..ReviewStep::default()
     };
     step("review", PlanStep::Review(Box::new(review.clone())), none());
     for method in ["draw", "fifo", "passthrough"] {
@@ -202,9 +215,22 @@ pub(super) fn add_all(add: &mut dyn FnMut(&str, Page)) {
         let saved_at = Some(moment(OPENING));
         let now = PlanStep::Show(show.clone());
         let seen = "8".to_owned();
-        let theirs = Some(theirs);
+        let conflicts = Some(theirs);
         let wrong = none();
-        add(&format!("plan-{name}"), Page::Planner(Planner { draft, saved_at, wrong, now, seen, theirs }));
+        add(
+            &format!("plan-{name}"),
+            Box::new(Planner {
+                draft,
+                saved_at,
+                wrong,
+                now,
+                seen,
+                conflicts,
+                wants_dedicated_group: false,
+                submitted: BTreeMap::new(),
+                adds_tour_date: false,
+            }),
+        );
     }
 
     let row = |title: &str, starts_at, more| DraftRow {
@@ -220,6 +246,6 @@ pub(super) fn add_all(add: &mut dyn FnMut(&str, Page)) {
         drafts: Some(drafts),
         ..ShowtimeListPage::default()
     };
-    add("organiser-drafts", Page::ShowtimeList(list(drafts)));
-    add("organiser-no-drafts", Page::ShowtimeList(list(Vec::new())));
+    add("organiser-drafts", Box::new(list(drafts)));
+    add("organiser-no-drafts", Box::new(list(Vec::new())));
 }

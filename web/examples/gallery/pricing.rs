@@ -1,11 +1,8 @@
 //! Samples of the organiser's ticket types and promo codes.
 
-use super::queue_banner::copy_sample;
+use super::sample::add_variant;
 use super::{OPENING, Sample, euros, moment, show};
-use vestibule_web::Page;
-use vestibule_web::views::{
-    Forms, PageDetails, PlannedTypeRow, PricingPage, PromoCodeRow, ShowtimeForm, TicketTypeRow,
-};
+use vestibule_web::views::{Forms, PlanStep, PlannedTypeRow, Planner, PricingPage, PromoCodeRow, TicketTypeRow};
 
 fn full_page() -> PricingPage {
     let row = |name: &str, audience, prices: [Option<i64>; 2]| TicketTypeRow {
@@ -17,6 +14,7 @@ fn full_page() -> PricingPage {
     let code =
         |code: &str, uses, uses_max| PromoCodeRow { code: code.to_owned(), uses, uses_max, ..Default::default() };
     PricingPage {
+        show: show(),
         bands: vec![("Stalls".to_owned(), euros(72)), ("Circle".to_owned(), euros(48))],
         currency: "EUR".to_owned(),
         version: 4,
@@ -63,23 +61,23 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         ("new-type", editor("type", ""), &type_errors),
         ("edit-type", PricingPage { has_conflict: true, ..editor("type", "1") }, &[]),
         ("new-code", editor("code", ""), &code_errors),
-        (
-            "edit-code",
-            PricingPage { failed_dates: vec![moment(OPENING)], ..editor("code", "FRIENDS10") },
-            &[("promo-value", "promo-unlock")],
-        ),
+        ("edit-code", editor("code", "FRIENDS10"), &[("promo-value", "promo-unlock")]),
     ];
     for (name, page, errors) in pages {
         let mut forms = Forms::default();
-        let details = PageDetails::default();
         let mut frame = samples[0].frame.clone();
         forms.wrong.extend(errors.iter().map(|&(field, error)| (field.to_owned(), error)));
         forms.done = Some(name.to_owned());
         frame.path = format!("/organiser/showtimes/{}/pricing", show().showtime);
-        let page = Page::Pricing(ShowtimeForm::from(show()).with_forms(forms), page);
-        samples.push(Sample { name: format!("pricing-{name}"), page, frame, details });
+        let page = Box::new(PricingPage { forms, ..page });
+        samples.push(Sample { name: format!("pricing-{name}"), page, frame });
     }
-    let row = |name: &str, price: &str| PlannedTypeRow { name: name.to_owned(), prices: vec![price.to_owned(); 3] };
-    copy_sample(samples, "plan-prices-all", "types").details.organiser.planner.ticket_types =
-        vec![row("Concession", "36.00"), row("", ""), row("", "")];
+    let row = |name: &str, price: &str| PlannedTypeRow {
+        name: name.to_owned(),
+        prices: vec![price.to_owned(); 3],
+        ..PlannedTypeRow::default()
+    };
+    if let PlanStep::Prices(step) = &mut add_variant(samples, "plan-prices-all", "types").view::<Planner>().now {
+        step.ticket_types = vec![row("Concession", "36.00"), row("", ""), row("", "")];
+    }
 }

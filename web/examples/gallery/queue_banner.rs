@@ -1,19 +1,12 @@
 //! Samples of the visitor's status banner, slow queues and checkout messages.
 
+use super::sample::{add_variant, find_name};
 use super::{DAY, OPENING, Sample, euros, moment, show};
-use serde_json::json;
-use vestibule_web::Page;
 use vestibule_web::views::Retake::{Free, Outside, Taken};
 use vestibule_web::views::{
-    Bought, Delay, EntryRequirements, Loss, Notice, Place, QueueViewState, SerialisedView, Topic, Turn, UnpaidOrder,
+    BandPrice, Bought, Checkout, Console, Delay, EntryRequirements, IdentityPage, LiveTerms, Loss, NextPhase, Notice,
+    Place, PriceStep, QueuePage, QueueViewState, Topic, Turn, UnpaidOrder,
 };
-
-/// Adds a copy of the sample `base`, named `{base}-{suffix}`.
-pub(super) fn copy_sample<'a>(samples: &'a mut Vec<Sample>, base: &str, suffix: &str) -> &'a mut Sample {
-    let sample = samples.iter().find(|sample| sample.name == base).unwrap_or_else(|| panic!("no sample {base}"));
-    samples.push(Sample { name: format!("{base}-{suffix}"), ..sample.clone() });
-    samples.last_mut().expect("it was just added")
-}
 
 pub(super) fn add_all(samples: &mut Vec<Sample>) {
     let place = Place { place: 842, ahead: 377, called: 464, number: None };
@@ -38,15 +31,15 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         ("closed", Turn::Closed { show: show() }),
         ("unknown", Turn::Unknown { showtime: show().showtime }),
     ] {
-        copy_sample(samples, "home", &format!("turn-{suffix}")).details.queue.turns = Some(vec![turn]);
+        add_variant(samples, "home", &format!("turn-{suffix}")).frame.turns = Some(vec![turn]);
     }
-    copy_sample(samples, "home-turn-waiting", "more").details.queue.has_more_queues = true;
-    copy_sample(samples, "seats-first", "unpaid").details.pay.unpaid = Some(unpaid(604_800));
-    copy_sample(samples, "seats", "turn").details.queue.turns = Some(vec![called]);
+    add_variant(samples, "home-turn-waiting", "more").frame.has_more_queues = true;
+    add_variant(samples, "seats-first", "unpaid").frame.unpaid = Some(unpaid(604_800));
+    add_variant(samples, "seats", "turn").frame.turns = Some(vec![called]);
 
-    copy_sample(samples, "queue-waiting", "slow").details.queue.delay = Some(Delay::Slow { room: 3 });
-    copy_sample(samples, "queue-waiting", "standstill").details.queue.delay = Some(Delay::Still);
-    copy_sample(samples, "queue-before", "beacon").details.queue.has_beacon = true;
+    add_variant(samples, "queue-waiting", "slow").view::<QueuePage>().delay = Some(Delay::Slow { room: 3 });
+    add_variant(samples, "queue-waiting", "standstill").view::<QueuePage>().delay = Some(Delay::Still);
+    add_variant(samples, "queue-before", "beacon").view::<QueuePage>().has_beacon = true;
     for (suffix, state) in [
         (
             "empty",
@@ -54,16 +47,20 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         ),
         ("over", QueueViewState::Missed { rejoin: true, waiting: Some(0), left: Some(12) }),
     ] {
-        if let Page::Queue(line) = &mut copy_sample(samples, "queue-outside", suffix).page {
-            line.stand = state;
-        }
+        let line = add_variant(samples, "queue-outside", suffix).view::<QueuePage>();
+        line.stand = state;
     }
     add_checkout_pages(samples);
 }
 
 /// Needs the samples of the entry form and the dashboard.
 pub(super) fn add_sale_terms(samples: &mut Vec<Sample>) {
-    let step = |kind: &str, name: &str, at: Option<i64>, price| json!({"kind": kind, "name": name, "at": at.map(moment), "prices": [{"band": "Stalls", "price": euros(price)}]});
+    let step = |kind, name: &str, at: Option<i64>, price| PriceStep {
+        kind,
+        name: name.to_owned(),
+        at: at.map(moment),
+        prices: vec![BandPrice { band: "Stalls".to_owned(), price: euros(price) }],
+    };
     let steps = [
         step("ended", "Members’ week", None, 45),
         step("sold_out", "First release", None, 55),
@@ -71,29 +68,35 @@ pub(super) fn add_sale_terms(samples: &mut Vec<Sample>) {
         step("full", "", None, 95),
         step("upcoming", "General sale", Some(OPENING + DAY), 110),
     ];
-    let next =
-        json!({"name": "General sale", "starts_at": moment(OPENING + DAY), "starts_in": 600, "changes_entry": true});
-    let terms = |now_secs: Option<u64>| {
-        let values = json!({
-            "version": 0, "phase": "Presale", "next": next, "steps": steps, "now_secs": now_secs, "history": "", "sequence": 0,
-        });
-        Some(SerialisedView::part(&values))
+    let next = NextPhase {
+        name: "General sale".to_owned(),
+        starts_at: moment(OPENING + DAY),
+        starts_in: Some(600),
+        changes_entry: true,
     };
-    copy_sample(samples, "queue-waiting", "prices").details.queue.terms = terms(None);
-    let presale = &mut copy_sample(samples, "queue-outside", "presale").details;
-    presale.queue.terms = terms(Some(1));
-    presale.queue.follows_entry = true;
+    let live_terms = |now_secs| {
+        Some(LiveTerms {
+            phase: "Presale".to_owned(),
+            next: Some(next.clone()),
+            steps: steps.to_vec(),
+            now_secs,
+            ..LiveTerms::default()
+        })
+    };
+    add_variant(samples, "queue-waiting", "prices").view::<QueuePage>().terms = live_terms(None);
+    let presale = add_variant(samples, "queue-outside", "presale").view::<QueuePage>();
+    presale.terms = live_terms(Some(1));
+    presale.follows_entry = true;
     presale.entry_requirements =
         Some(EntryRequirements { admits: "invited", provider: String::new(), needs_work: false });
-    let is_entry = |it: &&Sample| matches!(&it.page, Page::Identity(page) if matches!(page.topic, Topic::Entry { .. }));
-    let entry = samples.iter().find(is_entry).expect("a sample of the entry form").name.clone();
-    let queue = &mut copy_sample(samples, &entry, "presale").details.queue;
-    queue.terms = terms(Some(1));
-    queue.follows_entry = true;
+    let entry = find_name(samples, |it: &IdentityPage| matches!(it.topic, Topic::Entry { .. }));
+    if let Topic::Entry { terms, follows_entry, .. } = add_variant(samples, &entry, "presale").topic() {
+        *terms = live_terms(Some(1)).map(Box::new);
+        *follows_entry = true;
+    }
 
-    let is_live = |it: &&Sample| matches!(&it.page, Page::Console(page) if page.figures.line.is_some());
-    let console = samples.iter().find(is_live).expect("a sample of the dashboard").name.clone();
-    copy_sample(samples, &console, "late-messages").details.organiser.console.are_turn_messages_late = true;
+    let console = find_name(samples, |it: &Console| it.figures.line.is_some());
+    add_variant(samples, &console, "late-messages").view::<Console>().are_turn_messages_late = true;
 }
 
 fn add_checkout_pages(samples: &mut Vec<Sample>) {
@@ -104,14 +107,14 @@ fn add_checkout_pages(samples: &mut Vec<Sample>) {
         ("seats-first", "late", Loss::Time, None),
         ("queue-outside", "cookies", Loss::Cookies, None),
     ] {
-        let sample = copy_sample(samples, base, suffix);
-        sample.details.pay.loss = Some(loss);
-        sample.details.pay.retake = retake;
+        let sample = add_variant(samples, base, suffix);
+        sample.frame.loss = Some(loss);
+        sample.frame.retake = retake;
         sample.frame.notice = Some(Notice::HoldGone);
     }
-    let slip = &mut copy_sample(samples, "checkout-errors", "slip").details.pay;
+    let slip = &mut add_variant(samples, "checkout-errors", "slip").view::<Checkout>().pay;
     slip.meant = Some("ann@gmail.com".to_owned());
     slip.may_insist = true;
     let bought = Bought { quantity: 2, href: "/orders/order_8F3K22".to_owned() };
-    copy_sample(samples, "seats-first", "bought").details.pay.bought = Some(bought);
+    add_variant(samples, "seats-first", "bought").frame.bought = Some(bought);
 }

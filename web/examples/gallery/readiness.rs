@@ -1,9 +1,8 @@
 //! Samples of the readiness check.
 
 use super::Sample;
-use super::details::copy_sample;
-use serde_json::{Value, json};
-use vestibule_web::views::SerialisedView;
+use super::sample::copy_sample;
+use vestibule_web::views::{Console, Readiness, WarningView};
 
 const CODES: [&str; 10] = [
     "no_payment_method",
@@ -18,24 +17,30 @@ const CODES: [&str; 10] = [
     "above_email_limit",
 ];
 
-fn warning(code: &str) -> Value {
-    json!({"code": code, "values": {"rate": 900, "max": 675, "hours": 3}, "path": "/organiser/showtimes/showtime_1"})
+fn warning(code: &'static str) -> WarningView {
+    WarningView {
+        code,
+        rate: 900,
+        max: 675,
+        hours: 3,
+        path: "/organiser/showtimes/showtime_1".to_owned(),
+        beacon_url: None,
+    }
 }
 
 pub(super) fn add_all(samples: &mut Vec<Sample>) {
-    let all = CODES.map(warning);
-    copy_sample(samples, "organiser-live-early", "readiness-all").details.readiness = Some(SerialisedView::part(&all));
-    copy_sample(samples, "plan-review", "readiness-review").details.readiness = Some(SerialisedView::part(&[&all[0]]));
-    copy_sample(samples, "organiser-live-early", "readiness-failed").details.readiness =
-        Some(SerialisedView::part(&"failed"));
-
-    let mut overdue = warning("draw_overdue");
-    overdue["beacon_url"] = "https://drand.example/public/1".into();
-    let sample = copy_sample(samples, "organiser-live-early", "readiness-overdue");
-    sample.details.readiness = Some(SerialisedView::part(&[overdue]));
-    sample.details.organiser.console.is_beacon_rejected = true;
-    sample.details.organiser.console.is_picture_lost = true;
-    if let vestibule_web::Page::Console(console) = &mut sample.page {
-        console.is_new = true;
-    }
+    let readiness = |warnings| Some(Readiness { has_failed: false, warnings });
+    copy_sample(samples, "organiser-live-early", "readiness-all").view::<Console>().readiness =
+        readiness(CODES.map(warning).into());
+    copy_sample(samples, "plan-review", "readiness-review").review_step().readiness =
+        readiness(vec![warning(CODES[0])]);
+    copy_sample(samples, "organiser-live-early", "readiness-failed").view::<Console>().readiness =
+        Some(Readiness { has_failed: true, warnings: Vec::new() });
+    let overdue =
+        WarningView { beacon_url: Some("https://drand.example/public/1".to_owned()), ..warning("draw_overdue") };
+    let console = copy_sample(samples, "organiser-live-early", "readiness-overdue").view::<Console>();
+    console.readiness = readiness(vec![overdue]);
+    console.is_beacon_rejected = true;
+    console.is_picture_lost = true;
+    console.is_new = true;
 }

@@ -1,9 +1,10 @@
 //! Samples of the tax settings, and of receipts on the order and finance pages.
 
-use super::details::{add_variant, copy_sample};
+use super::sample::{add_variant, copy_sample};
 use super::{OPENING, SATURDAY, Sample, euros, moment};
-use vestibule_web::Page;
-use vestibule_web::views::{Forms, OrderReceiptsView, ReceiptJournalView, ReceiptRow, SettingsPage};
+use vestibule_web::views::{
+    Forms, MoneyPage, Order, OrderReceiptsView, OrganiserOrder, ReceiptJournalView, ReceiptRow, TaxPage,
+};
 
 fn rows() -> Vec<ReceiptRow> {
     let row = |(sequence, amount): (u32, i64)| ReceiptRow {
@@ -46,7 +47,7 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         let behind = (behind_count > 0).then(|| ("The Tempest".to_owned(), moment(SATURDAY))).into_iter().collect();
         let sample = copy_sample(samples, "settings-seller", &format!("settings-{name}"));
         sample.frame.path = "/organiser/settings/tax".to_owned();
-        sample.page = Page::Settings(SettingsPage::Tax { forms, behind, behind_count });
+        sample.page = Box::new(TaxPage { forms, behind, behind_count });
     }
 
     let billing = ["Acme Ltd", "2 Mill Lane", "Cork"].map(str::to_owned);
@@ -62,7 +63,11 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         view.rows = rows()[..count].to_vec();
         view.can_change = can_change;
         view.billing.extend(billing.iter().filter(|_| is_invoice).cloned());
-        add_variant(samples, base, name).ticket.receipts = Some(view);
+        let sample = add_variant(samples, base, name);
+        match sample.get_mut::<Order>() {
+            Some(order) => order.receipts = Some(view),
+            None => sample.view::<OrganiserOrder>().receipts = Some(view),
+        }
     }
 
     let mut journal = Box::<ReceiptJournalView>::default();
@@ -71,5 +76,5 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     journal.count = 212;
     journal.totals =
         vec![("7".to_owned(), [2_000, 140, 2_140].map(euros)), ("19".to_owned(), [100, 19, 119].map(euros))];
-    add_variant(samples, "money-books", "receipts").organiser.finance.receipts = Some(journal);
+    add_variant(samples, "money-books", "receipts").view::<MoneyPage>().receipts = Some(journal);
 }

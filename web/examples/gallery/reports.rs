@@ -1,24 +1,25 @@
 //! Reports, guest lists and blocked seats.
 
+use super::sample::AnyPage;
 use super::{Change, DAY, OPENING, SATURDAY, euros, moment, show};
 use vestibule_web::{
-    Frame, Page,
+    Frame,
     views::{
         BlockRow, BlockedSeatsPage, ChannelCode, Guest, GuestList, PlanText, SalesReport, SeatsDone, SeatsTyped,
         SoldBy, SoldLine, VenuePlanView,
     },
 };
 
-pub(super) fn add_all(add: &mut dyn FnMut(&str, Page, Change<'_>)) {
+pub(super) fn add_all(add: &mut dyn FnMut(&str, AnyPage, Change<'_>)) {
     let at =
         |part: &'static str| move |frame: &mut Frame| frame.path = format!("/organiser/showtimes/showtime_13/{part}");
-    add("office-report", Page::SalesReport(report()), &at("report"));
+    add("office-report", Box::new(report()), &at("report"));
     let nothing = SalesReport { days: Vec::new(), channels: Vec::new(), quantity: 0, ..report() };
-    add("office-report-nothing", Page::SalesReport(nothing), &at("report"));
-    add("office-guests", Page::GuestList(guests()), &at("guests"));
+    add("office-report-nothing", Box::new(nothing), &at("report"));
+    add("office-guests", Box::new(guests()), &at("guests"));
     let nobody = GuestList { plan: None, rows: Vec::new(), is_cut: true, ..guests() };
-    add("office-guests-none", Page::GuestList(nobody), &at("guests"));
-    add("office-seats", Page::BlockedSeats(blocked_seats()), &at("seats"));
+    add("office-guests-none", Box::new(nobody), &at("guests"));
+    add("office-seats", Box::new(blocked_seats()), &at("seats"));
     let typed = SeatsTyped {
         words: "Stalls Z 7".to_owned(),
         reason: "cameras".to_owned(),
@@ -33,17 +34,17 @@ pub(super) fn add_all(add: &mut dyn FnMut(&str, Page, Change<'_>)) {
     let done = Some(SeatsDone::Kept);
     add(
         "office-seats-wrong",
-        Page::BlockedSeats(BlockedSeatsPage { typed, code: Some(code), done, ..blocked_seats() }),
+        Box::new(BlockedSeatsPage { typed, code: Some(code), done, ..blocked_seats() }),
         &at("seats"),
     );
     let taken = vec!["Stalls A 1–4".to_owned()];
-    add("office-seats-taken", Page::BlockedSeats(BlockedSeatsPage { taken, ..blocked_seats() }), &at("seats"));
+    add("office-seats-taken", Box::new(BlockedSeatsPage { taken, ..blocked_seats() }), &at("seats"));
     let taken = vec!["Stalls A 3".to_owned()];
     let done = Some(SeatsDone::Kept);
-    add("office-seats-but", Page::BlockedSeats(BlockedSeatsPage { taken, done, ..blocked_seats() }), &at("seats"));
+    add("office-seats-but", Box::new(BlockedSeatsPage { taken, done, ..blocked_seats() }), &at("seats"));
     let nothing =
         BlockedSeatsPage { blocks: Vec::new(), has_seats: false, done: Some(SeatsDone::Released), ..blocked_seats() };
-    add("office-seats-none", Page::BlockedSeats(nothing), &at("seats"));
+    add("office-seats-none", Box::new(nothing), &at("seats"));
 }
 
 fn report() -> SalesReport {
@@ -62,6 +63,7 @@ fn report() -> SalesReport {
         taken: euros(46_134),
         returned: euros(95),
         due: euros(95),
+        ..SalesReport::default()
     }
 }
 
@@ -71,6 +73,7 @@ fn guests() -> GuestList {
         email: email.to_owned(),
         places: places.iter().map(|&place| place.to_owned()).collect(),
         quantity,
+        ..Guest::default()
     };
     let mut plan = VenuePlanView {
         width: 330,
@@ -104,6 +107,7 @@ fn guests() -> GuestList {
         ],
         is_cut: false,
         made_at: moment(SATURDAY),
+        ..GuestList::default()
     }
 }
 
@@ -115,6 +119,7 @@ fn blocked_seats() -> BlockedSeatsPage {
         quantity: 14,
         places: vec!["Stalls A 1–7".to_owned(), "Stalls B 1–7".to_owned()],
         more,
+        sold_in: None,
     };
     BlockedSeatsPage {
         show: show(),
@@ -125,5 +130,6 @@ fn blocked_seats() -> BlockedSeatsPage {
         taken: Vec::new(),
         code: None,
         done: None,
+        ..BlockedSeatsPage::default()
     }
 }

@@ -1,8 +1,7 @@
 //! Samples of the page that leads to a room's site.
 
 use super::Sample;
-use vestibule_web::Page;
-use vestibule_web::views::{PageDetails, RoomExit, RoomExitKind};
+use vestibule_web::views::{RoomExit, RoomExitKind};
 
 pub(super) fn add_all(samples: &mut Vec<Sample>) {
     for (name, kind) in [
@@ -14,8 +13,8 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         ("ended", RoomExitKind::Ended),
     ] {
         let exit = RoomExit { kind, name: "Summer sale".to_owned(), url: "https://shop.example/".to_owned() };
-        let page = Page::RoomExit(exit);
+        let page = Box::new(exit);
         let frame = samples[0].frame.clone();
-        samples.push(Sample { name: format!("room-exit-{name}"), page, frame, details: PageDetails::default() });
+        samples.push(Sample { name: format!("room-exit-{name}"), page, frame });
     }
 }

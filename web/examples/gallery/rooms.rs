@@ -1,10 +1,9 @@
 //! Samples of the pages about rooms.
 
-use super::queue_banner::copy_sample;
+use super::sample::{AnyPage, add_variant, find_name};
 use super::{OPENING, Sample, moment};
-use vestibule_web::Page;
 use vestibule_web::views::{
-    Forms, Notice, PageDetails, QueueViewState, RoomListPage, RoomPage, RoomSetup, RoomSummary, Show,
+    Console, DrawPage, Forms, Notice, QueuePage, QueueViewState, RoomListPage, RoomPage, RoomSetup, RoomSummary, Show,
 };
 
 const ROOM: &str = "room5f3a9c01d2e4b";
@@ -13,19 +12,19 @@ const NAME: &str = "Example Shop";
 pub(super) fn add_all(samples: &mut Vec<Sample>) {
     add_queue_pages(samples);
     add_organiser_pages(samples);
-    let settings =
-        samples.iter().find(|it| matches!(it.page, Page::Room(_))).map(|it| it.name.clone()).unwrap_or_default();
-    if let Page::Room(page) = &mut copy_sample(samples, &settings, "off").page {
-        page.room.is_off = true;
-    }
+    let settings = find_name(samples, |_: &RoomPage| true);
+    let page = add_variant(samples, &settings, "off").view::<RoomPage>();
+    page.room.is_off = true;
 }
 
 /// Repeats the queue, draw and dashboard samples for a room.
 fn add_queue_pages(samples: &mut Vec<Sample>) {
-    let applies = |sample: &&Sample| match &sample.page {
-        Page::Queue(line) => !matches!(line.stand, QueueViewState::SoldOut { .. } | QueueViewState::Returns { .. }),
-        Page::Console(console) => console.figures.line.is_some(),
-        view => matches!(view, Page::Draw(_)),
+    let applies = |sample: &&Sample| {
+        let is_sold_out =
+            |queue: &QueuePage| matches!(queue.stand, QueueViewState::SoldOut { .. } | QueueViewState::Returns { .. });
+        sample.get().is_some_and(|queue| !is_sold_out(queue))
+            || sample.get().is_some_and(|console: &Console| console.figures.line.is_some())
+            || sample.is::<DrawPage>()
     };
     let bases: Vec<String> = samples.iter().filter(applies).map(|sample| sample.name.clone()).collect();
     let of_room = |show: &mut Show| {
@@ -35,31 +34,27 @@ fn add_queue_pages(samples: &mut Vec<Sample>) {
         show.city = None;
     };
     for base in bases {
-        let sample = copy_sample(samples, &base, "room");
-        sample.details.room = Some(ROOM.to_owned());
-        match &mut sample.page {
-            Page::Queue(line) => {
-                of_room(&mut line.show);
-                line.prices.clear();
-            }
-            Page::Console(console) => {
-                of_room(&mut console.show);
-                console.venue = None;
-            }
-            Page::Draw(draw) => of_room(&mut draw.show),
-            _ => {}
+        let sample = add_variant(samples, &base, "room");
+        sample.frame.room = Some(ROOM.to_owned());
+        if let Some(line) = sample.get_mut::<QueuePage>() {
+            of_room(&mut line.show);
+            line.prices.clear();
+        } else if let Some(console) = sample.get_mut::<Console>() {
+            of_room(&mut console.show);
+            console.venue = None;
+        } else {
+            of_room(&mut sample.view::<DrawPage>().show);
         }
     }
-    let dashboards = samples.iter().filter(|it| it.details.room.is_some() && matches!(it.page, Page::Console(_)));
+    let dashboards = samples.iter().filter(|it| it.frame.room.is_some() && it.is::<Console>());
     let busy: Vec<String> = dashboards.map(|sample| sample.name.clone()).collect();
     for base in busy {
-        if let Page::Console(console) = &mut copy_sample(samples, &base, "quiet").page
-            && let Some(line) = &mut console.figures.line
-        {
+        let console = add_variant(samples, &base, "quiet").view::<Console>();
+        if let Some(line) = &mut console.figures.line {
             line.waiting = 0;
         }
     }
-    copy_sample(samples, "queue-missed-session-room", "refused").frame.notice = Some(Notice::NotAdmitted);
+    add_variant(samples, "queue-missed-session-room", "refused").frame.notice = Some(Notice::NotAdmitted);
 }
 
 fn room(state: Option<&str>, has_ended: bool) -> RoomSummary {
@@ -75,15 +70,11 @@ fn room(state: Option<&str>, has_ended: bool) -> RoomSummary {
 }
 
 fn add_organiser_pages(samples: &mut Vec<Sample>) {
-    let mut add = |name: &str, page: Page| {
-        let mut details = PageDetails::default();
-        let mut frame = samples[0].frame.clone();
-        frame.path = match page {
-            Page::Room(_) => format!("/organiser/rooms/{ROOM}"),
-            _ => "/organiser/rooms".to_owned(),
-        };
-        details.site_url = "https://tickets.example".to_owned();
-        samples.push(Sample { name: name.to_owned(), page, frame, details });
+    let mut add = |name: &str, page: AnyPage| {
+        let mut sample = Sample { name: name.to_owned(), page, frame: samples[0].frame.clone() };
+        sample.frame.path =
+            if sample.is::<RoomPage>() { format!("/organiser/rooms/{ROOM}") } else { "/organiser/rooms".to_owned() };
+        samples.push(sample);
     };
     let forms = |done: Option<&str>| {
         let values = [("name", NAME), ("urls", "https://shop.example.org/"), ("rate", "600"), ("idle", "5")];
@@ -99,8 +90,8 @@ fn add_organiser_pages(samples: &mut Vec<Sample>) {
         forms: forms(Some("room-deleted")),
         ..RoomListPage::default()
     };
-    add("rooms", Page::RoomList(list));
-    add("rooms-none", Page::RoomList(RoomListPage::default()));
+    add("rooms", Box::new(list));
+    add("rooms-none", Box::new(RoomListPage::default()));
 
     let setup = RoomSetup {
         site_origin: "https://shop.example.org".to_owned(),
@@ -108,8 +99,8 @@ fn add_organiser_pages(samples: &mut Vec<Sample>) {
         previous_secret_until: Some(moment(OPENING)),
     };
     let room_page = |room, forms| {
-        let page = RoomPage { room, setup: setup.clone(), forms };
-        Page::Room(page)
+        let page = RoomPage { room, setup: setup.clone(), forms, site_url: "https://tickets.example".to_owned() };
+        Box::new(page)
     };
     for done in ["room-created", "room-saved", "room-secret", "room-run"] {
         add(done, room_page(room(Some("open"), false), forms(Some(done))));

@@ -1,16 +1,15 @@
 //! Samples of runs, sale phases, entry days and plan corrections.
 
-use super::office::copy_sample;
+use super::sample::{add_variant, find_name, form_state};
 use super::{OPENING, Sample, euros, moment, show};
-use serde::Serialize;
-use serde_json::{Value, json};
 use std::collections::BTreeMap;
-use vestibule_web::Page;
 use vestibule_web::views::{
-    Forms, MarketingConsent, Moment, PlanConflict, RunPage, SaleSchedule, SettingChange, SettingPart, SettingPreview,
-    ShowtimeForm,
+    Checkout, Comparison, ConfirmTimes, CounterPerformances, DateForm, EntryDaysPage, EventPage, InheritedView,
+    JobProgress, MarketingConsent, Moment, MyTickets, OrganiserOrder, OtherDatesPage, PagerView, PerformanceChoice,
+    PerformanceChoices, PhasesPage, PlanConflict, PlanStep, Planner, PriceRow, PricingPage, QueuePage, RunTotals,
+    SaleSchedule, Seats, SettingChange, SettingPart, SettingPreview, ShowtimeListPage, TimeRow, Topic, UnfinishedJob,
+    VenuePage, WaitlistPlace,
 };
-use vestibule_web::{PageView, views::SerialisedView};
 
 const SETTINGS: &str = "price:Stalls type:Child code:FRIENDS10 hold:Press area:Floor access phases windows opening closing \
     returns transfers resale offers waitlist message tax limits timers admission gaps addresses accessible";
@@ -27,8 +26,8 @@ fn fields(pairs: &[(&str, &str)]) -> BTreeMap<String, String> {
     pairs.iter().map(|&(name, value)| (name.to_owned(), value.to_owned())).collect()
 }
 
-fn schedules() -> BTreeMap<String, SaleSchedule> {
-    let schedule = SaleSchedule {
+fn schedule() -> SaleSchedule {
+    SaleSchedule {
         ends_at: Some(day(90)),
         phase: "Presale".to_owned(),
         next: Some(("General sale".to_owned(), day(2))),
@@ -38,8 +37,7 @@ fn schedules() -> BTreeMap<String, SaleSchedule> {
         needs_code: true,
         windows: vec![(day(88), day(89), vec!["Stalls".to_owned(), "Circle".to_owned()])],
         ..SaleSchedule::default()
-    };
-    [(show().showtime, schedule)].into()
+    }
 }
 
 /// Every kind of setting, part and conflict, in no meaningful combination.
@@ -61,7 +59,7 @@ fn previews() -> Vec<SettingPreview> {
 }
 
 fn add_settings(samples: &mut Vec<Sample>) {
-    let performance = samples.iter().filter_map(|it| it.details.performance.clone()).find(|it| it.dates.len() > 1);
+    let performance = samples.iter().filter_map(|it| it.frame.performance.clone()).find(|it| it.dates.len() > 1);
     for (kind, done, field, error) in [
         ("phases", "phases", "starts-0", "phase-start"),
         ("days", "days", "days", "days-outside"),
@@ -73,36 +71,37 @@ fn add_settings(samples: &mut Vec<Sample>) {
         ("dates", "", "dates", "dates-changed"),
         ("dates", "", "dates", "dates-busy"),
     ] {
-        let sample = copy_sample(samples, "pricing-empty", error);
-        let mut page = RunPage::default();
-        let mut forms = Forms::default();
-        page.saved = 1;
-        page.rows = 2;
-        page.bands = vec![("Stalls".to_owned(), euros(72)), ("Circle".to_owned(), euros(48))];
-        page.dates = (1..5).map(|number| (format!("showtime_{number}"), day(number), true)).collect();
-        if !done.is_empty() {
-            page.settings = previews();
-            sample.details.run.schedules = schedules();
-        }
-        forms.done = Some(done.to_owned());
-        forms.values = fields(&[("admits", "invited"), ("max", "4")]);
-        forms.wrong.insert(field.to_owned(), error);
+        let sample = add_variant(samples, "pricing-empty", error);
+        let bands = vec![("Stalls".to_owned(), euros(72)), ("Circle".to_owned(), euros(48))];
+        let forms = form_state(&[("admits", "invited"), ("max", "4")], &[(field, error)], Some(done));
         sample.name = format!("run-{error}");
         sample.frame.path = format!("/organiser/showtimes/{}/{kind}", show().showtime);
-        sample.details.performance.clone_from(&performance);
-        let view = ShowtimeForm::from(show()).with_forms(forms);
+        sample.frame.performance.clone_from(&performance);
         sample.page = match kind {
-            "phases" => Page::Phases(view, page),
-            "days" => Page::EntryDays(view, page),
-            _ => Page::OtherDates(view, page),
+            "phases" => Box::new(PhasesPage { show: show(), forms, bands, saved: 1, rows: 2, providers: Vec::new() }),
+            "days" => Box::new(EntryDaysPage {
+                show: show(),
+                forms,
+                schedule: (!done.is_empty()).then(schedule),
+                bands,
+                saved: 1,
+                rows: 2,
+            }),
+            _ => Box::new(OtherDatesPage {
+                show: show(),
+                forms,
+                dates: (1..5).map(|number| (format!("showtime_{number}"), day(number), true)).collect(),
+                settings: if done.is_empty() { Vec::new() } else { previews() },
+                ..OtherDatesPage::default()
+            }),
         };
     }
-    copy_sample(samples, "identity-gate", "run").details.performance = performance;
+    add_variant(samples, "identity-gate", "run").frame.performance = performance;
 }
 
 fn add_corrections(samples: &mut Vec<Sample>) {
     for action in ["remove", "band", "mark", "add"] {
-        let correction = &mut copy_sample(samples, "settings-venue", action).details.organiser.plan_correction;
+        let correction = &mut add_variant(samples, "settings-venue", action).view::<VenuePage>().correction;
         correction.seat_count = Some(2);
         correction.implausible_number = (action == "add").then(|| "3000".to_owned());
         correction.date_count = 12;
@@ -115,83 +114,82 @@ fn add_corrections(samples: &mut Vec<Sample>) {
             ("fix-numbers", "13, 14"),
         ]);
     }
-    let sample = copy_sample(samples, "settings-venue", "conflict");
+    let sample = add_variant(samples, "settings-venue", "conflict");
     let conflict = PlanConflict { title: show().title, starts_at: day(1), seats: "Stalls A 1".to_owned() };
-    sample.details.organiser.plan_correction.conflicts = vec![conflict];
-    if let Page::Settings(vestibule_web::views::SettingsPage::Venue { forms, .. }) = &mut sample.page {
-        forms.wrong.extend(["fix-seats", "fix-numbers"].map(|field| (field.to_owned(), field)));
-        forms.wrong.insert("timeZone".to_owned(), "zone-dates");
-        forms.done = Some("fix".to_owned());
-    }
-}
-
-#[derive(Serialize)]
-struct ConfirmTimes(Value);
-
-impl PageView for ConfirmTimes {
-    const TEMPLATE: &'static str = "organiser/confirm-times.html";
+    sample.view::<VenuePage>().correction.conflicts = vec![conflict];
+    let forms = &mut sample.view::<VenuePage>().forms;
+    forms.wrong.extend(["fix-seats", "fix-numbers"].map(|field| (field.to_owned(), field)));
+    forms.wrong.insert("timeZone".to_owned(), "zone-dates");
+    forms.done = Some("fix".to_owned());
 }
 
 /// Every kind of time and conflict, in no meaningful combination.
 fn add_timetables(samples: &mut Vec<Sample>) {
     let mut misfits = ["before-opening", "after-closing", "outside"].into_iter();
     let kinds = "prequeue opening phase type transfers returns closing start day-from day-until end".split(' ');
-    let row = |kind| json!({"kind": kind, "name": "1", "before": day(1), "after": day(8), "misfit": misfits.next()});
-    let timetable = SerialisedView::part(&Vec::from_iter(kinds.map(row)));
+    let row =
+        |kind| TimeRow { kind, name: "1".to_owned(), before: Some(day(1)), after: day(8), misfit: misfits.next() };
+    let timetable: Vec<_> = kinds.map(row).collect();
     for (suffix, has_conflicts) in [("confirm-conflicts", true), ("confirm-times", false)] {
-        let prices =
-            Vec::from_iter(has_conflicts.then(|| json!({"name": "Stalls", "before": euros(50), "after": euros(5)})));
-        let view =
-            json!({"show": show(), "action": "/sale", "fields": [], "has_conflicts": has_conflicts, "prices": prices});
-        let sample = copy_sample(samples, "organiser-live-early", suffix);
-        sample.page = Page::from_view(&ConfirmTimes(view));
-        sample.details.run.timetable = Some(timetable.clone());
+        let prices = Vec::from_iter(has_conflicts.then(|| PriceRow {
+            name: "Stalls".to_owned(),
+            before: euros(50),
+            after: euros(5),
+        }));
+        let view = ConfirmTimes {
+            show: show(),
+            action: "/sale".to_owned(),
+            fields: Vec::new(),
+            has_conflicts,
+            prices,
+            timetable: timetable.clone(),
+        };
+        add_variant(samples, "organiser-live-early", suffix).page = Box::new(view);
     }
-    let has_overlaps = |it: &&Sample| !it.details.organiser.planner.overlaps.is_empty();
-    let review = samples.iter().find(has_overlaps).expect("a sample of the review").name.clone();
-    let details = &mut copy_sample(samples, &review, "times").details;
-    let inherited = json!({"rows": timetable, "is_restricted": true, "has_phase_prices": true, "loses_codes": true});
-    details.organiser.planner.inherited = Some(SerialisedView::part(&inherited));
-    details.organiser.planner.replacements.insert(show().showtime, SerialisedView::part(&inherited));
+    let review =
+        find_name(samples, |it: &Planner| matches!(&it.now, PlanStep::Review(step) if !step.overlaps.is_empty()));
+    let review = add_variant(samples, &review, "times").review_step();
+    let inherited = InheritedView { rows: timetable, is_restricted: true, has_phase_prices: true, loses_codes: true };
+    review.replacements.insert(show().showtime, inherited.clone());
+    review.inherited = Some(inherited);
 }
 
-#[derive(Serialize)]
-struct PerformanceChoices(Value);
-
-impl PageView for PerformanceChoices {
-    const TEMPLATE: &'static str = "organiser/choose-performance.html";
-}
-
-fn pager(is_beyond_end: bool) -> Option<SerialisedView> {
-    let form = json!({"filters": [], "day": "", "is_beyond_end": is_beyond_end});
-    Some(SerialisedView::part(&json!({
-        "first": 51, "last": 100, "total": 3_000, "previous": "/?cursor=0", "next": "/?cursor=100", "date_form": form,
-    })))
+fn pager(is_beyond_end: bool) -> Option<PagerView> {
+    Some(PagerView {
+        first: 51,
+        last: 100,
+        total: 3_000,
+        previous: Some("/?cursor=0".to_owned()),
+        next: Some("/?cursor=100".to_owned()),
+        date_form: Some(DateForm { filters: Vec::new(), day: String::new(), is_beyond_end }),
+    })
 }
 
 fn add_long_runs(samples: &mut Vec<Sample>) {
-    copy_sample(samples, "event", "paged").details.pager = pager(true);
-    for base in ["organiser-evenings", "counter-performances", "office-report-compared"] {
-        copy_sample(samples, base, "paged").details.pager = pager(false);
-    }
-    let sample = copy_sample(samples, "office-orders", "choose");
-    let choices = json!([{"show": show(), "path": "/organiser/orders"}]);
-    sample.page = Page::from_view(&PerformanceChoices(json!({"choices": choices, "all_path": "/organiser/orders"})));
-    sample.details.pager = pager(false);
+    add_variant(samples, "event", "paged").view::<EventPage>().pager = pager(true);
+    add_variant(samples, "organiser-evenings", "paged").view::<ShowtimeListPage>().pager = pager(false);
+    add_variant(samples, "counter-performances", "paged").view::<CounterPerformances>().pager = pager(false);
+    add_variant(samples, "office-report-compared", "paged").view::<Comparison>().pager = pager(false);
+    let all_path = "/organiser/orders".to_owned();
+    let choices = vec![PerformanceChoice { show: show(), path: all_path.clone() }];
+    add_variant(samples, "office-orders", "choose").page =
+        Box::new(PerformanceChoices { choices, all_path, pager: pager(false) });
     for (base, suffix) in [("run-dates-left", "paged"), ("run-dates-changed", "omitted"), ("run-dates-busy", "running")]
     {
-        let sample = copy_sample(samples, base, suffix);
+        let sample = add_variant(samples, base, suffix);
         let is_running = suffix == "running";
-        if suffix == "paged" {
-            sample.details.pager = pager(false);
-        }
         if is_running {
-            sample.details.jobs = vec![("settings", Some(show().title), day(0))];
-            sample.details.run.job_progress = Some(SerialisedView::part(&json!([{"done": 450, "total": 2_999}])));
+            let progress = Some(JobProgress { done: 450, total: 2_999 });
+            sample.frame.jobs =
+                vec![UnfinishedJob { kind: "settings", title: Some(show().title), begun_at: day(0), progress }];
         }
-        let scope = json!({"total": 2_999, "omitted_count": 12, "is_running": is_running, "shows_omitted": suffix == "omitted"});
-        if let Page::OtherDates(_, page) = &mut sample.page {
-            page.scope = Some(SerialisedView::part(&scope));
+        let page = sample.view::<OtherDatesPage>();
+        page.total = 2_999;
+        page.omitted_count = 12;
+        page.is_running = is_running;
+        page.shows_omitted = suffix == "omitted";
+        if suffix == "paged" {
+            page.pager = pager(false);
         }
     }
 }
@@ -201,33 +199,38 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     add_corrections(samples);
     add_timetables(samples);
     add_long_runs(samples);
-    let run = &mut copy_sample(samples, "seats-standing", "ended").details.run;
-    run.schedules = schedules();
-    run.schedules.values_mut().for_each(|it| it.ended.push("Friday".to_owned()));
-    copy_sample(samples, "checkout", "no-returns").details.pay.returns = Some("never");
-    let details = &mut copy_sample(samples, "checkout-types", "returns").details;
-    details.pay.returns = Some("waitlist");
-    details.ticket.passes.returns_until = Some(day(7));
-    details.pay.choices.as_mut().expect("the sample has choices").refusal = Some("amount_changed");
-    copy_sample(samples, "tickets", "waiting").details.waitlist.entries.insert(show().showtime, (3, None));
-    if let Page::OrganiserOrder(order) = &mut copy_sample(samples, "office-order", "erased").page {
-        order.name = None;
-        order.address = "erased@invalid".to_owned();
+    add_variant(samples, "seats-standing", "ended").view::<Seats>().schedule =
+        Some(SaleSchedule { ended: vec!["Friday".to_owned()], ..schedule() });
+    add_variant(samples, "checkout", "no-returns").view::<Checkout>().returns = Some("never");
+    let checkout = add_variant(samples, "checkout-types", "returns").view::<Checkout>();
+    checkout.returns = Some("waitlist");
+    checkout.returns_until = Some(day(7));
+    checkout.choices.as_mut().expect("the sample has choices").refusal = Some("amount_changed");
+    add_variant(samples, "tickets", "waiting").view::<MyTickets>().places[0].waitlist_entry =
+        Some(WaitlistPlace { position: 3, offer_ends_at: None });
+    let order = add_variant(samples, "office-order", "erased").view::<OrganiserOrder>();
+    order.name = None;
+    order.address = "erased@invalid".to_owned();
+    add_variant(samples, "event-one", "phases");
+    add_variant(samples, "queue-outside", "phases").view::<QueuePage>().schedule = Some(schedule());
+    add_variant(samples, "seats", "phases").view::<Seats>().schedule = Some(schedule());
+    for row in &mut add_variant(samples, "organiser-evenings", "run").view::<ShowtimeListPage>().rows {
+        row.totals = Some(RunTotals { date_count: 120, summed_count: 100, furthest_date: day(90) });
     }
-    for base in ["event-one", "queue-outside", "seats"] {
-        copy_sample(samples, base, "phases").details.run.schedules = schedules();
-    }
-    copy_sample(samples, "organiser-evenings", "run").details.run.totals.insert(show().showtime, (120, 100, day(90)));
-    let run = &mut copy_sample(samples, "pricing-ticket-type", "quota").details.run;
-    run.dearer_types = vec!["Member".to_owned()];
-    run.type_limits = vec![(37, Some(100), Some(day(7)))];
+    let pricing = add_variant(samples, "pricing-ticket-type", "quota").view::<PricingPage>();
+    pricing.dearer_types = vec!["Member".to_owned()];
+    pricing.types[0].quota_used = 37;
+    pricing.types[0].quota = Some(100);
+    pricing.types[0].until = Some(day(7));
     let consent = "Email me about future events.".to_owned();
     let mut given = MarketingConsent { given_at: day(0), ..MarketingConsent::default() };
     given.text.clone_from(&consent);
-    copy_sample(samples, "office-order", "consent").details.organiser.order.consent = Some(given);
-    copy_sample(samples, "checkout", "consent").details.about.seller.get_or_insert_default().consent = consent.into();
-    copy_sample(samples, "office-seats", "revoked").frame.path += "?revoked=1";
+    add_variant(samples, "office-order", "consent").view::<OrganiserOrder>().consent = Some(given);
+    add_variant(samples, "checkout", "consent").frame.seller.get_or_insert_default().consent = consent.into();
+    add_variant(samples, "office-seats", "revoked").frame.path += "?revoked=1";
     for (name, orders) in [("orders", vec!["1-0042".to_owned(), "3-0007".to_owned()]), ("unknown", Vec::new())] {
-        copy_sample(samples, "identity-privacy-asks", name).details.organiser.erasure.order_numbers = Some(orders);
+        if let Topic::Privacy { order_numbers, .. } = add_variant(samples, "identity-privacy-asks", name).topic() {
+            *order_numbers = Some(orders);
+        }
     }
 }

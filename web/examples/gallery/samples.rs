@@ -20,8 +20,6 @@ mod check_in;
 mod cluster;
 #[path = "counter.rs"]
 mod counter;
-#[path = "details.rs"]
-mod details;
 #[path = "identity.rs"]
 mod identity;
 #[path = "lists.rs"]
@@ -54,6 +52,8 @@ mod room_exit;
 mod rooms;
 #[path = "runs.rs"]
 mod runs;
+#[path = "sample.rs"]
+mod sample;
 #[path = "seat_selection.rs"]
 mod seat_selection;
 #[path = "settings.rs"]
@@ -62,20 +62,21 @@ mod settings;
 mod ticket_choices;
 #[path = "tours.rs"]
 mod tours;
+#[path = "variants.rs"]
+mod variants;
 #[path = "waitlist.rs"]
 mod waitlist;
 
-use vestibule_web::{
-    Frame, Language, Page,
-    views::{
-        Area, BestForm, Card, Checkout, Code, Console, DrawPage, DrawState, Entrants, EventPage, FieldProblem, Filters,
-        Fixed, FormField, Hold, HoldItem, Home, Message, Moment, Money, MyNumber, MyTickets, Notice, OpenSection,
-        Order, OrderCard, OrderState, OtherShowtime, PageDetails, Pass, PassState, Pay, Place, PlaceLink, PlacePage,
-        PlannerFieldError, PriceGroup, Problem, QueueAction, QueuePage, QueueStatsView, QueueViewState, Randomness,
-        RefundView, Row, SaleState, SaleStatsView, SaleTerms, SalesChart, Seat, SeatName, SeatState, Seats,
-        SectionLink, Show, ShowtimeListPage, ShowtimeListRow, ShowtimeRow, ShowtimeState, SignIn, TestCard, Undo,
-    },
+use sample::AnyPage;
+pub(crate) use sample::Sample;
+use vestibule_web::views::{
+    Area, BestForm, Card, Checkout, Code, DrawPage, DrawState, Entrants, EventPage, FieldProblem, Filters, FormField,
+    Hold, HoldItem, Home, Message, Moment, Money, MyNumber, MyTickets, Notice, OpenSection, Order, OrderCard,
+    OrderState, OtherShowtime, Pass, PassState, Pay, Place, PlaceLink, PlacePage, PriceGroup, Problem, QueueCard,
+    QueuePage, QueueViewState, Randomness, RefundView, Row, Seat, SeatName, SeatState, Seats, SectionLink, Show,
+    ShowtimeRow, ShowtimeState, TestCard,
 };
+use vestibule_web::{Frame, Language};
 
 /// 13 March 2027, 19:30 in Dublin.
 const SATURDAY: i64 = 1_804_966_200_000;
@@ -84,41 +85,32 @@ const DAY: i64 = 24 * HOUR;
 /// 11 January 2027, 10:00 in Dublin.
 const OPENING: i64 = 1_799_661_600_000;
 
-/// A page with its name.
-#[derive(Clone)]
-pub(crate) struct Sample {
-    pub(crate) name: String,
-    pub(crate) page: Page,
-    pub(crate) frame: Frame,
-    pub(crate) details: PageDetails,
-}
-
 /// Every page in every state.
 pub(crate) fn all(language: Language) -> Vec<Sample> {
     let mut samples = Vec::new();
-    let mut add = |name: &str, page: Page, change: &dyn Fn(&mut Frame)| {
+    let mut add = |name: &str, page: AnyPage, change: &dyn Fn(&mut Frame)| {
         let mut frame = Frame::new(language, "/showtimes/showtime_13", "key-1");
         frame.house = Some("Theatre Royal".to_owned());
         change(&mut frame);
-        samples.push(Sample { name: name.to_owned(), page, frame, details: PageDetails::default() });
+        samples.push(Sample { name: name.to_owned(), page, frame });
     };
     let still = |_: &mut Frame| {};
     let renewing = |frame: &mut Frame| frame.renew_after = Some(5);
 
-    add("home", Page::Home(home()), &|frame| frame.path = "/".to_owned());
-    add("home-typed", Page::Home(Home { cities: Vec::new(), categories: Vec::new(), next: None, ..home() }), &still);
+    add("home", Box::new(home()), &|frame| frame.path = "/".to_owned());
+    add("home-typed", Box::new(Home { cities: Vec::new(), categories: Vec::new(), next: None, ..home() }), &still);
     let filters = Filters { q: "operetta".to_owned(), ..Filters::default() };
-    add("home-nothing", Page::Home(Home { filters, events: Vec::new(), ..home() }), &still);
-    add("home-empty", Page::Home(Home::default()), &|frame| frame.house = None);
-    add("event", Page::Event(event()), &still);
+    add("home-nothing", Box::new(Home { filters, events: Vec::new(), ..home() }), &still);
+    add("home-empty", Box::new(Home::default()), &|frame| frame.house = None);
+    add("event", Box::new(event()), &still);
     let only = event().showtimes.into_iter().take(1).collect();
-    add("event-one", Page::Event(EventPage { showtimes: only, ..event() }), &still);
-    add("event-bare", Page::Event(EventPage { showtimes: Vec::new(), ..event() }), &still);
+    add("event-one", Box::new(EventPage { showtimes: only, ..event() }), &still);
+    add("event-bare", Box::new(EventPage { showtimes: Vec::new(), ..event() }), &still);
 
     for (name, state) in queue_states() {
-        add(&format!("queue-{name}"), Page::Queue(queue_page(state)), &renewing);
+        add(&format!("queue-{name}"), Box::new(queue_page(state)), &renewing);
     }
-    add("queue-waiting-still", Page::Queue(queue_page(waiting())), &|frame| {
+    add("queue-waiting-still", Box::new(queue_page(waiting())), &|frame| {
         frame.renew_after = Some(5);
         frame.still = true;
     });
@@ -126,54 +118,52 @@ pub(crate) fn all(language: Language) -> Vec<Sample> {
     let full = |state| {
         let mut view = queue_page(state);
         view.prices.iter_mut().for_each(|group| group.left = Some(0));
-        Page::Queue(view)
+        Box::new(view)
     };
     add("queue-outside-full", full(queue_states().remove(0).1), &still);
     add("queue-waiting-full", full(waiting()), &renewing);
-    add("queue-waiting-bare", Page::Queue(bare), &|frame| frame.house = None);
+    add("queue-waiting-bare", Box::new(bare), &|frame| frame.house = None);
 
     for (name, view) in draws() {
-        add(&format!("draw-{name}"), Page::Draw(view), &|frame| frame.path = "/showtimes/showtime_13/draw".to_owned());
+        add(&format!("draw-{name}"), Box::new(view), &|frame| frame.path = "/showtimes/showtime_13/draw".to_owned());
     }
 
-    add("seats", Page::Seats(seats(Some(hold()))), &still);
-    add("seats-first", Page::Seats(seats(None)), &still);
-    add("seats-arena", Page::Seats(arena()), &still);
+    add("seats", Box::new(seats(Some(hold()))), &still);
+    add("seats-first", Box::new(seats(None)), &still);
+    add("seats-arena", Box::new(arena()), &still);
     let full = OpenSection::new("Balcony", 0, Vec::new());
-    add("seats-full", Page::Seats(Seats { open: Some(full), ..seats(None) }), &still);
-    add("seats-free-choice", Page::Seats(areas_only()), &still);
-    add("seats-standing", Page::Seats(Seats { hold: None, code: Code::Wanted, ..areas_only() }), &still);
-    add("seats-taken", Page::Seats(seats(Some(hold()))), &|frame| {
+    add("seats-full", Box::new(Seats { open: Some(full), ..seats(None) }), &still);
+    add("seats-free-choice", Box::new(areas_only()), &still);
+    add("seats-standing", Box::new(Seats { hold: None, code: Code::Wanted, ..areas_only() }), &still);
+    add("seats-taken", Box::new(seats(Some(hold()))), &|frame| {
         frame.notice = Some(Notice::SeatsTaken { seats: vec!["Stalls-H-11".to_owned(), "Stalls-H-13".to_owned()] });
     });
 
-    add("checkout", Page::Checkout(checkout(hold(), pay("ann@example.org", None, None))), &still);
+    add("checkout", Box::new(checkout(hold(), pay("ann@example.org", None, None))), &still);
     let free = Hold { total: euros(0), ..hold() };
-    add("checkout-free", Page::Checkout(checkout(free, pay("ann@example.org", None, None))), &still);
+    add("checkout-free", Box::new(checkout(free, pay("ann@example.org", None, None))), &still);
     let wrong = pay("ann.example.org", Some(FieldProblem::NoAt), Some(FieldProblem::Missing));
-    add("checkout-errors", Page::Checkout(checkout(hold(), wrong)), &still);
+    add("checkout-errors", Box::new(checkout(hold(), wrong)), &still);
     for problem in [FieldProblem::Missing, FieldProblem::Wrong, FieldProblem::TooLong] {
         let last_time = Hold { extend_seconds: None, ..hold() };
         let name = format!("checkout-{problem:?}").to_lowercase();
-        add(&name, Page::Checkout(checkout(last_time, pay("", Some(problem), Some(problem)))), &still);
+        add(&name, Box::new(checkout(last_time, pay("", Some(problem), Some(problem)))), &still);
     }
-    add("checkout-declined", Page::Checkout(checkout(hold(), pay("ann@example.org", None, None))), &|frame| {
+    add("checkout-declined", Box::new(checkout(hold(), pay("ann@example.org", None, None))), &|frame| {
         frame.notice = Some(Notice::CardDeclined);
     });
 
     for (name, state) in orders() {
-        add(&format!("order-{name}"), Page::Order(order(state)), &|frame| {
-            frame.path = "/orders/order_8F3K22".to_owned()
-        });
+        add(&format!("order-{name}"), Box::new(order(state)), &|frame| frame.path = "/orders/order_8F3K22".to_owned());
     }
     // The payment came too late or had the wrong amount, and is refunded.
     let late = Order { back: vec![refund_view(190, false)], ..order(OrderState::Expired) };
-    add("order-expired-late", Page::Order(late), &|frame| frame.path = "/orders/order_8F3K22".to_owned());
-    add("tickets", Page::Tickets(tickets()), &still);
-    add("tickets-none", Page::Tickets(MyTickets::default()), &still);
-    add("place", Page::DeviceTransfer(place_page()), &still);
+    add("order-expired-late", Box::new(late), &|frame| frame.path = "/orders/order_8F3K22".to_owned());
+    add("tickets", Box::new(tickets()), &still);
+    add("tickets-none", Box::new(MyTickets::default()), &still);
+    add("place", Box::new(place_page()), &still);
     let order = Some("order_8F3K22".to_owned());
-    add("place-tickets", Page::DeviceTransfer(PlacePage { order, ..place_page() }), &still);
+    add("place-tickets", Box::new(PlacePage { order, ..place_page() }), &still);
 
     organiser::add_organiser_pages(&mut add);
     cluster::all(&mut add);
@@ -182,16 +172,16 @@ pub(crate) fn all(language: Language) -> Vec<Sample> {
     reports::add_all(&mut add);
 
     for (name, problem) in problems() {
-        add(&format!("problem-{name}"), Page::Problem(problem), &still);
+        add(&format!("problem-{name}"), Box::new(problem), &still);
     }
     for notice in notices() {
         let name = format!("{notice:?}").to_lowercase();
         let name = name.split(' ').next().unwrap_or_default().to_owned();
-        add(&format!("notice-{name}"), Page::Queue(queue_page(waiting())), &move |frame| {
+        add(&format!("notice-{name}"), Box::new(queue_page(waiting())), &move |frame| {
             frame.notice = Some(notice.clone())
         });
     }
-    details::add_all(&mut samples);
+    variants::add_all(&mut samples);
     about::add_all(&mut samples);
     queue_banner::add_all(&mut samples);
     seat_selection::add_all(&mut samples);
@@ -218,17 +208,6 @@ pub(crate) fn all(language: Language) -> Vec<Sample> {
     tours::add_all(&mut samples);
     ballots::add_all(&mut samples);
     readiness::add_all(&mut samples);
-    // Without a number, pages would show the order's id.
-    for Sample { page, details, .. } in &mut samples {
-        if details.ticket.number.is_empty() {
-            details.ticket.number = "1-0042".to_owned();
-        }
-        if let Page::OrderList(found) = page {
-            let ids = found.rows.iter().map(|row| &row.order).chain(found.outcomes.iter().map(|it| &it.order));
-            let numbers = ids.zip(40..).map(|(id, counter)| (id.clone(), format!("1-00{counter}")));
-            details.organiser.order_list.summary.numbers.extend(numbers);
-        }
-    }
     samples
 }
 
@@ -251,6 +230,7 @@ pub(crate) fn show() -> Show {
         starts_at: moment(SATURDAY),
         venue: Some("Theatre Royal".to_owned()),
         city: Some("Cork".to_owned()),
+        ..Show::default()
     }
 }
 
@@ -263,6 +243,7 @@ fn home() -> Home {
         next_at: Some(moment(SATURDAY + days * DAY)),
         more,
         price_from: Some(euros(28)),
+        ..Card::default()
     };
     let plain = Card { category: None, next_at: None, price_from: None, ..card("event_4", "Open stage", 0, 0) };
     Home {
@@ -285,6 +266,7 @@ fn event() -> EventPage {
         state,
         prices: Some((euros(28), euros(95))),
         left,
+        ..ShowtimeRow::default()
     };
     let mut one_price = row(5, ShowtimeState::Open, None);
     one_price.prices = Some((euros(28), euros(28)));
@@ -303,8 +285,7 @@ fn event() -> EventPage {
             row(4, ShowtimeState::SoldOut, Some(0)),
             one_price,
             row(6, ShowtimeState::Closed, None),
-        ],
-    }
+        ], ..EventPage::default()}
 }
 
 fn prices() -> Vec<PriceGroup> {
@@ -327,6 +308,8 @@ pub(crate) fn queue_page(state: QueueViewState) -> QueuePage {
         }),
         link: Some(PlaceLink { picture: Some(format!("/place/{token}/code.svg")), url }),
         ticket: Some("ticket_13_842".to_owned()),
+        hold_seconds: 600,
+        ..QueuePage::default()
     }
 }
 
@@ -465,6 +448,9 @@ pub(crate) fn seats(hold: Option<Hold>) -> Seats {
         max_seats: 6,
         pay_href: "/showtimes/showtime_13?pay=1".to_owned(),
         session_left: Some(540),
+        ticket: Some("ticket_13".to_owned()),
+        extension_seconds: 600,
+        ..Seats::default()
     }
 }
 
@@ -503,6 +489,7 @@ fn areas_only() -> Seats {
         areas: vec![standing],
         code: Code::Useless,
         session_left: None,
+        ticket: None,
         ..seats(Some(hold))
     }
 }
@@ -516,18 +503,19 @@ fn pay(email: &str, email_problem: Option<FieldProblem>, card_problem: Option<Fi
         email: FormField { value: email.to_owned(), problem: email_problem },
         card: FormField { value: String::new(), problem: card_problem },
         cards: vec![card("tok_ok", true), card("tok_declined", false)],
+        ..Pay::default()
     }
 }
 
 fn checkout(hold: Hold, pay: Pay) -> Checkout {
-    Checkout { show: show(), hold, pay, seats_href: "/showtimes/showtime_13".to_owned() }
+    Checkout { show: show(), hold, pay, seats_href: "/showtimes/showtime_13".to_owned(), ..Checkout::default() }
 }
 
 fn pass(seat: &str, state: PassState) -> Pass {
     let code = "VT1".to_owned() + &"7Kd2mQ9x44TpAbCdEfGhIjKlMn".repeat(4);
     let seat = Some(seat_name("H", seat));
     let price = Some(euros(95));
-    Pass { code, seat, area: None, price, holder: Some("Ann Byrne".to_owned()), state }
+    Pass { code, seat, area: None, price, holder: Some("Ann Byrne".to_owned()), state, mark: None }
 }
 
 fn orders() -> Vec<(&'static str, OrderState)> {
@@ -561,7 +549,18 @@ pub(crate) fn order(state: OrderState) -> Order {
     let order = "order_8F3K22".to_owned();
     let email = "ann@example.org".to_owned();
     let name = matches!(state, OrderState::ToPay { .. }).then(|| "Ann Byrne".to_owned());
-    Order { order, show: show(), state, items, total, back, email, name }
+    Order {
+        order,
+        show: show(),
+        state,
+        items,
+        total,
+        back,
+        email,
+        name,
+        number: "1-0042".to_owned(),
+        ..Order::default()
+    }
 }
 
 fn tickets() -> MyTickets {
@@ -572,10 +571,12 @@ fn tickets() -> MyTickets {
         total: euros(190),
         to_pay,
         refunded,
+        path: None,
+        returned: None,
     };
     let orders =
         vec![card("order_8F3K22", false, false), card("order_9A1B33", true, false), card("order_7C2D44", false, true)];
-    MyTickets { orders, places: vec![show()] }
+    MyTickets { orders, places: vec![QueueCard { show: show(), waitlist_entry: None }], ..MyTickets::default() }
 }
 
 fn draws() -> Vec<(&'static str, DrawPage)> {
@@ -590,6 +591,7 @@ fn draws() -> Vec<(&'static str, DrawPage)> {
         opens_at: Some(moment(OPENING)),
         randomness: Randomness::Drand { round: 34_120_622 },
         mine,
+        ..DrawPage::default()
     };
     let other = Randomness::Other { source: "the lottery of Saturday".to_owned(), round: 71 };
     vec![
@@ -615,7 +617,7 @@ fn place_page() -> PlacePage {
 fn problems() -> Vec<(&'static str, Problem)> {
     vec![
         ("not-found", Problem::NotFound),
-        ("gone", Problem::Gone { show: Some(show()) }),
+        ("gone", Problem::Gone { show: Some(Box::new(show())) }),
         ("gone-unknown", Problem::Gone { show: None }),
         ("too-many", Problem::TooMany { retry_after: 12 }),
         ("unavailable", Problem::Unavailable { retry_after: 3 }),

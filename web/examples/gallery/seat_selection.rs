@@ -1,19 +1,18 @@
 //! Samples of the seat selection page with offers, limits and an access code.
 
 use super::{Sample, euros, hold, seats};
-use vestibule_web::Page;
-use vestibule_web::views::{Code, OfferReason, SeatDetails, SeatKind, SeatOffer, Seats};
+use vestibule_web::views::{Code, OfferReason, SeatKind, SeatOffer, Seats};
 
 pub(super) fn add_all(samples: &mut Vec<Sample>) {
     let base = samples.iter().find(|sample| sample.name == "seats").expect("a sample of the seats").clone();
-    let mut add = |name: &str, view: Seats, change: &dyn Fn(&mut SeatDetails)| {
-        let mut sample = Sample { name: format!("seats-{name}"), page: Page::Seats(view), ..base.clone() };
-        let details = &mut sample.details.seats;
-        details.hold_seconds = 120;
-        details.person_max = 6;
+    let mut add = |name: &str, view: Seats, change: &dyn Fn(&mut Seats)| {
+        let mut sample = Sample { name: format!("seats-{name}"), page: Box::new(view), ..base.clone() };
+        let page = sample.view::<Seats>();
+        page.hold_seconds = 120;
+        page.person_max = 6;
         let kinds = [("Stalls-H-7", SeatKind::Wheelchair), ("Stalls-H-9", SeatKind::Companion)];
-        details.kinds = kinds.map(|(seat, kind)| (seat.to_owned(), kind)).into();
-        change(details);
+        page.seat_kinds = kinds.map(|(seat, kind)| (seat.to_owned(), kind)).into();
+        change(page);
         samples.push(sample);
     };
     let offer = |reason, can_swap| {
@@ -30,7 +29,7 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         ("move", OfferReason::MoveTogether),
         ("nearest", OfferReason::Nearest),
     ] {
-        add(name, seats(Some(hold())), &|details| details.offer = offer(reason, reason != OfferReason::Nearest));
+        add(name, seats(Some(hold())), &|page| page.offer = offer(reason, reason != OfferReason::Nearest));
     }
     for (name, reason) in [
         ("found", OfferReason::AsWished),
@@ -39,19 +38,19 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         ("beyond-code", OfferReason::BeyondCode),
         ("too-few", OfferReason::TooFew),
     ] {
-        add(name, seats(None), &|details| details.offer = offer(reason, false));
+        add(name, seats(None), &|page| page.offer = offer(reason, false));
     }
     for (name, reason) in [("no-space", OfferReason::NoSpace), ("no-others", OfferReason::NoOthers)] {
-        add(name, seats(Some(hold())), &|details| details.offer = Some(SeatOffer::new(reason, 2)));
+        add(name, seats(Some(hold())), &|page| page.offer = Some(SeatOffer::new(reason, 2)));
     }
-    add("limit", Seats { max_seats: 4, ..seats(None) }, &|details| {
-        details.bought = 2;
-        details.offer = Some(SeatOffer::new(OfferReason::Limit, 5));
+    add("limit", Seats { max_seats: 4, ..seats(None) }, &|page| {
+        page.bought = 2;
+        page.offer = Some(SeatOffer::new(OfferReason::Limit, 5));
     });
-    add("bought", Seats { max_seats: 0, ..seats(None) }, &|details| details.bought = 6);
+    add("bought", Seats { max_seats: 0, ..seats(None) }, &|page| page.bought = 6);
     let code = Code::Opened;
-    add("code", Seats { code, opened: vec![30, 31], ..seats(None) }, &|details| {
-        details.by_code = ["Stalls-B-3", "Stalls-B-4"].map(|seat| (seat.to_owned(), true)).into();
+    add("code", Seats { code, opened: vec![30, 31], ..seats(None) }, &|page| {
+        page.by_code = ["Stalls-B-3", "Stalls-B-4"].map(|seat| (seat.to_owned(), true)).into();
     });
     let mut taken = seats(None);
     taken.sections.iter_mut().for_each(|section| section.free = 0);

@@ -1,21 +1,16 @@
 //! Samples of the organisation's settings, and of the confirmations before a showtime is changed.
 
-use super::details::{add_variant, copy_sample};
+use super::sample::{AnyPage, add_variant, copy_sample};
 use super::{DAY, SATURDAY, Sample, euros, moment, show};
 use std::collections::BTreeMap;
-use vestibule_web::Page;
 use vestibule_web::views::{
-    Forms, NotificationsPage, PerformanceNav, PlanLabels, PlanStep, PlannerFieldError, SettingsPage, VenueStep,
-    WaitlistPage,
+    ChangeShow, Forms, NewVenuePage, OrganisationPage, PerformanceNav, PlanCorrection, PlanLabels, PlannerFieldError,
+    UnfinishedJob, VenueListPage, VenuePage, VenueStep,
 };
 
-fn venue_step(samples: &[Sample], name: &str) -> Box<VenueStep> {
-    let step = samples.iter().filter(|sample| sample.name == name).find_map(|sample| match &sample.page {
-        Page::Planner(planner) => Some(planner.now.clone()),
-        _ => None,
-    });
-    let Some(PlanStep::House(step)) = step else { panic!("{name} is not a sample of the venue step") };
-    step
+fn venue_step(samples: &[Sample], name: &str) -> VenueStep {
+    let mut sample = samples.iter().find(|sample| sample.name == name).expect("the step has a sample").clone();
+    sample.venue_step().clone()
 }
 
 fn forms(wrong: &[(&str, &'static str)], done: Option<&str>) -> Forms {
@@ -33,39 +28,42 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     labels.sections.push(("Stalls".to_owned(), [100, 5]));
     labels.rows = ('A'..='T').zip((5..).step_by(10)).map(|(name, y)| (name.to_string(), [5, y])).collect();
     labels.bands = vec!["Premium".to_owned(), "Stalls".to_owned()];
-    add_variant(samples, "plan-venue-taken", "labelled").organiser.planner.labels = labels.clone();
+    add_variant(samples, "plan-venue-taken", "labelled").venue_step().labels = labels.clone();
     let created_at = vestibule_web::views::Moment { millis: 1_790_000_000_000, zone: Some("Europe/Dublin".to_owned()) };
     let venue_dates = BTreeMap::from([("venue_3".to_owned(), created_at)]);
-    add_variant(samples, "plan-venue", "dated").organiser.planner.venue_dates = venue_dates.clone();
-    add_variant(samples, "plan-review", "transfers").organiser.planner.has_bank_account = true;
+    add_variant(samples, "plan-venue", "dated").venue_step().venue_dates = venue_dates.clone();
+    add_variant(samples, "plan-review", "transfers").review_step().has_bank_account = true;
 
     let [choose, invalid, taken] =
         ["plan-venue", "plan-venue-wrong", "plan-venue-taken"].map(|name| venue_step(samples, name));
-    let organisation = |forms| SettingsPage::Organisation {
-        forms,
-        time_zones: vec!["Europe/Dublin".to_owned()],
-        currencies: vec!["EUR", "GBP"],
+    let organisation = |forms| {
+        Box::new(OrganisationPage {
+            forms,
+            time_zones: vec!["Europe/Dublin".to_owned()],
+            currencies: vec!["EUR", "GBP"],
+        })
     };
     let wrong = [("email", "email"), ("phone", "phone"), ("termsUrl", "link"), ("currency", "choice")];
     let file_error = [("file".to_owned(), PlannerFieldError::File)].into();
-    let invalid = Box::new(VenueStep { venues: Vec::new(), ..*invalid });
-    let venue = SettingsPage::Venue { id: "venue_1".to_owned(), forms: forms(&[], Some("venue")), now: taken, labels };
-    let pages = [
+    let invalid = VenueStep { venues: Vec::new(), ..invalid };
+    let venue = VenuePage {
+        id: "venue_1".to_owned(),
+        forms: forms(&[], Some("venue")),
+        now: VenueStep { labels, ..taken },
+        correction: PlanCorrection::default(),
+    };
+    let pages: [(_, _, AnyPage); 7] = [
         ("seller", "", organisation(forms(&[], Some("seller")))),
         ("accounting", "", organisation(forms(&[], Some("accounting")))),
         ("wrong", "", organisation(forms(&wrong, None))),
-        ("venues", "/venues", SettingsPage::Venues { venues: choose.venues, venue_dates }),
-        ("no-venues", "/venues", SettingsPage::Venues { venues: Vec::new(), venue_dates: BTreeMap::new() }),
-        (
-            "new-venue",
-            "/venues/new",
-            SettingsPage::NewVenue { now: invalid, wrong: file_error, upload: Box::default() },
-        ),
-        ("venue", "/venues/venue_1", venue),
+        ("venues", "/venues", Box::new(VenueListPage { venues: choose.venues, venue_dates })),
+        ("no-venues", "/venues", Box::new(VenueListPage { venues: Vec::new(), venue_dates: BTreeMap::new() })),
+        ("new-venue", "/venues/new", Box::new(NewVenuePage { now: invalid, wrong: file_error })),
+        ("venue", "/venues/venue_1", Box::new(venue)),
     ];
     for (name, path, page) in pages {
         let sample = copy_sample(samples, "organiser-no-drafts", &format!("settings-{name}"));
-        sample.page = Page::Settings(page);
+        sample.page = page;
         sample.frame.path = format!("/organiser/settings{path}");
     }
     add_confirmations(samples);
@@ -79,24 +77,21 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
 /// The path of a sample's page, from which the back office's navigation finds the current item.
 fn back_office_path(sample: &Sample) -> Option<String> {
     let tab = |name: &str| format!("showtimes/{}/{name}", show().showtime);
-    let path = match &sample.page {
-        Page::SaleSettings(_) => tab("sale"),
-        Page::ChangeShowtime(_) => tab("change"),
-        Page::EventDetails(_) | Page::Pricing(..) | Page::Waitlist(_, WaitlistPage::Organiser { .. }) => tab("about"),
-        Page::BlockedSeats(_) => tab("seats"),
-        Page::SalesReport(_) => tab("report"),
-        Page::GuestList(_) => tab("guests"),
-        Page::Notifications(NotificationsPage::Messages { .. }) => tab("messages"),
-        Page::Statistics(_) => tab("figures"),
-        Page::CheckIn(_) => tab("door"),
-        Page::Comparison(_) => "figures".to_owned(),
-        Page::Notifications(NotificationsPage::Mails { .. } | NotificationsPage::Wording { .. })
-        | Page::Branding(_) => "mail".to_owned(),
-        Page::Notifications(NotificationsPage::Endpoints { .. } | NotificationsPage::Endpoint { .. }) => {
-            "webhooks".to_owned()
-        }
-        Page::OrderList(_) | Page::OrganiserOrder(_) | Page::RefundConfirmation(_) => "orders".to_owned(),
-        Page::Finance(_) | Page::Statement(_) | Page::Payout(_) => "money".to_owned(),
+    let path = match sample.page.template().strip_suffix(".html")? {
+        "organiser/sale" => tab("sale"),
+        "organiser/change" => tab("change"),
+        "organiser/about" | "organiser/pricing" | "organiser/waitlist" => tab("about"),
+        "organiser/blocked-seats" => tab("seats"),
+        "organiser/report" => tab("report"),
+        "organiser/guests" => tab("guests"),
+        "notifications/messages" => tab("messages"),
+        "organiser/statistics" => tab("figures"),
+        "organiser/check-in" => tab("door"),
+        "organiser/comparison" => "figures".to_owned(),
+        "notifications/emails" | "notifications/email-template" | "organiser/branding" => "mail".to_owned(),
+        "notifications/endpoints" | "notifications/endpoint" => "webhooks".to_owned(),
+        "organiser/orders" | "organiser/order" | "organiser/refund" => "orders".to_owned(),
+        "organiser/finance/ledger" | "organiser/finance/statement" | "organiser/finance/payout" => "money".to_owned(),
         _ => return None,
     };
     Some(format!("/organiser/{path}"))
@@ -107,17 +102,17 @@ fn add_confirmations(samples: &mut Vec<Sample>) {
     let dates = vec![(id.clone(), moment(SATURDAY)), ("showtime_22".to_owned(), moment(SATURDAY + DAY))];
     let sample = copy_sample(samples, "office-change-move", "office-confirm");
     sample.frame.path = format!("/organiser/showtimes/{id}/change");
-    sample.details.performance = Some(PerformanceNav { show: show(), is_canceled: false, dates });
-    sample.details.organiser.change.fields = vec![("why".to_owned(), "The singer is ill.".to_owned())];
-    add_variant(samples, "office-confirm", "move").organiser.change.new_start = Some(moment(SATURDAY + 7 * DAY));
-    let details = add_variant(samples, "office-confirm-move", "by-email");
-    details.channels.mail = true;
-    details.ticket.passes.returns_until = Some(moment(SATURDAY - DAY));
-    add_variant(samples, "office-confirm-move", "after-scans").organiser.change.resets_check_ins = Some(true);
-    let begun_at = || moment(SATURDAY - DAY);
-    let jobs = &mut add_variant(samples, "organiser-evenings", "jobs").jobs;
-    jobs.extend(["publish", "reschedule", "cancel", "relocate"].map(|kind| (kind, Some(show().title), begun_at())));
-    jobs.extend(["tax", "statement", "erase", "settings", "plan", "other"].map(|kind| (kind, None, begun_at())));
-    add_variant(samples, "office-confirm", "prices").organiser.change.new_prices =
+    sample.frame.performance = Some(PerformanceNav { show: show(), is_canceled: false, dates });
+    sample.view::<ChangeShow>().pending.fields = vec![("why".to_owned(), "The singer is ill.".to_owned())];
+    add_variant(samples, "office-confirm", "move").view::<ChangeShow>().pending.new_start =
+        Some(moment(SATURDAY + 7 * DAY));
+    add_variant(samples, "office-confirm-move", "by-email").frame.channels.mail = true;
+    add_variant(samples, "office-confirm-move", "after-scans").view::<ChangeShow>().pending.resets_check_ins =
+        Some(true);
+    let job = |kind, title| UnfinishedJob { kind, title, begun_at: moment(SATURDAY - DAY), progress: None };
+    let jobs = &mut add_variant(samples, "organiser-evenings", "jobs").frame.jobs;
+    jobs.extend(["publish", "reschedule", "cancel", "relocate"].map(|kind| job(kind, Some(show().title))));
+    jobs.extend(["tax", "statement", "erase", "settings", "plan", "other"].map(|kind| job(kind, None)));
+    add_variant(samples, "office-confirm", "prices").view::<ChangeShow>().pending.new_prices =
         vec![("Stalls".to_owned(), euros(95), euros(9))];
 }

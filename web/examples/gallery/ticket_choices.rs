@@ -1,15 +1,16 @@
 //! Samples of ticket types and promo codes, as buyers see them.
 
-use super::details::{add_variant, copy_sample};
+use super::sample::{add_variant, copy_sample};
 use super::{Sample, euros};
-use vestibule_web::Page;
-use vestibule_web::views::{HoldItem, PRICING_REFUSALS, PassRow, PlaceChoice, PricedItems, TicketChoices, TypeOption};
+use vestibule_web::views::{
+    Checkout, EventPage, HoldItem, Order, PRICING_REFUSALS, PassRow, PlaceChoice, PricedItems, Seats, TicketChoices,
+    TypeOption,
+};
 
 const CONDITION: &str = "Student or pensioner ID";
 
 pub(super) fn add_all(samples: &mut Vec<Sample>) {
-    let sample = copy_sample(samples, "checkout", "checkout-types");
-    let Page::Checkout(checkout) = &mut sample.page else { unreachable!("the sample is a checkout") };
+    let checkout = copy_sample(samples, "checkout", "checkout-types").view::<Checkout>();
     let options = vec![
         TypeOption { number: 1, name: "Concession".to_owned(), condition: CONDITION.to_owned(), price: euros(70) },
         TypeOption { number: 2, name: "Child".to_owned(), condition: String::new(), price: euros(40) },
@@ -29,13 +30,13 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     choices.is_code_accepted = true;
     priced.discount = Some(euros(10));
     priced.promo_code = Some("SPRING".to_owned());
-    sample.details.pay.choices = Some(choices.clone());
-    sample.details.pay.priced = Some(priced.clone());
+    checkout.choices = Some(choices.clone());
+    checkout.priced = Some(priced.clone());
 
     let mut unused = choices.clone();
     let standing = HoldItem::Places { area: "Floor".to_owned(), quantity: 1, price: euros(95) };
     unused.places = vec![PlaceChoice::new("type-0".to_owned(), standing, options, 0)];
-    let pay = &mut add_variant(samples, "checkout-types", "unused-code").pay;
+    let pay = add_variant(samples, "checkout-types", "unused-code").view::<Checkout>();
     pay.choices = Some(unused);
     pay.priced.iter_mut().for_each(|priced| priced.promo_code = None);
 
@@ -44,7 +45,7 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         refused.is_code_accepted = false;
         refused.max = 2;
         *(if index < 4 { &mut refused.code_refusal } else { &mut refused.refusal }) = Some(refusal);
-        add_variant(samples, "checkout", refusal).pay.choices = Some(refused);
+        add_variant(samples, "checkout", refusal).view::<Checkout>().choices = Some(refused);
     }
 
     let mut concession = PassRow::default();
@@ -52,17 +53,16 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     concession.type_name = "Concession".to_owned();
     concession.condition = CONDITION.to_owned();
     concession.windows = vec![[0, 7_200_000].map(|after| super::moment(super::SATURDAY + after))];
-    let order = add_variant(samples, "order-tickets-linked", "types");
+    let order = add_variant(samples, "order-tickets-linked", "types").view::<Order>();
     priced.promo_code = None;
-    order.ticket.passes.rows = vec![concession];
-    order.pay.priced = Some(priced);
+    order.rows = vec![concession];
+    order.priced = Some(priced);
     exchanged.is_exchanged = true;
-    add_variant(samples, "order-tickets-used", "exchanged").ticket.passes.rows = vec![exchanged];
+    add_variant(samples, "order-tickets-used", "exchanged").view::<Order>().rows = vec![exchanged];
 
-    let sample = copy_sample(samples, "event", "event-reduced");
-    let Page::Event(event) = &sample.page else { unreachable!("the sample is an event") };
-    sample.details.pay.reduced = event.showtimes.iter().map(|row| row.show.showtime.clone()).collect();
-    let seats = add_variant(samples, "seats", "reduced");
-    seats.pay.reduced = vec!["showtime_13".to_owned()];
-    seats.seats.hold_seconds = 600;
+    let event = copy_sample(samples, "event", "event-reduced").view::<EventPage>();
+    event.showtimes.iter_mut().for_each(|row| row.has_reduced_prices = true);
+    let seats = add_variant(samples, "seats", "reduced").view::<Seats>();
+    seats.has_reduced_prices = true;
+    seats.hold_seconds = 600;
 }

@@ -1,10 +1,10 @@
 //! Samples of the waitlist pages, and of the pages that refer to a waitlist.
 
-use super::queue_banner::copy_sample;
+use super::sample::{AnyPage, add_variant};
 use super::{OPENING, Sample, moment, prices, show};
-use vestibule_web::Page;
 use vestibule_web::views::{
-    AddressRecord, CategoryDemand, Forms, Notice, PageDetails, ShowtimeForm, ShowtimeState, WaitlistOffer, WaitlistPage,
+    AddressRecord, CategoryDemand, Checkout, EventPage, Forms, Notice, QueuePage, Seats, ShowtimeState, Topic,
+    WaitlistOffer, WaitlistPage, WaitlistSettingsPage, WaitlistState,
 };
 
 const ENTRY: &str = "offer_0008000000006";
@@ -15,12 +15,15 @@ fn forms(values: &[(&str, &str)]) -> Forms {
     forms
 }
 
-fn add(samples: &mut Vec<Sample>, name: &str, page: WaitlistPage, forms: Forms, has_channels: bool) {
-    let page = Page::Waitlist(ShowtimeForm::from(show()).with_forms(forms), page);
-    let mut details = PageDetails::default();
-    details.channels.mail = has_channels;
-    details.channels.sms = has_channels;
-    samples.push(Sample { name: format!("waitlist-{name}"), page, frame: samples[0].frame.clone(), details });
+fn add(samples: &mut Vec<Sample>, name: &str, state: WaitlistState, forms: Forms, has_channels: bool) {
+    add_page(samples, name, Box::new(WaitlistPage { show: show(), forms, state }), has_channels);
+}
+
+fn add_page(samples: &mut Vec<Sample>, name: &str, page: AnyPage, has_channels: bool) {
+    let mut frame = samples[0].frame.clone();
+    frame.channels.mail = has_channels;
+    frame.channels.sms = has_channels;
+    samples.push(Sample { name: format!("waitlist-{name}"), page, frame });
 }
 
 pub(super) fn add_all(samples: &mut Vec<Sample>) {
@@ -28,31 +31,30 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     add_organiser_pages(samples);
 
     for base in ["queue-sold-out", "queue-returns", "queue-outside-full"] {
-        copy_sample(samples, base, "waitlist").details.waitlist.invitations = vec![show().showtime];
+        add_variant(samples, base, "waitlist").view::<QueuePage>().invites_to_waitlist = true;
     }
-    copy_sample(samples, "queue-sold-out", "waitlisted").details.waitlist.position = Some(12);
-    let seats = copy_sample(samples, "seats-first", "waitlist");
+    add_variant(samples, "queue-sold-out", "waitlisted").view::<QueuePage>().waitlist_position = Some(12);
+    let seats = add_variant(samples, "seats-first", "waitlist");
     seats.frame.notice = Some(Notice::NoSeatsFit);
-    seats.details.waitlist.invitations = vec![show().showtime];
-    let event = copy_sample(samples, "event-one", "waitlist");
-    if let Page::Event(view) = &mut event.page {
-        view.showtimes[0].state = ShowtimeState::SoldOut;
-        event.details.waitlist.invitations = vec![view.showtimes[0].show.showtime.clone()];
-    }
-    let checkout = copy_sample(samples, "checkout", "offer");
-    checkout.details.waitlist.offer = Some(WaitlistOffer { entry: ENTRY.to_owned(), expires_at: moment(OPENING) });
-    if let Page::Checkout(view) = &mut checkout.page {
-        view.hold.left = 43_080;
-        view.hold.extend_seconds = None;
-    }
+    seats.view::<Seats>().invites_to_waitlist = true;
+    let event = add_variant(samples, "event-one", "waitlist");
+    let view = event.view::<EventPage>();
+    view.showtimes[0].state = ShowtimeState::SoldOut;
+    view.showtimes[0].invites_to_waitlist = true;
+    let checkout = add_variant(samples, "checkout", "offer");
+    checkout.view::<Checkout>().offer = Some(WaitlistOffer { entry: ENTRY.to_owned(), expires_at: moment(OPENING) });
+    let view = checkout.view::<Checkout>();
+    view.hold.left = 43_080;
+    view.hold.extend_seconds = None;
     let erasure = samples.iter().find(|sample| sample.name.ends_with("privacy-asks")).expect("a sample").name.clone();
-    let details = &mut copy_sample(samples, &erasure, "records").details.waitlist;
-    details.records = vec![AddressRecord::Entry(show()), AddressRecord::Transfer(show())];
-    details.related_addresses = vec!["ann+tickets@example.org".to_owned()];
+    if let Topic::Privacy { records, related_addresses, .. } = add_variant(samples, &erasure, "records").topic() {
+        *records = vec![AddressRecord::Entry(show()), AddressRecord::Transfer(show())];
+        *related_addresses = vec!["ann+tickets@example.org".to_owned()];
+    }
 }
 
 fn add_buyer_pages(samples: &mut Vec<Sample>) {
-    let join = |prices| WaitlistPage::Join { prices, quantity_max: 6, offer_seconds: 43_200 };
+    let join = |prices| WaitlistState::Join { prices, quantity_max: 6, offer_seconds: 43_200 };
     let request = forms(&[("quantity", "2"), ("together", "1"), ("email", "ann@example.org")]);
     add(samples, "join", join(prices()), request.clone(), true);
     let mut taken = request.clone();
@@ -62,18 +64,18 @@ fn add_buyer_pages(samples: &mut Vec<Sample>) {
     refused.wrong.insert("seats".to_owned(), "available");
     add(samples, "join-refused", join(prices()[..1].to_vec()), refused, false);
 
-    let waiting = |is_paused| WaitlistPage::Waiting { entry: ENTRY.to_owned(), position: 12, quantity: 2, is_paused };
+    let waiting = |is_paused| WaitlistState::Waiting { entry: ENTRY.to_owned(), position: 12, quantity: 2, is_paused };
     let mut entry = request;
     entry.saved.insert("email".to_owned(), "ann@example.org".to_owned());
     add(samples, "waiting", waiting(false), entry.clone(), true);
     entry.wrong.insert("entry".to_owned(), "exists");
     add(samples, "waiting-paused", waiting(true), entry, true);
     for (name, page) in [
-        ("not-yet", WaitlistPage::NotYet),
-        ("after-rounds", WaitlistPage::AfterRounds),
-        ("closed", WaitlistPage::Closed),
-        ("left", WaitlistPage::Left),
-        ("offer-ended", WaitlistPage::OfferEnded),
+        ("not-yet", WaitlistState::NotYet),
+        ("after-rounds", WaitlistState::AfterRounds),
+        ("closed", WaitlistState::Closed),
+        ("left", WaitlistState::Left),
+        ("offer-ended", WaitlistState::OfferEnded),
     ] {
         add(samples, name, page, Forms::default(), true);
     }
@@ -96,7 +98,8 @@ fn add_organiser_pages(samples: &mut Vec<Sample>) {
         let waiting = demand.iter().map(|row| row.entries).sum();
         forms.done = is_accepting.then(|| "waitlist".to_owned());
         let offer_choices = vec![3_600, 43_200];
-        let page = WaitlistPage::Organiser { is_accepting, waiting, offered: 2, demand, offer_choices };
-        add(samples, name, page, forms, is_accepting);
+        let page =
+            WaitlistSettingsPage { show: show(), forms, is_accepting, waiting, offered: 2, demand, offer_choices };
+        add_page(samples, name, Box::new(page), is_accepting);
     }
 }

@@ -4,7 +4,7 @@
 //! A template may branch on a personal value only if [`QueuePage::anonymise`] preserves the condition.
 
 use super::{RenderError, texts_for};
-use crate::views::{Place, QueuePage, QueuePageDetails, QueueViewState};
+use crate::views::{Place, QueuePage, QueueViewState};
 use crate::{Frame, formats, times};
 use minijinja::HtmlEscape;
 
@@ -15,7 +15,7 @@ const UNIT: u64 = 100_000_000_000_000;
 
 impl QueuePage {
     /// The personal values as they appear in the HTML, always in the same order. Those that the page lacks are empty.
-    pub fn personal_values(&self, frame: &Frame, details: &QueuePageDetails) -> Result<Vec<String>, RenderError> {
+    pub fn personal_values(&self, frame: &Frame) -> Result<Vec<String>, RenderError> {
         let (place, number, eta) = match self.stand {
             QueueViewState::Before { number, .. } => (None, Some(number), None),
             QueueViewState::Waiting { place, eta_seconds, .. } => (Some(place), None, eta_seconds),
@@ -25,7 +25,7 @@ impl QueuePage {
         };
         let texts = texts_for(frame.language)?;
         let link = self.link.as_ref();
-        let position = place.map(|it| it.place).or(details.place);
+        let position = place.map(|it| it.place).or(self.place);
         let ahead = place.map(|it| it.ahead);
         let escaped = [self.ticket.as_ref(), link.map(|it| &it.url), link.and_then(|it| it.picture.as_ref())];
         let plain = [
@@ -49,7 +49,7 @@ impl QueuePage {
 
     /// Replaces the personal values with placeholders, which users cannot guess without `secret`. Returns a number for the
     /// variant of the page, or `None` for one that few visitors get, which stays as it is.
-    pub fn anonymise(&mut self, frame: &mut Frame, details: &mut QueuePageDetails, secret: u64) -> Option<u8> {
+    pub fn anonymise(&mut self, frame: &mut Frame, secret: u64) -> Option<u8> {
         let random = |digit: u64| digit * UNIT + (secret ^ digit).wrapping_mul(0x9e37_79b9_7f4a_7c15) % UNIT;
         let replace = |place: &mut Place| {
             // The first two in the queue have their own plural forms.
@@ -62,7 +62,7 @@ impl QueuePage {
         let variant = match &mut self.stand {
             QueueViewState::Before { number, late, .. } => {
                 *number = random(8);
-                u8::from(*late) + 2 * u8::from(details.place.is_some())
+                u8::from(*late) + 2 * u8::from(self.place.is_some())
             }
             QueueViewState::Waiting { place, eta_seconds, .. } => {
                 let variant = replace(place)?;
@@ -72,13 +72,13 @@ impl QueuePage {
             QueueViewState::Paused { place } | QueueViewState::Returns { place: Some(place), .. } => replace(place)?,
             _ => return None,
         };
-        details.place = details.place.map(|_| random(6));
+        self.place = self.place.map(|_| random(6));
         frame.renew_after = frame.renew_after.map(|_| random(5) as u32 | 1 << 31);
         self.ticket = self.ticket.as_ref().map(|_| format!("ticket-{secret:x}"));
         if let Some(link) = &mut self.link {
             link.url = format!("link-{secret:x}");
             link.picture = link.picture.as_ref().map(|_| format!("picture-{secret:x}"));
         }
-        Some(variant + 4 * u8::from(details.is_rough_count))
+        Some(variant + 4 * u8::from(self.is_rough_count))
     }
 }

@@ -1,4 +1,4 @@
-//! Template context for the seat list: adjacency, availability counts and pagination links.
+//! The seat list, as its template reads it: adjacency, availability counts and pagination links.
 
 use crate::views::{Row, SeatState, Seats};
 use minijinja::{Value, context, value::Serde};
@@ -56,7 +56,7 @@ struct Sections<'a> {
     rows_after: Option<String>,
 }
 
-pub(super) fn context(view: &Seats, path: &str) -> Value {
+pub(crate) fn list(view: &Seats, path: &str) -> Value {
     let Some(open) = &view.open else {
         return context! { rows => Vec::<Value>::new(), sections => Serde(Sections::none()) };
     };

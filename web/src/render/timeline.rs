@@ -1,6 +1,6 @@
 //! Merges an order's history, notes, counter entries and audit log entries into one timeline.
 
-use crate::views::{AuditEntryRow, CashUpRow, Moment, OrderDetails, OrderHistoryEvent, OrderNoteView, OrganiserOrder};
+use crate::views::{AuditEntryRow, CashUpRow, Moment, OrderHistoryEvent, OrderNoteView, OrganiserOrder};
 use serde::Serialize;
 
 /// How far apart a change and its audit log entry may be, since different groups record them.
@@ -8,7 +8,7 @@ const MATCH_MILLIS_MAX: u64 = 10_000;
 
 /// A fact, a note or a counter entry with the audit log entry of the action that caused it, or an audit log entry alone.
 #[derive(Default, Serialize)]
-pub(super) struct TimelineEntry<'a> {
+pub(crate) struct TimelineEntry<'a> {
     fact: Option<&'a OrderHistoryEvent>,
     note: Option<&'a OrderNoteView>,
     counter: Option<&'a CashUpRow>,
@@ -35,15 +35,15 @@ impl TimelineEntry<'_> {
 }
 
 /// The timeline of an order, oldest first.
-pub(super) fn entries<'a>(order: &'a OrganiserOrder, details: &'a OrderDetails) -> Vec<TimelineEntry<'a>> {
+pub(crate) fn entries(order: &OrganiserOrder) -> Vec<TimelineEntry<'_>> {
     let mut timeline = Vec::new();
     for (entry, position) in order.history.iter().zip(1_u64..) {
         timeline.push(TimelineEntry { fact: Some(&entry.what), at: entry.at.as_ref(), ..TimelineEntry::default() });
-        for note in details.notes.iter().filter(|note| note.after == position) {
+        for note in order.notes.iter().filter(|note| note.after == position) {
             timeline.push(TimelineEntry { note: Some(note), at: Some(&note.at), ..TimelineEntry::default() });
         }
     }
-    for counter in &details.sale.entries {
+    for counter in &order.sale.entries {
         let is_order = |entry: &&mut TimelineEntry<'_>| matches!(entry.fact, Some(OrderHistoryEvent::Ordered { .. }));
         match timeline.iter_mut().find(is_order).filter(|_| counter.kind == "sale") {
             Some(placed) => placed.counter = Some(counter),
@@ -54,7 +54,7 @@ pub(super) fn entries<'a>(order: &'a OrganiserOrder, details: &'a OrderDetails) 
         }
     }
 
-    let mut audits: Vec<(&AuditEntryRow, bool)> = details.audit_entries.iter().map(|audit| (audit, false)).collect();
+    let mut audits: Vec<(&AuditEntryRow, bool)> = order.audit_entries.iter().map(|audit| (audit, false)).collect();
     for entry in &mut timeline {
         let action = entry.action();
         let at = entry.at;

@@ -1,26 +1,11 @@
 //! Organiser pages for amending a published showtime and editing its public information.
 
-use super::{Money, Show};
+use super::{Forms, Moment, Money, PageView, Picture, Show, TimeRow};
 use serde::Serialize;
-use std::collections::BTreeMap;
-
-/// The fields of all forms on a page.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-pub struct Forms {
-    /// The displayed values, by field name.
-    pub values: BTreeMap<String, String>,
-    /// The stored values when the page was loaded. Forms send them back, and only fields that differ are updated.
-    pub saved: BTreeMap<String, String>,
-    /// Validation errors by field, as suffixes of the Fluent key `amend-wrong-`.
-    pub wrong: BTreeMap<String, &'static str>,
-    /// The form that was just saved.
-    pub done: Option<String>,
-}
 
 /// The page for rescheduling, repricing or cancelling a showtime.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct ChangeShow {
-    /// The showtime.
     pub show: Show,
     /// The form fields: `starts`, `why`, `reason`, and one price per category, starting with `price-0`.
     pub forms: Forms,
@@ -31,7 +16,38 @@ pub struct ChangeShow {
     /// Refund progress.
     pub repayment: Repayment,
     /// When the sale ends, if that time is in the future.
-    pub sale_ends_at: Option<super::Moment>,
+    pub sale_ends_at: Option<Moment>,
+    /// The id and number of each order that gets no email about the cancellation.
+    pub unreachable: Vec<(String, String)>,
+    /// What staff must pay out after the cancellation, by payment method.
+    pub payouts: Vec<(&'static str, Money)>,
+    pub pending: PendingChange,
+    /// The ticket types that cost more than the full price.
+    pub dearer_types: Vec<String>,
+}
+
+impl PageView for ChangeShow {
+    fn template(&self) -> &'static str {
+        "organiser/change.html"
+    }
+}
+
+/// The page for editing the public information about an event, its venue and its seller.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct DescribeShow {
+    /// The showtime from which the page was opened.
+    pub show: Show,
+    /// The form fields, named as in the API.
+    pub forms: Forms,
+    /// The time zones to choose from.
+    pub zones: Vec<String>,
+    pub picture: Option<Picture>,
+}
+
+impl PageView for DescribeShow {
+    fn template(&self) -> &'static str {
+        "organiser/about.html"
+    }
 }
 
 /// Refund progress for a showtime.
@@ -55,36 +71,16 @@ pub struct Repayment {
     pub by_hand: bool,
 }
 
-/// The page for editing the public information about an event, its venue and its seller.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct DescribeShow {
-    /// The showtime from which the page was opened.
-    pub show: Show,
-    /// The form fields, named as in the API.
-    pub forms: Forms,
-    /// The time zones to choose from.
-    pub zones: Vec<String>,
-}
-
-/// The header and the form state of a page about one showtime.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct ShowtimeForm {
-    /// Event, time and venue.
-    pub show: Show,
-    /// The form fields.
-    pub forms: Forms,
-}
-
-impl From<Show> for ShowtimeForm {
-    fn from(show: Show) -> Self {
-        Self { show, forms: Forms::default() }
-    }
-}
-
-impl ShowtimeForm {
-    /// Sets the form fields.
-    #[must_use]
-    pub fn with_forms(self, forms: Forms) -> Self {
-        Self { forms, ..self }
-    }
+/// A change of a showtime that awaits confirmation.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+pub struct PendingChange {
+    pub new_start: Option<Moment>,
+    /// Whether admitting everybody again is preselected. `None` if the form does not offer it.
+    pub resets_check_ins: Option<bool>,
+    /// The name of each price band that changes, with its old and its new price.
+    pub new_prices: Vec<(String, Money, Money)>,
+    /// The submitted fields, which the confirmation sends again.
+    pub fields: Vec<(String, String)>,
+    /// The times that a change would move, or that do not fit.
+    pub timetable: Vec<TimeRow>,
 }

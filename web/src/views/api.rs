@@ -1,6 +1,7 @@
 //! The API reference page, built from the OpenAPI document and therefore always in English. Text between backticks is
 //! rendered as code.
 
+use super::{Frame, Language, PageView};
 use serde::Serialize;
 
 /// The API reference.
@@ -14,6 +15,16 @@ pub struct ApiPage {
     pub groups: Vec<ApiGroup>,
     /// Errors that any operation can return.
     pub general: Vec<ApiProblem>,
+}
+
+impl PageView for ApiPage {
+    fn template(&self) -> &'static str {
+        "api.html"
+    }
+
+    fn language(&self, _: &Frame) -> Language {
+        Language::English
+    }
 }
 
 /// An API convention.
@@ -72,11 +83,9 @@ pub struct ApiCall {
 pub struct ApiMember {
     /// The path of the enclosing object: `sale.admission.`
     pub within: String,
-    /// The name.
     pub name: String,
     /// The type and its constraints.
     pub kind: String,
-    /// Whether it is required.
     pub required: bool,
     /// The description. May be empty.
     pub about: String,
@@ -85,7 +94,6 @@ pub struct ApiMember {
 /// A response.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct ApiAnswer {
-    /// Its status.
     pub status: String,
     /// The description.
     pub about: String,
@@ -98,9 +106,7 @@ pub struct ApiAnswer {
 /// An error response.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct ApiProblem {
-    /// Its status.
     pub status: u16,
-    /// Its code.
     pub code: String,
     /// The description.
     pub about: String,

@@ -1,7 +1,8 @@
 //! The list of events, and the page of one event.
 
-use super::{Moment, Money, Show};
+use super::{Compression, Facts, Moment, Money, PageView, PagerView, Picture, Show, VenueAccess, WaitlistPlace};
 use serde::Serialize;
+use std::collections::BTreeMap;
 
 /// The home page.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
@@ -12,10 +13,82 @@ pub struct Home {
     pub cities: Vec<String>,
     /// The categories to choose from. If empty, the page shows a text field instead.
     pub categories: Vec<String>,
-    /// The events.
     pub events: Vec<Card>,
     /// The URL of the next page.
     pub next: Option<String>,
+}
+
+impl PageView for Home {
+    fn template(&self) -> &'static str {
+        "home.html"
+    }
+
+    fn has_queue_banner(&self) -> bool {
+        true
+    }
+
+    fn is_public(&self) -> bool {
+        true
+    }
+
+    fn compression(&self) -> Compression {
+        Compression::Always
+    }
+}
+
+/// One event.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+pub struct EventPage {
+    pub event: String,
+    pub title: String,
+    /// The organiser's description; an empty line begins a paragraph.
+    pub description: String,
+    pub category: Option<String>,
+    pub performers: Vec<String>,
+    /// Its showtimes, the next one first.
+    pub showtimes: Vec<ShowtimeRow>,
+    /// Practical information about the page's event.
+    pub facts: Facts,
+    /// The venue's location and accessibility, if the event has only one venue.
+    pub directions: VenueAccess,
+    /// The page's absolute URL, for link previews.
+    pub url: Option<String>,
+    pub picture: Option<Picture>,
+    pub pager: Option<PagerView>,
+}
+
+impl PageView for EventPage {
+    fn template(&self) -> &'static str {
+        "event.html"
+    }
+
+    fn has_queue_banner(&self) -> bool {
+        true
+    }
+
+    fn is_public(&self) -> bool {
+        true
+    }
+
+    fn compression(&self) -> Compression {
+        Compression::Always
+    }
+}
+
+/// The page of a cancelled showtime.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct CanceledPage {
+    pub show: Show,
+}
+
+impl PageView for CanceledPage {
+    fn template(&self) -> &'static str {
+        "canceled.html"
+    }
+
+    fn is_public(&self) -> bool {
+        true
+    }
 }
 
 /// The fields of the search: `GET /?q=&city=&category=&from=&to=`.
@@ -23,9 +96,7 @@ pub struct Home {
 pub struct Filters {
     /// The search terms.
     pub q: String,
-    /// A city.
     pub city: String,
-    /// A category.
     pub category: String,
     /// The first day, `2027-03-13`.
     pub from: String,
@@ -34,15 +105,11 @@ pub struct Filters {
 }
 
 /// An event in a list.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct Card {
-    /// Its id.
     pub event: String,
-    /// Its title.
     pub title: String,
-    /// Its category.
     pub category: Option<String>,
-    /// Its city.
     pub city: Option<String>,
     /// Its next showtime.
     pub next_at: Option<Moment>,
@@ -50,29 +117,22 @@ pub struct Card {
     pub more: u32,
     /// The lowest price.
     pub price_from: Option<Money>,
-}
-
-/// One event.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct EventPage {
-    /// Its id.
-    pub event: String,
-    /// Its title.
-    pub title: String,
-    /// The organiser's description; an empty line begins a paragraph.
-    pub description: String,
-    /// Its category.
-    pub category: Option<String>,
-    /// The performers.
     pub performers: Vec<String>,
-    /// Its showtimes, the next one first.
-    pub showtimes: Vec<ShowtimeRow>,
+    /// The venue of its next showtime.
+    pub venue: Option<String>,
+    /// Whether none of its sales has opened yet.
+    pub is_upcoming: bool,
+    /// The day from which the visitor has searched, if the event also has earlier dates.
+    pub searched_day: Option<String>,
+    pub picture: Option<Picture>,
+    pub is_sold_out: bool,
+    /// Whether all upcoming showtimes are cancelled.
+    pub is_canceled: bool,
 }
 
 /// A showtime in a list.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct ShowtimeRow {
-    /// Event, time and venue.
     pub show: Show,
     /// The state of its sale.
     pub state: ShowtimeState,
@@ -80,10 +140,17 @@ pub struct ShowtimeRow {
     pub prices: Option<(Money, Money)>,
     /// Seats and places that are free.
     pub left: Option<u64>,
+    pub schedule: Option<SaleSchedule>,
+    /// Whether only wheelchair spaces and companion seats are left.
+    pub is_only_accessible_left: bool,
+    /// Whether the checkout offers reduced prices.
+    pub has_reduced_prices: bool,
+    pub invites_to_waitlist: bool,
+    pub waitlist_entry: Option<WaitlistPlace>,
 }
 
 /// The state of a sale, as shown to visitors without a queue ticket.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 #[serde(tag = "state", rename_all = "snake_case")]
 pub enum ShowtimeState {
     /// The sale has not opened yet.
@@ -98,5 +165,37 @@ pub enum ShowtimeState {
     /// No seats are available.
     SoldOut,
     /// The sale has ended.
+    #[default]
     Closed,
+}
+
+/// What buyers learn of a performance's schedule.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+pub struct SaleSchedule {
+    /// The end, if the organiser has given one.
+    pub ends_at: Option<Moment>,
+    /// The name of the current phase, which may be empty.
+    pub phase: String,
+    /// The name and start of the next phase.
+    pub next: Option<(String, Moment)>,
+    /// In a tour, the round after that.
+    pub after_next: Option<(String, Moment)>,
+    /// The name, lowest price and end of the cheapest open tier.
+    pub tier: Option<(String, Money, Option<Moment>)>,
+    /// The names of the cheaper tiers that have sold out.
+    pub sold_out_tiers: Vec<String>,
+    /// What that tier's price band costs after it.
+    pub later_price: Option<Money>,
+    /// Whether the current round of the tour needs an access code.
+    pub needs_code: bool,
+    /// Whether that round is a ballot.
+    pub is_ballot: bool,
+    /// The time of its draw, while that is ahead.
+    pub entries_close_at: Option<Moment>,
+    /// The entry windows, with the names of their price bands.
+    pub windows: Vec<(Moment, Moment, Vec<String>)>,
+    /// The price bands whose last entry day has ended.
+    pub ended: Vec<String>,
+    /// The cheapest open tier of each price band that has one.
+    pub band_tiers: BTreeMap<String, (String, Money)>,
 }

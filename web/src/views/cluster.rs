@@ -1,6 +1,6 @@
 //! The cluster status page for operators.
 
-use super::Moment;
+use super::{Moment, PageView};
 use serde::Serialize;
 
 /// The cluster status page.
@@ -32,6 +32,16 @@ pub struct Cluster {
     pub done: Option<NodeChange>,
     /// Why the last action was refused.
     pub refused: Option<ClusterRefusal>,
+    /// Non-urgent recommendations.
+    pub advice: Vec<String>,
+    /// Recent leader and voter changes, newest first: time, change and reason.
+    pub moves: Vec<(Moment, String, String)>,
+}
+
+impl PageView for Cluster {
+    fn template(&self) -> &'static str {
+        "cluster.html"
+    }
 }
 
 /// A problem in the cluster.
@@ -42,7 +52,6 @@ pub enum ClusterIssue {
     Nobody,
     /// Some nodes are unreachable.
     Silent {
-        /// The node ids.
         nodes: Vec<String>,
         /// The number of groups that have lost quorum and cannot accept commands.
         stuck: u64,
@@ -52,28 +61,23 @@ pub enum ClusterIssue {
         /// The number of groups.
         groups: u64,
     },
-    /// A disk is full.
     DiskFull {
-        /// The node id.
         node: u64,
     },
     /// A disk is nearly full.
     DiskFills {
-        /// The node id.
         node: u64,
         /// Disk usage, in percent.
         percent: u64,
     },
     /// A node has clock skew, so it leads no group.
     ClockOff {
-        /// The node id.
         node: u64,
         /// The skew in milliseconds, positive if the node is ahead.
         ahead: i64,
     },
     /// The certificate of a node has expired, or should be renewed.
     CertificateEnds {
-        /// The node id.
         node: u64,
         /// Days until expiry; 0 if expired.
         days: u64,
@@ -92,14 +96,12 @@ pub enum ClusterIssue {
     },
     /// A node has too little memory for new data.
     MemoryShort {
-        /// The node id.
         node: u64,
         /// Memory usage, in percent.
         percent: u64,
     },
     /// A node will soon have too little memory for new data.
     MemoryFills {
-        /// The node id.
         node: u64,
         /// Memory usage, in percent.
         percent: u64,
@@ -109,11 +111,8 @@ pub enum ClusterIssue {
 /// A node.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct ClusterNode {
-    /// The node id.
     pub id: u64,
-    /// Its address.
     pub address: String,
-    /// Its state.
     pub state: NodeState,
     /// The action that the page offers for this node.
     pub order: Option<NodeAction>,
@@ -121,6 +120,10 @@ pub struct ClusterNode {
     pub may_go: bool,
     /// The node's statistics. `None` while it is unreachable.
     pub figures: Option<NodeStatsView>,
+    /// Its availability zone.
+    pub zone: Option<String>,
+    /// Set if the page can kill and restart the node, as in the demo.
+    pub is_running: Option<bool>,
 }
 
 /// The statistics that a node reports.
@@ -211,7 +214,6 @@ pub struct NodeChange {
     pub given: Option<NodeAction>,
     /// The action that undoes the change.
     pub back: Option<NodeAction>,
-    /// The node.
     pub node: u64,
 }
 
@@ -223,7 +225,6 @@ pub enum ClusterRefusal {
     TooFew {
         /// The refused action.
         order: NodeAction,
-        /// The node.
         node: u64,
         /// The number of active nodes that would be left.
         left: u64,
@@ -238,7 +239,6 @@ pub enum ClusterRefusal {
 /// A group.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct ClusterGroup {
-    /// The group id.
     pub id: u32,
     /// Each node's role in the group, in node order.
     pub parts: Vec<GroupPart>,

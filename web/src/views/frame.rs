@@ -1,18 +1,23 @@
-//! The shared page layout: language, header, auto-refresh and flash messages.
+//! What all pages share: language, header, navigation, auto-refresh and messages.
 
-use super::Moment;
+use super::{
+    Bought, CurrentMember, EnabledChannels, Loss, Notice, PerformanceNav, Preserialised, Retake, Seller, TourNav,
+    TourView, Turn, UnfinishedJob, UnpaidOrder,
+};
 use serde::Serialize;
 
 /// The parts that all pages have in common.
-#[derive(Debug, Clone, PartialEq, Serialize)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize)]
 pub struct Frame {
     /// The language of the page.
     pub language: Language,
     /// This page's path and query, without the `lang` and `still` parameters. Used for the language links, the link
     /// that stops auto-refresh, and refreshing without scripts. After a rejected submission, this is the path of the
     /// page that contains the form.
+    #[serde(skip)]
     pub path: String,
-    /// The name of the organisation or site operator, for the header. Defaults to Vestibule.
+    /// The name of the organisation or site operator, for the header, unless there is a `seller`. Defaults to Vestibule.
+    #[serde(skip)]
     pub house: Option<String>,
     /// The idempotency key in all forms of the page.
     pub key: String,
@@ -23,20 +28,43 @@ pub struct Frame {
     pub still: bool,
     /// The flash message with the result of the last form.
     pub notice: Option<Notice>,
+    /// The seller, if the page has only one. Its name is shown in the header.
+    pub seller: Option<Seller>,
+    /// Whether the showtime was rescheduled after the checkout page was loaded.
+    pub is_just_moved: bool,
+    /// The seller's name, logo and colour.
+    pub brand: Brand,
+    /// The room's id, if the page's showtime is a room's run. The page then prefers the `in-room-` variants of messages.
+    pub room: Option<String>,
+    /// The enabled notification channels.
+    pub channels: EnabledChannels,
+    /// The member viewing an organiser page. If `None`, the page offers all actions.
+    pub member: Option<CurrentMember>,
+    /// The performance that an organiser page is about.
+    pub performance: Option<PerformanceNav>,
+    /// The visitor's status in other queues. `None` on pages that are not for buyers.
+    pub turns: Option<Vec<Turn>>,
+    /// Whether the visitor is in more queues than the banner lists.
+    pub has_more_queues: bool,
+    /// Why the visitor's seats are no longer held, if that is known.
+    pub loss: Option<Loss>,
+    /// Whether the seats can be held again. Set only if the hold has ended.
+    pub retake: Option<Retake>,
+    /// The visitor's existing tickets for this showtime.
+    pub bought: Option<Bought>,
+    /// The visitor's unpaid order for this showtime, on the queue and seat pages.
+    pub unpaid: Option<UnpaidOrder>,
+    /// The tour that a buyer's page is about.
+    pub tour: Option<Preserialised<TourView>>,
+    /// The tour that an organiser page is about, for its tabs.
+    pub tour_nav: Option<TourNav>,
+    pub jobs: Vec<UnfinishedJob>,
 }
 
 impl Frame {
     /// Creates a frame with no flash message and no auto-refresh.
     pub fn new(language: Language, path: impl Into<String>, key: impl Into<String>) -> Self {
-        Self {
-            language,
-            path: path.into(),
-            house: None,
-            key: key.into(),
-            renew_after: None,
-            still: false,
-            notice: None,
-        }
+        Self { language, path: path.into(), key: key.into(), ..Self::default() }
     }
 }
 
@@ -55,161 +83,13 @@ pub enum Language {
     Arabic,
 }
 
-/// A flash message with the result of the last form. Each is translated into every language.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-#[serde(tag = "notice", rename_all = "snake_case")]
-pub enum Notice {
-    /// Somebody else took these seats (`seats_unavailable`).
-    SeatsTaken {
-        /// The seat labels.
-        seats: Vec<String>,
-    },
-    /// No free seats match the request (`no_seats_fit`).
-    NoSeatsFit,
-    /// The choice would leave a single free seat between taken ones (`leaves_orphan`).
-    LeavesOrphan,
-    /// The seat limit per hold would be exceeded (`too_many_seats`).
-    TooManySeats {
-        /// The limit.
-        max: u32,
-    },
-    /// The seat limit per buyer would be exceeded (`buyer_limit`).
-    BuyerLimit {
-        /// The limit.
-        max: u32,
-        /// Seats that the buyer holds or has bought.
-        taken: u32,
-    },
-    /// The area has fewer places left than requested (`area_full`).
-    AreaFull {
-        /// The free places.
-        available: u32,
-    },
-    /// The form named no seats, or seats that do not exist.
-    NothingChosen,
-    /// The choice has wheelchair spaces, and the buyer has not confirmed the need (`need_not_stated`).
-    NeedNotStated,
-    /// The code does not exist or has expired (`no_such_code`).
-    NoSuchCode,
-    /// The hold has ended; its seats are free again (`hold_gone`).
-    HoldGone,
-    /// The hold cannot be extended any more (`hold_total_reached`).
-    NoMoreTime,
-    /// The bank did not accept the card. Nothing was charged.
-    CardDeclined,
-    /// The ticket is not called yet (`not_called_yet`).
-    NotCalledYet {
-        /// The number of tickets ahead in the queue.
-        ahead: u64,
-    },
-    /// The shopping session has expired, or the buyer was never admitted (`not_admitted`).
-    NotAdmitted,
-    /// The queue is full (`queue_full`).
-    LineFull,
-    /// The sale does not allow this now (`wrong_queue_state`, `sale_rejects`).
-    NotOpen,
-    /// The queue will open automatically once the draw's public randomness is published (`beacon_missing`).
-    AwaitsRandomness,
-    /// The order was already paid or cancelled, or has expired (`wrong_order_state`).
-    OrderOver,
-    /// Another payment of the order is under way, so this one was not made (`payment_in_progress`).
-    PaymentInProgress,
-    /// The server is overloaded or electing a leader. Nothing was changed, and the form can be resubmitted.
-    Busy,
-    /// The request timed out, so the change may have happened (`outcome_unknown`). Resubmitting is safe. Payments use
-    /// [`Problem::PaymentUnknown`](super::Problem::PaymentUnknown) instead.
-    Unknown,
-    /// The hold was extended.
-    Extended,
-    /// The hold was released.
-    Released,
-    /// The buyer left the queue.
-    Left,
-    /// The order was cancelled.
-    Canceled,
-    /// The shopping session was extended.
-    Staying,
-    /// The time to choose seats cannot be extended any more (`session_total_reached`).
-    NoMoreChoosing,
-    /// The seat limit per email address would be exceeded (`address_limit`).
-    AddressLimit {
-        /// The limit.
-        max: u32,
-        /// The seats already ordered with this address.
-        taken: u32,
-    },
-    /// The draw was announced for a later time (`draw_announced`).
-    DrawAnnounced,
-    /// Any other refusal. Nothing was changed.
-    Other,
-    /// For organisers: the nodes have too little memory for new data (`short_of_memory`).
-    ShortOfMemory,
-    /// The sale is unreachable, so the page shows stale data.
-    AsOf {
-        /// The time of the data.
-        at: Moment,
-    },
-    /// Part of the cluster is unreachable, so some of the visitor's tickets may be missing.
-    Incomplete,
-    /// Another tab changed the seats after the checkout page was loaded (`hold_changed`).
-    HoldChanged,
-    /// The buyer has left the provider's page without paying.
-    PaymentUnfinished,
-    /// The payment provider is unreachable. Nothing was charged (`provider_unavailable`).
-    ProviderDown,
-    /// The payment provider rejected the payment (`payment_refused`).
-    ProviderRefuses,
-}
-
-/// A refusal, as the API reports it.
-#[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct RefusalInfo {
-    /// The error code, such as `seats_unavailable`.
-    pub code: String,
-    /// The names of the seats in question.
-    pub seats: Vec<String>,
-    /// The error's `max` field.
-    pub max: Option<u32>,
-    /// The error's `taken` field.
-    pub taken: Option<u32>,
-    /// The error's `ahead` field.
-    pub ahead: Option<u64>,
-    /// The error's `available` field.
-    pub available: Option<u32>,
-}
-
-impl From<RefusalInfo> for Notice {
-    fn from(refusal: RefusalInfo) -> Self {
-        let max = refusal.max.unwrap_or_default();
-        match refusal.code.as_str() {
-            "seats_unavailable" => Self::SeatsTaken { seats: refusal.seats },
-            "no_seats_fit" => Self::NoSeatsFit,
-            "leaves_orphan" => Self::LeavesOrphan,
-            "too_many_seats" => Self::TooManySeats { max },
-            "buyer_limit" => Self::BuyerLimit { max, taken: refusal.taken.unwrap_or_default() },
-            "area_full" => Self::AreaFull { available: refusal.available.unwrap_or_default() },
-            "nothing_chosen" | "no_such_seat" | "no_such_area" => Self::NothingChosen,
-            "need_not_stated" => Self::NeedNotStated,
-            "no_such_code" => Self::NoSuchCode,
-            "hold_gone" | "no_such_hold" => Self::HoldGone,
-            "hold_total_reached" => Self::NoMoreTime,
-            "not_called_yet" => Self::NotCalledYet { ahead: refusal.ahead.unwrap_or_default() },
-            "not_admitted" | "ticket_over" => Self::NotAdmitted,
-            "queue_full" => Self::LineFull,
-            "wrong_queue_state" | "sale_rejects" => Self::NotOpen,
-            "beacon_missing" => Self::AwaitsRandomness,
-            "wrong_order_state" | "hold_has_order" => Self::OrderOver,
-            "payment_in_progress" => Self::PaymentInProgress,
-            "session_total_reached" => Self::NoMoreChoosing,
-            "address_limit" => Self::AddressLimit { max, taken: refusal.taken.unwrap_or_default() },
-            "draw_announced" => Self::DrawAnnounced,
-            "hold_changed" => Self::HoldChanged,
-            "no_leader" | "overloaded" | "unavailable" | "upgrading" | "at_capacity" | "disk_full" => Self::Busy,
-            "provider_unavailable" => Self::ProviderDown,
-            "payment_refused" => Self::ProviderRefuses,
-            "outcome_unknown" => Self::Unknown,
-            "short_of_memory" => Self::ShortOfMemory,
-            _ => Self::Other,
-        }
-    }
+/// The branding of the page's seller, or of the site's only seller.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+pub struct Brand {
+    /// The seller's name.
+    pub name: Option<String>,
+    /// The path of the logo, a square image that is shown beside the name.
+    pub logo: Option<String>,
+    /// The path of the style sheet that sets the brand colour.
+    pub sheet: Option<String>,
 }

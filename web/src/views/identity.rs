@@ -1,7 +1,8 @@
 //! Identity pages: accounts, teams and sale entry rules.
 
-use super::{Forms, Moment, Show};
+use super::{Forms, LiveTerms, Moment, PageView, Show};
 use serde::Serialize;
+use std::collections::BTreeMap;
 
 /// An identity page. Its forms post to the page's own URL.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
@@ -15,6 +16,32 @@ pub struct IdentityPage {
     pub onward: String,
 }
 
+impl PageView for IdentityPage {
+    fn template(&self) -> &'static str {
+        match self.topic {
+            Topic::Step { .. } | Topic::CloseUnpaid { .. } => "identity/step.html",
+            Topic::SignIn { .. } => "identity/sign-in.html",
+            Topic::Verify { .. } => "identity/verify.html",
+            Topic::Account(_) => "identity/account.html",
+            Topic::Factor { .. } | Topic::Authenticator { .. } | Topic::Recovery { .. } => {
+                "identity/second-factor.html"
+            }
+            Topic::Work { .. } => "identity/choose-organisation.html",
+            Topic::Team { .. } => "identity/team.html",
+            Topic::Keys { .. } => "identity/api-keys.html",
+            Topic::Log { .. } => "identity/audit-log.html",
+            Topic::Privacy { .. } => "identity/privacy.html",
+            Topic::Gate { .. } => "identity/eligibility.html",
+            Topic::Entry { .. } => "identity/entry.html",
+            Topic::Organisations { .. } => "identity/organisations.html",
+        }
+    }
+
+    fn has_queue_banner(&self) -> bool {
+        true
+    }
+}
+
 /// The content of an [`IdentityPage`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(tag = "topic", rename_all = "snake_case")]
@@ -24,6 +51,12 @@ pub enum Topic {
     Step {
         /// A step defined in `identity/step.html`.
         step: &'static str,
+    },
+    /// The question whether to close an account that has unpaid orders.
+    #[serde(rename = "close-unpaid")]
+    CloseUnpaid {
+        /// The path of each order, by its number.
+        orders: BTreeMap<String, String>,
     },
     /// The sign-in page with all methods.
     SignIn {
@@ -84,6 +117,8 @@ pub enum Topic {
         scopes: Vec<(&'static str, bool)>,
         /// The id and secret of a newly created key.
         made: Option<(String, String)>,
+        /// The ids of the keys that a restore has suspended.
+        suspended_keys: Vec<String>,
     },
     /// An organisation's audit log.
     Log {
@@ -91,15 +126,23 @@ pub enum Topic {
         deeds: Vec<AuditEntryRow>,
         /// The URL of the next page.
         older: Option<String>,
+        time_zone: String,
+        /// The page's URL with its filter, ready for one more parameter.
+        url: String,
     },
     /// An organisation's data retention and erasure page.
     Privacy {
         /// Whether to ask for confirmation before erasing the submitted address.
         asks: bool,
+        /// The numbers of the person's orders. `None` if they could not be listed.
+        order_numbers: Option<Vec<String>>,
+        /// The person's records other than orders.
+        records: Vec<AddressRecord>,
+        /// Addresses that differ from the person's only by a subaddress, and are not erased.
+        related_addresses: Vec<String>,
     },
     /// The organiser's page for a sale's entry rules.
     Gate {
-        /// The showtime.
         show: Show,
         /// The identity providers, as pairs of URL name and display name.
         providers: Vec<(String, String)>,
@@ -109,10 +152,13 @@ pub enum Topic {
         used: u64,
         /// The newly generated codes.
         made: Vec<String>,
+        /// How many codes were just imported.
+        imported_count: Option<u32>,
+        /// This site's URL, for absolute links and commands.
+        site_url: String,
     },
     /// The page on which a buyer meets a sale's entry requirements.
     Entry {
-        /// The showtime.
         show: Show,
         /// The entry requirements.
         asks: EntryRequirements,
@@ -121,6 +167,9 @@ pub enum Topic {
         lacks: Option<&'static str>,
         /// The proof-of-work challenge, as JSON.
         challenge: Option<String>,
+        terms: Option<Box<LiveTerms>>,
+        /// Whether the page follows changes of the entry rule.
+        follows_entry: bool,
     },
     /// The list of all organisations, for operators.
     Organisations {
@@ -138,7 +187,6 @@ pub struct AccountView {
     pub is_confirmed: bool,
     /// A new email address that is awaiting confirmation.
     pub new_email: Option<String>,
-    /// Whether the account has a password.
     pub has_password: bool,
     /// Whether the account has a TOTP authenticator.
     pub has_app: bool,
@@ -177,12 +225,13 @@ pub struct Listed {
     pub name: String,
     /// A member's email address.
     pub email: String,
-    /// The name of a role.
     pub role: &'static str,
     /// The time shown in the row.
     pub at: Option<Moment>,
     /// Whether the row is marked as the visitor's own, such as the current session or a linked provider.
     pub is_marked: bool,
+    /// The API keys and scanners that a member has created.
+    pub key_names: Vec<String>,
 }
 
 /// An API key.
@@ -190,11 +239,8 @@ pub struct Listed {
 pub struct KeyRow {
     /// Why an admin must confirm or remove the key, as the suffix of a `keys-owner-` Fluent key.
     pub review: Option<&'static str>,
-    /// Its id.
     pub id: String,
-    /// Its name.
     pub name: String,
-    /// The names of its scopes.
     pub scopes: Vec<&'static str>,
     /// The showtime ids and redirect URIs that the key is restricted to.
     pub bounds: Vec<String>,
@@ -223,18 +269,16 @@ pub struct AuditEntryRow {
     pub more: u64,
     /// `false` if the outcome is unknown.
     pub is_done: bool,
+    pub changes: Vec<AuditChange>,
 }
 
 /// An organisation in the operators' list.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct OrganisationRow {
-    /// Its id.
     pub id: String,
-    /// Its name.
     pub name: String,
     /// How many members it has.
     pub members: u64,
-    /// Whether it is closed.
     pub is_closed: bool,
 }
 
@@ -249,33 +293,25 @@ pub struct EntryRequirements {
     pub needs_work: bool,
 }
 
-/// The member viewing an organiser page.
+/// An amount, or a value before and after an action. Values are formatted, and empty if not set.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-pub struct CurrentMember {
-    /// The member's name and role. `None` after signing in with an operator's link.
-    pub who: Option<(String, &'static str)>,
-    /// The member's scopes. Pages offer only the actions that these allow.
-    pub scopes: Vec<&'static str>,
+pub struct AuditChange {
+    /// The identifier of the field, such as `price`.
+    pub field: String,
+    /// The name of the price band, for a price.
+    pub label: String,
+    /// The previous value.
+    pub before: String,
+    /// The new value, or the amount.
+    pub after: String,
 }
 
-impl IdentityPage {
-    pub(crate) const fn template(&self) -> &'static str {
-        match self.topic {
-            Topic::Step { .. } => "identity/step.html",
-            Topic::SignIn { .. } => "identity/sign-in.html",
-            Topic::Verify { .. } => "identity/verify.html",
-            Topic::Account(_) => "identity/account.html",
-            Topic::Factor { .. } | Topic::Authenticator { .. } | Topic::Recovery { .. } => {
-                "identity/second-factor.html"
-            }
-            Topic::Work { .. } => "identity/choose-organisation.html",
-            Topic::Team { .. } => "identity/team.html",
-            Topic::Keys { .. } => "identity/api-keys.html",
-            Topic::Log { .. } => "identity/audit-log.html",
-            Topic::Privacy { .. } => "identity/privacy.html",
-            Topic::Gate { .. } => "identity/eligibility.html",
-            Topic::Entry { .. } => "identity/entry.html",
-            Topic::Organisations { .. } => "identity/organisations.html",
-        }
-    }
+/// A record that is stored under an email address.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[serde(tag = "kind", content = "show", rename_all = "snake_case")]
+pub enum AddressRecord {
+    /// A waitlist entry for this showtime.
+    Entry(Show),
+    /// A ticket for this showtime that was sent to the address.
+    Transfer(Show),
 }

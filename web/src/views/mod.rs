@@ -1,76 +1,100 @@
 //! View models: the data of each page as plain owned values. This crate does all translation and formatting, so views
 //! hold amounts in minor units, UTC times, remaining seconds and organisers' unmodified text.
+//!
+//! A page is one type that implements [`PageView`]. What all pages share is in [`Frame`].
 
+#![allow(missing_docs, reason = "a field has a comment only if its name and type do not say enough")]
+
+mod about;
+mod access_codes;
 mod amend;
 mod api;
 mod box_office;
+mod cash_up;
 mod catalogue;
+mod check_in;
 mod cluster;
-mod details;
+mod counter;
 mod draw;
 mod email;
+mod forms;
 mod frame;
 mod identity;
 mod money;
+mod navigation;
+mod notices;
 mod notifications;
 mod order;
 mod organiser;
 mod page;
+mod pager;
+mod passes;
 mod planner;
+mod pricing;
 mod problem;
 mod queue;
+mod readiness;
+mod receipts;
 mod reports;
+mod room_exit;
+mod rooms;
+mod rounds;
+mod runs;
 mod sales_chart;
 mod seats;
+mod settings;
+mod statement;
+mod statistics;
 mod terms;
+mod ticket_choices;
+mod timetable;
+mod tours;
 mod values;
+mod waitlist;
 
-pub use amend::{ChangeShow, DescribeShow, Forms, Repayment, ShowtimeForm};
-pub use api::{ApiAnswer, ApiCall, ApiGroup, ApiMember, ApiPage, ApiProblem, ApiRule};
-pub use box_office::{
-    FoundOrder, FoundOrders, OrderDone, OrderHistoryEntry, OrderHistoryEvent, OrderStatusView, OrganiserOrder, Outcome,
-    RefundQuestion, RefundRow, Search,
-};
-pub use catalogue::{Card, EventPage, Filters, Home, ShowtimeRow, ShowtimeState};
-pub use cluster::{
-    Cluster, ClusterGroup, ClusterIssue, ClusterNode, ClusterRefusal, DiskRoom, GroupPart, NodeAction, NodeChange,
-    NodeState, NodeStatsView,
-};
-pub use details::*;
-pub use draw::{DrawPage, DrawState, Entrants, MyNumber, Randomness};
-pub use email::{EmailImages, EmailTicketView, EmailView};
-pub use frame::{Frame, Language, Notice, RefusalInfo};
-pub use identity::{
-    AccountView, AuditEntryRow, CurrentMember, EntryRequirements, IdentityPage, KeyRow, Listed, NewPasskey,
-    OrganisationRow, Topic,
-};
-pub use money::{
-    Awaited, Invoice, LedgerPart, MoneyPage, MoneyRow, OrderFinances, OwingRow, PaidElsewhere, PaymentOptions,
-    PayoutPage, PayoutRow, SandboxPage, StatementPage, StatementRow, Unreadable,
-};
-pub use notifications::{
-    DeliveryAttemptRow, EnabledChannels, EndpointRow, LaneRow, MailRow, NotificationsPage, SinkRow,
-};
-pub use order::{
-    Checkout, FieldProblem, FormField, MyTickets, Order, OrderCard, OrderLine, OrderState, Pass, PassState, Pay,
-    PlacePage, RefundView, TestCard,
-};
-pub use organiser::{
-    Console, QueueAction, QueueStatsView, SaleState, SaleStatsView, ShowtimeListPage, ShowtimeListRow, SignIn, Undo,
-};
-pub use page::{Page, PageView, SerialisedView};
-pub use planner::{
-    ChosenVenue, CurrencyChoice, DraftRow, Drawing, LimitsStep, Missing, PlanNote, PlanStep, Planner,
-    PlannerFieldError, PriceField, PricedGroup, PricesStep, ReviewStep, SavedField, ScheduleStep, ShowStep,
-    VenueChoice, VenuePart, VenueStep,
-};
-pub use problem::Problem;
-pub use queue::{Message, OtherShowtime, Place, PlaceLink, PriceGroup, QueuePage, QueueViewState};
-pub use reports::{
-    BlockRow, BlockedSeatsPage, ChannelCode, Guest, GuestList, PlanText, SalesReport, SeatsDone, SeatsTyped, SoldBy,
-    SoldLine, VenuePlanView,
-};
-pub use sales_chart::{AdmissionChart, SalesChart};
-pub use seats::{Area, BestForm, Code, Hold, HoldItem, OpenSection, Row, Seat, SeatState, Seats, SectionLink};
-pub use terms::{Fixed, SaleTerms};
-pub use values::{Moment, Money, SeatName, Show};
+pub use about::*;
+pub use access_codes::*;
+pub use amend::*;
+pub use api::*;
+pub use box_office::*;
+pub use cash_up::*;
+pub use catalogue::*;
+pub use check_in::*;
+pub use cluster::*;
+pub use counter::*;
+pub use draw::*;
+pub use email::*;
+pub use forms::*;
+pub use frame::*;
+pub use identity::*;
+pub use money::*;
+pub use navigation::*;
+pub use notices::*;
+pub use notifications::*;
+pub use order::*;
+pub use organiser::*;
+pub use page::*;
+pub use pager::*;
+pub use passes::*;
+pub use planner::*;
+pub use pricing::*;
+pub use problem::*;
+pub use queue::*;
+pub use readiness::*;
+pub use receipts::*;
+pub use reports::*;
+pub use room_exit::*;
+pub use rooms::*;
+pub use rounds::*;
+pub use runs::*;
+pub use sales_chart::*;
+pub use seats::*;
+pub use settings::*;
+pub use statement::*;
+pub use statistics::*;
+pub use terms::*;
+pub use ticket_choices::*;
+pub use timetable::*;
+pub use tours::*;
+pub use values::*;
+pub use waitlist::*;

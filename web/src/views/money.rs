@@ -1,7 +1,98 @@
 //! Payment pages for buyers, and finance pages for organisers.
 
-use super::{Forms, Moment, Money, OrderStatusView};
+use super::{Forms, Moment, Money, PageView, ReceiptJournalView};
 use serde::Serialize;
+
+/// The page of a payment in the sandbox.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct SandboxPage {
+    /// The order number.
+    pub number: String,
+    pub amount: Money,
+    /// `open`, `bank` (the bank requests confirmation) or `over`.
+    pub step: &'static str,
+    /// The selected provider webhook behaviour.
+    pub notices: String,
+    /// The selected refund behaviour.
+    pub refunds: String,
+    /// The buyer's return URL.
+    pub back_href: String,
+}
+
+impl PageView for SandboxPage {
+    fn template(&self) -> &'static str {
+        "sandbox.html"
+    }
+}
+
+/// A payment's status, shown in a browser other than the buyer's.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct PaidElsewhere {
+    /// The order number.
+    pub number: String,
+    /// `paid`, `pending` or `unpaid`.
+    pub state: &'static str,
+}
+
+impl PageView for PaidElsewhere {
+    fn template(&self) -> &'static str {
+        "paid-elsewhere.html"
+    }
+}
+
+/// An organisation's finance page.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+pub struct MoneyPage {
+    /// The ledger filter (`from`, `to`, `way`), the bank account and the two upload forms.
+    pub forms: Forms,
+    /// `None` if the date range is invalid.
+    pub ledger: Option<LedgerPart>,
+    /// A truncated list of the orders with an outstanding balance.
+    pub owing: Vec<OwingRow>,
+    /// The number of orders omitted from `owing`.
+    pub owing_more: u64,
+    /// The organisation id, for configuring its provider account.
+    pub organisation: String,
+    /// The name of the provider account, and whether it is in test mode.
+    pub account: Option<(String, bool)>,
+    /// Why a file was refused.
+    pub unreadable: Option<Unreadable>,
+    /// The receipts in the ledger's date range, if there are any.
+    pub receipts: Option<Box<ReceiptJournalView>>,
+    /// The sums of all debts, for each currency.
+    pub outstanding: Vec<Outstanding>,
+    /// Whether a restore has paused refunds.
+    pub are_refunds_paused: bool,
+    /// The payments that no order has a record of.
+    pub unmatched_payments: Vec<UnmatchedPaymentRow>,
+    /// The id and number of each order with a shortfall, and the amounts owed and written off.
+    pub shortfalls: Vec<((String, String), [Money; 2])>,
+}
+
+impl PageView for MoneyPage {
+    fn template(&self) -> &'static str {
+        "organiser/finance/ledger.html"
+    }
+}
+
+/// A provider's payout list, reconciled with the ledger.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+pub struct PayoutPage {
+    /// Gross, fees and net, for each currency.
+    pub sums: Vec<[Money; 3]>,
+    /// The number of unmatched lines on either side.
+    pub differences: u64,
+    /// The lines to display, starting with the differences.
+    pub rows: Vec<PayoutRow>,
+    /// The number of lines that are not shown.
+    pub more: u64,
+}
+
+impl PageView for PayoutPage {
+    fn template(&self) -> &'static str {
+        "organiser/finance/payout.html"
+    }
+}
 
 /// The payment methods offered besides the test cards.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
@@ -52,51 +143,6 @@ pub struct Invoice {
     pub pay_by: Moment,
 }
 
-/// The page of a payment in the sandbox.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct SandboxPage {
-    /// The order number.
-    pub number: String,
-    /// The amount.
-    pub amount: Money,
-    /// `open`, `bank` (the bank requests confirmation) or `over`.
-    pub step: &'static str,
-    /// The selected provider webhook behaviour.
-    pub notices: String,
-    /// The selected refund behaviour.
-    pub refunds: String,
-    /// The buyer's return URL.
-    pub back_href: String,
-}
-
-/// A payment's status, shown in a browser other than the buyer's.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct PaidElsewhere {
-    /// The order number.
-    pub number: String,
-    /// `paid`, `pending` or `unpaid`.
-    pub state: &'static str,
-}
-
-/// An organisation's finance page.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct MoneyPage {
-    /// The ledger filter (`from`, `to`, `way`), the bank account and the two upload forms.
-    pub forms: Forms,
-    /// `None` if the date range is invalid.
-    pub ledger: Option<LedgerPart>,
-    /// A truncated list of the orders with an outstanding balance.
-    pub owing: Vec<OwingRow>,
-    /// The number of orders omitted from `owing`.
-    pub owing_more: u64,
-    /// The organisation id, for configuring its provider account.
-    pub organisation: String,
-    /// The name of the provider account, and whether it is in test mode.
-    pub account: Option<(String, bool)>,
-    /// Why a file was refused.
-    pub unreadable: Option<Unreadable>,
-}
-
 /// Why a file was refused.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Unreadable {
@@ -137,7 +183,6 @@ pub struct MoneyRow {
     pub state: &'static str,
     /// The payment method: a provider account's name, `transfer` or `cash`.
     pub way: String,
-    /// The amount.
     pub amount: Money,
     /// The order's id and number.
     pub order: (String, String),
@@ -152,7 +197,6 @@ pub struct OwingRow {
     pub order: (String, String),
     /// The buyer's email address.
     pub email: String,
-    /// The amount.
     pub amount: Money,
     /// `by_hand`, `failed`, `pending`, `asked`, `unanswered`, `disputed` or `part`.
     pub state: &'static str,
@@ -171,55 +215,6 @@ pub struct OrderFinances {
     pub forms: Forms,
 }
 
-/// The result of a bank statement import.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-pub struct StatementPage {
-    /// How many lines have each result.
-    pub counts: Vec<(&'static str, u64)>,
-    /// The lines to display, starting with those that need manual review.
-    pub rows: Vec<StatementRow>,
-    /// The number of lines that are not shown.
-    pub more: u64,
-    /// The number of lines that are not incoming payments.
-    pub others: u64,
-}
-
-/// A line of a bank statement.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct StatementRow {
-    /// The bank's booking date.
-    pub day: Moment,
-    /// The amount.
-    pub amount: Money,
-    /// The payer's name.
-    pub payer: String,
-    /// The remittance text.
-    pub text: String,
-    /// The suffix of the Fluent key `statement-`.
-    pub result: &'static str,
-    /// The matched order's id and number.
-    pub order: Option<(String, String)>,
-    /// The statement line as encoded by the gateway, if it is not booked yet. The form sends this value back unchanged.
-    pub carried: String,
-    /// A rejected order number entered for this line.
-    pub refused: Option<String>,
-    /// The buyer, total and state of a manually matched order, for confirmation before booking.
-    pub buyer: Option<(String, Money, OrderStatusView)>,
-}
-
-/// A provider's payout list, reconciled with the ledger.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-pub struct PayoutPage {
-    /// Gross, fees and net, for each currency.
-    pub sums: Vec<[Money; 3]>,
-    /// The number of unmatched lines on either side.
-    pub differences: u64,
-    /// The lines to display, starting with the differences.
-    pub rows: Vec<PayoutRow>,
-    /// The number of lines that are not shown.
-    pub more: u64,
-}
-
 /// A line of a payout list, or a ledger entry missing from the list.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct PayoutRow {
@@ -231,4 +226,37 @@ pub struct PayoutRow {
     pub theirs: Option<(u64, Money, Money)>,
     /// The order's id and number, and the amount in the ledger.
     pub ours: Option<((String, String), Money)>,
+}
+
+/// A payment that no order has a record of.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct UnmatchedPaymentRow {
+    /// The id that resolves it.
+    pub id: String,
+    /// The number of the order that it paid for.
+    pub order_number: String,
+    /// The provider's id.
+    pub reference: String,
+    /// When it began.
+    pub at: Moment,
+    pub amount: Money,
+}
+
+/// Money of one currency that an organisation has received but cannot count as its own.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct Outstanding {
+    /// Refunds that are not paid yet.
+    pub refund_due: Money,
+    /// Part payments of orders that await the rest.
+    pub unallocated: Money,
+    /// Shortfalls that were written off.
+    pub written_off: Money,
+}
+
+impl Outstanding {
+    /// Creates the amounts, with nothing written off.
+    pub fn new(refund_due: Money, unallocated: Money) -> Self {
+        let written_off = Money { amount: 0, currency: refund_due.currency.clone() };
+        Self { refund_due, unallocated, written_off }
+    }
 }

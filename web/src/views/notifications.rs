@@ -1,7 +1,161 @@
 //! Email and webhook pages for buyers, organisers and operators.
 
-use super::{Forms, Moment, Show};
+use super::{Forms, Moment, PageView, Show};
 use serde::Serialize;
+
+/// The form on which a queuing buyer asks to be notified of their turn.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct ContactPage {
+    pub show: Show,
+    /// The queue ticket's id.
+    pub ticket: String,
+    /// The form fields `email` and `phone`.
+    pub forms: Forms,
+}
+
+impl PageView for ContactPage {
+    fn template(&self) -> &'static str {
+        "notifications/contact.html"
+    }
+
+    fn has_queue_banner(&self) -> bool {
+        true
+    }
+}
+
+/// An organisation's email templates.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct EmailListPage {
+    /// The form field `colour`.
+    pub forms: Forms,
+    /// Each kind of email, with the codes of the languages that have a custom template.
+    pub kinds: Vec<(&'static str, Vec<&'static str>)>,
+}
+
+impl PageView for EmailListPage {
+    fn template(&self) -> &'static str {
+        "notifications/emails.html"
+    }
+}
+
+/// The editor for one template in one language.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct EmailTemplatePage {
+    pub kind: &'static str,
+    /// The code of the language.
+    pub written_in: &'static str,
+    /// Whether the template is customised.
+    pub is_own: bool,
+    /// The form fields `subject`, `text` and `to`.
+    pub forms: Forms,
+}
+
+impl PageView for EmailTemplatePage {
+    fn template(&self) -> &'static str {
+        "notifications/email-template.html"
+    }
+}
+
+/// Messages to the ticket holders of a showtime.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct MessagesPage {
+    pub show: Show,
+    /// The form fields `subject` and `text`.
+    pub forms: Forms,
+    /// How many orders have tickets.
+    pub orders: u64,
+    /// Whether to ask for confirmation before sending the message.
+    pub asks: bool,
+    /// Newest first.
+    pub sent: Vec<SentMessage>,
+    /// How many more messages can be sent.
+    pub left: u64,
+}
+
+impl PageView for MessagesPage {
+    fn template(&self) -> &'static str {
+        "notifications/messages.html"
+    }
+}
+
+/// An organisation's webhook endpoints.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct EndpointListPage {
+    /// The endpoints, oldest first.
+    pub endpoints: Vec<EndpointRow>,
+    /// The form field `url`.
+    pub forms: Forms,
+    /// All event types, and whether each is selected.
+    pub types: Vec<(String, bool)>,
+    /// Whether another endpoint can be added.
+    pub has_room: bool,
+}
+
+impl PageView for EndpointListPage {
+    fn template(&self) -> &'static str {
+        "notifications/endpoints.html"
+    }
+}
+
+/// One webhook endpoint.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct EndpointPage {
+    pub endpoint: EndpointRow,
+    /// The form field `url`.
+    pub forms: Forms,
+    /// All event types, and whether each is selected.
+    pub types: Vec<(String, bool)>,
+    /// The signing secret, if it was just created.
+    pub secret: Option<String>,
+    /// Webhooks are also signed with the previous secret until this time.
+    pub former_until: Option<Moment>,
+    /// The number of dead-lettered events for the endpoint.
+    pub waiting: u64,
+    /// The time of the next retry.
+    pub next_at: Option<Moment>,
+    /// Delivery attempts, newest first.
+    pub log: Vec<DeliveryAttemptRow>,
+}
+
+impl PageView for EndpointPage {
+    fn template(&self) -> &'static str {
+        "notifications/endpoint.html"
+    }
+}
+
+/// For operators: all sinks, and their dead letters.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct DeliveriesPage {
+    /// The sinks, sorted by name.
+    pub sinks: Vec<SinkRow>,
+    /// Dead-lettered lanes, starting with those that are no longer retried.
+    pub lanes: Vec<LaneRow>,
+    /// The number of unreachable groups.
+    pub silent: u64,
+    /// The action that just succeeded, and the number of items affected.
+    pub done: Option<(&'static str, u64)>,
+}
+
+impl PageView for DeliveriesPage {
+    fn template(&self) -> &'static str {
+        "notifications/deliveries.html"
+    }
+}
+
+/// The mailbox of the demo.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct MailboxPage {
+    /// The emails, newest first.
+    pub mails: Vec<MailRow>,
+    /// The open email, with its plain text and attachment names.
+    pub open: Option<(MailRow, String, Vec<String>)>,
+}
+
+impl PageView for MailboxPage {
+    fn template(&self) -> &'static str {
+        "notifications/mailbox.html"
+    }
+}
 
 /// The notification channels that relays deliver. Pages mention only these.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize)]
@@ -12,7 +166,6 @@ pub struct EnabledChannels {
     pub sms: bool,
     /// "Your turn" push notifications.
     pub push: bool,
-    /// Webhooks.
     pub webhooks: bool,
     /// Whether email goes to the demo mailbox.
     pub mailbox: bool,
@@ -20,106 +173,9 @@ pub struct EnabledChannels {
     pub is_mail_stalled: bool,
 }
 
-/// An email or webhook page.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-#[serde(tag = "page", rename_all = "snake_case")]
-pub enum NotificationsPage {
-    /// The form on which a queuing buyer asks to be notified of their turn.
-    Contact {
-        /// The showtime.
-        show: Show,
-        /// The queue ticket's id.
-        ticket: String,
-        /// The form fields `email` and `phone`.
-        forms: Forms,
-    },
-    /// An organisation's email templates.
-    Mails {
-        /// The form field `colour`.
-        forms: Forms,
-        /// Each kind of email, with the codes of the languages that have a custom template.
-        kinds: Vec<(&'static str, Vec<&'static str>)>,
-    },
-    /// The editor for one template in one language.
-    Wording {
-        /// The kind of email.
-        kind: &'static str,
-        /// The code of the language.
-        written_in: &'static str,
-        /// Whether the template is customised.
-        is_own: bool,
-        /// The form fields `subject`, `text` and `to`.
-        forms: Forms,
-    },
-    /// Messages to the ticket holders of a showtime.
-    Messages {
-        /// The showtime.
-        show: Show,
-        /// The form fields `subject` and `text`.
-        forms: Forms,
-        /// How many orders have tickets.
-        orders: u64,
-        /// Whether to ask for confirmation before sending the message.
-        asks: bool,
-        /// The time, subject and text of sent messages, newest first.
-        sent: Vec<(Moment, String, String)>,
-        /// How many more messages can be sent.
-        left: u64,
-    },
-    /// An organisation's webhook endpoints.
-    Endpoints {
-        /// The endpoints, oldest first.
-        endpoints: Vec<EndpointRow>,
-        /// The form field `url`.
-        forms: Forms,
-        /// All event types, and whether each is selected.
-        types: Vec<(String, bool)>,
-        /// Whether another endpoint can be added.
-        has_room: bool,
-    },
-    /// One webhook endpoint.
-    Endpoint {
-        /// The endpoint.
-        endpoint: EndpointRow,
-        /// The form field `url`.
-        forms: Forms,
-        /// All event types, and whether each is selected.
-        types: Vec<(String, bool)>,
-        /// The signing secret, if it was just created.
-        secret: Option<String>,
-        /// Webhooks are also signed with the previous secret until this time.
-        former_until: Option<Moment>,
-        /// The number of dead-lettered events for the endpoint.
-        waiting: u64,
-        /// The time of the next retry.
-        next_at: Option<Moment>,
-        /// Delivery attempts, newest first.
-        log: Vec<DeliveryAttemptRow>,
-    },
-    /// For operators: all sinks, and their dead letters.
-    Deliveries {
-        /// The sinks, sorted by name.
-        sinks: Vec<SinkRow>,
-        /// Dead-lettered lanes, starting with those that are no longer retried.
-        lanes: Vec<LaneRow>,
-        /// The number of unreachable groups.
-        silent: u64,
-        /// The action that just succeeded, and the number of items affected.
-        done: Option<(&'static str, u64)>,
-    },
-    /// The mailbox of the demo.
-    Mailbox {
-        /// The emails, newest first.
-        mails: Vec<MailRow>,
-        /// The open email, with its plain text and attachment names.
-        open: Option<(MailRow, String, Vec<String>)>,
-    },
-}
-
 /// A webhook endpoint.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct EndpointRow {
-    /// Its id.
     pub id: String,
     /// The endpoint's URL.
     pub url: String,
@@ -134,7 +190,6 @@ pub struct EndpointRow {
 pub struct DeliveryAttemptRow {
     /// The delivery id, for replaying.
     pub id: String,
-    /// The id of its event.
     pub event: String,
     /// The event type.
     pub kind: String,
@@ -151,7 +206,6 @@ pub struct DeliveryAttemptRow {
 /// A sink: the outbox for one kind of receiver. Counts are summed over all Raft groups.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct SinkRow {
-    /// Its name.
     pub name: String,
     /// The age of the oldest pending event, in seconds.
     pub delay: u64,
@@ -166,7 +220,6 @@ pub struct SinkRow {
 pub struct LaneRow {
     /// The lane id, for retrying or dropping.
     pub id: String,
-    /// The sink's name.
     pub sink: String,
     /// The ids of its endpoint, showtime or order.
     pub about: Vec<String>,
@@ -185,29 +238,21 @@ pub struct LaneRow {
 /// An email in the demo mailbox.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct MailRow {
-    /// Its id.
     pub id: String,
     /// The name of its sender.
     pub from: String,
     /// The recipient's address.
     pub to: String,
-    /// Its subject.
     pub subject: String,
     /// When it was written.
     pub at: Moment,
 }
 
-impl NotificationsPage {
-    pub(crate) const fn template(&self) -> &'static str {
-        match self {
-            Self::Contact { .. } => "notifications/contact.html",
-            Self::Mails { .. } => "notifications/emails.html",
-            Self::Wording { .. } => "notifications/email-template.html",
-            Self::Messages { .. } => "notifications/messages.html",
-            Self::Endpoints { .. } => "notifications/endpoints.html",
-            Self::Endpoint { .. } => "notifications/endpoint.html",
-            Self::Deliveries { .. } => "notifications/deliveries.html",
-            Self::Mailbox { .. } => "notifications/mailbox.html",
-        }
-    }
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct SentMessage {
+    pub at: Moment,
+    pub subject: String,
+    pub text: String,
+    /// Their number, if it is known.
+    pub recipients: Option<u64>,
 }

@@ -1,6 +1,9 @@
 //! Organiser pages: sign-in, the showtime list and the live sale console.
 
-use super::{DraftRow, Moment, Money, SalesChart, Show};
+use super::{
+    AreaPlaces, BallotStats, DraftRow, Moment, Money, PageView, PagerView, Readiness, SaleSchedule, SalesChart,
+    SavedField, Show, TourStats,
+};
 use serde::Serialize;
 
 /// The page for signing in.
@@ -10,6 +13,14 @@ pub struct SignIn {
     pub code: Option<String>,
     /// Whether the link was used or has expired.
     pub over: bool,
+    /// This site's URL, for absolute links and commands.
+    pub site_url: String,
+}
+
+impl PageView for SignIn {
+    fn template(&self) -> &'static str {
+        "organiser/sign-in.html"
+    }
 }
 
 /// An organisation's showtime list.
@@ -25,21 +36,83 @@ pub struct ShowtimeListPage {
     pub draft_count: u64,
     /// The drafts, if the page shows those instead of showtimes.
     pub drafts: Option<Vec<DraftRow>>,
+    pub pager: Option<PagerView>,
+}
+
+impl PageView for ShowtimeListPage {
+    fn template(&self) -> &'static str {
+        "organiser/showtimes.html"
+    }
+}
+
+/// The live sale console of a showtime.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+pub struct Console {
+    pub show: Show,
+    /// The sale's statistics.
+    pub figures: SaleStatsView,
+    /// People admitted within the last minute.
+    pub let_in: u64,
+    /// The sales chart. `None` before the opening, or while the group is unreachable.
+    pub course: Option<SalesChart>,
+    /// The id of the venue, if it has a map of seats.
+    pub venue: Option<String>,
+    /// The message shown to everyone in the queue.
+    pub message: String,
+    /// Whether opening is irreversible, because it triggers the draw.
+    pub opens_for_good: bool,
+    /// The planned opening, if the sale was opened early and can be reset to wait for that time.
+    pub early: Option<Moment>,
+    /// The last change, with the previous values.
+    pub undo: Option<Undo>,
+    /// Whether the showtime was just published.
+    pub is_new: bool,
+    /// For a tour's round: the figures of each date.
+    pub tour_dates: Option<TourStats>,
+    /// For a ballot: its entries and invitations.
+    pub ballot: Option<BallotStats>,
+    /// Whether the value for an overdue draw was not the announced one.
+    pub is_beacon_rejected: bool,
+    /// Whether the event was published without the picture that was uploaded with it.
+    pub is_picture_lost: bool,
+    /// The unsaved input of the two admission limit fields.
+    pub admission_input: Option<[String; 2]>,
+    /// The id of the showtime that has replaced this one.
+    pub successor: Option<String>,
+    /// Whether the queue calls people faster than their "your turn" messages can be sent.
+    pub are_turn_messages_late: bool,
+    /// Whether the submitted message to the queue was refused.
+    pub is_message_rejected: bool,
+    /// The section that the seat map draws behind the stage.
+    pub behind_stage: Option<String>,
+    pub areas: Vec<AreaPlaces>,
+    pub readiness: Option<Readiness>,
+    pub schedule: Option<SaleSchedule>,
+    /// The displayed state, encoded by the gateway. Forms send it back unchanged.
+    pub seen: String,
+    /// The fields that another user has changed since the page was loaded.
+    pub conflicts: Option<Vec<SavedField>>,
+}
+
+impl PageView for Console {
+    fn template(&self) -> &'static str {
+        "organiser/console.html"
+    }
 }
 
 /// One showtime in the list.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct ShowtimeListRow {
-    /// Event, time and venue.
     pub show: Show,
     /// The sale's statistics. `None` while its group is unreachable.
     pub figures: Option<SaleStatsView>,
+    /// Set if the row sums up several dates.
+    pub totals: Option<RunTotals>,
 }
 
 /// The statistics of a sale.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct SaleStatsView {
-    /// Its state.
     pub state: SaleState,
     /// The planned opening, if the queue has not opened.
     pub opens_at: Option<Moment>,
@@ -75,10 +148,11 @@ pub struct QueueStatsView {
 }
 
 /// The state of a sale, for organisers.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum SaleState {
     /// The sale has not opened yet.
+    #[default]
     Soon,
     /// Seats are on sale.
     Selling,
@@ -88,31 +162,6 @@ pub enum SaleState {
     SoldOut,
     /// The sale has ended.
     Closed,
-}
-
-/// The live sale console of a showtime.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct Console {
-    /// Event, time and venue.
-    pub show: Show,
-    /// The sale's statistics.
-    pub figures: SaleStatsView,
-    /// People admitted within the last minute.
-    pub let_in: u64,
-    /// The sales chart. `None` before the opening, or while the group is unreachable.
-    pub course: Option<SalesChart>,
-    /// The id of the venue, if it has a map of seats.
-    pub venue: Option<String>,
-    /// The message shown to everyone in the queue.
-    pub message: String,
-    /// Whether opening is irreversible, because it triggers the draw.
-    pub opens_for_good: bool,
-    /// The planned opening, if the sale was opened early and can be reset to wait for that time.
-    pub early: Option<Moment>,
-    /// The last change, with the previous values.
-    pub undo: Option<Undo>,
-    /// Whether the showtime was just published.
-    pub is_new: bool,
 }
 
 /// The organiser's most recent change, with the previous values that the undo form submits.
@@ -180,4 +229,12 @@ impl QueueAction {
             Self::Close | Self::Wait => Self::Open,
         }
     }
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct RunTotals {
+    pub date_count: usize,
+    /// How many of the dates the totals cover.
+    pub summed_count: usize,
+    pub furthest_date: Moment,
 }

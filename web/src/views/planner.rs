@@ -1,7 +1,7 @@
 //! The planner: a step-by-step wizard for a new sale. Fields hold the raw input, so that a rejected form is redisplayed
 //! as submitted.
 
-use super::{Moment, Money};
+use super::{InheritedView, Moment, Money, PageView, Readiness, SavedField, ShowtimeListRow};
 use serde::Serialize;
 use std::collections::BTreeMap;
 
@@ -15,22 +15,30 @@ pub struct Planner {
     /// The version and fields that the page shows, encoded by the gateway. Forms send it back unchanged.
     pub seen: String,
     /// The fields that another user has saved since the page was loaded. Empty if they belong to another step.
-    pub theirs: Option<Vec<SavedField>>,
+    pub conflicts: Option<Vec<SavedField>>,
     /// Errors by field.
     pub wrong: BTreeMap<String, PlannerFieldError>,
     /// The step, with its fields.
     pub now: PlanStep,
+    /// Whether the sale should get a dedicated group.
+    pub wants_dedicated_group: bool,
+    /// The submitted values of the fields that the step does not name, by field name.
+    pub submitted: BTreeMap<String, String>,
+    /// Whether the draft is a copy of a tour's date, and so has no queue of its own.
+    pub adds_tour_date: bool,
 }
 
-/// A field that another user has changed concurrently.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct SavedField {
-    /// The form field's name. All price fields use `price`.
-    pub field: String,
-    /// The price category, for a price field.
-    pub group: Option<String>,
-    /// Its saved value.
-    pub value: String,
+impl PageView for Planner {
+    fn template(&self) -> &'static str {
+        match self.now {
+            PlanStep::Show(_) => "organiser/plan/show.html",
+            PlanStep::House(_) => "organiser/plan/venue.html",
+            PlanStep::Prices(_) => "organiser/plan/prices.html",
+            PlanStep::Schedule(_) => "organiser/plan/schedule.html",
+            PlanStep::Limits(_) => "organiser/plan/limits.html",
+            PlanStep::Review(_) => "organiser/plan/review.html",
+        }
+    }
 }
 
 /// A validation error of a form field.
@@ -89,7 +97,6 @@ pub enum PlanStep {
     Show(ShowStep),
     /// The venue.
     House(Box<VenueStep>),
-    /// The prices.
     Prices(PricesStep),
     /// The method and times of the sale.
     Schedule(ScheduleStep),
@@ -106,11 +113,8 @@ pub struct ShowStep {
     pub known: Option<String>,
     /// The title of a new event.
     pub title: String,
-    /// Its category.
     pub category: String,
-    /// Its city.
     pub city: String,
-    /// Its description.
     pub description: String,
     /// The dates as form values, such as `2027-03-13T19:30`. An empty string renders a blank field.
     pub dates: Vec<String>,
@@ -127,7 +131,6 @@ pub struct VenueStep {
     pub way: String,
     /// The name of a new venue.
     pub name: String,
-    /// Its city.
     pub city: String,
     /// Its time zone.
     pub zone: String,
@@ -141,14 +144,22 @@ pub struct VenueStep {
     pub notes: Vec<PlanNote>,
     /// A drawing of the venue, or of what could be read from the file.
     pub drawing: Option<Drawing>,
+    /// The form field for standing capacity.
+    pub standing_capacity: String,
+    /// The questions to answer before a file is imported.
+    pub questions: Vec<SeatQuestion>,
+    /// The uploaded file, encoded by the gateway. The form sends it back unchanged.
+    pub encoded_file: String,
+    /// The labels of the seating plan.
+    pub labels: PlanLabels,
+    /// When venues with the same name were created, by venue id.
+    pub venue_dates: BTreeMap<String, Moment>,
 }
 
 /// The chosen venue.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct ChosenVenue {
-    /// The venue's name.
     pub name: String,
-    /// Its city.
     pub city: String,
     /// The number of seats and places.
     pub seats: u64,
@@ -165,7 +176,6 @@ pub struct ChosenVenue {
 /// A section or area of a venue.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct VenuePart {
-    /// Its name.
     pub name: String,
     /// The number of its rows; `None` for an area.
     pub rows: Option<u64>,
@@ -176,11 +186,8 @@ pub struct VenuePart {
 /// A venue to choose.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct VenueChoice {
-    /// Its id.
     pub venue: String,
-    /// Its name.
     pub name: String,
-    /// Its city.
     pub city: String,
     /// The number of its seats and places, if known.
     pub seats: Option<u64>,
@@ -193,16 +200,13 @@ pub struct VenueChoice {
 pub struct PlanNote {
     /// The location in the file.
     pub place: String,
-    /// The message.
     pub message: String,
 }
 
 /// A top-down drawing of a venue. Adjacent seats are ten units apart.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct Drawing {
-    /// Its width.
     pub width: i64,
-    /// Its height.
     pub height: i64,
     /// One SVG path per price category, with a dot for each seat.
     pub seats: Vec<String>,
@@ -225,6 +229,8 @@ pub struct PricesStep {
     pub seats: u64,
     /// The revenue if everything is sold, once every category has a price.
     pub total: Option<Money>,
+    /// The ticket types, followed by empty rows.
+    pub ticket_types: Vec<PlannedTypeRow>,
 }
 
 /// A currency.
@@ -239,7 +245,6 @@ pub struct CurrencyChoice {
 /// A price category.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct PriceField {
-    /// Its name.
     pub name: String,
     /// The number of its seats and places.
     pub seats: u64,
@@ -318,16 +323,45 @@ pub struct ReviewStep {
     pub inside: u32,
     /// The issues that prevent publishing.
     pub missing: Vec<Missing>,
+    /// Whether the planned opening has passed, so that the sale would open at once.
+    pub opens_late: bool,
+    /// Whether the first buyers get their positions by a draw.
+    pub has_draw: bool,
+    /// Overlapping showtimes at the venue. The organiser chooses which still take place.
+    pub overlaps: Vec<ShowtimeListRow>,
+    /// The ids of overlapping showtimes that use another seating plan and cannot be replaced.
+    pub other_plans: Vec<String>,
+    /// The organiser's choice for each overlapping showtime, keyed by showtime id: `replace` or `beside` (keep both).
+    pub overlap_answers: BTreeMap<String, String>,
+    /// For a copied showtime: whether it inherits the original's blocked seats.
+    pub inherits_blocks: Option<bool>,
+    /// The ticket types, followed by empty rows.
+    pub ticket_types: Vec<PlannedTypeRow>,
+    /// Whether the draft creates its event, which then needs a picture.
+    pub asks_picture: bool,
+    /// Why the picture was rejected.
+    pub picture_error: Option<&'static str>,
+    /// Whether the organisation has a bank account, so that it can offer bank transfers.
+    pub has_bank_account: bool,
+    /// Whether the cluster can sell in rounds.
+    pub has_rounds: bool,
+    /// The id of the event's tour that the dates can join.
+    pub joinable_tour: Option<String>,
+    /// What a copy takes over from its original.
+    pub inherited: Option<InheritedView>,
+    /// What the draft would take over from each overlapping showtime by replacing it.
+    pub replacements: BTreeMap<String, InheritedView>,
+    /// The end of each date of a draft, if it has a running time.
+    pub planned_ends: Vec<Moment>,
+    pub readiness: Option<Readiness>,
 }
 
 /// A price category in the review.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct PricedGroup {
-    /// Its name.
     pub name: String,
     /// The number of its seats and places.
     pub seats: u64,
-    /// Its price.
     pub price: Option<Money>,
 }
 
@@ -345,7 +379,6 @@ pub struct Missing {
 /// A draft in the list.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct DraftRow {
-    /// Its id.
     pub draft: String,
     /// The title of the event. Empty if it is not set.
     pub title: String,
@@ -355,4 +388,54 @@ pub struct DraftRow {
     pub more: u64,
     /// When the draft was last saved.
     pub saved_at: Moment,
+}
+
+/// What the review step says about a type.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct SavedType {
+    pub name: String,
+    pub prices: BTreeMap<String, Money>,
+    pub until: Option<Moment>,
+    pub is_tier: bool,
+}
+
+/// The form fields of a ticket type in the new sale wizard.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+pub struct PlannedTypeRow {
+    pub name: String,
+    /// The price in each band.
+    pub prices: Vec<String>,
+    pub quota: String,
+    pub until: String,
+    pub saved: Option<SavedType>,
+}
+
+/// An unrecognised seat annotation in an imported file.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct SeatQuestion {
+    /// The title of the column.
+    pub source: String,
+    /// The value in the file.
+    pub text: String,
+    /// The number of affected seats.
+    pub count: u64,
+    /// The affected seats, by row.
+    pub seats: Vec<String>,
+    /// The number of further rows that are not listed.
+    pub more: u64,
+    /// The answer that is proposed: `keepBack`, `sell`, `wheelchair`, `companion` or `restrictedView`.
+    pub answer: String,
+}
+
+/// The labels of a [`Drawing`](crate::views::Drawing). Each position is in the drawing's units.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+pub struct PlanLabels {
+    /// Each section's name, with the point that it is centred above.
+    pub sections: Vec<(String, [i64; 2])>,
+    /// Each row's name, with the position of its leftmost seat.
+    pub rows: Vec<(String, [i64; 2])>,
+    /// The names of the price bands, in the order of the drawing's paths.
+    pub bands: Vec<String>,
+    /// How far the stage is moved down, to make room for a section behind it.
+    pub stage_offset: i64,
 }

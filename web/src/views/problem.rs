@@ -1,6 +1,6 @@
 //! Error pages.
 
-use super::Show;
+use super::{AutoRefresh, Frame, PageView, Show};
 use serde::Serialize;
 
 /// An error page that explains the error and the next step. The caller sets the HTTP status.
@@ -12,7 +12,7 @@ pub enum Problem {
     /// The resource no longer exists (410).
     Gone {
         /// The showtime to link back to.
-        show: Option<Show>,
+        show: Option<Box<Show>>,
     },
     /// Too many requests (429).
     TooMany {
@@ -36,6 +36,11 @@ pub enum Problem {
         /// The reason, in English.
         detail: Option<String>,
     },
+    /// A form or file exceeds its size limit (413).
+    TooLarge {
+        /// The limit, in English.
+        detail: Option<String>,
+    },
     /// Anything else (500).
     Broken {
         /// The id of the request in the logs.
@@ -43,4 +48,24 @@ pub enum Problem {
     },
     /// For organisers: the nodes have too little memory for new data (503).
     ShortOfMemory,
+}
+
+impl PageView for Problem {
+    fn template(&self) -> &'static str {
+        "problem.html"
+    }
+
+    fn has_queue_banner(&self) -> bool {
+        true
+    }
+
+    fn auto_refresh(&self, frame: &Frame) -> Option<AutoRefresh<'_>> {
+        match self {
+            Self::PaymentUnknown { order_href, retry_after } => {
+                Some(AutoRefresh { seconds: *retry_after, path: Some(order_href) })
+            }
+            Self::TooMany { retry_after } | Self::Unavailable { retry_after } => Some(AutoRefresh::after(*retry_after)),
+            _ => frame.renew_after.map(AutoRefresh::after),
+        }
+    }
 }

@@ -1,12 +1,11 @@
 //! The queue page, from before the sale to its end.
 
-use super::{Moment, Money, Show};
+use super::{AutoRefresh, EntryRequirements, Frame, Moment, Money, PageView, PassTermsView, SaleSchedule, Show};
 use serde::Serialize;
 
 /// The queue page.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct QueuePage {
-    /// Event, time and venue.
     pub show: Show,
     /// The visitor's queue state.
     pub stand: QueueViewState,
@@ -18,6 +17,67 @@ pub struct QueuePage {
     pub link: Option<PlaceLink>,
     /// The id of the visitor's queue ticket, which the `claim` and `leave` forms submit.
     pub ticket: Option<String>,
+    /// Whether positions are drawn among all buyers who join before the opening.
+    pub draw: bool,
+    /// The end of a FIFO queue's initial period. Buyers who join by then get random positions, and later buyers follow
+    /// in join order.
+    pub lots_until: Option<Moment>,
+    /// The countdown to the end of the initial period, while that period lasts.
+    pub lots: Option<Lots>,
+    /// The visitor's position, if known before the opening.
+    pub place: Option<u64>,
+    /// Whether the visitor has a position in a closed queue, which is kept if the sale reopens.
+    pub kept: bool,
+    /// The URL of the sale that replaced this one.
+    pub new_sale: Option<String>,
+    /// Whether the draw uses a public random number.
+    pub has_beacon: bool,
+    /// Whether a new buyer would have to wait, even if the queue is empty.
+    pub is_busy: bool,
+    /// Whether the visitor has all the tickets that a tour allows, and so cannot join.
+    pub has_reached_limit: bool,
+    /// The reason why the queue is moving slowly, if any.
+    pub delay: Option<Delay>,
+    /// How long chosen tickets are held, in seconds. If 0, the page does not show a duration.
+    pub hold_seconds: u64,
+    /// Whether the event has no other date to come, so that the page does not link to other dates.
+    pub is_only_date: bool,
+    /// Set if scripts can keep the page up to date from the public status alone.
+    pub live: Option<LiveQueue>,
+    /// The people who missed their turn and have rejoined. They are the only reason why a count can rise.
+    pub returned: u64,
+    /// Whether the number of people ahead may be far too high.
+    pub is_rough_count: bool,
+    /// The phase and the prices. A room has none.
+    pub terms: Option<LiveTerms>,
+    /// Whether the visitor has yet to meet the entry rule, whatever it becomes.
+    pub follows_entry: bool,
+    /// The terms that limit resale, unless they restrict nothing.
+    pub pass_terms: Option<PassTermsView>,
+    pub schedule: Option<SaleSchedule>,
+    /// Shown to a visitor who has not met them yet.
+    pub entry_requirements: Option<EntryRequirements>,
+    /// Whether only wheelchair spaces and companion seats are left.
+    pub is_only_accessible_left: bool,
+    pub invites_to_waitlist: bool,
+    pub waitlist_position: Option<u64>,
+}
+
+impl PageView for QueuePage {
+    fn template(&self) -> &'static str {
+        "queue.html"
+    }
+
+    fn has_queue_banner(&self) -> bool {
+        true
+    }
+
+    fn auto_refresh(&self, frame: &Frame) -> Option<AutoRefresh<'_>> {
+        match self.stand {
+            QueueViewState::Lost { retry_after, .. } => Some(AutoRefresh::after(retry_after)),
+            _ => frame.renew_after.map(AutoRefresh::after),
+        }
+    }
 }
 
 /// The visitor's queue state. All durations are computed by the server.
@@ -129,6 +189,12 @@ pub enum QueueViewState {
     },
 }
 
+impl Default for QueueViewState {
+    fn default() -> Self {
+        Self::NotYet { joins_at: None, joins_in: None, opens_at: None }
+    }
+}
+
 /// A position in a queue that has opened.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 pub struct Place {
@@ -156,7 +222,6 @@ pub struct PriceGroup {
 /// The organiser's message to everyone in the queue.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Message {
-    /// The text.
     pub text: String,
     /// When it was written.
     pub at: Option<Moment>,
@@ -175,10 +240,91 @@ pub struct PlaceLink {
 /// Another showtime of the same event.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct OtherShowtime {
-    /// Its id.
     pub showtime: String,
     /// When it begins.
     pub starts_at: Moment,
     /// Seats and places that are free.
     pub left: u64,
+}
+
+/// What scripts need to compare the public status with a waiting page, and to show its later states.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+pub struct LiveQueue {
+    /// The status's `detailsVersion`.
+    pub version: u32,
+    /// The status's `history`.
+    pub history: String,
+    /// The status's `cursor`.
+    pub cursor: u64,
+    /// The status's `sequence`.
+    pub sequence: u64,
+    /// The status's `opensAt`, in Unix milliseconds.
+    pub opens_at: Option<u64>,
+    /// How many seconds the visitor will have to enter once called.
+    pub claim_seconds: u64,
+}
+
+/// Why a queue moves slowly, or not at all.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+#[serde(tag = "is", rename_all = "snake_case")]
+pub enum Delay {
+    /// The limit on concurrent buyers is low.
+    Slow {
+        /// The limit on concurrent buyers.
+        room: u32,
+    },
+    /// Nobody was called recently, and the sale is at capacity.
+    Still,
+}
+
+/// The first minute of a FIFO queue. Buyers who join in this period get random positions, and later buyers follow in
+/// join order.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct Lots {
+    /// When the period ends.
+    pub until: Moment,
+    /// The seconds remaining in the period.
+    pub left: u64,
+}
+
+/// The terms that can change while a visitor waits.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+pub struct LiveTerms {
+    /// The status's `termsVersion`.
+    pub version: u32,
+    /// The name of the current phase, which may be empty.
+    pub phase: String,
+    pub next: Option<NextPhase>,
+    /// The prices in the order in which they apply. Empty if they will not change.
+    pub steps: Vec<PriceStep>,
+    /// The time in Unix seconds. Only a visitor who has yet to join gets it, and the two fields below.
+    pub now_secs: Option<u64>,
+    pub history: String,
+    pub sequence: u64,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct NextPhase {
+    pub name: String,
+    pub starts_at: Moment,
+    /// The seconds of a countdown.
+    pub starts_in: Option<u64>,
+    pub changes_entry: bool,
+}
+
+/// A tier, the full price, or an announced change of the full price.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct PriceStep {
+    /// A tier's state, `full` or `upcoming`.
+    pub kind: &'static str,
+    pub name: String,
+    /// The end of a tier that is on sale, or the start of an upcoming price.
+    pub at: Option<Moment>,
+    pub prices: Vec<BandPrice>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct BandPrice {
+    pub band: String,
+    pub price: Money,
 }

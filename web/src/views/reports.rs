@@ -1,12 +1,11 @@
 //! Sales, guests and blocked seats of a showtime.
 
-use super::{Moment, Money, Show};
+use super::{ListErrorView, Moment, Money, Outstanding, PageView, SavedField, Show};
 use serde::Serialize;
 
 /// The sales of a showtime.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct SalesReport {
-    /// Event, time and venue.
     pub show: Show,
     /// Sales by price category.
     pub categories: Vec<SoldLine>,
@@ -22,6 +21,94 @@ pub struct SalesReport {
     pub returned: Money,
     /// Refunds that are due, but not paid yet.
     pub due: Money,
+    /// Revenue and refunds.
+    pub revenue: Option<RevenueTables>,
+    /// Sales by ticket type, promo code, outlet and tax rate.
+    pub breakdown: BreakdownTables,
+}
+
+impl PageView for SalesReport {
+    fn template(&self) -> &'static str {
+        "organiser/report.html"
+    }
+}
+
+/// The guest list, for printing.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+pub struct GuestList {
+    pub show: Show,
+    /// The seating plan. `None` if the venue has no numbered seats.
+    pub plan: Option<VenuePlanView>,
+    /// One row per order, sorted by name.
+    pub rows: Vec<Guest>,
+    /// Whether the list is truncated.
+    pub is_cut: bool,
+    /// When the list was made.
+    pub made_at: Moment,
+    /// Seats blocked for a named person or group.
+    pub blocks: Vec<HeldSeats>,
+    /// The ids of the showtimes that this one replaced. Their tickets are valid for this showtime.
+    pub replaced_showtimes: Vec<String>,
+    pub areas: Vec<AreaPlaces>,
+}
+
+impl PageView for GuestList {
+    fn template(&self) -> &'static str {
+        "organiser/guests.html"
+    }
+
+    fn is_slow_to_render(&self) -> bool {
+        true
+    }
+}
+
+/// The blocked seats of a showtime, including those reserved for channels.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+pub struct BlockedSeatsPage {
+    pub show: Show,
+    /// The venue's id, for the map.
+    pub venue: String,
+    /// Whether the venue has numbered seats.
+    pub has_seats: bool,
+    pub blocks: Vec<BlockRow>,
+    /// The submitted values, if the form was rejected.
+    pub typed: SeatsTyped,
+    /// Seats in the form that are sold or held, by row.
+    pub taken: Vec<String>,
+    /// A newly created access code.
+    pub code: Option<ChannelCode>,
+    /// The action that just succeeded.
+    pub done: Option<SeatsDone>,
+    /// The blocks that were just released, for undo.
+    pub undo: Vec<SeatsUndo>,
+    /// Submitted seats that are already blocked for another reason.
+    pub overlaps: Vec<SeatsUndo>,
+    /// The channel of the displayed access code.
+    pub code_channel: String,
+    /// Whether seats were submitted without a name.
+    pub lacks_name: bool,
+    /// Whether that form also requested an access code.
+    pub wants_code: bool,
+    /// Whether a standing area was just changed.
+    pub is_area_resized: bool,
+    /// A rejected area form: the area's name and the two submitted values.
+    pub rejected_area: Option<[String; 3]>,
+    /// Whether the area form was rejected because of a concurrent edit.
+    pub has_area_conflict: bool,
+    /// The section that the seat map draws behind the stage.
+    pub behind_stage: Option<String>,
+    pub areas: Vec<AreaPlaces>,
+    pub list_error: Option<ListErrorView>,
+    /// The displayed state, encoded by the gateway. Forms send it back unchanged.
+    pub seen: String,
+    /// The fields that another user has changed since the page was loaded.
+    pub conflicts: Option<Vec<SavedField>>,
+}
+
+impl PageView for BlockedSeatsPage {
+    fn template(&self) -> &'static str {
+        "organiser/blocked-seats.html"
+    }
 }
 
 /// The sales of one category, day or channel.
@@ -31,7 +118,6 @@ pub struct SoldLine {
     pub by: SoldBy,
     /// The number of seats and places.
     pub quantity: u64,
-    /// The revenue.
     pub revenue: Money,
 }
 
@@ -40,10 +126,7 @@ pub struct SoldLine {
 #[serde(tag = "by", rename_all = "snake_case")]
 pub enum SoldBy {
     /// The price category.
-    Category {
-        /// Its name.
-        name: String,
-    },
+    Category { name: String },
     /// The order date.
     Day {
         /// A point in time on that day.
@@ -56,23 +139,8 @@ pub enum SoldBy {
     },
 }
 
-/// The guest list, for printing.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct GuestList {
-    /// Event, time and venue.
-    pub show: Show,
-    /// The seating plan. `None` if the venue has no numbered seats.
-    pub plan: Option<VenuePlanView>,
-    /// One row per order, sorted by name.
-    pub rows: Vec<Guest>,
-    /// Whether the list is truncated.
-    pub is_cut: bool,
-    /// When the list was made.
-    pub made_at: Moment,
-}
-
 /// One row of the guest list.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct Guest {
     /// The guest's name, if given.
     pub name: Option<String>,
@@ -82,6 +150,14 @@ pub struct Guest {
     pub places: Vec<String>,
     /// The number of seats and places.
     pub quantity: u32,
+    /// The name split into prefix, last name and suffix.
+    pub name_parts: Option<[String; 3]>,
+    /// How many of the seats are wheelchair spaces.
+    pub wheelchairs: u32,
+    /// The number of tickets that the buyer has sent to other people.
+    pub sent: u64,
+    /// The number of tickets of each type other than the full price.
+    pub ticket_types: Vec<(String, u64)>,
 }
 
 /// The plan of a venue: SVG paths with a dot for each seat.
@@ -89,7 +165,6 @@ pub struct Guest {
 pub struct VenuePlanView {
     /// The width of the drawing.
     pub width: i64,
-    /// Its height.
     pub height: i64,
     /// The SVG path of sold seats.
     pub sold: String,
@@ -108,31 +183,9 @@ pub struct PlanText {
     pub x: i64,
     /// Its vertical position.
     pub y: i64,
-    /// The text.
     pub text: String,
     /// Whether this is a row label, which is right-aligned at its position.
     pub is_row: bool,
-}
-
-/// The blocked seats of a showtime, including those reserved for channels.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct BlockedSeatsPage {
-    /// Event, time and venue.
-    pub show: Show,
-    /// The venue's id, for the map.
-    pub venue: String,
-    /// Whether the venue has numbered seats.
-    pub has_seats: bool,
-    /// The blocks.
-    pub blocks: Vec<BlockRow>,
-    /// The submitted values, if the form was rejected.
-    pub typed: SeatsTyped,
-    /// Seats in the form that are sold or held, by row.
-    pub taken: Vec<String>,
-    /// A newly created access code.
-    pub code: Option<ChannelCode>,
-    /// The action that just succeeded.
-    pub done: Option<SeatsDone>,
 }
 
 /// Seats that were blocked together.
@@ -150,6 +203,8 @@ pub struct BlockRow {
     pub places: Vec<String>,
     /// The number of further rows or whole sections that are not listed.
     pub more: u64,
+    /// The id of the replaced showtime for which its seats were sold.
+    pub sold_in: Option<String>,
 }
 
 /// The form for blocking seats, as typed.
@@ -159,7 +214,6 @@ pub struct SeatsTyped {
     pub words: String,
     /// The reason for the block.
     pub reason: String,
-    /// The channel.
     pub channel: String,
     /// The input line that matches no seats or is ambiguous.
     pub wrong: Option<String>,
@@ -197,4 +251,98 @@ impl SeatsDone {
             Self::Released => "released",
         }
     }
+}
+
+/// Seats blocked for a named person or group.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct HeldSeats {
+    /// The name of the person or group.
+    pub name: String,
+    /// The channel that the seats are reserved for, if any.
+    pub channel: Option<String>,
+    /// The seats, by row.
+    pub places: Vec<String>,
+    /// The number of seats.
+    pub quantity: u64,
+}
+
+/// A seat block that either still exists or was just released.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct SeatsUndo {
+    /// The seats, as text.
+    pub words: String,
+    /// The reason for the block.
+    pub reason: String,
+    /// The sales channel that the seats were reserved for, if any.
+    pub channel: Option<String>,
+}
+
+/// The inventory of a standing area.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct AreaPlaces {
+    pub name: String,
+    /// The total number of places.
+    pub capacity: u32,
+    /// Blocked places.
+    pub kept_back: u32,
+    /// Held or sold places.
+    pub taken: u32,
+    /// Available places.
+    pub free: u32,
+}
+
+/// The revenue tables of a showtime. The rows of each table add up to the same total.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct RevenueTables {
+    /// Revenue by price category. Amounts without a category, such as refunds, have an unnamed row.
+    pub categories: Vec<RevenueRow>,
+    /// Revenue by transaction date.
+    pub days: Vec<RevenueRow>,
+    /// Revenue by sales channel.
+    pub channels: Vec<RevenueRow>,
+    pub total: RevenueRow,
+}
+
+/// A row of a revenue table.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct RevenueRow {
+    /// The grouping key.
+    pub by: SoldBy,
+    /// Seats sold, less those returned.
+    pub quantity: i64,
+    /// Gross revenue.
+    pub revenue: Money,
+    /// Completed refunds.
+    pub returned: Money,
+    /// Revenue after refunds and [`Outstanding`] amounts.
+    pub net: Money,
+    pub outstanding: Outstanding,
+}
+
+/// The tables of the sales report that only some showtimes have.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+pub struct BreakdownTables {
+    /// By ticket type and price band. The full price has an empty name.
+    pub types: Vec<BreakdownRow>,
+    /// By promo code.
+    pub codes: Vec<BreakdownRow>,
+    /// The rows `online` and `counter`.
+    pub outlets: Vec<BreakdownRow>,
+    /// Each tax rate in percent, as in `8.875`, with the net amount, the tax and the gross amount.
+    pub taxes: Vec<(String, [Money; 3])>,
+}
+
+/// Sold tickets with something in common.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct BreakdownRow {
+    /// What they have in common.
+    pub name: String,
+    /// Their price band, if they share one.
+    pub band: Option<String>,
+    /// Their number.
+    pub quantity: u64,
+    /// The sum of their discounts.
+    pub discount: Money,
+    /// The sum of their prices.
+    pub revenue: Money,
 }

@@ -1,12 +1,14 @@
 //! The seat selection page: a list by section and row, the best-available form, and the current hold.
 
-use super::{Money, PriceGroup, SeatName, Show};
+use super::{Compression, EntryRequirements, Money, PageView, PassTermsView, PriceGroup, SaleSchedule, SeatName, Show};
+use crate::render::seats;
+use minijinja::Value;
 use serde::Serialize;
+use std::collections::BTreeMap;
 
 /// The page for choosing seats.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct Seats {
-    /// Event, time and venue.
     pub show: Show,
     /// The venue's id, which scripts need to load the map.
     pub venue: String,
@@ -34,13 +36,69 @@ pub struct Seats {
     pub pay_href: String,
     /// Seconds left in the shopping session. `None` in a sale without a queue.
     pub session_left: Option<u64>,
+    /// The page's wheelchair spaces and companion seats by id, for labelling held seats.
+    pub seat_kinds: BTreeMap<String, SeatKind>,
+    /// Whether the visitor's access code unlocks a listed seat, by seat id.
+    pub by_code: BTreeMap<String, bool>,
+    /// Whether the venue has wheelchair spaces or companion seats.
+    pub has_spaces: bool,
+    /// The hold duration in seconds. If 0, the page does not show a duration.
+    pub hold_seconds: u64,
+    /// The maximum number of tickets per person.
+    pub person_max: u32,
+    /// Whether `person_max` and `bought` are for all dates of a tour.
+    pub limit_spans_dates: bool,
+    /// The visitor's number of tickets, excluding the basket.
+    pub bought: u32,
+    /// The visitor's search criteria, encoded by the gateway. Forms send them back unchanged.
+    pub wishes: String,
+    /// The result of a search that left the basket unchanged.
+    pub offer: Option<SeatOffer>,
+    /// The id of the queue ticket whose session can be extended.
+    pub ticket: Option<String>,
+    /// In a tour, the id of that ticket's round, whose page lists the dates.
+    pub round: Option<String>,
+    /// The length of the extended session, counted from the request.
+    pub extension_seconds: u64,
+    /// The section that the seat map draws behind the stage.
+    pub behind_stage: Option<String>,
+    /// The terms that limit resale, unless they restrict nothing.
+    pub pass_terms: Option<PassTermsView>,
+    pub schedule: Option<SaleSchedule>,
+    /// Shown to a visitor who has not met them yet.
+    pub entry_requirements: Option<EntryRequirements>,
+    /// Whether only wheelchair spaces and companion seats are left.
+    pub is_only_accessible_left: bool,
+    pub invites_to_waitlist: bool,
+    pub waitlist_position: Option<u64>,
+    /// Whether the checkout offers reduced prices.
+    pub has_reduced_prices: bool,
+}
+
+impl PageView for Seats {
+    fn template(&self) -> &'static str {
+        "seats.html"
+    }
+
+    fn has_queue_banner(&self) -> bool {
+        true
+    }
+
+    fn compression(&self) -> Compression {
+        Compression::Always
+    }
+
+    fn derived_list(&self, path: &str) -> Option<Value> {
+        Some(seats::list(self, path))
+    }
 }
 
 /// The state of the access code field, for seats reserved for a channel.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 #[serde(tag = "state", rename_all = "snake_case")]
 pub enum Code {
     /// No seats are reserved.
+    #[default]
     Useless,
     /// Some seats require an access code.
     Wanted,
@@ -51,7 +109,6 @@ pub enum Code {
 /// A link to a section.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct SectionLink {
-    /// Its name.
     pub name: String,
     /// Free seats.
     pub free: u32,
@@ -60,8 +117,9 @@ pub struct SectionLink {
 /// A section with its rows, or as many of them as fit on a page.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct OpenSection {
-    /// Its name.
     pub name: String,
+    /// Templates read these as `view.list`.
+    #[serde(skip)]
     pub(crate) rows: Vec<Row>,
     /// The index of this page's first row, counted from the start of the section.
     pub(crate) first: usize,
@@ -99,7 +157,6 @@ impl OpenSection {
 /// A row.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Row {
-    /// Its name.
     pub name: String,
     /// All its seats in order, including taken ones.
     pub seats: Vec<Seat>,
@@ -114,7 +171,6 @@ pub struct Seat {
     pub label: String,
     /// Its price: an index into [`Seats::prices`].
     pub price: usize,
-    /// Its state.
     pub state: SeatState,
     /// A wheelchair space.
     pub wheelchair: bool,
@@ -148,7 +204,7 @@ pub struct Area {
 }
 
 /// The form for finding the best available seats.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct BestForm {
     /// The number of seats.
     pub quantity: u32,
@@ -161,9 +217,8 @@ pub struct BestForm {
 }
 
 /// The visitor's hold.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct Hold {
-    /// Its id.
     pub hold: String,
     /// Seats and places.
     pub items: Vec<HoldItem>,
@@ -179,22 +234,78 @@ pub struct Hold {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(tag = "kind", rename_all = "snake_case")]
 pub enum HoldItem {
-    /// A seat.
     Seat {
-        /// Its id.
         id: String,
-        /// Its name.
         name: SeatName,
-        /// Its price.
         price: Money,
     },
     /// Standing places.
     Places {
-        /// The area.
         area: String,
         /// The number of places.
         quantity: u32,
         /// The total price.
         price: Money,
     },
+}
+
+/// The kind of an accessible seat.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum SeatKind {
+    /// A wheelchair space.
+    Wheelchair,
+    /// The companion seat beside a wheelchair space.
+    Companion,
+}
+
+/// Suggested seats, which are not held.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct SeatOffer {
+    /// The reason for the suggestion, or for the lack of one.
+    pub reason: OfferReason,
+    /// How many seats the visitor wants.
+    pub wanted: u32,
+    pub items: Vec<HoldItem>,
+    /// The total price.
+    pub total: Option<Money>,
+    /// Whether the seats can replace those in the basket.
+    pub can_swap: bool,
+    /// Whether they can be added to the basket.
+    pub can_add: bool,
+}
+
+impl SeatOffer {
+    /// An offer without seats.
+    pub fn new(reason: OfferReason, wanted: u32) -> Self {
+        Self { reason, wanted, items: Vec::new(), total: None, can_swap: false, can_add: false }
+    }
+}
+
+/// The reason for a seat suggestion, or for the lack of one.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum OfferReason {
+    /// The seats match the search.
+    AsWished,
+    /// The seats match the search, but those in the basket are better.
+    NextBest,
+    /// No single row has enough seats.
+    Split,
+    /// The seats are in another section or price category.
+    Elsewhere,
+    /// The visitor's access code unlocks no matching seats.
+    BeyondCode,
+    /// No seat next to those in the basket is free, but the suggested seats fit the whole party together.
+    MoveTogether,
+    /// No seat next to those in the basket is free, so the nearest free seat is suggested.
+    Nearest,
+    /// Fewer seats are left than requested.
+    TooFew,
+    /// No wheelchair space is left.
+    NoSpace,
+    /// There are no seats other than those in the basket.
+    NoOthers,
+    /// The request exceeds the visitor's ticket limit.
+    Limit,
 }

@@ -3,7 +3,7 @@
 use serde::Serialize;
 
 /// An amount of money.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct Money {
     /// In minor units: 9500 is €95, but ¥9,500.
     pub amount: i64,
@@ -22,9 +22,8 @@ pub struct Moment {
 }
 
 /// Event, time and venue: the header of all pages about a showtime.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct Show {
-    /// The showtime's id.
     pub showtime: String,
     /// The event's id. If `None`, the page does not link to the event.
     pub event: Option<String>,
@@ -32,19 +31,31 @@ pub struct Show {
     pub title: String,
     /// The start time, in the venue's time zone.
     pub starts_at: Moment,
-    /// The venue's name.
     pub venue: Option<String>,
     /// The venue's city.
     pub city: Option<String>,
+    /// The path of the event's small picture, on pages that show it.
+    pub thumbnail: Option<String>,
+    /// A rescheduling or cancellation, on pages that report it.
+    pub change: Option<Change>,
+    /// The end of a showtime that lasts several days, whose start may not be a ticket's day.
+    pub last_day: Option<Moment>,
 }
 
 /// The name of a seat, in parts.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct SeatName {
-    /// The section.
     pub section: String,
-    /// The row.
     pub row: String,
     /// The number of the seat.
     pub seat: String,
+}
+
+/// The rescheduling or cancellation of a showtime.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct Change {
+    /// The previous start time. `None` for a cancellation.
+    pub moved_from: Option<Moment>,
+    /// The organiser's reason. May be empty.
+    pub reason: String,
 }

@@ -1,56 +1,15 @@
 //! The page of a ballot. It replaces the queue page, because entrants close it and get emails.
 
 use crate::http::problem::Problem;
+use crate::pages::shared::pass_terms::terms_of_sale;
 use crate::pages::shared::showtime_context::{ShowtimeContext, path_of, stale_notice};
 use crate::pages::shared::visit::{FrameSettings, Visit, error_notice};
 use crate::services::ticket_id;
 use axum::response::Response;
 use http::StatusCode;
-use serde::Serialize;
 use vestibule_api::Code;
 use vestibule_engine::{QueueState, TicketState, TicketView};
-use vestibule_web::views::{Moment, Notice, Show};
-use vestibule_web::{Page, PageView};
-
-#[derive(Serialize)]
-struct BallotPage<'a> {
-    show: &'a Show,
-    /// The path of the round, to which the forms go.
-    round: String,
-    state: BallotState,
-    entries_open_at: Option<Moment>,
-    draw_at: Option<Moment>,
-    turn_seconds: u64,
-    limit: Option<u32>,
-    entries: u64,
-    invited: u64,
-    has_ended: bool,
-    is_signed_in: bool,
-    ticket: Option<String>,
-    place: Option<u64>,
-    claim_by: Option<Moment>,
-}
-
-impl PageView for BallotPage<'_> {
-    const TEMPLATE: &'static str = "tour/ballot.html";
-}
-
-/// The visitor's state. The first four are for those who have no entry.
-#[derive(Clone, Copy, Serialize)]
-#[serde(rename_all = "kebab-case")]
-enum BallotState {
-    NotYet,
-    Open,
-    Drawn,
-    Over,
-    Entered,
-    Waiting,
-    Invited,
-    Used,
-    Left,
-    Expired,
-    NotInvited,
-}
+use vestibule_web::views::{BallotPage, BallotState, Notice};
 
 /// Whether the visitor is in a ballot, and not choosing seats or paying.
 pub(super) fn is_shown(context: &ShowtimeContext) -> bool {
@@ -90,7 +49,8 @@ pub(super) async fn render(
         (None, _) => BallotState::Drawn,
     };
     let view = BallotPage {
-        show: &context.show,
+        show: context.show.clone(),
+        pass_terms: terms_of_sale(&context.status),
         round: path_of(round.round),
         state,
         entries_open_at: sale.prequeue_at.map(|at| context.moment(at)),
@@ -109,5 +69,5 @@ pub(super) async fn render(
     // The page itself says that entries have closed.
     let refusal = refused.filter(|problem| problem.code() != Code::BallotDrawn).as_ref().and_then(error_notice);
     let notice = notice.or(refusal).or(stale_notice(status, context.now, context.show.starts_at.zone.as_deref()));
-    visit.render(code, &Page::from_view(&view), FrameSettings { notice, ..FrameSettings::default() }).await
+    visit.render(code, view, FrameSettings { notice, ..FrameSettings::default() }).await
 }

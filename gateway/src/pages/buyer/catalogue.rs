@@ -4,10 +4,13 @@ use super::saved_links::SavedLinks;
 use crate::cache::{CachedEvent, DateOptions, Status};
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
-use crate::pages::shared::about::{event_facts, seller, venue_directions};
+use crate::pages::shared::about::picture;
+use crate::pages::shared::about::show_with_changes;
+use crate::pages::shared::about::{event_facts, venue_directions};
 use crate::pages::shared::pager::Pager;
+use crate::pages::shared::sale_schedule::sale_schedule;
 use crate::pages::shared::showtime_context::{available_count, is_sold_out, stale_notice};
-use crate::pages::shared::view_models::{moment, money, show};
+use crate::pages::shared::view_models::{moment, money};
 use crate::pages::shared::visit::{FrameSettings, Visit};
 use crate::services::AppState;
 use axum::response::Response;
@@ -17,8 +20,8 @@ use std::collections::BTreeSet;
 use std::sync::LazyLock;
 use vestibule_api::time::{day_begins, day_ends};
 use vestibule_engine::{EventFilter, EventId, QueueState, ShowtimeRecord, Timestamp};
-use vestibule_web::views::{Card, CardDetails, EventPage, Filters, Home, KINDS, Money, ShowtimeRow, ShowtimeState};
-use vestibule_web::{Language, Page, word};
+use vestibule_web::views::{Card, EventPage, Filters, Home, KINDS, Money, ShowtimeRow, ShowtimeState, VenueAccess};
+use vestibule_web::{Language, word};
 
 /// The number of events on a page.
 const PAGE_LEN: u32 = 24;
@@ -53,19 +56,7 @@ pub(crate) async fn home(mut visit: Visit, query: Query) -> Result<Response, Pro
     let (events, next) = search(&app, filter, calendar).await?;
     let cached_events = join_all(events.iter().map(|&event| app.ctx.cached_event(event))).await;
     let cached_events: Vec<_> = cached_events.into_iter().flatten().collect();
-    let mut cards = Vec::with_capacity(cached_events.len());
-    for (card, details, offer) in
-        join_all(cached_events.iter().map(|cached_event| card(&app, cached_event, now, calendar))).await
-    {
-        match offer {
-            EventAvailability::SoldOut => visit.details.about.sold_out.push(card.event.clone()),
-            EventAvailability::Canceled => visit.details.about.canceled.push(card.event.clone()),
-            EventAvailability::Other => {}
-        }
-        visit.details.about.cards.insert(card.event.clone(), details);
-        cards.push(card);
-    }
-    cached_events.iter().for_each(|cached_event| visit.add_picture(cached_event));
+    let mut cards = join_all(cached_events.iter().map(|cached_event| card(&app, cached_event, now, calendar))).await;
     if next.is_none() && query.text("cursor").is_none() {
         visit.add_common_seller(&cached_events);
     }
@@ -74,7 +65,7 @@ pub(crate) async fn home(mut visit: Visit, query: Query) -> Result<Response, Pro
     cards.sort_by_key(|card| card.next_at.as_ref().map_or(i64::MAX, |at| at.millis));
     let view =
         Home { filters, cities, categories, events: cards, next: next.map(|next| next_page_url(&visit.path, next)) };
-    visit.render(StatusCode::OK, &Page::Home(view), FrameSettings::default()).await
+    visit.render(StatusCode::OK, view, FrameSettings::default()).await
 }
 
 /// Returns a page of events and the cursor of the next page. The text search does not cover categories, so a text that
@@ -130,19 +121,12 @@ fn non_empty(text: &str) -> Option<String> {
     Some(text.to_owned()).filter(|text| !text.is_empty())
 }
 
-/// The availability shared by all upcoming showtimes of an event.
-enum EventAvailability {
-    SoldOut,
-    Canceled,
-    Other,
-}
-
 async fn card(
     app: &AppState,
     cached_event: &CachedEvent,
     now: Timestamp,
     DateOptions { days: [first, _], .. }: DateOptions,
-) -> (Card, CardDetails, EventAvailability) {
+) -> Card {
     let details = &cached_event.event.details;
     let current: Vec<&ShowtimeRecord> = cached_event.on_offer().filter(|it| cached_event.is_current(it, now)).collect();
     let skipped = first.map_or(0, |day| cached_event.position_of_day(&current, day));
@@ -151,25 +135,16 @@ async fn card(
         join_all(later.iter().take(SUMMARIES_MAX).map(|showtime| app.catalogue.showtime_summary(showtime))).await;
     let is_on = |at: &usize| summaries.get(*at).is_none_or(|summary| summary.terms.cancellation.is_none());
     let on: Vec<usize> = (0..later.len()).filter(is_on).collect();
-    let offer = match on.iter().all(|&at| summaries.get(at).is_some_and(|summary| summary.terms.is_sold_out)) {
-        _ if later.is_empty() => EventAvailability::Other,
-        _ if on.is_empty() => EventAvailability::Canceled,
-        true => EventAvailability::SoldOut,
-        false => EventAvailability::Other,
-    };
+    let is_sold_out =
+        !on.is_empty() && on.iter().all(|&at| summaries.get(at).is_some_and(|summary| summary.terms.is_sold_out));
+    let is_canceled = on.is_empty() && !later.is_empty();
     let selling = summaries.iter().filter(|summary| summary.terms.cancellation.is_none() && !summary.terms.is_sold_out);
     let prices = selling.filter_map(|summary| summary.price_from).map(money);
-    let mut card_details = CardDetails::default();
     let mut known = on.iter().filter_map(|&at| summaries.get(at)).peekable();
-    card_details.is_upcoming = known.peek().is_some() && known.all(|summary| summary.is_upcoming);
+    let is_upcoming = known.peek().is_some() && known.all(|summary| summary.is_upcoming);
     let later: Vec<&ShowtimeRecord> = on.iter().map(|&at| later[at]).collect();
     let venue = later.first().and_then(|next| cached_event.venues().find(|venue| venue.venue == next.venue));
-    card_details.venue = venue.map(|venue| venue.name.clone());
-    card_details.performers.clone_from(&details.performers);
-    if skipped > 0 {
-        card_details.searched_day = first.map(|day| day.to_string());
-    }
-    let card = Card {
+    Card {
         event: cached_event.event.event.to_string(),
         title: details.title.clone(),
         category: non_empty(&details.category),
@@ -177,8 +152,14 @@ async fn card(
         next_at: later.first().map(|showtime| moment(showtime.starts_at, cached_event.zone(showtime.venue))),
         more: u32::try_from(later.len().saturating_sub(1)).unwrap_or(u32::MAX),
         price_from: prices.min_by_key(|money| money.amount),
-    };
-    (card, card_details, offer)
+        performers: details.performers.clone(),
+        venue: venue.map(|venue| venue.name.clone()),
+        is_upcoming,
+        searched_day: if skipped > 0 { first.map(|day| day.to_string()) } else { None },
+        picture: picture(app, cached_event),
+        is_sold_out,
+        is_canceled,
+    }
 }
 
 /// The lowest and the highest price.
@@ -203,40 +184,34 @@ pub(crate) async fn event(Id(id): Id<EventId>, mut visit: Visit, headers: Header
         position if position < later.len() => position,
         _ => all.len(),
     });
-    visit.details.pager = page.pager;
+    let mut directions = VenueAccess::default();
     for &record in page.items {
-        let Some((row, status)) = row(&app, &cached_event, record).await else { continue };
+        let Some((mut row, status)) = row(&app, &cached_event, record).await else { continue };
         let Ok(showtime) = app.ctx.cache.showtime(record.showtime).await else { continue };
-        visit.add_schedule_change(&showtime, Some(&cached_event));
         if showtimes.is_empty() {
-            visit.details.about.way = venue_directions(&cached_event, &showtime);
+            directions = venue_directions(&cached_event, &showtime);
         }
         if let Some(status) = &status
             && app.sales.is_only_accessible_left(&showtime, status).await
         {
-            visit.details.only_accessible.push(record.showtime.to_string());
+            row.is_only_accessible_left = true;
         }
         if let Some(status) = status.as_ref().filter(|status| available_count(&status.view) == 0) {
-            visit.add_waitlist_invitation(record.showtime, &status.view, false).await;
+            row.invites_to_waitlist = visit.invites_to_waitlist(record.showtime, &status.view, false).await;
             if SavedLinks::read(&visit, &headers).waitlists().contains(&record.showtime) {
-                visit.add_waitlist_entry(record.showtime).await;
+                row.waitlist_entry = visit.waitlist_place(record.showtime).await;
             }
         }
         let is_selling = matches!(row.state, ShowtimeState::Open | ShowtimeState::Soon { .. } | ShowtimeState::Paused);
         if is_selling && status.as_ref().is_some_and(|status| status.stale_age().is_none()) {
-            visit.mention_reduced_prices(&showtime).await;
-            visit.add_sale_schedule(&showtime, Some(&cached_event)).await;
+            row.has_reduced_prices = visit.has_reduced_prices(&showtime).await;
+            row.schedule = sale_schedule(&app, &showtime, Some(&cached_event)).await;
         }
         let as_of = status.and_then(|status| stale_notice(&status, now, cached_event.zone(record.venue)));
         notice = notice.or(as_of);
         showtimes.push(row);
     }
-    visit.add_picture(&cached_event);
-    visit.details.brand.clone_from(&cached_event.brand);
-    let about = &mut visit.details.about;
-    about.seller = Some(seller(&cached_event, visit.language));
-    about.facts = event_facts(&cached_event);
-    about.url = Some(app.ctx.site().url(&format!("/events/{id}")));
+    visit.add_seller(&cached_event);
     let details = &cached_event.event.details;
     let view = EventPage {
         event: id.to_string(),
@@ -245,8 +220,13 @@ pub(crate) async fn event(Id(id): Id<EventId>, mut visit: Visit, headers: Header
         category: non_empty(&details.category),
         performers: details.performers.clone(),
         showtimes,
+        facts: event_facts(&cached_event),
+        url: Some(app.ctx.site().url(&format!("/events/{id}"))),
+        directions,
+        picture: picture(&app, &cached_event),
+        pager: page.pager,
     };
-    visit.render(StatusCode::OK, &Page::Event(view), FrameSettings { notice, ..FrameSettings::default() }).await
+    visit.render(StatusCode::OK, view, FrameSettings { notice, ..FrameSettings::default() }).await
 }
 
 /// Builds a showtime's row on the event page, and returns the status used for it. Without a status, the row omits the
@@ -274,13 +254,14 @@ async fn row(
         },
     };
     let row = ShowtimeRow {
-        show: show(&showtime, Some(cached_event)),
+        show: show_with_changes(&showtime, Some(cached_event)),
         state,
         prices: match &status {
             Some(status) => price_range(status.sale.prices.range(&status.view.availability).as_slice().as_flattened()),
             None => price_range(&showtime.terms().prices),
         },
         left: status.as_ref().map(|status| available_count(&status.view)),
+        ..ShowtimeRow::default()
     };
     Some((row, status))
 }

@@ -5,16 +5,15 @@ use crate::common::error::no_such_ticket;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::pages::shared::form::Form;
+use crate::pages::shared::form_reader::FormReader;
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::showtime_context::{load_event, path_of};
-use crate::pages::shared::view_models::show;
 use crate::pages::shared::visit::{FrameSettings, Visit, error_notice};
 use crate::services::ContactMethods;
 use axum::response::Response;
 use http::StatusCode;
 use vestibule_engine::{ShowtimeId, TicketId};
-use vestibule_web::Page;
-use vestibule_web::views::{Forms, NotificationsPage};
+use vestibule_web::views::{ContactPage, Forms};
 
 fn path(ticket: TicketId) -> String {
     format!("{}/contact?ticket={ticket}", path_of(ticket.showtime))
@@ -54,12 +53,12 @@ pub(crate) async fn save(Id(id): Id<ShowtimeId>, visit: Visit, form: Form) -> Re
         Ok(done) => return visit.redirect(&format!("{}&done=1", path(ticket)), Some((id.group(), done.index)), None),
         Err(problem) => problem,
     };
-    match problem.member("field").and_then(|field| field.as_str()) {
-        Some("email") => forms.wrong.insert("email".to_owned(), "own-email"),
-        Some("phone") => forms.wrong.insert("phone".to_owned(), "mobile"),
-        _ => return render_page(ticket, visit, forms, Some(problem)).await,
-    };
-    render_page(ticket, visit, forms, None).await
+    match FormReader::new(&form)
+        .reject_refused(problem, &[("email", "email", "own-email"), ("phone", "phone", "mobile")])
+    {
+        Ok(wrong) => render_page(ticket, visit, Forms { wrong, ..forms }, None).await,
+        Err(problem) => render_page(ticket, visit, forms, Some(problem)).await,
+    }
 }
 
 async fn render_page(
@@ -78,15 +77,11 @@ async fn render_page(
     }
     let showtime = app.ctx.cache.showtime_or_round(ticket.showtime).await?;
     let cached_event = load_event(&app, &showtime).await;
-    visit.add_showtime_info(&showtime, cached_event.as_deref());
     visit.path = path(ticket);
-    visit.details.channels = app.notifications.cached_relay_capabilities(showtime.group()).await;
+    visit.frame.channels = app.notifications.cached_relay_capabilities(showtime.group()).await;
     let usual = if forms.wrong.is_empty() { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY };
-    let page = NotificationsPage::Contact {
-        show: show(&showtime, cached_event.as_deref()),
-        ticket: ticket.to_string(),
-        forms,
-    };
+    let page =
+        ContactPage { show: visit.add_showtime(&showtime, cached_event.as_deref()), ticket: ticket.to_string(), forms };
     let settings = FrameSettings { notice: problem.as_ref().and_then(error_notice), ..FrameSettings::default() };
-    visit.render(problem.map_or(usual, |problem| problem.status()), &Page::Notifications(page), settings).await
+    visit.render(problem.map_or(usual, |problem| problem.status()), page, settings).await
 }

@@ -7,7 +7,7 @@ use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use crate::http::session::place_cookie;
 use crate::pages::shared::showtime_context::{load_event, path_of};
-use crate::pages::shared::view_models::{moment, show};
+use crate::pages::shared::view_models::moment;
 use crate::pages::shared::visit::{FrameSettings, Visit};
 use crate::services::AppState;
 use crate::tokens::{Grant, PlaceGrant, Verified};
@@ -17,7 +17,6 @@ use http::{HeaderValue, StatusCode, header};
 use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_engine::{Millis, OrderId, ShowtimeId, Timestamp};
-use vestibule_web::Page;
 use vestibule_web::views::{PlaceLink, PlacePage};
 
 /// How long a link stays valid after the show starts.
@@ -43,7 +42,7 @@ pub(crate) async fn show_link(Path(token): Path<String>, mut visit: Visit, query
     let status = showtime.status().await?;
     let standing = app.queue.get_buyer_state(verified.caller, &showtime, &status, visit.index_min(id.group())).await?;
     let ticket = standing.ticket.as_ref();
-    let show = show(&showtime, cached_event.as_deref());
+    let show = visit.add_showtime(&showtime, cached_event.as_deref());
     let ends_at = Timestamp(verified.expires_at.saturating_mul(1_000));
     let view = PlacePage {
         place: ticket.and_then(|ticket| ticket.place),
@@ -52,8 +51,7 @@ pub(crate) async fn show_link(Path(token): Path<String>, mut visit: Visit, query
         token,
         order: linked_order(&query, id).map(|order| order.to_string()),
     };
-    visit.add_showtime_info(&showtime, cached_event.as_deref());
-    visit.render(StatusCode::OK, &Page::DeviceTransfer(view), FrameSettings::default()).await
+    visit.render(StatusCode::OK, view, FrameSettings::default()).await
 }
 
 /// `POST /place/{token}`

@@ -5,7 +5,7 @@ use crate::drand::Chain;
 use crate::http::extract::Id;
 use crate::http::problem::Problem;
 use crate::pages::shared::showtime_context::load_event;
-use crate::pages::shared::view_models::{moment, show};
+use crate::pages::shared::view_models::moment;
 use crate::pages::shared::visit::{FrameSettings, Visit};
 use crate::services::ticket_id;
 use axum::response::Response;
@@ -15,7 +15,6 @@ use vestibule_api::Code;
 use vestibule_api::bodies::draw::PublicDraw;
 use vestibule_api::hex::hex;
 use vestibule_engine::{Method, ShowtimeId, TicketView};
-use vestibule_web::Page;
 use vestibule_web::views::{DrawPage, DrawState, Entrants, MovedDraw, MyNumber, Randomness};
 
 /// `GET /showtimes/{id}/draw`
@@ -29,15 +28,13 @@ pub(crate) async fn show_draw(Id(id): Id<ShowtimeId>, mut visit: Visit) -> Resul
     }
     let ticket = ticket_of(&visit, &showtime).await?;
     let cached_event = load_event(&app, &showtime).await;
-    let show = show(&showtime, cached_event.as_deref());
+    let show = visit.add_showtime(&showtime, cached_event.as_deref());
     let zone = show.starts_at.zone.clone();
-    let details = &mut visit.details.draw;
     let at = |at| moment(at, zone.as_deref());
-    details.closed_at = draw.times.closed_at.map(at);
-    details.moved =
-        draw.times.moved.filter(|_| is_drawn).map(|moved| MovedDraw { from: at(moved.from), at: at(moved.at) });
-    details.lots = !is_drawn;
     let view = DrawPage {
+        closed_at: draw.times.closed_at.map(at),
+        moved: draw.times.moved.filter(|_| is_drawn).map(|moved| MovedDraw { from: at(moved.from), at: at(moved.at) }),
+        lots: !is_drawn,
         state: state(&draw),
         opens_at: draw.lots_until.or(draw.opens_at).map(|at| moment(at, zone.as_deref())),
         randomness: match &draw.plan {
@@ -55,8 +52,7 @@ pub(crate) async fn show_draw(Id(id): Id<ShowtimeId>, mut visit: Visit) -> Resul
         }),
         show,
     };
-    visit.add_showtime_info(&showtime, cached_event.as_deref());
-    visit.render(StatusCode::OK, &Page::Draw(view), FrameSettings::default()).await
+    visit.render(StatusCode::OK, view, FrameSettings::default()).await
 }
 
 async fn ticket_of(visit: &Visit, showtime: &Arc<Showtime>) -> Result<Option<TicketView>, Problem> {

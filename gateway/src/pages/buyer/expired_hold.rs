@@ -5,6 +5,7 @@
 use super::checkout::blank_form;
 use crate::http::problem::Problem;
 use crate::pages::shared::form::Form;
+use crate::pages::shared::pass_terms::terms_of_sale;
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::showtime_context::{ShowtimeContext, path_of};
 use crate::pages::shared::view_models::{items_at, total};
@@ -41,6 +42,10 @@ pub(super) async fn view(visit: &Visit, context: &ShowtimeContext, form: &Form) 
         hold: Hold { hold, items, total, left: 0, extend_seconds: None },
         pay: blank_form(visit),
         seats_href: path_of(context.showtime.id()),
+        pass_terms: terms_of_sale(&context.status),
+        until: form.parsed("until").unwrap_or_default(),
+        link_code: visit.offer_code.clone(),
+        ..Checkout::default()
     };
     Some((checkout, retake))
 }

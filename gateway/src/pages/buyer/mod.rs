@@ -32,6 +32,7 @@ pub(super) mod received_pass;
 pub(super) mod returns;
 pub(super) mod room_entry;
 mod room_queue;
+mod sale_hints;
 pub(super) mod sandbox;
 mod saved_links;
 mod seats;

@@ -1,5 +1,6 @@
 //! The form that corrects the email address of an unpaid order.
 
+use super::orders::OrderFeedback;
 use super::orders::{OrderAccess, order_page, order_path};
 use crate::http::extract::Id;
 use crate::http::links::short_link;
@@ -10,6 +11,7 @@ use crate::pages::shared::visit::Visit;
 use axum::response::Response;
 use vestibule_api::Code;
 use vestibule_engine::OrderId;
+use vestibule_web::views::OrderEmailForm;
 
 /// `POST /orders/{order}/email`
 pub(crate) async fn correct(Id(id): Id<OrderId>, mut visit: Visit, form: Form) -> Result<Response, Problem> {
@@ -27,17 +29,17 @@ pub(crate) async fn correct(Id(id): Id<OrderId>, mut visit: Visit, form: Form) -
         }
         Err(problem) => problem,
     };
-    let form_state = &mut visit.details.pay.email_form;
-    match problem.member("field").and_then(|field| field.as_str()) {
-        Some("email") => form_state.rejected = Some(email.to_owned()),
-        Some("order") => form_state.is_refused = true,
+    let rejected = Some(email.to_owned());
+    let email_form = match problem.field() {
+        Some("email") => OrderEmailForm { rejected, ..OrderEmailForm::default() },
+        Some("order") => OrderEmailForm { is_refused: true, ..OrderEmailForm::default() },
         _ if problem.code() == Code::AddressLimit => {
-            form_state.rejected = Some(email.to_owned());
-            form_state.is_over_limit = true;
+            OrderEmailForm { rejected, is_over_limit: true, ..OrderEmailForm::default() }
         }
         _ => return Err(problem),
-    }
+    };
     visit.path = order_path(id);
     let here = with_retry(|| app.checkout.get_order(caller, id)).await?;
-    order_page(visit, &here, OrderAccess::EmailRejected, None).await
+    order_page(visit, &here, OrderAccess::EmailRejected, OrderFeedback { email_form, ..OrderFeedback::default() }, None)
+        .await
 }

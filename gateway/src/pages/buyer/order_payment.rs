@@ -40,41 +40,56 @@ fn stage(found: &OrderPaymentStatus) -> Option<PaymentStage> {
     (!payment.reference.is_empty()).then(|| PaymentStage::of(payment))
 }
 
-/// Adds the payment status to the page. Returns the message for the top of the page, if any.
-pub(super) async fn add_status(
-    visit: &mut Visit,
+/// What the order page says about a payment or a refund.
+#[derive(Default)]
+pub(super) struct PaymentProgress {
+    pub(super) awaited: Option<Awaited>,
+    pub(super) may_arrive: bool,
+    pub(super) unbought: Option<&'static str>,
+    pub(super) repayment: Option<&'static str>,
+    /// The message for the top of the page.
+    pub(super) notice: Option<Notice>,
+}
+
+pub(super) async fn progress(
+    visit: &Visit,
     found: &OrderPaymentStatus,
     zone: Option<&str>,
     is_leaving: bool,
-) -> Option<Notice> {
+) -> PaymentProgress {
     let order = &found.view.order;
     let payment_history = &found.view.payment_history;
     if order.state != OrderState::PendingPayment {
-        visit.details.pay.unbought = unfulfilled_reason(visit, found).await;
-        visit.details.pay.may_arrive = found.view.payment.is_some() || payment_history.awaits_transfer;
-        visit.details.pay.repayment = found
-            .repayment
-            .filter(|it| {
-                !matches!(it, NextRefundStatus::Requested | NextRefundStatus::Unanswered | NextRefundStatus::Disputed)
-            })
-            .map(NextRefundStatus::as_str);
-        return None;
+        return PaymentProgress {
+            unbought: unfulfilled_reason(visit, found).await,
+            may_arrive: found.view.payment.is_some() || payment_history.awaits_transfer,
+            repayment: found
+                .repayment
+                .filter(|it| {
+                    !matches!(
+                        it,
+                        NextRefundStatus::Requested | NextRefundStatus::Unanswered | NextRefundStatus::Disputed
+                    )
+                })
+                .map(NextRefundStatus::as_str),
+            ..PaymentProgress::default()
+        };
     }
-    visit.details.pay.awaited = match (stage(found), &found.transfer) {
+    let awaited = match (stage(found), &found.transfer) {
         (Some(PaymentStage::Redirect(url)), _) if is_leaving => Some(Awaited::Leaving { url }),
         (Some(PaymentStage::Redirect(url)), _) if !found.is_current => Some(Awaited::Checking { url }),
         (Some(PaymentStage::Pending), _) => Some(Awaited::Pending),
         (_, Some(transfer)) => Some(Awaited::Transfer(Box::new(invoice(order, transfer, zone)))),
         _ => None,
     };
-    let last = payment_history.transactions.iter().rfind(|it| it.kind == TransactionKind::Payment)?;
-    let is_abandoned = match last.state {
+    let last = payment_history.transactions.iter().rfind(|it| it.kind == TransactionKind::Payment);
+    let is_abandoned = last.is_some_and(|last| match last.state {
         TransactionState::Open => !last.reference.is_empty(),
         // A payment that ended because the buyer switched to a bank transfer was not abandoned.
         TransactionState::Ended => !last.reference.is_empty() && found.transfer.is_none(),
         _ => false,
-    };
-    is_abandoned.then_some(Notice::PaymentUnfinished)
+    });
+    PaymentProgress { awaited, notice: is_abandoned.then_some(Notice::PaymentUnfinished), ..PaymentProgress::default() }
 }
 
 /// Why a payment bought no tickets, if that is the reason for its refund.

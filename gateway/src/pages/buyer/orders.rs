@@ -1,6 +1,7 @@
 //! The buyer's order page, in all its states.
 
-use super::checkout::{add_payment_methods, form_level_notice, pay_form};
+use super::checkout::{form_level_notice, pay_form, payment_terms};
+use super::order_payment::PaymentProgress;
 use super::saved_links::SavedLinks;
 use super::{order_payment, tour};
 use crate::cache::{CachedEvent, Showtime};
@@ -11,25 +12,24 @@ use crate::pages::shared::about::{event_facts, venue_directions};
 use crate::pages::shared::form::Form;
 use crate::pages::shared::pass_rows::{confirmation, holder_row, sort_passes};
 use crate::pages::shared::pass_terms::terms_of_tickets;
-use crate::pages::shared::receipt_views::add_receipts;
+use crate::pages::shared::receipt_views::receipts_view;
 use crate::pages::shared::retry::with_retry;
+use crate::pages::shared::sale_schedule::add_entry_windows;
+use crate::pages::shared::sale_schedule::has_entry_day_stayed;
 use crate::pages::shared::showtime_context::load_event;
-use crate::pages::shared::view_models::{self, items, money, order_number, seat_kinds, secs_until, show};
+use crate::pages::shared::view_models::{self, items, money, order_number, seat_kinds, secs_until};
 use crate::pages::shared::visit::{Confirmation, FrameSettings, Visit, error_notice};
+use crate::services::AppState;
 use crate::services::{OrderPasses, OrderWithShowtime, refundable_amount};
 use axum::response::Response;
 use futures::future::BoxFuture;
 use http::{HeaderMap, StatusCode};
 use vestibule_api::Code;
-use vestibule_engine::{
-    Money, OrderId, OrderLines, OrderState as State, OrderView, PaymentId, PaymentOutcome, SEAT_COMPANION,
-    SEAT_WHEELCHAIR, Timestamp,
-};
+use vestibule_engine::{Money, OrderId, OrderState as State, OrderView, PaymentId, PaymentOutcome, Timestamp};
 use vestibule_notifications::links::order_of_code;
-use vestibule_notifications::passes::OrderPass;
-use vestibule_web::Page;
 use vestibule_web::views::{
-    Awaited, HoldItem, Notice, Order, OrderState, Pass, PassState, Problem as Shown, RefundView,
+    Awaited, Forms, HoldItem, Moment, Notice, Order, OrderEmailForm, OrderState, Pass, PassRow, PassState,
+    PassTermsView, Pay, Problem as Shown, RefundView, Show, VenueAccess,
 };
 
 /// How often a page reloads while the outcome of a payment is unknown.
@@ -67,6 +67,30 @@ impl OrderAccess {
     }
 }
 
+/// What the URL or the last form asks the order page to show.
+#[derive(Default)]
+pub(super) struct OrderFeedback {
+    pub(super) is_gift: bool,
+    pub(super) is_link_renewed: bool,
+    /// The ticket form that just succeeded.
+    pub(super) done: Option<&'static str>,
+    pub(super) email_form: OrderEmailForm,
+    /// The input of a rejected request for an invoice.
+    pub(super) invoice_form: Forms,
+}
+
+impl OrderFeedback {
+    pub(super) fn of(query: &Query, invoice_form: Forms) -> Self {
+        Self {
+            is_gift: query.text("gift").is_some(),
+            is_link_renewed: query.text("renewed").is_some(),
+            done: confirmation(query),
+            email_form: OrderEmailForm { is_saved: query.text("corrected").is_some(), ..OrderEmailForm::default() },
+            invoice_form,
+        }
+    }
+}
+
 impl Visit {
     fn order_path(&self, id: OrderId) -> String {
         self.order_link.clone().unwrap_or_else(|| order_path(id))
@@ -88,9 +112,19 @@ impl Visit {
 /// `GET /orders/{order}`
 pub(crate) async fn show_order(
     Id(id): Id<OrderId>,
-    mut visit: Visit,
+    visit: Visit,
     headers: HeaderMap,
     query: Query,
+) -> Result<Response, Problem> {
+    render_own_order(id, visit, headers, query, Forms::default()).await
+}
+
+pub(super) async fn render_own_order(
+    id: OrderId,
+    visit: Visit,
+    headers: HeaderMap,
+    query: Query,
+    invoice_form: Forms,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let caller = visit.require_caller()?;
@@ -109,13 +143,8 @@ pub(crate) async fn show_order(
     {
         return render_payment_unknown(visit, id, StatusCode::OK).await;
     }
-    let ticket = &mut visit.details.ticket;
-    ticket.gift = query.text("gift").is_some();
-    ticket.renewed = query.text("renewed").is_some();
-    ticket.passes.done = confirmation(&query);
-    visit.details.pay.email_form.is_saved = query.text("corrected").is_some();
     let opened = OrderAccess::during_payment(&query).unwrap_or(OrderAccess::ByOwner);
-    order_page(visit, &here, opened, None).await
+    order_page(visit, &here, opened, OrderFeedback::of(&query, invoice_form), None).await
 }
 
 pub(crate) fn order_path(id: OrderId) -> String {
@@ -133,8 +162,8 @@ pub(super) async fn render_payment_unknown(
     status: StatusCode,
 ) -> Result<Response, Problem> {
     visit.path = visit.order_path(id);
-    let page = Page::Problem(Shown::PaymentUnknown { order_href: visit.path.clone(), retry_after: REFRESH_SECS });
-    visit.render(status, &page, FrameSettings { refresh_secs: Some(REFRESH_SECS), ..FrameSettings::default() }).await
+    let page = Shown::PaymentUnknown { order_href: visit.path.clone(), retry_after: REFRESH_SECS };
+    visit.render(status, page, FrameSettings { refresh_secs: Some(REFRESH_SECS), ..FrameSettings::default() }).await
 }
 
 /// Renders the order page after a rejected form.
@@ -149,13 +178,14 @@ pub(super) async fn render_order_error(
     let caller = visit.require_caller()?;
     // If the order cannot be read, the problem is all that can be shown.
     let here = with_retry(|| app.checkout.get_order(caller, id)).await.map_err(|_| problem.clone())?;
-    order_page(visit, &here, OrderAccess::ByOwner, Some((form, &problem))).await
+    order_page(visit, &here, OrderAccess::ByOwner, OrderFeedback::default(), Some((form, &problem))).await
 }
 
 pub(super) fn order_page<'a>(
     mut visit: Visit,
     here: &'a OrderWithShowtime,
     opened: OrderAccess,
+    feedback: OrderFeedback,
     refused: Option<(&'a Form, &'a Problem)>,
 ) -> BoxFuture<'a, Result<Response, Problem>> {
     Box::pin(async move {
@@ -170,49 +200,52 @@ pub(super) fn order_page<'a>(
         let cached_event = load_event(&app, showtime).await;
         // Reading the status refreshes the cancellation state. The tickets are shown even if the read fails.
         let _ = showtime.status().await;
-        visit.add_showtime_info(showtime, cached_event.as_deref());
-        visit.details.channels = app.notifications.cached_relay_capabilities(showtime.group()).await;
-        add_ticket_info(&mut visit, here, cached_event.as_deref());
-        let mut unfinished = None;
+        let mut show = visit.add_showtime(showtime, cached_event.as_deref());
+        visit.frame.channels = app.notifications.cached_relay_capabilities(showtime.group()).await;
+        let zone = cached_event.as_deref().and_then(|cached_event| cached_event.zone(showtime.info.venue));
+        let mut payment = PaymentProgress::default();
         let is_cancelled = showtime.terms().cancellation.is_some();
         if let Some(found) = found.as_ref().filter(|_| !is_cancelled || order.state != State::PendingPayment) {
-            let zone = cached_event.as_deref().and_then(|cached_event| cached_event.zone(showtime.info.venue));
-            unfinished = order_payment::add_status(&mut visit, found, zone, is_leaving).await;
+            payment = order_payment::progress(&visit, found, zone, is_leaving).await;
         }
         if let (OrderAccess::PaymentNotStarted(why), State::PendingPayment) = (&opened, order.state) {
-            unfinished = Some(why.clone());
+            payment.notice = Some(why.clone());
         }
         // Neither message applies to a cancelled showtime: its buyers did have tickets, and a late payment cannot buy
         // seats.
         if is_cancelled {
-            visit.details.pay.unbought = None;
-            visit.details.pay.may_arrive = false;
+            payment.unbought = None;
+            payment.may_arrive = false;
         }
         let mut back = list_refunds(order);
-        visit.details.ticket.by_link = visit.order_link.is_some() || matches!(opened, OrderAccess::ByLink { .. });
-        visit.details.ticket.passes.base.clone_from(&visit.order_link);
-        let is_buyer = !visit.details.ticket.by_link && visit.caller.is_some_and(|caller| caller.user == order.user);
+        let by_link = visit.order_link.is_some() || matches!(opened, OrderAccess::ByLink { .. });
+        let mut email_form = feedback.email_form;
+        let is_buyer = !by_link && visit.caller.is_some_and(|caller| caller.user == order.user);
         if is_buyer && order.state == State::PendingPayment && !is_cancelled {
             visit.track_queue(order.showtime, true);
-            visit.details.pay.email_form.is_offered =
-                !is_leaving && app.checkout.can_correct_email(order).await.unwrap_or(false);
+            email_form.is_offered = !is_leaving && app.checkout.can_correct_email(order).await.unwrap_or(false);
         }
+        let mut remaining_turn = None;
         if is_buyer && order.state == State::Completed && !is_cancelled {
-            Box::pin(tour::add_remaining_turn(&mut visit, showtime)).await;
+            remaining_turn = Box::pin(tour::remaining_turn(&mut visit, showtime)).await;
         }
         let base = match &opened {
             OrderAccess::ByLink { code, .. } => Some(short_link(code)),
             _ => is_buyer.then(|| order_path(order.order)),
         };
-        if let Some(base) = base.filter(|_| order.state != State::PendingPayment) {
-            let zone = cached_event.as_deref().and_then(|cached_event| cached_event.zone(showtime.info.venue));
-            add_receipts(&mut visit, order, showtime, base, zone).await;
-        }
+        let receipts = match base {
+            Some(base) if order.state != State::PendingPayment => {
+                receipts_view(&app, order, showtime, base, zone, feedback.invoice_form).await
+            }
+            _ => None,
+        };
         let status = match (refused, &opened) {
             (Some((_, problem)), _) => problem.status(),
             (None, OrderAccess::EmailRejected) => StatusCode::UNPROCESSABLE_ENTITY,
             (None, _) => StatusCode::OK,
         };
+        let mut payment_options = None;
+        let mut tickets = Tickets { base: visit.order_link.clone(), ..Tickets::default() };
         let state = match order.state {
             // The order is about to be refunded.
             State::Completed if is_cancelled => {
@@ -220,18 +253,20 @@ pub(super) fn order_page<'a>(
             }
             State::PendingPayment if is_cancelled => OrderState::Canceled,
             State::PendingPayment => {
-                let mut pay = pay_form(refused, Some(&order.email));
-                add_payment_methods(&mut visit, &mut pay, showtime, cached_event.as_deref()).await;
-                let details = &mut visit.details.pay;
-                details
-                    .ways
-                    .iter_mut()
-                    .filter(|_| details.awaited.is_some())
-                    .for_each(|options| options.transfer_by = None);
+                let mut terms = payment_terms(&app, showtime, cached_event.as_deref()).await;
+                if payment.awaited.is_some() {
+                    terms.options.transfer_by = None;
+                }
+                payment_options = Some(terms.options);
+                tickets.returns = terms.returns;
+                tickets.returns_until = terms.returns_until;
+                let pay = Pay { cards: terms.cards, ..pay_form(refused, Some(&order.email)) };
                 OrderState::ToPay { pay, left: secs_until(order.pay_by, app.ctx.clock.now()) }
             }
             State::Completed => {
-                OrderState::Paid { passes: passes(&mut visit, here, opened, cached_event.as_deref()).await }
+                let (passes, loaded) = load_tickets(&visit, here, opened, zone, &mut show).await;
+                tickets = loaded;
+                OrderState::Paid { passes }
             }
             State::Canceled => OrderState::Canceled,
             State::Expired => OrderState::Expired,
@@ -245,45 +280,62 @@ pub(super) fn order_page<'a>(
             |id| found.as_ref().and_then(|it| it.view.payment_history.get(id)).is_some_and(|it| it.is_reversed());
         let was_declined = order.state == State::PendingPayment
             && order.payments.last().is_some_and(|it| it.outcome == PaymentOutcome::Failed && !is_reversed(it.payment));
-        let is_awaited = matches!(visit.details.pay.awaited, Some(Awaited::Checking { .. } | Awaited::Pending));
+        let is_awaited = matches!(payment.awaited, Some(Awaited::Checking { .. } | Awaited::Pending));
         let notice = match (refused, &state) {
             _ if is_awaited || is_leaving => None,
             (Some((_, problem)), OrderState::ToPay { pay, .. }) => form_level_notice(pay, problem),
             (Some((_, problem)), _) => error_notice(problem),
-            (None, _) => unfinished.or(was_declined.then_some(Notice::CardDeclined)),
+            (None, _) => payment.notice.or(was_declined.then_some(Notice::CardDeclined)),
         };
         let mut lines = items(&order.places, Some(order.hold), showtime);
-        visit.details.seats.kinds = seat_kinds(&showtime.layout, order.places.seats.iter().copied());
         if let OrderState::Paid { passes } = &state {
             // The total is what was paid, so places that were refunded since are listed too.
             lines.extend(passes.iter().filter(|pass| pass.state == PassState::Void).filter_map(refunded_item));
         }
-        let total = priced.map_or(order.total, |all| add_priced_lines(&mut visit, here, all));
+        // After an exchange, the sum of the lines differs from the total of the order.
+        let total = view_models::current_total(order, priced.as_ref());
+        let info = ticket_info(&app, here, cached_event.as_deref());
         let view = Order {
             order: order.order.to_string(),
-            show: show(showtime, cached_event.as_deref()),
+            show,
             state,
             items: lines,
             total: money(total),
             back,
             email: order.email.clone(),
             name: name.clone(),
+            payment_options,
+            priced: priced.map(|all| view_models::priced_order(&showtime.layout, order, &all)),
+            returns: tickets.returns,
+            returns_until: tickets.returns_until,
+            pass_terms: tickets.pass_terms,
+            seat_kinds: seat_kinds(&showtime.layout, order.places.seats.iter().copied()),
+            awaited: payment.awaited,
+            may_arrive: payment.may_arrive,
+            unbought: payment.unbought,
+            repayment: payment.repayment,
+            email_form,
+            receipts,
+            link: tickets.link,
+            by_link,
+            is_on_buyers_device: visit.is_on_buyers_device,
+            renewed: feedback.is_link_renewed,
+            number: info.number,
+            gift: feedback.is_gift,
+            doors_at: info.doors_at,
+            keep_seconds: info.keep_seconds,
+            base: tickets.base,
+            rows: tickets.rows,
+            done: feedback.done,
+            directions: info.directions,
+            remaining_turn,
         };
         // Reload until the pass codes are available, or until a concurrent payment has finished.
         let is_waiting = matches!(&view.state, OrderState::Paid { passes } if passes.is_empty())
             || notice == Some(Notice::PaymentInProgress);
         let renew_after = is_waiting.then_some(REFRESH_SECS).or(is_awaited.then_some(PROVIDER_REFRESH_SECS));
-        visit
-            .render(status, &Page::Order(view), FrameSettings { heading: None, refresh_secs: renew_after, notice })
-            .await
+        visit.render(status, view, FrameSettings { heading: None, refresh_secs: renew_after, notice }).await
     })
-}
-
-/// Lists the lines of an order with their own prices, including refunded ones. Returns their sum, which differs from the
-/// order's total after an exchange.
-fn add_priced_lines(visit: &mut Visit, here: &OrderWithShowtime, all: OrderLines) -> Money {
-    visit.details.pay.priced = Some(view_models::priced_order(&here.showtime.layout, &here.order, &all));
-    view_models::current_total(&here.order, Some(&all))
 }
 
 /// The line item for a refunded seat or standing place.
@@ -309,24 +361,36 @@ fn list_refunds(order: &OrderView) -> Vec<RefundView> {
     all.map(|(amount, written)| RefundView { amount: money(amount), done: written }).collect()
 }
 
-/// Loads an order's passes and adds their short link to the page. Empty if there are no pass keys yet or the order
-/// cannot be read; the page then reloads.
-async fn passes(
-    visit: &mut Visit,
+/// What the order page shows beside the passes. The fields are those of [`Order`].
+#[derive(Default)]
+struct Tickets {
+    base: Option<String>,
+    link: Option<(String, String)>,
+    rows: Vec<PassRow>,
+    returns: Option<&'static str>,
+    returns_until: Option<Moment>,
+    pass_terms: Option<PassTermsView>,
+}
+
+/// Loads an order's passes. Without pass keys, or if the order cannot be read, there are none and the page reloads.
+async fn load_tickets(
+    visit: &Visit,
     here: &OrderWithShowtime,
     opened: OrderAccess,
-    cached_event: Option<&CachedEvent>,
-) -> Vec<Pass> {
+    zone: Option<&str>,
+    show: &mut Show,
+) -> (Vec<Pass>, Tickets) {
     let app = visit.app.clone();
     let id = here.order.order;
+    let mut base = visit.order_link.clone();
     let (code, mut found) = match (opened, visit.caller) {
         (OrderAccess::ByLink { code, passes }, _) => {
-            visit.details.ticket.passes.base = Some(short_link(&code));
+            base = Some(short_link(&code));
             (Some(code), *passes)
         }
         (_, Some(caller)) => match with_retry(|| app.checkout.get_order_passes(caller, id)).await {
             Ok((_, passes)) => {
-                visit.details.ticket.passes.base = (caller.user == here.order.user).then(|| visit.order_path(id));
+                base = (caller.user == here.order.user).then(|| visit.order_path(id));
                 (app.checkout.ticket_link_code_for_order(here).await.ok(), passes)
             }
             Err(problem) => {
@@ -342,40 +406,46 @@ async fn passes(
     };
     let layout = &here.showtime.layout;
     sort_passes(&mut found.passes, layout);
-    let mark = |it: &OrderPass| match layout.flags(it.pass.place.id().as_seat()?) {
-        flags if flags & SEAT_WHEELCHAIR != 0 => Some("wheelchair"),
-        flags => (flags & SEAT_COMPANION != 0).then_some("companion"),
-    };
-    let zone = cached_event.and_then(|cached_event| cached_event.zone(here.showtime.info.venue));
-    visit.details.pay.returns =
-        found.lines.as_ref().and_then(|it| it.returns?.only_with_waitlist.then_some("waitlist"));
-    visit.details.pass_terms =
-        found.lines.as_ref().and_then(|all| terms_of_tickets(all.rules, zone, app.ctx.clock.now()));
     let returns_until = found.returns_until(here).filter(|until| *until > app.ctx.clock.now());
-    let ticket = &mut visit.details.ticket;
-    ticket.marks = found.passes.iter().map(mark).collect();
-    ticket.link = code.map(|code| (app.ctx.site().url(&short_link(&code)), code));
-    ticket.passes.rows = found.passes.iter().map(|pass| holder_row(pass, layout)).collect();
-    ticket.passes.returns_until = returns_until.map(|until| view_models::moment(until, zone));
-    visit.add_entry_windows(&here.showtime, &found.passes).await;
-    found.passes.into_iter().map(|pass| view_models::pass(pass, here)).collect()
+    let mut tickets = Tickets {
+        base,
+        link: code.map(|code| (app.ctx.site().url(&short_link(&code)), code)),
+        rows: found.passes.iter().map(|pass| holder_row(pass, layout)).collect(),
+        returns: found.lines.as_ref().and_then(|it| it.returns?.only_with_waitlist.then_some("waitlist")),
+        returns_until: returns_until.map(|until| view_models::moment(until, zone)),
+        pass_terms: found.lines.as_ref().and_then(|all| terms_of_tickets(all.rules, zone, app.ctx.clock.now())),
+    };
+    if show.change.is_some() && has_entry_day_stayed(&here.showtime, &found.passes).await {
+        show.change = None;
+    }
+    add_entry_windows(&mut tickets.rows, &here.showtime, &found.passes).await;
+    (found.passes.into_iter().map(|pass| view_models::pass(pass, here)).collect(), tickets)
 }
 
-/// Adds the order number, the doors-open time and the venue directions to the tickets.
-pub(super) fn add_ticket_info(
-    visit: &mut Visit,
+/// What every ticket of an order shows.
+pub(super) struct TicketInfo {
+    pub(super) number: String,
+    pub(super) keep_seconds: u64,
+    pub(super) doors_at: Option<Moment>,
+    pub(super) directions: VenueAccess,
+}
+
+pub(super) fn ticket_info(
+    app: &AppState,
     OrderWithShowtime { order, showtime, .. }: &OrderWithShowtime,
     cached_event: Option<&CachedEvent>,
-) {
-    let ticket = &mut visit.details.ticket;
-    ticket.number = order_number(order.order);
-    ticket.keep_seconds = offline_ttl_secs(showtime, visit.app.ctx.clock.now());
-    let Some(cached_event) = cached_event else { return };
-    let doors_at = |minutes| Timestamp(showtime.starts_at().0.saturating_sub(u64::from(minutes) * 60_000));
-    let doors = event_facts(cached_event).doors.filter(|minutes| *minutes > 0);
-    ticket.doors_at =
-        doors.map(|minutes| view_models::moment(doors_at(minutes), cached_event.zone(showtime.info.venue)));
-    visit.details.about.way = venue_directions(cached_event, showtime);
+) -> TicketInfo {
+    let doors_at = cached_event.and_then(|event| {
+        let minutes = event_facts(event).doors.filter(|minutes| *minutes > 0)?;
+        let at = Timestamp(showtime.starts_at().0.saturating_sub(u64::from(minutes) * 60_000));
+        Some(view_models::moment(at, event.zone(showtime.info.venue)))
+    });
+    TicketInfo {
+        number: order_number(order.order),
+        keep_seconds: offline_ttl_secs(showtime, app.ctx.clock.now()),
+        doors_at,
+        directions: cached_event.map(|event| venue_directions(event, showtime)).unwrap_or_default(),
+    }
 }
 
 /// How long a device should keep its offline copy of a page about this showtime.

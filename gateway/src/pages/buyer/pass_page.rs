@@ -1,25 +1,22 @@
 //! What the pages for sending, receiving and returning tickets share: authentication, redirects and rendering.
 
-use super::orders::{add_ticket_info, order_path};
+use super::orders::order_path;
+use crate::cache::{CachedEvent, Showtime};
 use crate::common::error::no_such_order;
 use crate::http::links::short_link;
 use crate::http::problem::Problem;
 use crate::pages::shared::retry::with_retry;
-use crate::pages::shared::showtime_context::load_event;
-use crate::pages::shared::view_models::show;
-use crate::pages::shared::visit::{FrameSettings, Visit};
-use crate::services::{AppState, OrderWithShowtime, PassAccess};
+use crate::pages::shared::visit::Visit;
+use crate::services::{AppState, PassAccess};
 use axum::extract::{FromRequestParts, RawPathParams};
 use axum::response::Response;
-use futures::future::BoxFuture;
 use http::StatusCode;
 use http::request::Parts;
 use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_api::pass_id::PassId;
 use vestibule_notifications::links::received_pass_path;
-use vestibule_web::Page;
-use vestibule_web::views::{PASS_REFUSALS, PassPage};
+use vestibule_web::views::{PASS_REFUSALS, Show};
 
 /// A request from the holder of passes, who is identified by the path: an order, its ticket link, or a recipient's link.
 pub(in crate::pages) struct HolderVisit {
@@ -27,6 +24,8 @@ pub(in crate::pages) struct HolderVisit {
     pub(super) access: PassAccess,
     /// The path of the page that shows the holder's tickets.
     pub(super) base: String,
+    /// Why the holder's form was refused.
+    pub(super) refusal: Option<&'static str>,
 }
 
 impl FromRequestParts<Arc<AppState>> for HolderVisit {
@@ -48,7 +47,7 @@ impl FromRequestParts<Arc<AppState>> for HolderVisit {
             let caller = visit.require_caller()?;
             (with_retry(|| app.passes.access_as_buyer(caller, id)).await?, order_path(id))
         };
-        Ok(Self { visit, access, base })
+        Ok(Self { visit, access, base, refusal: None })
     }
 }
 
@@ -58,7 +57,7 @@ impl HolderVisit {
         self.visit.redirect(&format!("{}?done={done}", self.base), Some((self.access.order().group(), index)), None)
     }
 
-    /// Adds the explanation of a refusal to the page, and returns the status. Other problems get an error page.
+    /// Keeps a refusal for the page to explain, and returns the status. Other problems get an error page.
     pub(super) fn explain(&mut self, problem: Problem) -> Result<StatusCode, Problem> {
         let code = if problem.code() == Code::NoSuchPass { Code::PassNotValid } else { problem.code() };
         let Some(known) = PASS_REFUSALS
@@ -68,27 +67,13 @@ impl HolderVisit {
         else {
             return Err(problem);
         };
-        self.visit.details.ticket.passes.refusal = Some(known);
+        self.refusal = Some(known);
         Ok(problem.status())
     }
 
-    pub(super) fn render(
-        self,
-        here: &OrderWithShowtime,
-        page: PassPage,
-        status: StatusCode,
-    ) -> BoxFuture<'_, Result<Response, Problem>> {
-        Box::pin(async move {
-            let Self { mut visit, base, .. } = self;
-            let app = visit.app.clone();
-            let showtime = &here.showtime;
-            let cached_event = load_event(&app, showtime).await;
-            visit.add_showtime_info(showtime, cached_event.as_deref());
-            visit.details.channels = app.notifications.cached_relay_capabilities(showtime.group()).await;
-            add_ticket_info(&mut visit, here, cached_event.as_deref());
-            visit.details.ticket.passes.base = Some(base);
-            let page = Page::Pass(show(showtime, cached_event.as_deref()), page);
-            visit.render(status, &page, FrameSettings::default()).await
-        })
+    /// Adds the seller and the notification channels to the page, and returns its header.
+    pub(super) async fn add_showtime(&mut self, showtime: &Showtime, cached_event: Option<&CachedEvent>) -> Show {
+        self.visit.frame.channels = self.visit.app.notifications.cached_relay_capabilities(showtime.group()).await;
+        self.visit.add_showtime(showtime, cached_event)
     }
 }

@@ -5,12 +5,15 @@ use crate::common::error::{no_such_order, out_of_bounds};
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use crate::pages::shared::form::Form;
+use crate::pages::shared::form_reader::FormReader;
 use crate::pages::shared::pass_rows::holder_row;
 use crate::pages::shared::retry::with_retry;
+use crate::pages::shared::showtime_context::load_event;
+use crate::pages::shared::visit::FrameSettings;
 use axum::response::Response;
 use http::StatusCode;
 use vestibule_api::pass_id::PassId;
-use vestibule_web::views::{Forms, PassPage};
+use vestibule_web::views::{Forms, SendPassPage};
 
 fn parse_pass(holder: &HolderVisit, text: &str) -> Result<PassId, Problem> {
     let pass = text.parse::<PassId>().ok().filter(|pass| pass.order == holder.access.order());
@@ -41,12 +44,13 @@ pub(crate) async fn send(mut holder: HolderVisit, form: Form) -> Result<Response
     let mut forms = Forms::default();
     forms.values.insert("email".to_owned(), form.text("email").to_owned());
     forms.values.extend(form.suggested_email().map(|meant| ("meant".to_owned(), meant)));
-    let status = if problem.member("field").is_some_and(|field| field == "email") {
-        forms.wrong.insert("email".to_owned(), "own-email");
-        problem.status()
-    } else {
-        holder.explain(problem)?
-    };
+    let status = problem.status();
+    match FormReader::new(&form).reject_refused(problem, &[("email", "email", "own-email")]) {
+        Ok(wrong) => forms.wrong = wrong,
+        Err(problem) => {
+            holder.explain(problem)?;
+        }
+    }
     render_form(holder, pass, forms, status).await
 }
 
@@ -69,7 +73,15 @@ async fn render_form(
 ) -> Result<Response, Problem> {
     let (here, found) = with_retry(|| holder.visit.app.passes.get_passes(&holder.access)).await?;
     let pass = found.passes.iter().find(|it| it.pass.place.id() == id.line_id).ok_or_else(no_such_order)?;
-    holder.visit.details.ticket.passes.rows = vec![holder_row(pass, &here.showtime.layout)];
     holder.visit.path = format!("{}/send?pass={id}", holder.base);
-    holder.render(&here, PassPage::Send { forms }, status).await
+    let cached_event = load_event(&holder.visit.app, &here.showtime).await;
+    let view = SendPassPage {
+        show: holder.add_showtime(&here.showtime, cached_event.as_deref()).await,
+        forms,
+        pass_terms: None,
+        base: Some(holder.base),
+        rows: vec![holder_row(pass, &here.showtime.layout)],
+        refusal: holder.refusal,
+    };
+    holder.visit.render(status, view, FrameSettings::default()).await
 }

@@ -85,7 +85,7 @@ async fn check_order_form(visit: &mut Visit, caller: Caller, id: HoldId, form: &
     {
         let starts_at = current.showtime.starts_at().0;
         let is_rescheduled = form.parsed::<u64>("starts").is_some_and(|shown| shown != starts_at);
-        visit.details.about.is_just_moved = is_rescheduled;
+        visit.frame.is_just_moved = is_rescheduled;
         // Another tab may have changed the seats.
         if hold_fingerprint(&current.hold) != form.text("seen") {
             return Err(Problem::new(Code::HoldChanged, "the seats in the hold have changed"));

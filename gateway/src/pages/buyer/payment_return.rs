@@ -14,7 +14,6 @@ use axum::extract::Path;
 use axum::response::Response;
 use http::{HeaderMap, StatusCode};
 use vestibule_engine::{OrderId, PaymentOutcome};
-use vestibule_web::Page;
 use vestibule_web::views::PaidElsewhere;
 
 /// `GET /paid/{order}/{payment}`: redirects to the payment's return URL. Without one, the buyer's browser goes to the
@@ -54,7 +53,7 @@ pub(crate) async fn handle_return(
             return visit.redirect(&short_link(code), None, None);
         }
     }
-    visit.details.channels = app.notifications.cached_relay_capabilities(id.group()).await;
-    let page = Page::PaymentReturn(PaidElsewhere { number: order_number(id), state });
-    visit.render(StatusCode::OK, &page, FrameSettings::default()).await
+    visit.frame.channels = app.notifications.cached_relay_capabilities(id.group()).await;
+    let page = PaidElsewhere { number: order_number(id), state };
+    visit.render(StatusCode::OK, page, FrameSettings::default()).await
 }

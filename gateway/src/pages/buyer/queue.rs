@@ -1,12 +1,13 @@
 //! The queue (waiting room) page of a showtime, in all its states.
 
+use super::sale_hints::SaleHints;
 use crate::cache::{Showtime, Status};
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use crate::pages::shared::position::{is_in_queue, is_recently_closed, is_rough_count, people_ahead, queue_position};
 use crate::pages::shared::sale_terms::{current_prices, sale_terms};
 use crate::pages::shared::showtime_context::{ShowtimeContext, available_count, path_of};
-use crate::pages::shared::tour::Allowance;
+use crate::pages::shared::tour::tour_allowance;
 use crate::pages::shared::view_models::{moment, secs_until};
 use crate::pages::shared::visit::{FrameSettings, Visit};
 use crate::services::{AppState, ticket_id};
@@ -18,10 +19,7 @@ use vestibule_api::bodies::queue_pace::is_full;
 use vestibule_api::pace::poll_after_secs;
 use vestibule_api::since::history_name;
 use vestibule_engine::{Method, Millis, QueueState, ShowtimeState, ShowtimeView, TicketState, TicketView, Timestamp};
-use vestibule_web::Page;
-use vestibule_web::views::{
-    Delay, LiveQueue, Lots, Message, OtherShowtime, Place, QueuePage, QueuePageDetails, QueueViewState, Show,
-};
+use vestibule_web::views::{Delay, LiveQueue, Lots, Message, OtherShowtime, Place, QueuePage, QueueViewState, Show};
 
 /// How often a page reloads while only the organiser can change something.
 const IDLE_REFRESH_SECS: u32 = 30;
@@ -44,6 +42,7 @@ pub(super) async fn view(
     app: &AppState,
     context: &ShowtimeContext,
     caller: Option<Caller>,
+    hints: SaleHints,
 ) -> Result<(QueuePage, Option<u32>), Problem> {
     let status = &context.status.view;
     let ticket = context.standing.ticket.as_ref().filter(|ticket| is_in_queue(ticket));
@@ -83,6 +82,13 @@ pub(super) async fn view(
         Some(Ok(grant)) => super::device_link::link(app, grant).await,
         _ => None,
     };
+    let any_ticket = context.standing.ticket.as_ref();
+    let has_place = |ticket: &TicketView| {
+        is_in_queue(ticket) || matches!(ticket.state, TicketState::Closed | TicketState::Shopping)
+    };
+    let place = ticket.and_then(|ticket| ticket.place);
+    let joining_at = ticket.is_none().then_some(context.now);
+    let is_room = context.showtime.info.room.is_some();
     let view = QueuePage {
         show: context.show.clone(),
         stand: state,
@@ -90,8 +96,42 @@ pub(super) async fn view(
         message: status.message.clone().map(|text| Message { text, at: None }),
         link,
         ticket: ticket.map(|ticket| ticket_id(ticket).to_string()),
+        draw: status.method() == Method::Draw,
+        lots_until: status.sale.lots_until().map(|at| context.moment(at)),
+        lots: if place.is_none() { lottery_window(context) } else { None },
+        place,
+        kept: may_reopen(context) && any_ticket.is_some_and(has_place),
+        new_sale: replacement_sale_path(context),
+        has_beacon: status.sale.beacon.is_some(),
+        is_busy: status.state != QueueState::Open || is_full(status),
+        has_reached_limit: tour_allowance(&context.status, &context.standing).is_some_and(|it| it.left() == 0),
+        delay: if place.is_some() { delay(&context.status) } else { None },
+        hold_seconds: if status.showtime.is_round() { 0 } else { status.sale.hold_ttl.0 / 1_000 },
+        is_only_date: is_only_date(context),
+        live: live_queue(context),
+        returned: context.status.sale.queue.returned,
+        is_rough_count: any_ticket.and_then(|it| people_ahead(it, &context.status)).is_some_and(is_rough_count),
+        terms: (!is_room).then(|| sale_terms(&context.status, joining_at, |at| context.moment(at))),
+        follows_entry: hints.has_gate_to_pass,
+        pass_terms: hints.pass_terms,
+        schedule: hints.schedule,
+        entry_requirements: hints.entry_requirements,
+        is_only_accessible_left: hints.is_only_accessible_left,
+        invites_to_waitlist: hints.invites_to_waitlist,
+        waitlist_position: hints.waitlist_position,
     };
     Ok((view, renew_after))
+}
+
+fn delay(status: &Status) -> Option<Delay> {
+    let pace = status.pace()?;
+    if pace.stalled { Some(Delay::Still) } else { pace.slow.then_some(Delay::Slow { room: pace.max_active }) }
+}
+
+fn is_only_date(context: &ShowtimeContext) -> bool {
+    context.cached_event.as_ref().is_some_and(|event| {
+        !event.on_offer().any(|other| other.showtime != context.showtime.id() && other.starts_at > context.now)
+    })
 }
 
 fn may_reopen(context: &ShowtimeContext) -> bool {
@@ -99,7 +139,7 @@ fn may_reopen(context: &ShowtimeContext) -> bool {
 }
 
 /// The path of the sale that replaced this one, if any.
-fn replacement_sale_path(context: &ShowtimeContext) -> Option<String> {
+pub(super) fn replacement_sale_path(context: &ShowtimeContext) -> Option<String> {
     let cached_event = context.cached_event.as_ref().filter(|_| context.status.view.state == QueueState::Closed)?;
     let own = cached_event
         .showtimes
@@ -107,41 +147,6 @@ fn replacement_sale_path(context: &ShowtimeContext) -> Option<String> {
         .find(|it| it.showtime == context.showtime.id() && it.state == ShowtimeState::Archived)?;
     let same = cached_event.on_offer().find(|other| (other.venue, other.starts_at) == (own.venue, own.starts_at));
     Some(same.map_or_else(|| "/".to_owned(), |new| path_of(new.showtime)))
-}
-
-/// Builds the additional template data of the queue page.
-pub(super) fn details(context: &ShowtimeContext) -> QueuePageDetails {
-    let status = &context.status.view;
-    let ticket = context.standing.ticket.as_ref();
-    let has_place = |ticket: &TicketView| {
-        is_in_queue(ticket) || matches!(ticket.state, TicketState::Closed | TicketState::Shopping)
-    };
-    let mut details = QueuePageDetails::default();
-    details.draw = status.method() == Method::Draw;
-    details.lots_until = status.sale.lots_until().map(|at| context.moment(at));
-    details.place = ticket.filter(|ticket| is_in_queue(ticket)).and_then(|ticket| ticket.place);
-    details.lots = lottery_window(context).filter(|_| details.place.is_none());
-    details.new_sale = replacement_sale_path(context);
-    details.kept = may_reopen(context) && ticket.is_some_and(has_place);
-    details.is_busy = status.state != QueueState::Open || is_full(status);
-    details.has_reached_limit = Allowance::of_tour(&context.status, &context.standing).is_some_and(|it| it.left() == 0);
-    details.has_beacon = status.sale.beacon.is_some();
-    details.hold_seconds = if status.showtime.is_round() { 0 } else { status.sale.hold_ttl.0 / 1_000 };
-    details.is_only_date = context.cached_event.as_ref().is_some_and(|event| {
-        !event.on_offer().any(|other| other.showtime != context.showtime.id() && other.starts_at > context.now)
-    });
-    details.delay = context.status.pace().filter(|_| details.place.is_some()).and_then(|pace| match pace.stalled {
-        true => Some(Delay::Still),
-        false => pace.slow.then_some(Delay::Slow { room: pace.max_active }),
-    });
-    details.live = live_queue(context);
-    details.returned = context.status.sale.queue.returned;
-    details.is_rough_count = ticket.and_then(|it| people_ahead(it, &context.status)).is_some_and(is_rough_count);
-    if context.showtime.info.room.is_none() {
-        let joining_at = (!ticket.is_some_and(is_in_queue)).then_some(context.now);
-        details.terms = Some(sale_terms(&context.status, joining_at, |at| context.moment(at)));
-    }
-    details
 }
 
 /// `None` unless the public status says everything about this visitor: it does not cover missed calls or waitlist offers.
@@ -336,14 +341,7 @@ pub(super) async fn render_unavailable(visit: Visit, showtime: &Showtime, show: 
         let place = Place { place, ahead: positions_between(called, place), called, number: None };
         Some((place, moment(at, show.starts_at.zone.as_deref())))
     });
-    let view = QueuePage {
-        show,
-        stand: QueueViewState::Lost { last, retry_after },
-        prices: Vec::new(),
-        message: None,
-        link: None,
-        ticket: None,
-    };
+    let view = QueuePage { show, stand: QueueViewState::Lost { last, retry_after }, ..QueuePage::default() };
     let settings = FrameSettings { refresh_secs: Some(retry_after), ..FrameSettings::default() };
-    visit.render(StatusCode::SERVICE_UNAVAILABLE, &Page::Queue(view), settings).await
+    visit.render(StatusCode::SERVICE_UNAVAILABLE, view, settings).await
 }

@@ -1,12 +1,13 @@
 //! Downloads an order's receipts, and requests an invoice: for its buyer, and through its ticket link.
 
-use super::orders::{order_path, show_order};
+use super::orders::{order_path, render_own_order};
 use super::short_link;
 use crate::common::error::no_such_order;
 use crate::http::extract::{Id, Query};
 use crate::http::links;
 use crate::http::problem::Problem;
 use crate::pages::shared::form::Form;
+use crate::pages::shared::invoice_form::InvoiceOutcome;
 use crate::pages::shared::invoice_form::{download_pdf, redirect, rejected, save};
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::visit::Visit;
@@ -36,9 +37,11 @@ pub(crate) async fn request_as_buyer(
 ) -> Result<Response, Problem> {
     let order = buyer_order(&visit, id).await?;
     visit.path = order_path(id);
-    match save(&mut visit, &order, order.user, &form).await? {
-        Some(index) => redirect(visit, id, index),
-        None => Box::pin(show_order(Id(id), visit, http::HeaderMap::new(), query)).await.map(rejected),
+    match save(&visit, &order, order.user, &form).await? {
+        InvoiceOutcome::Saved(index) => redirect(visit, id, index),
+        InvoiceOutcome::Rejected(forms) => {
+            Box::pin(render_own_order(id, visit, HeaderMap::new(), query, forms)).await.map(rejected)
+        }
     }
 }
 
@@ -52,9 +55,11 @@ pub(crate) async fn request_by_link(
 ) -> Result<Response, Problem> {
     let (bought, code) = with_retry(|| visit.app.checkout.open_ticket_link(&typed)).await?;
     visit.path = links::short_link(&code);
-    match save(&mut visit, &bought.order, bought.order.user, &form).await? {
-        Some(index) => redirect(visit, bought.order.order, index),
-        None => Box::pin(short_link::open(Path(code), visit, headers, query)).await.map(rejected),
+    match save(&visit, &bought.order, bought.order.user, &form).await? {
+        InvoiceOutcome::Saved(index) => redirect(visit, bought.order.order, index),
+        InvoiceOutcome::Rejected(forms) => {
+            Box::pin(short_link::render_linked_order(code, visit, headers, query, forms)).await.map(rejected)
+        }
     }
 }
 

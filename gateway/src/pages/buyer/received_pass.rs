@@ -1,5 +1,6 @@
 //! The page of a transferred ticket, which the recipient opens from their email. It shows nothing else of the order.
 
+use super::orders::ticket_info;
 use super::pass_page::HolderVisit;
 use super::saved_links::SavedLinks;
 use crate::common::error::no_such_order;
@@ -10,11 +11,14 @@ use crate::pages::shared::form::Form;
 use crate::pages::shared::pass_rows::{confirmation, holder_row};
 use crate::pages::shared::pass_terms::terms_of_tickets;
 use crate::pages::shared::retry::with_retry;
+use crate::pages::shared::sale_schedule::add_entry_windows;
+use crate::pages::shared::showtime_context::load_event;
+use crate::pages::shared::visit::FrameSettings;
 use axum::response::Response;
 use http::{HeaderMap, StatusCode};
 use vestibule_engine::PassTransferState;
 use vestibule_notifications::seats;
-use vestibule_web::views::{PassPage, SeatKind};
+use vestibule_web::views::{ReceivedPassPage, SeatKind};
 
 /// `GET /passes/{pass}/{token}`
 pub(crate) async fn show(mut holder: HolderVisit, headers: HeaderMap, query: Query) -> Result<Response, Problem> {
@@ -32,20 +36,32 @@ pub(crate) async fn show(mut holder: HolderVisit, headers: HeaderMap, query: Que
     if !matches!(state, "taken-back" | "void") {
         SavedLinks::add(&mut holder.visit, &headers, &holder.base)?;
     }
-    holder.visit.details.ticket.passes.sender = holder.access.sender_name();
     let zone = here.showtime.schedule().venue.time_zone.clone();
     let now = holder.visit.app.ctx.clock.now();
-    holder.visit.details.pass_terms =
-        found.lines.as_ref().and_then(|all| terms_of_tickets(all.rules, zone.as_deref(), now));
     let code = pass.pass.code.clone().filter(|_| state == "accepted");
     let layout = &here.showtime.layout;
     let kind = transfer.line_id.as_seat().and_then(|seat| seats::kind_of(&layout.map, &layout.index, seat));
-    let ticket = &mut holder.visit.details.ticket;
-    ticket.marks = vec![kind.map(|kind| if kind == SeatKind::Wheelchair { "wheelchair" } else { "companion" })];
-    ticket.passes.rows = vec![holder_row(pass, layout)];
-    ticket.passes.done = confirmation(&query);
-    holder.visit.add_entry_windows(&here.showtime, &found.passes).await;
-    holder.render(&here, PassPage::Received { state, code }, StatusCode::OK).await
+    let cached_event = load_event(&holder.visit.app, &here.showtime).await;
+    let info = ticket_info(&holder.visit.app, &here, cached_event.as_deref());
+    let mut view = ReceivedPassPage {
+        state,
+        code,
+        show: holder.add_showtime(&here.showtime, cached_event.as_deref()).await,
+        mark: kind.map(|kind| if kind == SeatKind::Wheelchair { "wheelchair" } else { "companion" }),
+        pass_terms: found.lines.as_ref().and_then(|all| terms_of_tickets(all.rules, zone.as_deref(), now)),
+        directions: info.directions,
+        base: Some(holder.base),
+        rows: vec![holder_row(pass, layout)],
+        done: confirmation(&query),
+        sender: holder.access.sender_name(),
+        number: info.number,
+        doors_at: info.doors_at,
+        keep_seconds: info.keep_seconds,
+        // Only the buyer can return a ticket.
+        returns_until: None,
+    };
+    add_entry_windows(&mut view.rows, &here.showtime, &found.passes).await;
+    holder.visit.render(StatusCode::OK, view, FrameSettings::default()).await
 }
 
 /// `POST /passes/{pass}/{token}/accept`

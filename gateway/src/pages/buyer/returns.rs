@@ -8,17 +8,18 @@ use crate::pages::shared::pass_rows::{return_row, sort_passes};
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::showtime_context::load_event;
 use crate::pages::shared::view_models::{moment, money};
+use crate::pages::shared::visit::FrameSettings;
 use crate::services::{ReturnQuote, parse_pass_ids};
 use axum::response::Response;
 use http::StatusCode;
 use vestibule_api::Code;
 use vestibule_engine::LineId;
-use vestibule_web::views::PassPage;
+use vestibule_web::views::{ReturnPage, ReturnRefund};
 
 /// `GET …/return`
-pub(crate) async fn show_form(mut holder: HolderVisit, query: Query) -> Result<Response, Problem> {
-    holder.visit.details.ticket.passes.chosen = query.text("pass").map(str::to_owned).into_iter().collect();
-    render_form(holder, None, StatusCode::OK).await
+pub(crate) async fn show_form(holder: HolderVisit, query: Query) -> Result<Response, Problem> {
+    let ticked = query.text("pass").map(str::to_owned).into_iter().collect();
+    render_form(holder, ticked, None, StatusCode::OK).await
 }
 
 /// `POST …/return`: shows the refund, and returns the tickets once the form confirms its `amount`.
@@ -27,14 +28,13 @@ pub(crate) async fn submit(mut holder: HolderVisit, form: Form) -> Result<Respon
     let confirmed = form.parsed::<i64>("amount");
     let Ok(line_ids) = parse_pass_ids(holder.access.order(), &form.all("pass")) else {
         let status = holder.explain(Problem::new(Code::NothingChosen, "no tickets were selected"))?;
-        return render_form(holder, None, status).await;
+        return render_form(holder, Vec::new(), None, status).await;
     };
-    holder.visit.details.ticket.passes.chosen = form.all("pass");
     let problem = match with_retry(|| app.passes.quote_return(&holder.access, &line_ids)).await {
         Ok(quote) if confirmed != Some(quote.amount.amount) => {
-            holder.visit.details.ticket.passes.refusal = confirmed.map(|_| "amount_changed");
+            holder.refusal = confirmed.map(|_| "amount_changed");
             let status = if confirmed.is_some() { StatusCode::CONFLICT } else { StatusCode::OK };
-            return render_form(holder, Some((&line_ids, quote)), status).await;
+            return render_form(holder, form.all("pass"), Some((&line_ids, quote)), status).await;
         }
         // After a double click the tickets are void already, and the command replays its first response.
         Err(problem) if confirmed.is_none() || problem.code() != Code::PassNotValid => problem,
@@ -44,12 +44,13 @@ pub(crate) async fn submit(mut holder: HolderVisit, form: Form) -> Result<Respon
         },
     };
     let status = holder.explain(problem)?;
-    render_form(holder, None, status).await
+    render_form(holder, form.all("pass"), None, status).await
 }
 
 /// Renders the choice of tickets, or with `chosen` the confirmation.
 async fn render_form(
     mut holder: HolderVisit,
+    ticked: Vec<String>,
     chosen: Option<(&[LineId], ReturnQuote)>,
     status: StatusCode,
 ) -> Result<Response, Problem> {
@@ -59,16 +60,17 @@ async fn render_form(
     let cached_event = load_event(&app, &here.showtime).await;
     let zone = cached_event.as_deref().and_then(|cached_event| cached_event.zone(here.showtime.info.venue));
     sort_passes(&mut found.passes, layout);
-    holder.visit.details.pay.returns =
-        found.lines.as_ref().and_then(|it| it.returns?.only_with_waitlist.then_some("waitlist"));
     let is_listed = |line_id| chosen.as_ref().is_none_or(|(line_ids, _)| line_ids.contains(&line_id));
     let listed = found.passes.iter().filter(|it| it.is_valid() && is_listed(it.pass.place.id()));
-    let details = &mut holder.visit.details.ticket.passes;
-    details.rows = listed.map(|pass| return_row(pass, layout)).collect();
-    details.returns_until = found.returns_until(&here).map(|until| moment(until, zone));
-    let page = chosen.map_or(PassPage::Return, |(_, quote)| PassPage::ConfirmReturn {
-        amount: money(quote.amount),
-        is_manual: quote.is_manual,
-    });
-    holder.render(&here, page, status).await
+    let view = ReturnPage {
+        show: holder.add_showtime(&here.showtime, cached_event.as_deref()).await,
+        rows: listed.map(|pass| return_row(pass, layout)).collect(),
+        refund: chosen.map(|(_, quote)| ReturnRefund { amount: money(quote.amount), is_manual: quote.is_manual }),
+        base: Some(holder.base),
+        refusal: holder.refusal,
+        chosen: ticked,
+        returns_until: found.returns_until(&here).map(|until| moment(until, zone)),
+        returns: found.lines.as_ref().and_then(|it| it.returns?.only_with_waitlist.then_some("waitlist")),
+    };
+    holder.visit.render(status, view, FrameSettings::default()).await
 }

@@ -16,7 +16,6 @@ use axum::response::Response;
 use http::{HeaderMap, HeaderValue, StatusCode, header};
 use vestibule_engine::{RoomId, TicketId, TicketState, Timestamp};
 use vestibule_room_guard::{Failure, ReturnUrl, Session, State};
-use vestibule_web::Page;
 use vestibule_web::views::{RoomExit, RoomExitKind};
 
 /// A visitor who waits for longer returns to the room's first URL.
@@ -191,6 +190,6 @@ async fn render(visit: Visit, room: &Room, kind: RoomExitKind, url: String) -> R
         RoomExitKind::Ended => StatusCode::GONE,
         _ => StatusCode::BAD_REQUEST,
     };
-    let page = Page::RoomExit(RoomExit { kind, name: room.record.settings.name.clone(), url });
-    visit.render(status, &page, FrameSettings::default()).await
+    let page = RoomExit { kind, name: room.record.settings.name.clone(), url };
+    visit.render(status, page, FrameSettings::default()).await
 }

@@ -2,20 +2,19 @@
 
 use super::queue;
 use super::room_entry::exit_path_of;
+use super::sale_hints::SaleHints;
 use crate::cache::Showtime;
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use crate::pages::shared::retry::is_transient;
 use crate::pages::shared::showtime_context::{ShowtimeContext, path_of};
-use crate::pages::shared::view_models::show;
 use crate::pages::shared::visit::{FrameSettings, Visit, error_notice};
 use axum::response::Response;
 use http::StatusCode;
 use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_engine::{QueueState, RoomId, ShowtimeId, TicketId, TicketState};
-use vestibule_web::Page;
 
 /// Shows the queue, or sends an admitted visitor on to the site. `refused` is the error of the visitor's form.
 pub(super) async fn render(
@@ -52,8 +51,7 @@ pub(super) async fn render(
     }) {
         return visit.redirect(&exit, None, None);
     }
-    visit.add_showtime_info(&run, None);
-    let show = show(&run, None);
+    let show = visit.add_showtime(&run, None);
     let caller = visit.caller;
     let index_min = visit.index_min(id.group());
     let loaded = async {
@@ -97,11 +95,10 @@ pub(super) async fn render(
         bypasses_queue: false,
         now: app.ctx.clock.now(),
     };
-    let (mut view, refresh_secs) = queue::view(&app, &context, caller).await?;
+    let (mut view, refresh_secs) = queue::view(&app, &context, caller, SaleHints::default()).await?;
     view.prices.clear();
-    visit.details.queue = queue::details(&context);
     let settings = FrameSettings { heading: None, refresh_secs, notice: refused.as_ref().and_then(error_notice) };
-    visit.render(refused.map_or(StatusCode::OK, |problem| problem.status()), &Page::Queue(view), settings).await
+    visit.render(refused.map_or(StatusCode::OK, |problem| problem.status()), view, settings).await
 }
 
 /// The parameters that name the page to return to, if `url` is that of the run's queue page and has any.

@@ -11,7 +11,6 @@ use axum::response::Response;
 use http::StatusCode;
 use vestibule_payments::Status;
 use vestibule_payments::sandbox::{Choice, PAGES};
-use vestibule_web::Page;
 use vestibule_web::views::SandboxPage;
 
 /// `GET /sandbox/{reference}`
@@ -45,6 +44,6 @@ async fn render_page(reference: &str, visit: Visit, asked: Option<&Form>) -> Res
     };
     let number = order_number(found.order);
     let back_href = return_path(found.order, found.payment);
-    let page = Page::Sandbox(SandboxPage { number, amount: money(found.amount), step, notices, refunds, back_href });
-    visit.render(StatusCode::OK, &page, FrameSettings::default()).await
+    let page = SandboxPage { number, amount: money(found.amount), step, notices, refunds, back_href };
+    visit.render(StatusCode::OK, page, FrameSettings::default()).await
 }

@@ -3,6 +3,7 @@
 //! The link needs no cookie, so it also works in a chat app's built-in browser. A cookie records the links opened, so
 //! that "My tickets" can list them.
 
+use super::orders::OrderFeedback;
 use super::orders::{OrderAccess, order_page, order_path};
 use super::payment_forms;
 use super::saved_links::SavedLinks;
@@ -12,7 +13,6 @@ use crate::http::links::short_link;
 use crate::http::problem::Problem;
 use crate::http::responses::download;
 use crate::pages::shared::form::Form;
-use crate::pages::shared::pass_rows::confirmation;
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::visit::Visit;
 use crate::services::OrderDocumentKind;
@@ -22,21 +22,32 @@ use axum::response::Response;
 use http::{HeaderMap, StatusCode};
 use vestibule_api::Code;
 use vestibule_engine::{OrderId, OrderState, OrderView};
+use vestibule_web::views::Forms;
 
 /// `GET /t/{code}`
 pub(crate) async fn open(
     Path(typed): Path<String>,
+    visit: Visit,
+    headers: HeaderMap,
+    query: Query,
+) -> Result<Response, Problem> {
+    render_linked_order(typed, visit, headers, query, Forms::default()).await
+}
+
+pub(super) async fn render_linked_order(
+    typed: String,
     mut visit: Visit,
     headers: HeaderMap,
     query: Query,
+    invoice_form: Forms,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let (bought, code) = match with_retry(|| app.checkout.open_ticket_link(&typed)).await {
         Ok(opened) => opened,
         Err(problem) if matches!(problem.status(), StatusCode::NOT_FOUND | StatusCode::GONE) => {
             let typed = typed.chars().take(CODE_INPUT_LEN_MAX).collect();
-            visit.details.ticket.wrong_code = Some((typed, problem.code() == Code::LinkOver));
-            return list(visit, &headers, problem.status()).await;
+            let wrong_code = Some((typed, problem.code() == Code::LinkOver));
+            return list(visit, &headers, problem.status(), wrong_code).await;
         }
         Err(problem) => return Err(problem),
     };
@@ -48,12 +59,10 @@ pub(crate) async fn open(
     visit.order_link = Some(short_link(&code));
     let (here, passes) = with_retry(|| app.checkout.with_passes((*bought).clone())).await?;
     note_buyers_device(&mut visit, &here.order).await?;
-    visit.details.pay.email_form.is_saved = query.text("corrected").is_some();
-    visit.details.ticket.gift = query.text("gift").is_some();
-    visit.details.ticket.renewed = query.text("renewed").is_some();
-    visit.details.ticket.passes.done = confirmation(&query);
+    let feedback = OrderFeedback::of(&query, invoice_form);
     let paying = OrderAccess::during_payment(&query).filter(|_| here.order.state == OrderState::PendingPayment);
-    order_page(visit, &here, paying.unwrap_or(OrderAccess::ByLink { code, passes: Box::new(passes) }), None).await
+    order_page(visit, &here, paying.unwrap_or(OrderAccess::ByLink { code, passes: Box::new(passes) }), feedback, None)
+        .await
 }
 
 /// `GET /t/{code}/passes.pdf`, `GET /t/{code}/calendar.ics`
@@ -93,7 +102,7 @@ pub(crate) async fn renew(Id(id): Id<OrderId>, visit: Visit, form: Form) -> Resu
 async fn note_buyers_device(visit: &mut Visit, order: &OrderView) -> Result<(), Problem> {
     if order.state == OrderState::PendingPayment {
         visit.resolve_caller_for(order.showtime).await?;
-        visit.details.ticket.is_on_buyers_device = visit.caller.is_some_and(|caller| caller.user == order.user);
+        visit.is_on_buyers_device = visit.caller.is_some_and(|caller| caller.user == order.user);
     }
     Ok(())
 }

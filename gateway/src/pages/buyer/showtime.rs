@@ -5,6 +5,7 @@
 //! ```
 
 use super::orders::order_path;
+use super::sale_hints::{SaleHints, load_schedule};
 use super::waitlist_access::offer_ended_path_of;
 use super::{ballot, checkout, expired_hold, queue, room_queue, seats, tour};
 use crate::http::extract::{Id, Query};
@@ -12,15 +13,14 @@ use crate::http::problem::Problem;
 use crate::http::session::code_cookie;
 use crate::pages::shared::entry_requirements::entry_path_of;
 use crate::pages::shared::form::Form;
-use crate::pages::shared::pass_terms::terms_of_sale;
+use crate::pages::shared::queue_banner;
 use crate::pages::shared::retry::is_transient;
 use crate::pages::shared::showtime_context::{
     ShowtimeContext, available_count, load_event, path_of, pay_path_of, stale_notice,
 };
 use crate::pages::shared::tour::tour_view;
 use crate::pages::shared::visit::{FrameSettings, Visit, error_notice};
-use crate::pages::shared::{queue_banner, view_models};
-use crate::services::{is_unused, quantity, ticket_id};
+use crate::services::{is_unused, quantity};
 use axum::response::Response;
 use futures::FutureExt;
 use futures::future::BoxFuture;
@@ -28,12 +28,19 @@ use http::StatusCode;
 use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_cluster::Consistency;
-use vestibule_engine::{HoldId, OrderState, OrderView, QueueState, ShowtimeId};
-use vestibule_web::Page;
-use vestibule_web::views::{Bought, Loss, Notice};
+use vestibule_engine::{HoldId, OrderState, OrderView, ShowtimeId};
+use vestibule_web::PageView;
+use vestibule_web::views::{Bought, CanceledPage, Checkout, Loss, Notice, QueuePage, Seats};
 
 /// Refresh interval of a page that shows a stale status and has no interval of its own.
 const STALE_REFRESH_SECS: u32 = 10;
+
+/// The page for the visitor's progress.
+enum Step {
+    Queue(Box<QueuePage>),
+    Seats(Box<Seats>),
+    Checkout(Box<Checkout>),
+}
 
 /// A form that was refused, and why.
 pub(super) struct FormRefusal<'a> {
@@ -99,14 +106,13 @@ fn render_page<'a>(
         }
         visit.current_showtime = Some(id);
         let cached_event = load_event(&app, &showtime).await;
-        let show = view_models::show(&showtime, cached_event.as_deref());
         let status = showtime.status().await;
-        visit.add_showtime_info(&showtime, cached_event.as_deref());
+        let show = visit.add_showtime(&showtime, cached_event.as_deref());
         if showtime.terms().cancellation.is_some() {
             visit.track_queue(id, false);
-            visit.details.tour = status.as_ref().ok().and_then(tour_view);
+            visit.frame.tour = status.as_ref().ok().and_then(tour_view);
             let status = if refused.is_some() { StatusCode::CONFLICT } else { StatusCode::OK };
-            return visit.render(status, &Page::Canceled(show), FrameSettings::default()).await;
+            return visit.render(status, CanceledPage { show }, FrameSettings::default()).await;
         }
         let seen = async {
             let status = status?;
@@ -175,8 +181,7 @@ fn render_page<'a>(
         let is_ballot_page = ballot::is_shown(&context);
         visit
             .track_queue(queue_id, !is_ballot_page && (keeps_place || queue_banner::is_in_progress(&context.standing)));
-        visit.details.tour = tour_view(&context.status);
-        visit.details.pass_terms = terms_of_sale(&context.status);
+        visit.frame.tour = tour_view(&context.status);
         if refused.is_none()
             && notice.is_none()
             && let Some(path) = tour::redirect_path(&context)
@@ -201,75 +206,54 @@ fn render_page<'a>(
             }
             _ => None,
         };
-        if app.sales.is_only_accessible_left(&context.showtime, &context.status).await {
-            visit.details.only_accessible.push(id.to_string());
-        }
         let wants_to_pay = query.text("pay").is_some() || !context.accepts_holds() || context.offer().is_some();
         let (view, renew_after) = match (held, lapsed) {
             (Some(hold), _) if wants_to_pay => {
                 let typed = refused.as_ref().map(|refused| (refused.form, &refused.problem));
                 // A browser that has only opened an offer's link needs that link for every further request.
-                if visit.details.waitlist.link_code.is_none() {
+                if visit.offer_code.is_none() {
                     visit.path = pay_path_of(id);
                 }
-                let checkout = checkout::checkout(&mut visit, &context, hold, typed).await;
+                let mut checkout = checkout::checkout(&visit, &context, hold, typed).await;
                 if query.parsed::<i64>("seen").ok().flatten().is_some_and(|seen| seen < checkout.hold.total.amount) {
-                    visit.details.pay.choices.get_or_insert_default().refusal.get_or_insert("tier_sold_out");
+                    checkout.choices.get_or_insert_default().refusal.get_or_insert("tier_sold_out");
                 }
-                (Page::Checkout(checkout), None)
+                (Step::Checkout(Box::new(checkout)), None)
             }
-            (_, Some((checkout, retake))) => {
-                visit.details.pay.until = of_checkout.and_then(|(form, _)| form.parsed("until")).unwrap_or_default();
-                visit.details.pay.retake = Some(retake);
-                (Page::Checkout(checkout), None)
+            (_, Some((mut checkout, retake))) => {
+                checkout.schedule = load_schedule(&visit, &context, false).await;
+                visit.frame.retake = Some(retake);
+                (Step::Checkout(Box::new(checkout)), None)
             }
             _ if held.is_some() || context.can_choose_seats() => {
-                visit.add_stage_layout(&context.showtime, context.cached_event.as_deref());
-                visit.mention_reduced_prices(&context.showtime).await;
+                let hints = SaleHints::load(&visit, &context, true).await;
+                let has_reduced_prices = visit.has_reduced_prices(&context.showtime).await;
                 let form = refused.as_ref().map(|refused| refused.form);
-                let ticket = context.standing.ticket.as_ref();
-                visit.details.session.ticket = ticket.map(|ticket| ticket_id(ticket).to_string());
-                visit.details.session.round = queue_id.is_round().then(|| queue_id.to_string());
-                visit.details.session.extension_seconds = context.status.view.sale.admission.session_ttl.0 / 1_000;
-                (Page::Seats(seats::view(&app, &context, held, query, form).await?), None)
+                let seats = seats::view(&app, &context, held, query, form, hints, has_reduced_prices).await?;
+                (Step::Seats(Box::new(seats)), None)
             }
             _ => {
-                let (view, renew_after) = queue::view(&app, &context, visit.caller).await?;
-                visit.details.queue = queue::details(&context);
                 // The replaced sale was never used, so redirect without an explanation. Its URL may still appear in
                 // announcements.
-                let moved_to =
-                    visit.details.queue.new_sale.clone().filter(|path| path != "/" && is_unused(&context.status.view));
+                let moved_to = queue::replacement_sale_path(&context)
+                    .filter(|path| path != "/" && is_unused(&context.status.view));
                 if let Some(path) = moved_to {
                     return visit.redirect(&path, None, None);
                 }
-                (Page::Queue(view), renew_after)
+                let hints = SaleHints::load(&visit, &context, false).await;
+                let (queue, renew_after) = queue::view(&app, &context, visit.caller, hints).await?;
+                (Step::Queue(Box::new(queue)), renew_after)
             }
         };
-        let is_new = context.standing.ticket.is_none()
-            && context.standing.holds.is_empty()
-            && context.standing.orders.is_empty();
-        let is_choosing = is_new || matches!(view, Page::Seats(_));
-        if is_choosing && !id.is_round() && context.status.stale_age().is_none() {
-            visit.add_sale_schedule(&context.showtime, context.cached_event.as_deref()).boxed().await;
-        }
-        if is_new && context.status.stale_age().is_none() && context.status.view.state != QueueState::Closed {
-            visit.add_entry_requirements(id).boxed().await;
-        }
-        visit.details.waitlist.position = context.standing.entry.as_ref().and_then(|it| Some(it.view.ahead? + 1));
-        if held.is_none() {
-            visit.add_waitlist_invitation(id, &context.status.view, matches!(view, Page::Seats(_))).await;
-        }
-        if !matches!(view, Page::Checkout(_)) {
-            visit.details.pay.unpaid = queue_banner::next_unpaid_order(&context.standing)
+        if !matches!(view, Step::Checkout(_)) {
+            visit.frame.unpaid = queue_banner::next_unpaid_order(&context.standing)
                 .map(|order| queue_banner::unpaid_order_view(order, &context.show, context.now));
         }
-        visit.details.channels = app.notifications.cached_relay_capabilities(id.group()).await;
-        visit.details.seats = seats::details(&app, &context, &view, query).await?;
+        visit.frame.channels = app.notifications.cached_relay_capabilities(id.group()).await;
         let status = refused.as_ref().map_or(StatusCode::OK, |refused| refused.problem.status());
         let notice = notice.or_else(|| {
             refused.as_ref().and_then(|FormRefusal { problem, .. }| match &view {
-                Page::Checkout(checkout) => checkout::form_level_notice(&checkout.pay, problem),
+                Step::Checkout(checkout) => checkout::form_level_notice(&checkout.pay, problem),
                 _ => error_notice(problem),
             })
         });
@@ -281,7 +265,13 @@ fn render_page<'a>(
         let as_of = stale_notice(&context.status, context.now, context.show.starts_at.zone.as_deref());
         let renew_after = if as_of.is_some() { renew_after.or(Some(STALE_REFRESH_SECS)) } else { renew_after };
         let notice = notice.or(as_of);
-        visit.render(status, &view, FrameSettings { heading: None, refresh_secs: renew_after, notice }).await
+        let settings = FrameSettings { heading: None, refresh_secs: renew_after, notice };
+        let view: Box<dyn PageView> = match view {
+            Step::Queue(view) => view,
+            Step::Seats(view) => view,
+            Step::Checkout(view) => view,
+        };
+        visit.render_boxed(status, view, settings).await
     })
 }
 
@@ -294,16 +284,16 @@ fn no_hold_notice(
     checkout: Option<&Form>,
     notice: Option<Notice>,
 ) -> Option<Notice> {
-    let details = &mut visit.details.pay;
-    details.bought = bought(context);
+    let frame = &mut visit.frame;
+    frame.bought = bought(context);
     let Some(pay) = query.text("pay") else { return notice };
-    details.loss = match checkout {
+    frame.loss = match checkout {
         _ if visit.caller.is_none() => Some(Loss::Cookies),
         Some(form) => expired_hold::end_reason(form, context.now),
         // A page whose countdown has expired sends `pay=late`.
         None => (pay == "late").then_some(Loss::Time),
     };
-    let is_back_from_paying = details.bought.is_some() && details.loss.is_none();
+    let is_back_from_paying = frame.bought.is_some() && frame.loss.is_none();
     notice.or((!is_back_from_paying).then_some(Notice::HoldGone))
 }
 

@@ -13,7 +13,7 @@ use vestibule_engine::{
     HoldView, LineId, Money, PriceList, PromoEffect, Quote, QuotedLine, SEAT_COMPANION, SEAT_WHEELCHAIR,
     ShowtimeOptions, TicketAudience, TicketSelection, TicketType, TicketTypeId, Timestamp, TypeSettings,
 };
-use vestibule_web::views::{PRICING_REFUSALS, PlaceChoice, TicketChoices, TypeOption};
+use vestibule_web::views::{PRICING_REFUSALS, PlaceChoice, PricedItems, TicketChoices, TypeOption};
 
 /// How long a page waits to find out whether it should mention reduced prices.
 const MENTION_TIMEOUT: Duration = Duration::from_millis(250);
@@ -24,33 +24,38 @@ pub(super) fn pricing_refusal(problem: &Problem) -> Option<&'static str> {
 }
 
 impl Visit {
-    /// Notes whether any buyer can choose a type that costs less than the full price.
-    pub(super) async fn mention_reduced_prices(&mut self, showtime: &Arc<Showtime>) {
-        let Ok(Ok(options)) = timeout(MENTION_TIMEOUT, self.app.ctx.pricing_options(showtime)).await else { return };
+    /// Whether any buyer can choose a type that costs less than the full price.
+    pub(super) async fn has_reduced_prices(&self, showtime: &Arc<Showtime>) -> bool {
+        let Ok(Ok(options)) = timeout(MENTION_TIMEOUT, self.app.ctx.pricing_options(showtime)).await else {
+            return false;
+        };
         let terms = showtime.terms();
-        let Ok(Ok(status)) = timeout(MENTION_TIMEOUT, showtime.status()).await else { return };
+        let Ok(Ok(status)) = timeout(MENTION_TIMEOUT, showtime.status()).await else { return false };
         let is_reduced = |(it, id): (&TicketType, u8)| {
             let is_tier = status.sale.prices.tiers.iter().any(|tier| tier.id == TicketTypeId(id));
             let mut prices = it.prices.iter().zip(terms.prices.iter());
             let is_cheaper = prices.any(|(own, full)| own.is_some_and(|own| own < full.amount));
             !is_tier && is_cheaper && !it.is_retired && it.audience == TicketAudience::Anybody
         };
-        if options.types.iter().zip(1..=u8::MAX).any(is_reduced) {
-            self.details.pay.reduced.push(showtime.id().to_string());
-        }
+        options.types.iter().zip(1..=u8::MAX).any(is_reduced)
     }
 }
 
-/// Adds the fields and the priced lines to the checkout. Returns the total, if a choice was priced. `refused` is why the
-/// order form was refused.
-pub(super) async fn add_choices(
-    visit: &mut Visit,
+/// The checkout's ticket types and promo code.
+#[derive(Default)]
+pub(super) struct PricedChoices {
+    pub(super) choices: Option<TicketChoices>,
+    /// The lines and their total, if a choice was priced.
+    pub(super) quote: Option<(PricedItems, Money)>,
+}
+
+/// `refused` is why the order form was refused.
+pub(super) async fn price_choices(
+    visit: &Visit,
     showtime: &Arc<Showtime>,
     hold: &HoldView,
     refused: Option<&Problem>,
-) -> Option<Money> {
-    visit.details.pay.is_consent_ticked =
-        visit.saved_buyer.as_ref().is_some_and(|it| it.consent == Some(showtime.id()));
+) -> Option<PricedChoices> {
     // If this fails, the buyer can still pay the full price.
     let options = visit.app.ctx.pricing_options(showtime).await.ok()?;
     let saved = visit.saved_buyer.as_ref().and_then(|saved| saved.selection.clone());
@@ -130,16 +135,16 @@ pub(super) async fn add_choices(
     };
     line_ids.sort_by_cached_key(|&line_id| line_sort_key(layout, line_id));
     choices.places = line_ids.into_iter().filter_map(place_choice).collect();
-    visit.details.pay.choices = Some(choices).filter(|it| *it != TicketChoices::default());
+    let choices = Some(choices).filter(|it| *it != TicketChoices::default());
 
-    let quote = quote?;
+    let Some(quote) = quote else { return Some(PricedChoices { choices, quote: None }) };
     let line = |it: &QuotedLine| {
         let name = it.ticket_type.find_in(&options.types).map(|it| it.name.clone()).unwrap_or_default();
         (it.line_id, Money { amount: it.price + it.discount, ..quote.total }, name)
     };
     let code = quote.promo.as_ref().filter(|_| quote.uses_promo).map(|promo| promo.code.clone());
-    visit.details.pay.priced = Some(priced_items(layout, quote.lines.iter().map(line).collect(), quote.discount, code));
-    Some(quote.total)
+    let priced = priced_items(layout, quote.lines.iter().map(line).collect(), quote.discount, code);
+    Some(PricedChoices { choices, quote: Some((priced, quote.total)) })
 }
 
 /// Removes the choices for which no tickets are left, and returns whether there were any.

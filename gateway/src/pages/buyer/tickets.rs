@@ -5,6 +5,8 @@ use super::saved_links::SavedLinks;
 use crate::common::error::ServiceError;
 use crate::http::links::short_link;
 use crate::http::problem::Problem;
+use crate::pages::shared::about::show_with_artwork;
+use crate::pages::shared::about::thumbnail;
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::showtime_context::load_event;
 use crate::pages::shared::view_models::{money, show};
@@ -14,23 +16,28 @@ use axum::response::Response;
 use futures::FutureExt;
 use futures::future::join_all;
 use http::{HeaderMap, StatusCode};
+use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 use vestibule_api::pass_id::PassId;
 use vestibule_engine::{BuyerHoldings, Money, OrderState, PassTransferState, ShowtimeId};
 use vestibule_notifications::links::received_pass_path;
-use vestibule_web::Page;
-use vestibule_web::views::{MyTickets, Notice, OrderCard, ReceivedCard};
+use vestibule_web::views::{MyTickets, Notice, OrderCard, QueueCard, ReceivedCard, Show};
 
 /// Maximum length of an entered code, including spaces.
 pub(super) const CODE_INPUT_LEN_MAX: usize = 60;
 
 /// `GET /tickets`
 pub(crate) async fn show_all(visit: Visit, headers: HeaderMap) -> Result<Response, Problem> {
-    list(visit, &headers, StatusCode::OK).await
+    list(visit, &headers, StatusCode::OK, None).await
 }
 
 /// Lists orders placed in this browser, placed with the account's email address, or opened here through short links.
-pub(super) async fn list(mut visit: Visit, headers: &HeaderMap, status: StatusCode) -> Result<Response, Problem> {
+pub(super) async fn list(
+    mut visit: Visit,
+    headers: &HeaderMap,
+    status: StatusCode,
+    wrong_code: Option<(String, bool)>,
+) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let (mut holdings, mut is_complete) = match visit.caller {
         Some(caller) => with_retry(|| app.ctx.get_buyer_holdings(caller)).await?,
@@ -40,6 +47,7 @@ pub(super) async fn list(mut visit: Visit, headers: &HeaderMap, status: StatusCo
         visit.track_all_queues(&holdings.places);
     }
     let mut received = Vec::new();
+    let mut paths = BTreeMap::new();
     if let Some(caller) = visit.caller.filter(|caller| caller.session().is_ok()) {
         // The rest of the list is shown even if the account's group is unavailable.
         let found = app.accounts.list_tickets_by_email(caller).boxed().await.unwrap_or_default();
@@ -47,7 +55,7 @@ pub(super) async fn list(mut visit: Visit, headers: &HeaderMap, status: StatusCo
         received.extend(found.received.into_iter().map(|(it, path)| (it.showtime, it.transfer.state, path)));
         for (order, code) in found.orders.into_iter().map(|found| (found.order, found.code)) {
             if let Some(code) = code.filter(|_| holdings.orders.iter().all(|own| own.order != order.order)) {
-                visit.details.ticket.paths.insert(order.order.to_string(), short_link(&code));
+                paths.insert(order.order, short_link(&code));
                 holdings.orders.push(order);
             }
         }
@@ -63,8 +71,11 @@ pub(super) async fn list(mut visit: Visit, headers: &HeaderMap, status: StatusCo
             Err(error) => is_complete &= !error.is_server_error(),
         }
     }
+    let mut entries = BTreeMap::new();
     for id in BTreeSet::from_iter(saved.waitlists().into_iter().chain(holdings.places.clone())) {
-        if visit.add_waitlist_entry(id).await && !holdings.places.contains(&id) {
+        let Some(entry) = visit.waitlist_place(id).await else { continue };
+        entries.insert(id, entry);
+        if !holdings.places.contains(&id) {
             holdings.places.push(id);
         }
     }
@@ -73,7 +84,7 @@ pub(super) async fn list(mut visit: Visit, headers: &HeaderMap, status: StatusCo
         match opened {
             Ok((bought, _)) if holdings.orders.iter().any(|own| own.order == bought.order.order) => {}
             Ok((bought, code)) => {
-                visit.details.ticket.paths.insert(bought.order.order.to_string(), short_link(&code));
+                paths.insert(bought.order.order, short_link(&code));
                 holdings.orders.push(bought.order);
             }
             Err(error) => is_complete &= !error.is_server_error(),
@@ -81,6 +92,7 @@ pub(super) async fn list(mut visit: Visit, headers: &HeaderMap, status: StatusCo
     }
 
     let mut waiting = BTreeSet::new();
+    let mut keep_seconds = 0;
     let mut cards = Vec::new();
     let mut cached_events = Vec::new();
     let now = app.ctx.clock.now();
@@ -92,32 +104,38 @@ pub(super) async fn list(mut visit: Visit, headers: &HeaderMap, status: StatusCo
         let cached_event = load_event(&app, &showtime).await;
         // Reading the status refreshes the cancellation state.
         is_complete &= showtime.status().await.is_ok();
-        visit.add_schedule_change(&showtime, cached_event.as_deref());
         let to_pay = order.state == OrderState::PendingPayment;
         waiting.extend(to_pay.then_some(order.showtime));
         let returned = Money { amount: order.refunded.amount + order.refund_due.amount, ..order.total };
-        let details = &mut visit.details.ticket;
-        details.returned.extend((returned.amount > 0).then(|| (order.order.to_string(), money(returned))));
-        details.keep_seconds = details.keep_seconds.max(offline_ttl_secs(&showtime, now));
+        keep_seconds = keep_seconds.max(offline_ttl_secs(&showtime, now));
         let card = OrderCard {
             order: order.order.to_string(),
-            show: show(&showtime, cached_event.as_deref()),
+            show: show_with_artwork(&showtime, cached_event.as_deref()),
             quantity: quantity(&order.places),
             total: money(if order.state == OrderState::Completed { refundable_amount(order) } else { order.total }),
             to_pay,
             refunded: matches!(order.state, OrderState::RefundDue | OrderState::Refunded),
+            path: paths.get(&order.order).cloned(),
+            returned: (returned.amount > 0).then(|| money(returned)),
         };
         cards.push((showtime.starts_at(), card));
         cached_events.extend(cached_event);
     }
     // The next show first, past ones last.
     cards.sort_by_key(|(starts_at, _)| (*starts_at < now, *starts_at));
-    let mut tickets = MyTickets { orders: cards.into_iter().map(|(_, card)| card).collect(), ..MyTickets::default() };
+    let orders: Vec<_> = cards.into_iter().map(|(_, card)| card).collect();
+    let mut places = Vec::new();
     for id in holdings.places.iter().filter(|id| !waiting.contains(id)) {
         let Ok(showtime) = app.ctx.cache.showtime_or_round(*id).await else { continue };
         let cached_event = load_event(&app, &showtime).await;
         let is_off = showtime.status().await.is_ok() && showtime.terms().cancellation.is_some();
-        tickets.places.extend((!is_off).then(|| show(&showtime, cached_event.as_deref())));
+        if !is_off {
+            let show = Show {
+                thumbnail: cached_event.as_deref().and_then(thumbnail),
+                ..show(&showtime, cached_event.as_deref())
+            };
+            places.push(QueueCard { show, waitlist_entry: entries.get(id).cloned() });
+        }
         cached_events.extend(cached_event);
     }
     let mut cards = Vec::new();
@@ -125,24 +143,28 @@ pub(super) async fn list(mut visit: Visit, headers: &HeaderMap, status: StatusCo
         let Ok(showtime) = app.ctx.cache.showtime(id).await else { continue };
         let cached_event = load_event(&app, &showtime).await;
         is_complete &= showtime.status().await.is_ok();
-        visit.add_schedule_change(&showtime, cached_event.as_deref());
         let is_pending = state == PassTransferState::Pending;
         cards.push((
             showtime.starts_at(),
-            ReceivedCard { show: show(&showtime, cached_event.as_deref()), path, is_pending },
+            ReceivedCard { show: show_with_artwork(&showtime, cached_event.as_deref()), path, is_pending },
         ));
         cached_events.extend(cached_event);
     }
     cards.sort_by_key(|(starts_at, _)| (*starts_at < now, *starts_at));
-    visit.details.ticket.passes.received = cards.into_iter().map(|(_, card)| card).collect();
-    cached_events.iter().for_each(|cached_event| visit.add_picture(cached_event));
+    let received: Vec<_> = cards.into_iter().map(|(_, card)| card).collect();
+    // All cards of one showtime name the same days.
+    for place in &mut places {
+        let mut with_tickets = orders.iter().map(|it| &it.show).chain(received.iter().map(|it| &it.show));
+        place.show.last_day =
+            with_tickets.find(|it| it.showtime == place.show.showtime).and_then(|it| it.last_day.clone());
+    }
     visit.add_common_seller(&cached_events);
     // An incomplete list must not replace the device's offline copy.
     if !is_complete || status != StatusCode::OK {
-        visit.details.ticket.keep_seconds = 0;
+        keep_seconds = 0;
     }
     let settings = FrameSettings { notice: (!is_complete).then_some(Notice::Incomplete), ..FrameSettings::default() };
-    visit.render(status, &Page::Tickets(tickets), settings).await
+    visit.render(status, MyTickets { orders, places, keep_seconds, wrong_code, received }, settings).await
 }
 
 /// The showtime and the transfer's state of a received ticket that is still its recipient's.

@@ -2,38 +2,23 @@
 
 use crate::cache::{Showtime, Status};
 use crate::http::problem::Problem;
+use crate::pages::shared::pass_terms::terms_of_sale;
 use crate::pages::shared::position::is_in_queue;
 use crate::pages::shared::showtime_context::{ShowtimeContext, path_of};
-use crate::pages::shared::tour::{Allowance, tour_zone};
+use crate::pages::shared::tour::tour_allowance;
+use crate::pages::shared::tour::tour_zone;
 use crate::pages::shared::view_models::{moment, secs_until};
 use crate::pages::shared::visit::{FrameSettings, Visit};
 use crate::services::ticket_id;
 use axum::response::Response;
 use http::StatusCode;
-use serde::Serialize;
 use std::sync::Arc;
 use vestibule_engine::{QueueState, ShowtimeId, ShowtimeState, TicketState, TicketView, Timestamp};
-use vestibule_web::views::{Moment, Notice, SerialisedView, Show};
-use vestibule_web::{Page, PageView};
+use vestibule_web::views::{ChooseDate, Moment, Notice, RemainingTurn};
 
 const REFRESH_SECS: u32 = 30;
 /// The end of a longer turn is shown as a date.
 const COUNTDOWN_SECS_MAX: u64 = 2 * 3_600;
-
-#[derive(Serialize)]
-struct ChooseDate<'a> {
-    show: &'a Show,
-    ticket: String,
-    session_left: Option<u64>,
-    until: Option<Moment>,
-    allowance: Option<Allowance>,
-    /// The dates on which the buyer holds seats.
-    baskets: Vec<String>,
-}
-
-impl PageView for ChooseDate<'_> {
-    const TEMPLATE: &'static str = "tour/choose-date.html";
-}
 
 fn distant_end(ticket: &TicketView, status: &Status, now: Timestamp) -> Option<Moment> {
     let at = ticket.session_expires_at.filter(|at| secs_until(*at, now) > COUNTDOWN_SECS_MAX)?;
@@ -82,31 +67,23 @@ pub(super) fn redirect_path(context: &ShowtimeContext) -> Option<String> {
     }
 }
 
-/// The turn that a buyer still has after paying for one date.
-#[derive(Serialize)]
-struct RemainingTurn {
-    round: String,
-    left: u64,
-    until: Option<Moment>,
-    allowance: Option<Allowance>,
-}
-
 /// Offers another date on the page of a paid order. The tickets are shown even if a read fails.
-pub(super) async fn add_remaining_turn(visit: &mut Visit, date: &Arc<Showtime>) {
-    let Some(caller) = visit.caller.filter(|_| date.id().tour().is_some()) else { return };
-    let Ok(status) = date.status().await else { return };
+pub(super) async fn remaining_turn(visit: &mut Visit, date: &Arc<Showtime>) -> Option<RemainingTurn> {
+    let caller = visit.caller?;
+    date.id().tour()?;
+    let status = date.status().await.ok()?;
     let index_min = visit.index_min(date.group());
-    let Ok(buyer) = visit.app.queue.get_buyer_state(caller, date, &status, index_min).await else { return };
-    let Some(ticket) = buyer.ticket.as_ref().filter(|ticket| ticket.state == TicketState::Shopping) else { return };
+    let buyer = visit.app.queue.get_buyer_state(caller, date, &status, index_min).await.ok()?;
+    let ticket = buyer.ticket.as_ref().filter(|ticket| ticket.state == TicketState::Shopping)?;
     let turn = RemainingTurn {
         round: ticket.showtime.to_string(),
         left: ticket.session_expires_at.map_or(0, |at| secs_until(at, visit.app.ctx.clock.now())),
         until: distant_end(ticket, &status, visit.app.ctx.clock.now()),
-        allowance: Allowance::of_tour(&status, &buyer),
+        allowance: tour_allowance(&status, &buyer),
     };
     // This replaces the banner.
     visit.current_showtime = Some(ticket.showtime);
-    visit.details.remaining_turn = Some(SerialisedView::part(&turn));
+    Some(turn)
 }
 
 pub(super) async fn choose_date(
@@ -117,13 +94,14 @@ pub(super) async fn choose_date(
 ) -> Result<Response, Problem> {
     let baskets = context.standing.holds.iter().filter(|hold| hold.order.is_none());
     let view = ChooseDate {
-        show: &context.show,
+        show: context.show.clone(),
+        pass_terms: terms_of_sale(&context.status),
         ticket: ticket_id(ticket).to_string(),
         session_left: ticket.session_expires_at.map(|at| secs_until(at, context.now)),
         until: distant_end(ticket, &context.status, context.now),
-        allowance: Allowance::of_tour(&context.status, &context.standing),
+        allowance: tour_allowance(&context.status, &context.standing),
         baskets: baskets.map(|hold| hold.showtime.to_string()).collect(),
     };
     let settings = FrameSettings { heading: None, refresh_secs: Some(REFRESH_SECS), notice };
-    visit.render(StatusCode::OK, &Page::from_view(&view), settings).await
+    visit.render(StatusCode::OK, view, settings).await
 }

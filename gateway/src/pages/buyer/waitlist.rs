@@ -12,23 +12,21 @@ use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::sale_terms::current_prices;
 use crate::pages::shared::showtime_context::{load_event, path_of, pay_path_of};
 use crate::pages::shared::tour::is_ahead;
-use crate::pages::shared::view_models::show;
 use crate::pages::shared::visit::{FrameSettings, Visit, error_notice};
 use crate::services::{ContactMethods, WaitlistRequest};
 use axum::response::Response;
 use http::{HeaderMap, StatusCode};
 use vestibule_api::Code;
 use vestibule_engine::{OfferId, QueueState, ShowtimeId, ShowtimeView, WaitlistEntry};
-use vestibule_web::Page;
-use vestibule_web::views::{Forms, ShowtimeForm, WaitlistPage};
+use vestibule_web::views::{Forms, WaitlistPage, WaitlistState};
 
 const FIELDS: [&str; 5] = ["quantity", "category", "together", "email", "phone"];
 
 /// `GET /showtimes/{id}/waitlist`
 pub(crate) async fn show_page(Id(id): Id<ShowtimeId>, visit: Visit, query: Query) -> Result<Response, Problem> {
     let message = match query.text("done") {
-        Some("left") => Some(WaitlistPage::Left),
-        Some("ended") => Some(WaitlistPage::OfferEnded),
+        Some("left") => Some(WaitlistState::Left),
+        Some("ended") => Some(WaitlistState::OfferEnded),
         _ => None,
     };
     let forms = Forms {
@@ -73,7 +71,7 @@ pub(crate) async fn join(
     let mut forms =
         Forms { values: FIELDS.map(|name| (name.to_owned(), form.text(name).to_owned())).into(), ..Forms::default() };
     forms.values.extend(form.suggested_email().map(|meant| ("meant".to_owned(), meant)));
-    let error = match (problem.code(), problem.member("field").and_then(|field| field.as_str())) {
+    let error = match (problem.code(), problem.field()) {
         (Code::SeatsFit, _) => Some(("seats", "available")),
         (Code::AlreadyExists | Code::HasPlace, _) => Some(("entry", "exists")),
         (_, Some("email")) => Some(("email", "own-email")),
@@ -83,8 +81,8 @@ pub(crate) async fn join(
     };
     forms.wrong.extend(error.map(|(field, reason)| (field.to_owned(), reason)));
     let message = match problem.code() {
-        Code::WaitlistNotOpen => Some(WaitlistPage::NotYet),
-        Code::NoWaitlist => Some(WaitlistPage::Closed),
+        Code::WaitlistNotOpen => Some(WaitlistState::NotYet),
+        Code::NoWaitlist => Some(WaitlistState::Closed),
         _ => None,
     };
     render_page(id, visit, message, forms, Some(problem)).await
@@ -112,7 +110,7 @@ pub(crate) async fn leave(Id(id): Id<ShowtimeId>, mut visit: Visit, form: Form) 
 async fn render_page(
     id: ShowtimeId,
     mut visit: Visit,
-    message: Option<WaitlistPage>,
+    message: Option<WaitlistState>,
     mut forms: Forms,
     problem: Option<Problem>,
 ) -> Result<Response, Problem> {
@@ -136,27 +134,25 @@ async fn render_page(
         (None, None) => join_page(&visit, id, &status.view).await?,
     };
     let has_later_round = status.tour().is_some_and(|tour| tour.rounds.iter().any(is_ahead));
-    let page = if page == WaitlistPage::NotYet && has_later_round { WaitlistPage::AfterRounds } else { page };
+    let page = if page == WaitlistState::NotYet && has_later_round { WaitlistState::AfterRounds } else { page };
     let cached_event = load_event(&app, &showtime).await;
-    visit.add_showtime_info(&showtime, cached_event.as_deref());
-    visit.details.channels = app.notifications.cached_relay_capabilities(id.group()).await;
-    let show = show(&showtime, cached_event.as_deref());
-    let page = Page::Waitlist(ShowtimeForm::from(show).with_forms(forms), page);
+    visit.frame.channels = app.notifications.cached_relay_capabilities(id.group()).await;
+    let page = WaitlistPage { show: visit.add_showtime(&showtime, cached_event.as_deref()), forms, state: page };
     let notice = problem.as_ref().filter(|_| !has_explanation).and_then(error_notice);
     let status = problem.map_or(StatusCode::OK, |problem| problem.status());
-    visit.render(status, &page, FrameSettings { notice, ..FrameSettings::default() }).await
+    visit.render(status, page, FrameSettings { notice, ..FrameSettings::default() }).await
 }
 
 /// The form for joining, or the reason why nobody can join.
-async fn join_page(visit: &Visit, id: ShowtimeId, status: &ShowtimeView) -> Result<WaitlistPage, Problem> {
+async fn join_page(visit: &Visit, id: ShowtimeId, status: &ShowtimeView) -> Result<WaitlistState, Problem> {
     if !status.sale.waitlist || status.state == QueueState::Closed {
-        return Ok(WaitlistPage::Closed);
+        return Ok(WaitlistState::Closed);
     }
     let waitlist = with_retry(|| visit.app.queue.waitlist_availability(id)).await?;
     if !waitlist.is_accepting {
-        return Ok(WaitlistPage::NotYet);
+        return Ok(WaitlistState::NotYet);
     }
-    Ok(WaitlistPage::Join {
+    Ok(WaitlistState::Join {
         prices: current_prices(&visit.app.ctx.cache.showtime(id).await?.status().await?),
         quantity_max: status.sale.seats_per_hold_max.min(status.sale.seats_per_buyer_max),
         offer_seconds: waitlist.terms.offer_ttl.max(status.sale.hold_ttl).0 / 1_000,
@@ -164,7 +160,7 @@ async fn join_page(visit: &Visit, id: ShowtimeId, status: &ShowtimeView) -> Resu
 }
 
 /// The page of a waiting entry. Fills the form with the entry, but keeps contact details that were refused.
-fn entry_page(entry: &WaitlistEntry, showtime: &Showtime, status: &ShowtimeView, forms: &mut Forms) -> WaitlistPage {
+fn entry_page(entry: &WaitlistEntry, showtime: &Showtime, status: &ShowtimeView, forms: &mut Forms) -> WaitlistState {
     let view = &entry.view;
     let contacts = entry.contact.iter().flat_map(|contact| [("email", &contact.email), ("phone", &contact.phone)]);
     forms.saved = contacts.filter_map(|(name, value)| Some((name.to_owned(), value.clone()?))).collect();
@@ -177,7 +173,7 @@ fn entry_page(entry: &WaitlistEntry, showtime: &Showtime, status: &ShowtimeView,
         ("category".to_owned(), category.map(|category| category.name.clone()).unwrap_or_default()),
         ("together".to_owned(), if view.together { "1" } else { "" }.to_owned()),
     ]);
-    WaitlistPage::Waiting {
+    WaitlistState::Waiting {
         entry: view.entry.to_string(),
         position: view.ahead.unwrap_or_default() + 1,
         quantity: view.quantity,

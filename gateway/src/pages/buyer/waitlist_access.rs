@@ -13,6 +13,7 @@ use futures::FutureExt;
 use std::time::Duration;
 use vestibule_engine::{ShowtimeId, ShowtimeView, TicketId, TicketNumber};
 use vestibule_notifications::OfferLink;
+use vestibule_web::views::WaitlistPlace;
 
 /// After this timeout a page omits the invitation.
 const TIMEOUT: Duration = Duration::from_millis(500);
@@ -27,34 +28,32 @@ pub(super) fn offer_ended_path_of(id: ShowtimeId) -> String {
 }
 
 impl Visit {
-    /// Adds the visitor's position on a waitlist, or the end of their offer. Returns whether an entry was found.
-    pub(super) async fn add_waitlist_entry(&mut self, id: ShowtimeId) -> bool {
-        let (app, Some(caller)) = (self.app.clone(), self.caller) else { return false };
+    /// The visitor's position on a waitlist, and the end of their offer.
+    pub(super) async fn waitlist_place(&self, id: ShowtimeId) -> Option<WaitlistPlace> {
+        let app = &self.app;
+        let caller = self.caller?;
         let read = tokio::time::timeout(TIMEOUT, app.queue.find_waitlist_entry(caller, id).boxed());
-        let Ok(Ok(Some(found))) = read.await else { return false };
+        let Ok(Ok(Some(found))) = read.await else { return None };
         let mut until = None;
         if let Some(hold) = found.entry.view.hold
             && let Ok(offer) = app.checkout.get_hold(caller, hold).boxed().await
         {
-            let event = load_event(&app, &found.showtime).await;
+            let event = load_event(app, &found.showtime).await;
             until =
                 Some(moment(offer.hold.expires_at, event.as_deref().and_then(|it| it.zone(found.showtime.info.venue))));
         }
-        self.details.waitlist.entries.insert(id.to_string(), (found.entry.view.ahead.unwrap_or_default() + 1, until));
-        true
+        Some(WaitlistPlace { position: found.entry.view.ahead.unwrap_or_default() + 1, offer_ends_at: until })
     }
 
-    /// Invites the visitor to a waitlist that takes entries. While seats are available, only a visitor who is choosing
+    /// Whether to invite the visitor to the waitlist. While seats are available, only a visitor who is choosing
     /// seats is invited, unless the organiser has opened the waitlist early.
-    pub(super) async fn add_waitlist_invitation(&mut self, id: ShowtimeId, status: &ShowtimeView, is_choosing: bool) {
+    pub(super) async fn invites_to_waitlist(&self, id: ShowtimeId, status: &ShowtimeView, is_choosing: bool) -> bool {
         if !status.sale.waitlist {
-            return;
+            return false;
         }
         let read = tokio::time::timeout(TIMEOUT, self.app.queue.waitlist_availability(id).boxed());
-        let Ok(Ok(waitlist)) = read.await else { return };
-        if waitlist.is_accepting && (is_choosing || waitlist.terms.is_open || available_count(status) == 0) {
-            self.details.waitlist.invitations.push(id.to_string());
-        }
+        let Ok(Ok(waitlist)) = read.await else { return false };
+        waitlist.is_accepting && (is_choosing || waitlist.terms.is_open || available_count(status) == 0)
     }
 
     /// Makes the visitor the buyer of the offer whose link the form carries, for that showtime only. Opening the link

@@ -23,6 +23,6 @@ pub(crate) async fn open(Path(code): Path<String>, mut visit: Visit) -> Result<R
     // Details that somebody typed in this browser must not replace the buyer's address.
     visit.caller = Some(buyer);
     visit.saved_buyer = None;
-    visit.details.waitlist.link_code = Some(code);
+    visit.offer_code = Some(code);
     render_checkout(link.showtime, visit).await
 }

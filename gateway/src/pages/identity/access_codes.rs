@@ -4,63 +4,26 @@ use super::shared::{PageResult, form_with_confirmation, form_with_error};
 use crate::common::validation::order_number;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
+use crate::pages::shared::about::show_with_changes;
 use crate::pages::shared::form::Form;
 use crate::pages::shared::retry::with_retry;
-use crate::pages::shared::view_models::show;
 use crate::pages::shared::visit::{FrameSettings, Visit};
 use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
-use serde::Serialize;
 use vestibule_api::Code;
 use vestibule_api::bodies::invitation_codes::code_state;
 use vestibule_engine::{AccessCodeView, SaleAudience, ShowtimeId};
-use vestibule_web::views::{Forms, Show};
-use vestibule_web::{Page, PageView};
+use vestibule_web::views::{AccessCodesPage, CodeUse, Forms, OrderLink};
 
-#[derive(Serialize)]
-struct AccessCodesPage {
-    show: Show,
-    path: String,
-    forms: Forms,
-    /// Whether the sale asks for a code now.
-    needs_code: bool,
-    /// The code that was looked up.
-    found: Option<CodeUse>,
-    shared_orders: u32,
-}
-
-impl PageView for AccessCodesPage {
-    const TEMPLATE: &'static str = "identity/access-codes.html";
-}
-
-#[derive(Default, Serialize)]
-struct CodeUse {
-    /// As in the API, or `shared` or `unknown`.
-    state: &'static str,
-    has_place: bool,
-    position: Option<u64>,
-    has_hold: bool,
-    is_on_waitlist: bool,
-    orders: Vec<OrderLink>,
-}
-
-#[derive(Serialize)]
-struct OrderLink {
-    id: String,
-    number: String,
-}
-
-impl From<&AccessCodeView> for CodeUse {
-    fn from(view: &AccessCodeView) -> Self {
-        Self {
-            state: code_state(view),
-            has_place: view.ticket.is_some(),
-            position: view.ticket.as_ref().and_then(|ticket| ticket.place),
-            has_hold: view.has_hold,
-            is_on_waitlist: view.is_on_waitlist,
-            orders: view.orders.iter().map(|&id| OrderLink { id: id.to_string(), number: order_number(id) }).collect(),
-        }
+fn code_use(view: &AccessCodeView) -> CodeUse {
+    CodeUse {
+        state: code_state(view),
+        has_place: view.ticket.is_some(),
+        position: view.ticket.as_ref().and_then(|ticket| ticket.place),
+        has_hold: view.has_hold,
+        is_on_waitlist: view.is_on_waitlist,
+        orders: view.orders.iter().map(|&id| OrderLink { id: id.to_string(), number: order_number(id) }).collect(),
     }
 }
 
@@ -79,7 +42,7 @@ pub(crate) async fn show_page(Id(id): Id<ShowtimeId>, caller: Caller, visit: Vis
     if let Some(code) = query.text("code").map(str::trim).filter(|code| !code.is_empty()) {
         forms.values.insert("code".to_owned(), code.to_owned());
         found = Some(match with_retry(|| visit.app.access_codes.get_access_code(caller, id, code)).await {
-            Ok(found) => CodeUse::from(&*found.view),
+            Ok(found) => code_use(&found.view),
             Err(problem) if is_unknown(&problem) => {
                 let is_shared = with_retry(|| visit.app.access_codes.is_shared_code(caller, id, code)).await?;
                 CodeUse { state: if is_shared { "shared" } else { "unknown" }, ..CodeUse::default() }
@@ -157,11 +120,10 @@ async fn render(
         let limit = code.orders_max.map(|max| max.to_string());
         forms.values.entry("maxOrders".to_owned()).or_insert(limit.unwrap_or_default());
     }
-    visit.add_schedule_change(&showtime, Some(&event));
     visit.path = path_of(id);
     let status = if forms.wrong.is_empty() { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY };
     let view = AccessCodesPage {
-        show: show(&showtime, Some(&event)),
+        show: show_with_changes(&showtime, Some(&event)),
         path: path_of(id),
         forms,
         needs_code: gate.admits == SaleAudience::Invited,
@@ -169,5 +131,5 @@ async fn render(
         shared_orders: shared.orders,
     };
     let settings = FrameSettings { heading: Some(event.seller.clone()), ..FrameSettings::default() };
-    visit.render(status, &Page::from_view(&view), settings).await
+    visit.render(status, view, settings).await
 }

@@ -65,11 +65,10 @@ pub(crate) async fn handle_action(mut visit: Visit, headers: HeaderMap, form: Fo
             visit.render_step("leaving", form_with_values(&[("url", &url)])).await
         }
         Ok(ActionOutcome::ConfirmClosure(unpaid)) => {
-            for (order, code) in unpaid {
-                let path = code.map_or_else(|| order_path(order), |code| short_link(&code));
-                visit.details.ticket.paths.insert(order_number(order), path);
-            }
-            visit.render_step("close-unpaid", Forms::default()).await
+            let orders = unpaid.into_iter().map(|(order, code)| {
+                (order_number(order), code.map_or_else(|| order_path(order), |code| short_link(&code)))
+            });
+            visit.render_identity_page(Topic::CloseUnpaid { orders: orders.collect() }, Forms::default()).await
         }
         Ok(ActionOutcome::Closed { is_emailed }) => {
             super::sign_in::clear_browser_data(&mut visit)?;

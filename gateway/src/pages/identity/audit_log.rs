@@ -64,7 +64,17 @@ pub(crate) fn row(audit_entry: AuditEntry, zone: Option<&str>) -> AuditEntryRow 
     let AuditEntry { at, action, subjects, detail, is_done, .. } = audit_entry;
     let exact = subjects.iter().filter_map(|it| Note::parse(it)).rfind(|note| note.field == audit_notes::ACTION);
     let action = exact.map_or(action, |note| note.after.to_owned());
-    AuditEntryRow { at: moment(at, zone), actor, name, action, detail, subjects: Vec::new(), more: 0, is_done }
+    AuditEntryRow {
+        at: moment(at, zone),
+        actor,
+        name,
+        action,
+        detail,
+        subjects: Vec::new(),
+        more: 0,
+        is_done,
+        changes: Vec::new(),
+    }
 }
 
 /// The amounts and changed values of an entry, formatted for the reader.
@@ -154,7 +164,7 @@ async fn search(
 }
 
 /// `GET /organiser/log`, or with `format` all matching entries as a file.
-pub(crate) async fn show(caller: Caller, mut visit: Visit, query: Query) -> PageResult {
+pub(crate) async fn show(caller: Caller, visit: Visit, query: Query) -> PageResult {
     let app = visit.app.clone();
     let organisation = caller.organiser()?.organisation()?;
     let format = parse_format(&query)?;
@@ -194,7 +204,7 @@ pub(crate) async fn show(caller: Caller, mut visit: Visit, query: Query) -> Page
         }
         let changes = changes(&audit_entry, words, &zone);
         let more = ids.len().saturating_sub(subjects_max) as u64;
-        rows.push((AuditEntryRow { subjects, more, ..row(audit_entry, Some(&zone)) }, changes));
+        rows.push(AuditEntryRow { subjects, more, changes, ..row(audit_entry, Some(&zone)) });
     }
     if let Some(format) = format {
         return export_response(&app, move || table(rows, &zone, language), format, "audit-log").await;
@@ -206,26 +216,21 @@ pub(crate) async fn show(caller: Caller, mut visit: Visit, query: Query) -> Page
     let encoded = form_urlencoded::Serializer::new(String::new()).extend_pairs(&fields).finish();
     let url = if encoded.is_empty() { "/organiser/log?".to_owned() } else { format!("/organiser/log?{encoded}&") };
     let older = next.map(|before| format!("{url}before={before}"));
-    let (deeds, changes) = rows.into_iter().unzip();
-    let details = &mut visit.details.organiser.audit_log;
-    details.changes = changes;
-    details.time_zone = zone;
-    details.url = url;
-    visit.render_identity_page(Topic::Log { deeds, older }, forms).await
+    visit.render_identity_page(Topic::Log { deeds: rows, older, time_zone: zone, url }, forms).await
 }
 
 /// Builds the export. Programs should read the action's identifier, because its description may be reworded.
-fn table(entries: Vec<(AuditEntryRow, Vec<AuditChange>)>, zone: &str, language: Language) -> Table {
+fn table(entries: Vec<AuditEntryRow>, zone: &str, language: Language) -> Table {
     let words = Words::of(language);
     let time_zone = time_zones::named(Some(zone));
-    let rows = entries.into_iter().map(|(row, changes)| {
+    let rows = entries.into_iter().map(|row| {
         let at = Timestamp(u64::try_from(row.at.millis).unwrap_or_default());
         let at = time_zones::local(at, &time_zone).unwrap_or_default();
         let what = row.detail.first().map_or("", String::as_str);
         let role = row.detail.get(1).map(|role| words.word(&format!("role-{role}"))).unwrap_or_default();
         let suffix = if row.action == "retention" && what == "0" { "-off" } else { "" };
         let description = words.say(&format!("audit-{}{suffix}", row.action), &[("what", what), ("role", &role)]);
-        let changes = changes.into_iter().map(|AuditChange { field, label, before, after, .. }| {
+        let changes = row.changes.into_iter().map(|AuditChange { field, label, before, after, .. }| {
             let name = if label.is_empty() { words.word(&format!("audit-field-{field}")) } else { label };
             if before.is_empty() { format!("{name}: {after}") } else { format!("{name}: {before} → {after}") }
         });

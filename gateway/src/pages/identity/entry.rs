@@ -9,13 +9,15 @@ use super::shared::{
 use crate::http::extract::{AccessCodesThrottled, Id, Query};
 use crate::http::problem::Problem;
 use crate::pages::buyer::queue_forms;
+use crate::pages::shared::about::show_with_changes;
 use crate::pages::shared::entry_requirements::{entry_path_of, parse_admits, requirements_view};
 use crate::pages::shared::form::Form;
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::sale_terms::sale_terms;
 use crate::pages::shared::showtime_context::{load_event, path_of};
 use crate::pages::shared::tour::tour_view;
-use crate::pages::shared::view_models::{moment, show};
+use crate::pages::shared::view_models::list_error_view;
+use crate::pages::shared::view_models::moment;
 use crate::pages::shared::visit::Visit;
 use crate::services::{CodeListError, GateProofs, NewCodes, parse_code_list};
 use crate::tokens::{AuthSource, Caller};
@@ -27,14 +29,28 @@ use vestibule_api::Code;
 use vestibule_engine::{Gate, OrganisationId, QueueState, SaleAudience, ShowtimeId};
 use vestibule_web::views::{Forms, Topic};
 
+/// The access codes that the last form has added.
+#[derive(Default)]
+struct NewCodeReport {
+    made: Vec<String>,
+    imported_count: Option<u32>,
+}
+
 /// `GET /organiser/showtimes/{id}/entry`
-pub(crate) async fn show_gate(Id(id): Id<ShowtimeId>, caller: Caller, mut visit: Visit, query: Query) -> PageResult {
+pub(crate) async fn show_gate(Id(id): Id<ShowtimeId>, caller: Caller, visit: Visit, query: Query) -> PageResult {
     let queue = with_retry(|| visit.app.queue.queue_of(id)).await?;
     if queue != id {
         return visit.redirect_to(&format!("/organiser{}", entry_path_of(queue)));
     }
-    visit.details.form.imported_count = query.text("imported").and_then(|count| count.parse().ok());
-    render_gate(id, caller, visit, form_with_confirmation(&query), Vec::new()).await
+    let imported_count = query.text("imported").and_then(|count| count.parse().ok());
+    render_gate(
+        id,
+        caller,
+        visit,
+        form_with_confirmation(&query),
+        NewCodeReport { imported_count, ..NewCodeReport::default() },
+    )
+    .await
 }
 
 /// `POST /organiser/showtimes/{id}/entry`
@@ -79,14 +95,16 @@ pub(crate) async fn change_gate(Id(id): Id<ShowtimeId>, caller: Caller, visit: V
             visit.redirect_to(&format!("/organiser{}?imported={}", entry_path_of(id), own.len()))
         }
         Ok(made) if made.is_empty() => visit.redirect_to(&format!("/organiser{}?done=saved", entry_path_of(id))),
-        Ok(made) => render_gate(id, caller, visit, Forms::default(), made).await,
+        Ok(made) => {
+            render_gate(id, caller, visit, Forms::default(), NewCodeReport { made, imported_count: None }).await
+        }
         Err(problem) => {
             render_gate(
                 id,
                 caller,
                 visit,
                 form_with_error(&form, &["count", "codes"], to_field_error(problem)?),
-                Vec::new(),
+                NewCodeReport::default(),
             )
             .await
         }
@@ -94,7 +112,7 @@ pub(crate) async fn change_gate(Id(id): Id<ShowtimeId>, caller: Caller, visit: V
 }
 
 /// Reads the pasted or uploaded codes, and asks whether to import them.
-async fn preview_codes(id: ShowtimeId, caller: Caller, mut visit: Visit, form: &Form, file: Bytes) -> PageResult {
+async fn preview_codes(id: ShowtimeId, caller: Caller, visit: Visit, form: &Form, file: Bytes) -> PageResult {
     let pasted = form.untrimmed("codes");
     let field = if file.is_empty() { "codes" } else { "file" };
     let rejected = |why| {
@@ -103,23 +121,20 @@ async fn preview_codes(id: ShowtimeId, caller: Caller, mut visit: Visit, form: &
         forms
     };
     if !file.is_empty() && !pasted.trim().is_empty() {
-        return render_gate(id, caller, visit, rejected("codes-twice"), Vec::new()).await;
+        return render_gate(id, caller, visit, rejected("codes-twice"), NewCodeReport::default()).await;
     }
     let input = if file.is_empty() { Bytes::from(pasted.to_owned()) } else { file };
     let forms = match visit.app.ctx.file_pool.run(move || parse_code_list(&input)).await? {
         Ok(list) => return confirm_codes::render(id, caller, visit, &list, form.has("all")).await,
         Err(CodeListError::Empty) => rejected("codes"),
-        Err(CodeListError::Line(error)) => {
-            visit.show_list_error(&error);
-            rejected("codes")
-        }
+        Err(CodeListError::Line(error)) => Forms { list_error: Some(list_error_view(error)), ..rejected("codes") },
         Err(CodeListError::Unreadable(reason)) => {
             let mut forms = rejected("codes-unreadable");
             forms.values.insert("reason".to_owned(), reason);
             forms
         }
     };
-    render_gate(id, caller, visit, forms, Vec::new()).await
+    render_gate(id, caller, visit, forms, NewCodeReport::default()).await
 }
 
 async fn render_gate(
@@ -127,7 +142,7 @@ async fn render_gate(
     caller: Caller,
     mut visit: Visit,
     mut forms: Forms,
-    made: Vec<String>,
+    NewCodeReport { made, imported_count }: NewCodeReport,
 ) -> PageResult {
     let app = visit.app.clone();
     let (showtime, cached_event) = with_retry(|| app.access_codes.reload_own_sale(caller, id)).await?;
@@ -139,13 +154,22 @@ async fn render_gate(
     forms
         .values
         .extend(form_with_values(&[("admits", &admits), ("work", if view.gate.needs_work { "1" } else { "" })]).values);
-    visit.add_schedule_change(&showtime, Some(&cached_event));
     visit.path = format!("/organiser{}", entry_path_of(id));
-    visit.details.site_url = app.ctx.site().url("");
-    let show = show(&showtime, Some(&cached_event));
+    let show = show_with_changes(&showtime, Some(&cached_event));
     let providers = providers(&app);
     visit
-        .render_identity_page(Topic::Gate { show, providers, codes: view.codes, used: view.codes_used, made }, forms)
+        .render_identity_page(
+            Topic::Gate {
+                show,
+                providers,
+                codes: view.codes,
+                used: view.codes_used,
+                made,
+                imported_count,
+                site_url: app.ctx.site().url(""),
+            },
+            forms,
+        )
         .await
 }
 
@@ -247,7 +271,6 @@ async fn render_entry(id: ShowtimeId, mut visit: Visit, mut forms: Forms) -> Pag
     }
     let cached_event = load_event(&app, &showtime).await;
     let lacks = missing_requirement(&visit, &gate, showtime.info.organisation).await?;
-    visit.add_showtime_info(&showtime, cached_event.as_deref());
     if let SaleAudience::Provider(name) = &gate.admits {
         forms.values.insert("url".to_owned(), with_next_param(&format!("/account/with/{name}"), &here));
     }
@@ -257,14 +280,22 @@ async fn render_entry(id: ShowtimeId, mut visit: Visit, mut forms: Forms) -> Pag
         false => None,
     };
     let status = if forms.wrong.is_empty() { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY };
-    let show = show(&showtime, cached_event.as_deref());
+    let show = visit.add_showtime(&showtime, cached_event.as_deref());
+    let mut terms = None;
     // Without the status, the form still works, but does not follow the sale.
     if let Ok(status) = showtime.status().await {
-        let terms = sale_terms(&status, Some(app.ctx.clock.now()), |at| moment(at, show.starts_at.zone.as_deref()));
-        visit.details.queue.follows_entry = true;
-        visit.details.queue.terms = Some(terms);
-        visit.details.tour = tour_view(&status);
+        terms = Some(Box::new(sale_terms(&status, Some(app.ctx.clock.now()), |at| {
+            moment(at, show.starts_at.zone.as_deref())
+        })));
+        visit.frame.tour = tour_view(&status);
     }
-    let topic = Topic::Entry { show, asks: requirements_view(&app, &gate), lacks, challenge };
+    let topic = Topic::Entry {
+        show,
+        asks: requirements_view(&app, &gate),
+        lacks,
+        challenge,
+        follows_entry: terms.is_some(),
+        terms,
+    };
     visit.render_identity_page_with(status, topic, forms, Some(&here)).await
 }

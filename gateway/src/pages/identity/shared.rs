@@ -11,8 +11,8 @@ use futures::future::BoxFuture;
 use http::{HeaderMap, StatusCode};
 use vestibule_api::Code;
 use vestibule_engine::{AuthLevel, GroupId};
+use vestibule_web::Language;
 use vestibule_web::views::{Forms, IdentityPage, Topic};
-use vestibule_web::{Language, Page};
 
 pub(super) const ACCOUNT: &str = "/account";
 pub(super) const SIGN_IN: &str = "/account/sign-in";
@@ -74,10 +74,10 @@ pub(super) fn form_with_error(form: &Form, kept: &[&str], (field, why): (&str, &
 
 /// Maps a problem to a field name and an error key. Returns the problem itself if no form can display it.
 pub(super) fn to_field_error(problem: Problem) -> Result<(&'static str, &'static str), Problem> {
-    let member = |name| problem.member(name).and_then(|value| value.as_str()).unwrap_or_default();
-    Ok(match (problem.code(), member("field")) {
+    let reason = problem.member("reason").and_then(|value| value.as_str()).unwrap_or_default();
+    Ok(match (problem.code(), problem.field().unwrap_or_default()) {
         (Code::WeakPassword, _) => {
-            ("password", ["short", "long"].into_iter().find(|why| *why == member("reason")).unwrap_or("common"))
+            ("password", ["short", "long"].into_iter().find(|why| *why == reason).unwrap_or("common"))
         }
         (Code::TooManyTries, _) => ("page", "often"),
         (Code::AddressTaken, _) => ("page", "in-use"),
@@ -223,10 +223,10 @@ impl Visit {
                     | Topic::Organisations { .. }
             ) {
                 // Relays serve all groups, so checking any one group is enough.
-                self.details.channels = self.app.notifications.cached_relay_capabilities(GroupId(1)).await;
+                self.frame.channels = self.app.notifications.cached_relay_capabilities(GroupId(1)).await;
             }
             let onward = next.map(|next| with_next_param("", next)).unwrap_or_default();
-            self.render(status, &Page::Identity(IdentityPage { topic, forms, onward }), settings).await
+            self.render(status, IdentityPage { topic, forms, onward }, settings).await
         })
     }
 

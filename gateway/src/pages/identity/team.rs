@@ -25,6 +25,9 @@ use vestibule_web::views::{AddressRecord, Forms, KeyRow, Listed, Topic};
 const TEAM: &str = "/organiser/team";
 const KEYS: &str = "/organiser/keys";
 const PRIVACY: &str = "/organiser/privacy";
+/// The privacy page while no erasure awaits confirmation.
+const NO_ERASURE: Topic =
+    Topic::Privacy { asks: false, order_numbers: None, records: Vec::new(), related_addresses: Vec::new() };
 /// Default lifetime of an API key, in milliseconds. The key expires at the end of its last day, which makes up a year.
 const DEFAULT_KEY_TTL_MS: u64 = 364 * 24 * 60 * 60 * 1_000;
 
@@ -85,17 +88,17 @@ pub(crate) async fn change_team(caller: Caller, visit: Visit, form: Form) -> Pag
 
 async fn render_team(caller: Caller, mut visit: Visit, forms: Forms) -> PageResult {
     let team = *with_retry(|| visit.app.organisations.get_team(caller)).await?;
-    let mut member_keys = BTreeMap::<String, Vec<String>>::new();
+    let mut member_keys = BTreeMap::<_, Vec<String>>::new();
     for (id, owner) in with_retry(|| visit.app.organisations.key_owners(caller)).await? {
         if let (KeyOwner::Member(user), Some(key)) = (owner, team.keys.get(&id)) {
-            member_keys.entry(user.to_string()).or_default().push(key.name.clone());
+            member_keys.entry(user).or_default().push(key.name.clone());
         }
     }
-    visit.details.member_keys = member_keys.into_iter().collect();
     let members = team.members.into_iter().map(|(user, member)| {
         let role = member.rank.as_str();
         let is_marked = user == caller.user;
-        Listed { id: user.to_string(), name: member.name, email: member.email, role, at: None, is_marked }
+        let key_names = member_keys.remove(&user).unwrap_or_default();
+        Listed { id: user.to_string(), name: member.name, email: member.email, role, at: None, is_marked, key_names }
     });
     let invitations = team.invitations.into_iter().map(|(id, it)| {
         let role = it.rank.as_str();
@@ -192,18 +195,18 @@ async fn render_keys(
     keys.sort_by_cached_key(|key| key.name.to_lowercase());
     let suspended = with_retry(|| visit.app.organisations.list_restored_keys(caller)).await?;
     let suspended = suspended.iter().map(ToString::to_string);
-    visit.details.suspended_keys = suspended.filter(|id| keys.iter().any(|key| key.id == *id)).collect();
+    let suspended_keys = suspended.filter(|id| keys.iter().any(|key| key.id == *id)).collect();
     let offered = Scope::all().filter(|scope| *scope != Scope::Team).map(Scope::as_str);
     let scopes = offered.map(|name| (name, ticked.iter().any(|it| it == name))).collect();
     let end = time_zones::day(Timestamp(visit.app.ctx.clock.now().0 + DEFAULT_KEY_TTL_MS), &TimeZone::UTC);
     forms.values.entry("expiresAt".to_owned()).or_insert_with(|| end.to_string());
     KEYS.clone_into(&mut visit.path);
-    visit.render_identity_page(Topic::Keys { keys, scopes, made }, forms).await
+    visit.render_identity_page(Topic::Keys { keys, scopes, made, suspended_keys }, forms).await
 }
 
 /// `GET /organiser/privacy`
 pub(crate) async fn show_privacy(caller: Caller, visit: Visit, query: Query) -> PageResult {
-    render_privacy(caller, visit, form_with_confirmation(&query), false).await
+    render_privacy(caller, visit, form_with_confirmation(&query), NO_ERASURE).await
 }
 
 /// `POST /organiser/privacy`
@@ -213,13 +216,14 @@ pub(crate) async fn set_retention(caller: Caller, visit: Visit, form: Form) -> P
     match with_retry(|| visit.app.organisations.change_team(caller, TeamChange::SetRetention(months))).await {
         Ok(()) => visit.redirect_to(&format!("{PRIVACY}?done=saved")),
         Err(problem) => {
-            render_privacy(caller, visit, form_with_error(&form, &["months"], to_field_error(problem)?), false).await
+            render_privacy(caller, visit, form_with_error(&form, &["months"], to_field_error(problem)?), NO_ERASURE)
+                .await
         }
     }
 }
 
 /// `POST /organiser/privacy/erase`: erases a person's data after confirmation.
-pub(crate) async fn erase(caller: Caller, mut visit: Visit, form: Form) -> PageResult {
+pub(crate) async fn erase(caller: Caller, visit: Visit, form: Form) -> PageResult {
     match validation::parse_stored_email(form.text("email")).map_err(Problem::from) {
         Ok(email) if form.has("sure") => {
             let erased = with_retry(|| visit.app.accounts.erase_person(caller, &email)).await?;
@@ -234,17 +238,18 @@ pub(crate) async fn erase(caller: Caller, mut visit: Visit, form: Form) -> PageR
         }
         Ok(email) => {
             // The erasure is offered even if its orders cannot be listed.
-            if let Ok(orders) = visit.app.back_office.list_orders_of(caller, &email).await {
-                let numbers = orders.iter().map(|it| order_number(it.order.order)).collect();
-                visit.details.organiser.erasure.order_numbers = Some(numbers);
-            }
-            visit.details.waitlist.records = address_records(&visit.app, caller, &email).await;
-            visit.details.waitlist.related_addresses =
-                visit.app.accounts.find_related_addresses(caller, &email).await.unwrap_or_default();
-            render_privacy(caller, visit, form_with_values(&[("email", &email)]), true).await
+            let orders = visit.app.back_office.list_orders_of(caller, &email).await.ok();
+            let question = Topic::Privacy {
+                asks: true,
+                order_numbers: orders.map(|orders| orders.iter().map(|it| order_number(it.order.order)).collect()),
+                records: address_records(&visit.app, caller, &email).await,
+                related_addresses: visit.app.accounts.find_related_addresses(caller, &email).await.unwrap_or_default(),
+            };
+            render_privacy(caller, visit, form_with_values(&[("email", &email)]), question).await
         }
         Err(problem) => {
-            render_privacy(caller, visit, form_with_error(&form, &["email"], to_field_error(problem)?), false).await
+            render_privacy(caller, visit, form_with_error(&form, &["email"], to_field_error(problem)?), NO_ERASURE)
+                .await
         }
     }
 }
@@ -267,12 +272,12 @@ async fn address_records(app: &AppState, caller: Caller, email: &str) -> Vec<Add
     records
 }
 
-async fn render_privacy(caller: Caller, mut visit: Visit, mut forms: Forms, asks: bool) -> PageResult {
+async fn render_privacy(caller: Caller, mut visit: Visit, mut forms: Forms, topic: Topic) -> PageResult {
     let months = with_retry(|| visit.app.organisations.get_team(caller)).await?.retention_months;
     forms
         .values
         .entry("months".to_owned())
         .or_insert_with(|| months.map(|months| months.to_string()).unwrap_or_default());
     PRIVACY.clone_into(&mut visit.path);
-    visit.render_identity_page(Topic::Privacy { asks }, forms).await
+    visit.render_identity_page(topic, forms).await
 }

@@ -11,12 +11,12 @@ use crate::services::ClusterOverview;
 use axum::response::Response;
 use http::StatusCode;
 use serde_json::Value;
+use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 use vestibule_api::bodies::cluster::{ClusterBody, GroupBody, NodeBody, ReportBody};
 use vestibule_cluster::admin::{HealthIssue as Fault, Overview};
 use vestibule_cluster::tls::CertificateStatus;
 use vestibule_engine::GroupId;
-use vestibule_web::Page;
 use vestibule_web::views::{
     Cluster, ClusterGroup, ClusterIssue, ClusterNode, ClusterRefusal, DiskRoom, GroupPart, NodeAction, NodeChange,
     NodeState, NodeStatsView,
@@ -55,20 +55,13 @@ async fn render_page(
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let seen = app.operations.get_cluster_overview().await?;
-    let cluster = change(cluster(&seen, app.operations.may_change_cluster()));
+    let running = app.operations.node_control.get().map(|control| control.running()).unwrap_or_default();
+    let cluster = change(cluster(&seen, app.operations.may_change_cluster(), &running));
     visit.path = PATH.to_owned();
-    let overview = &seen.overview;
-    let details = &mut visit.details.cluster;
-    details.zones = overview.answers().filter(|it| !it.zone.is_empty()).map(|it| (it.node, it.zone.clone())).collect();
-    details.running = app.operations.node_control.get().map(|control| control.running()).unwrap_or_default();
-    details.advice = overview.advice().iter().map(ToString::to_string).collect();
-    let moves = overview.moves().into_iter().take(MOVES_MAX);
-    details.moves =
-        moves.map(|it| (moment(vestibule_engine::Timestamp(it.at), None), it.what.clone(), it.why.clone())).collect();
     // Do not auto-refresh while a confirmation prompt or an error is shown.
     let is_plain = cluster.to_remove.is_none() && cluster.refused.is_none();
     let settings = FrameSettings { refresh_secs: is_plain.then_some(REFRESH_SECS), ..FrameSettings::default() };
-    visit.render(status, &Page::Cluster(cluster), settings).await
+    visit.render(status, cluster, settings).await
 }
 
 /// `POST /cluster`
@@ -114,7 +107,7 @@ async fn render_error(visit: Visit, given: Option<(NodeAction, u64)>, problem: P
     render_page(visit, |cluster| Cluster { refused: Some(refused), ..cluster }, problem.status()).await
 }
 
-fn cluster(seen: &ClusterOverview, may_change: bool) -> Cluster {
+fn cluster(seen: &ClusterOverview, may_change: bool, running: &BTreeMap<u64, bool>) -> Cluster {
     let overview = &seen.overview;
     let body = cluster_body(seen, may_change);
     let reports = || body.nodes.iter().filter_map(|node| node.report.as_ref());
@@ -123,13 +116,14 @@ fn cluster(seen: &ClusterOverview, may_change: bool) -> Cluster {
         Fault::Changing(group) | Fault::Misplaced { group, .. } | Fault::Lacking { group, .. } => Some(group),
         _ => None,
     };
+    let moves = overview.moves().into_iter().take(MOVES_MAX);
     let moving: BTreeSet<GroupId> = overview.differences().into_iter().filter_map(is_moving).collect();
     Cluster {
         at: moment(seen.at, None),
         troubles: list_problems(overview, &body),
         moving: moving.len() as u64,
         spare: body.groups.iter().map(|group| failure_tolerance_or_zero(overview, group)).min().unwrap_or_default(),
-        nodes: body.nodes.iter().map(|found| node(found, &body.groups)).collect(),
+        nodes: body.nodes.iter().map(|found| node(found, &body.groups, overview, running)).collect(),
         groups: body.groups.iter().map(|found| group(found, &body.nodes, overview)).collect(),
         lag: body.groups.iter().filter_map(|group| Some(group.led.as_ref()?.lag)).max().unwrap_or_default(),
         clocks_apart: clocks().max().unwrap_or_default().abs_diff(clocks().min().unwrap_or_default()),
@@ -138,6 +132,10 @@ fn cluster(seen: &ClusterOverview, may_change: bool) -> Cluster {
         to_remove: None,
         done: None,
         refused: None,
+        advice: overview.advice().iter().map(ToString::to_string).collect(),
+        moves: moves
+            .map(|it| (moment(vestibule_engine::Timestamp(it.at), None), it.what.clone(), it.why.clone()))
+            .collect(),
     }
 }
 
@@ -237,7 +235,7 @@ fn disk_usage(report: &ReportBody) -> Option<DiskRoom> {
     Some(DiskRoom { percent: percent(used, size), free: free / 1_000_000_000 })
 }
 
-fn node(node: &NodeBody, groups: &[GroupBody]) -> ClusterNode {
+fn node(node: &NodeBody, groups: &[GroupBody], overview: &Overview, running: &BTreeMap<u64, bool>) -> ClusterNode {
     // Without a leader, it is not known whether the group could do without the node.
     let needs = |group: &&GroupBody| group.led.as_ref().is_none_or(|led| led.voters.contains(&node.id));
     let left = groups.iter().filter(needs).count() as u64;
@@ -264,6 +262,8 @@ fn node(node: &NodeBody, groups: &[GroupBody]) -> ClusterNode {
         order: (!is_leaving).then_some(if is_draining { NodeAction::Activate } else { NodeAction::Drain }),
         may_go: !is_leaving && matches!(state, NodeState::Silent | NodeState::Drained),
         figures,
+        zone: overview.answers().find(|it| it.node == node.id && !it.zone.is_empty()).map(|it| it.zone.clone()),
+        is_running: running.get(&node.id).copied(),
     }
 }
 

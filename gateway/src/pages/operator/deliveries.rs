@@ -11,8 +11,7 @@ use axum::response::Response;
 use http::StatusCode;
 use vestibule_api::bodies::webhooks::{LaneBody, SinkBody};
 use vestibule_engine::DeadLetterAction;
-use vestibule_web::Page;
-use vestibule_web::views::{LaneRow, NotificationsPage, SinkRow};
+use vestibule_web::views::{DeliveriesPage, LaneRow, SinkRow};
 
 const PATH: &str = "/cluster/deliveries";
 
@@ -40,8 +39,8 @@ pub(crate) async fn show_page(visit: Visit, query: Query) -> Result<Response, Pr
         ["retried", "dropped", "removed"].into_iter().find_map(|what| Some((what, query.parsed(what).ok()??)));
     let sinks = body.sinks.into_iter().map(sink).collect();
     let lanes = body.lanes.into_iter().map(lane).collect();
-    let page = NotificationsPage::Deliveries { sinks, lanes, silent: body.silent_groups.len() as u64, done: written };
-    visit.render(StatusCode::OK, &Page::Notifications(page), FrameSettings::default()).await
+    let page = DeliveriesPage { sinks, lanes, silent: body.silent_groups.len() as u64, done: written };
+    visit.render(StatusCode::OK, page, FrameSettings::default()).await
 }
 
 /// `POST /cluster/deliveries`

@@ -1,6 +1,5 @@
 //! The form for an event's public details. Field names and validation match the API.
 
-use super::change::field_of;
 use super::fields::image_error_reason;
 use super::form_state::{RejectedForm, form_state};
 use super::profile_form::read_profile;
@@ -9,6 +8,7 @@ use crate::common::error::ServiceError;
 use crate::common::running_time::{LENGTH_FIELD, RunningTime};
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
+use crate::pages::shared::about::picture;
 use crate::pages::shared::form::Form;
 use crate::pages::shared::form_reader::FormReader;
 use crate::pages::shared::local_time::VenueTimeZone;
@@ -23,7 +23,6 @@ use bytes::Bytes;
 use http::StatusCode;
 use std::collections::BTreeMap;
 use vestibule_engine::{EventId, Profile, ProfileOf, ShowtimeId};
-use vestibule_web::Page;
 use vestibule_web::views::DescribeShow;
 
 /// `GET /organiser/showtimes/{id}/about`
@@ -135,12 +134,12 @@ async fn redirect_or_render(
         Ok(()) if sent.errors.is_empty() => {
             return visit.redirect(&format!("/organiser/showtimes/{id}/about?done=show#show"), None, None);
         }
-        Err(problem) if field_of(&problem) == LENGTH_FIELD => {
+        Err(problem) if problem.field() == Some(LENGTH_FIELD) => {
             sent.errors.insert("ends".to_owned(), "ends-early");
             None
         }
-        Err(problem) if sent.form.has(field_of(&problem)) => {
-            sent.errors.insert(field_of(&problem).to_owned(), "text");
+        Err(problem) if sent.form.has(problem.field().unwrap_or_default()) => {
+            sent.errors.insert(problem.field().unwrap_or_default().to_owned(), "text");
             None
         }
         saved => saved.err(),
@@ -159,7 +158,6 @@ async fn render_page(
     let app = visit.app.clone();
     let (showtime, cached_event) = with_retry(|| app.sales.reload_own_showtime(caller, id)).await?;
     visit.path = format!("/organiser/showtimes/{id}/about");
-    visit.add_picture(&cached_event);
     let event = ProfileOf::Event(showtime.info.event);
     let details = &cached_event.event.details;
     let zone = VenueTimeZone::of(cached_event.zone(showtime.info.venue));
@@ -186,8 +184,9 @@ async fn render_page(
         show: show(&showtime, Some(&cached_event)),
         forms: form_state(saved, refused, written),
         zones: Vec::new(),
+        picture: picture(&app, &cached_event),
     };
     let heading = Some(cached_event.seller.clone());
     let notice = problem.as_ref().and_then(error_notice);
-    visit.render(status, &Page::EventDetails(view), FrameSettings { heading, refresh_secs: None, notice }).await
+    visit.render(status, view, FrameSettings { heading, refresh_secs: None, notice }).await
 }

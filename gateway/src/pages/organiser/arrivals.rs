@@ -2,10 +2,11 @@
 
 use crate::http::extract::Id;
 use crate::http::problem::Problem;
+use crate::pages::shared::about::show_with_changes;
 use crate::pages::shared::form::Form;
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::showtime_context::load_event;
-use crate::pages::shared::view_models::{moment, order_number, show};
+use crate::pages::shared::view_models::{moment, order_number};
 use crate::pages::shared::visit::{FrameSettings, Visit};
 use crate::services::{OfflineConflict, Scanner};
 use crate::tokens::Caller;
@@ -15,7 +16,6 @@ use vestibule_api::Code;
 use vestibule_api::bodies::check_in::ScanVerdictName;
 use vestibule_api::rights::Scope;
 use vestibule_engine::{DoorCounts, ShowtimeId};
-use vestibule_web::Page;
 use vestibule_web::views::{ArrivalsPage, ConflictRow, DoorRow, Forms, ScannerRow};
 
 fn page_path(id: ShowtimeId) -> String {
@@ -58,7 +58,7 @@ pub(crate) async fn change_scanners(
 async fn render_page(
     id: ShowtimeId,
     caller: Caller,
-    mut visit: Visit,
+    visit: Visit,
     forms: Forms,
     pairing: Option<(String, String)>,
 ) -> Result<Response, Problem> {
@@ -70,8 +70,7 @@ async fn render_page(
         false => Vec::new(),
     };
     let event = load_event(&app, &showtime).await;
-    visit.add_schedule_change(&showtime, event.as_deref());
-    let show = show(&showtime, event.as_deref());
+    let show = show_with_changes(&showtime, event.as_deref());
     let zone = show.starts_at.zone.clone();
     let zone = zone.as_deref();
     let door = |(door, counts): (String, DoorCounts)| DoorRow {
@@ -87,7 +86,7 @@ async fn render_page(
         expires_at: moment(expires_at, zone),
     };
     let status = if forms.wrong.is_empty() { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY };
-    let page = Page::CheckIn(ArrivalsPage {
+    let page = ArrivalsPage {
         show,
         sold: report.sold,
         arrived: report.arrived,
@@ -97,10 +96,10 @@ async fn render_page(
         scanners: scanners.into_iter().map(scanner).collect(),
         pairing,
         forms,
-    });
+    };
     let heading = app.ctx.organisation_name(showtime.info.organisation).await;
     let settings = FrameSettings { heading, ..FrameSettings::default() };
-    visit.render(status, &page, settings).await
+    visit.render(status, page, settings).await
 }
 
 fn conflict_row(OfflineConflict { scan, decision, .. }: OfflineConflict, zone: Option<&str>) -> ConflictRow {

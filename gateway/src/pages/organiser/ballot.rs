@@ -8,13 +8,14 @@ use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::visit::Visit;
 use crate::tokens::Caller;
 use axum::response::Response;
-use vestibule_api::bodies::tours::BallotBody;
+use vestibule_engine::BallotStatus;
 use vestibule_engine::{ShowtimeId, TourId};
-use vestibule_web::views::SerialisedView;
+use vestibule_web::views::BallotStats;
 
 /// `None` unless the queue of this status is a ballot.
-pub(super) fn figures(status: &Status) -> Option<SerialisedView> {
-    Some(SerialisedView::part(&BallotBody::new(status.ballot()?, status.entries())))
+pub(super) fn figures(status: &Status) -> Option<BallotStats> {
+    let BallotStatus { invited, unsent, undeliverable, purchases, .. } = status.ballot()?;
+    Some(BallotStats { entries: status.entries(), invited, unsent, undeliverable, purchases })
 }
 
 /// `POST /organiser/tours/{tour}/rounds/{showtime}/stop-waiting`

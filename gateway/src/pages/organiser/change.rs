@@ -4,25 +4,26 @@ use super::cancelled::path_of;
 use super::form_state::{RejectedForm, form_state};
 use super::planner::prices::{format_amount, parse_amount};
 use super::run_page::{dearer_types, next_path};
-use super::timetable::timetable_part;
+use super::timetable::timetable_rows;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
+use crate::pages::shared::about::show_with_changes;
 use crate::pages::shared::form::Form;
+use crate::pages::shared::form_reader::RefusedField;
 use crate::pages::shared::form_reader::{FieldErrors, FormReader};
 use crate::pages::shared::local_time::VenueTimeZone;
 use crate::pages::shared::retry::with_retry;
-use crate::pages::shared::view_models::{moment, money, order_number, show};
+use crate::pages::shared::view_models::{moment, money, order_number};
 use crate::pages::shared::visit::{FrameSettings, Visit, error_notice};
 use crate::services::{Edit, RescheduleRequest, WriteResult, resets_check_ins_by_default};
 use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
-use serde_json::Value;
 use std::collections::BTreeMap;
 use vestibule_api::Code;
 use vestibule_engine::{Millis, Money, QueueState, ShowtimeId};
-use vestibule_web::views::{ChangeDetails, ChangeShow, Repayment};
-use vestibule_web::{Page, minor_digits};
+use vestibule_web::minor_digits;
+use vestibule_web::views::{ChangeShow, PendingChange, Repayment};
 
 /// How often the page reloads while refunds are under way.
 const REFRESH_SECS: u32 = 5;
@@ -47,7 +48,7 @@ pub(crate) async fn show_page(
 pub(crate) async fn reschedule(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
-    mut visit: Visit,
+    visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
@@ -66,14 +67,15 @@ pub(crate) async fn reschedule(
         let now = app.ctx.clock.now();
         let may_have_scans = showtime.starts_at() < now + DOORS_OPEN_MAX
             || app.check_in.get_arrivals(caller, id).await.is_ok_and(|it| it.arrived > 0);
-        if may_have_scans {
-            visit.details.organiser.change.resets_check_ins =
-                Some(resets_check_ins_by_default(showtime.starts_at(), starts_at, now));
-        }
         let preview = with_retry(|| app.runs.preview_edit(caller, id, Edit::Start(starts_at))).await?;
-        visit.details.run.timetable = timetable_part(&preview, cached_event.zone(showtime.info.venue));
-        visit.details.organiser.change.new_start = Some(moment(starts_at, cached_event.zone(showtime.info.venue)));
-        return ask_for_confirmation(id, caller, visit, &form).await;
+        let zone = cached_event.zone(showtime.info.venue);
+        let pending = PendingChange {
+            new_start: Some(moment(starts_at, zone)),
+            resets_check_ins: may_have_scans.then(|| resets_check_ins_by_default(showtime.starts_at(), starts_at, now)),
+            timetable: timetable_rows(&preview, zone),
+            ..PendingChange::default()
+        };
+        return ask_for_confirmation(id, caller, visit, &form, pending).await;
     }
     let start = RescheduleRequest {
         starts_at,
@@ -86,11 +88,16 @@ pub(crate) async fn reschedule(
         Err(problem) if problem.code() == Code::VenueTaken => {
             render_field_error(id, caller, visit, &form, "starts", "taken").await
         }
-        Err(problem) if field_of(&problem) == "startsAt" => {
-            render_field_error(id, caller, visit, &form, "starts", "passed").await
-        }
-        Err(problem) if field_of(&problem) == "reason" => {
-            render_field_error(id, caller, visit, &form, "why", "text").await
+        Err(problem) => {
+            render_refusal(
+                id,
+                caller,
+                visit,
+                &form,
+                problem,
+                &[("startsAt", "starts", "passed"), ("reason", "why", "text")],
+            )
+            .await
         }
         moved => redirect_or_render(id, caller, visit, &form, "move", moved).await,
     }
@@ -100,7 +107,7 @@ pub(crate) async fn reschedule(
 pub(crate) async fn reprice(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
-    mut visit: Visit,
+    visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
@@ -124,9 +131,9 @@ pub(crate) async fn reprice(
         .filter_map(|(category, &old)| Some((category.name.clone(), old, *prices.get(&category.name)?)))
         .collect();
     if !form.has("sure") && changes.iter().any(|&(_, old, new)| is_large_change(old, new)) {
-        visit.details.organiser.change.new_prices =
-            changes.into_iter().map(|(name, old, new)| (name, money(old), money(new))).collect();
-        return ask_for_confirmation(id, caller, visit, &form).await;
+        let new_prices = changes.into_iter().map(|(name, old, new)| (name, money(old), money(new))).collect();
+        let pending = PendingChange { new_prices, ..PendingChange::default() };
+        return ask_for_confirmation(id, caller, visit, &form, pending).await;
     }
     let changed = with_retry(|| app.sales.update_prices(caller, id, &form.key, prices.clone(), None)).await;
     if changed.is_ok() && form.has("all") {
@@ -144,18 +151,18 @@ pub(super) fn is_large_change(old: Money, new: Money) -> bool {
     old.amount.abs_diff(new.amount) > old.amount.unsigned_abs() / 4
 }
 
-/// Shows the change in the visit's details with its consequences. With `edit`, returns to the form and its values.
+/// Shows a change with its consequences. With `edit`, returns to the form and its values.
 async fn ask_for_confirmation(
     id: ShowtimeId,
     caller: Caller,
-    mut visit: Visit,
+    visit: Visit,
     form: &Form,
+    pending: PendingChange,
 ) -> Result<Response, Problem> {
-    visit.details.organiser.change.fields = form.to_resend();
-    if form.has("edit") {
-        visit.details.organiser.change = ChangeDetails::default();
-    }
-    render_page(id, caller, visit, None, Some(RejectedForm { form, errors: FieldErrors::new() }), None).await
+    let pending =
+        if form.has("edit") { PendingChange::default() } else { PendingChange { fields: form.to_resend(), ..pending } };
+    render_with_pending(id, caller, visit, None, Some(RejectedForm { form, errors: FieldErrors::new() }), None, pending)
+        .await
 }
 
 /// `POST /organiser/showtimes/{id}/change/cancel`: without `sure`, only asks for confirmation.
@@ -182,16 +189,9 @@ pub(crate) async fn cancel(
         .await;
     }
     match with_retry(|| app.sales.cancel_showtime(caller, id, &form.key, reason)).await {
-        Err(problem) if field_of(&problem) == "reason" => {
-            render_field_error(id, caller, visit, &form, "reason", "text").await
-        }
+        Err(problem) => render_refusal(id, caller, visit, &form, problem, &[("reason", "reason", "text")]).await,
         canceled => redirect_or_render(id, caller, visit, &form, "cancel", canceled).await,
     }
-}
-
-/// The field of the input that a problem is about.
-pub(super) fn field_of(problem: &Problem) -> &str {
-    problem.member("field").and_then(Value::as_str).unwrap_or_default()
 }
 
 async fn render_field_error(
@@ -206,40 +206,65 @@ async fn render_field_error(
         .await
 }
 
-async fn redirect_or_render(
+/// Shows a refusal at its field, or else above the page.
+async fn render_refusal(
     id: ShowtimeId,
     caller: Caller,
     mut visit: Visit,
+    form: &Form,
+    problem: Problem,
+    fields: &[RefusedField<'_>],
+) -> Result<Response, Problem> {
+    let (errors, problem) = match FormReader::new(form).reject_refused(problem, fields) {
+        Ok(errors) => (errors, None),
+        Err(problem) => {
+            super::jobs::add_unfinished_jobs(&mut visit, caller).await;
+            (FieldErrors::new(), Some(problem))
+        }
+    };
+    render_page(id, caller, visit, None, Some(RejectedForm { form, errors }), problem).await
+}
+
+async fn redirect_or_render(
+    id: ShowtimeId,
+    caller: Caller,
+    visit: Visit,
     form: &Form,
     what: &str,
     result: Result<WriteResult<()>, Problem>,
 ) -> Result<Response, Problem> {
     match result {
         Ok(_) => visit.redirect(&format!("{}?done={what}", path_of(id)), None, None),
-        Err(problem) => {
-            super::jobs::add_unfinished_jobs(&mut visit, caller).await;
-            render_page(id, caller, visit, None, Some(RejectedForm { form, errors: FieldErrors::new() }), Some(problem))
-                .await
-        }
+        Err(problem) => render_refusal(id, caller, visit, form, problem, &[]).await,
     }
 }
 
 async fn render_page(
     id: ShowtimeId,
     caller: Caller,
+    visit: Visit,
+    done: Option<&str>,
+    refused: Option<RejectedForm<'_>>,
+    problem: Option<Problem>,
+) -> Result<Response, Problem> {
+    render_with_pending(id, caller, visit, done, refused, problem, PendingChange::default()).await
+}
+
+async fn render_with_pending(
+    id: ShowtimeId,
+    caller: Caller,
     mut visit: Visit,
     done: Option<&str>,
     refused: Option<RejectedForm<'_>>,
     problem: Option<Problem>,
+    pending: PendingChange,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let (showtime, cached_event) = with_retry(|| app.sales.reload_own_showtime(caller, id)).await?;
     let back = with_retry(|| app.sales.get_refund_progress(caller, id)).await?;
     visit.path = path_of(id);
-    visit.details.run.dearer_types =
-        dearer_types(&showtime, &showtime.pricing_options().await.unwrap_or_default().types);
-    visit.add_schedule_change(&showtime, Some(&cached_event));
-    visit.details.channels = app.notifications.cached_relay_capabilities(showtime.group()).await;
+    let dearer_types = dearer_types(&showtime, &showtime.pricing_options().await.unwrap_or_default().types);
+    visit.frame.channels = app.notifications.cached_relay_capabilities(showtime.group()).await;
     let terms = showtime.terms();
     let currency = back.returned.currency.to_string();
     let written =
@@ -254,13 +279,14 @@ async fn render_page(
         (None, Some(refused)) if !refused.errors.is_empty() => StatusCode::UNPROCESSABLE_ENTITY,
         (None, _) => StatusCode::OK,
     };
+    let mut unreachable = Vec::new();
+    let mut payouts = Vec::new();
     if (done == Some(CONFIRM_CANCEL) || terms.cancellation.is_some())
         && let Ok((tasks, currency)) = app.counter.get_cancellation_tasks(caller, id).await
     {
-        let details = &mut visit.details.organiser.change;
-        details.unreachable = tasks.unreachable.iter().map(|&it| (it.to_string(), order_number(it))).collect();
-        let payouts = ["cash", "terminal", "transfer"].into_iter().zip(tasks.payouts).filter(|it| it.1 > 0);
-        details.payouts = payouts.map(|(method, amount)| (method, money(Money { amount, currency }))).collect();
+        unreachable = tasks.unreachable.iter().map(|&it| (it.to_string(), order_number(it))).collect();
+        let due = ["cash", "terminal", "transfer"].into_iter().zip(tasks.payouts).filter(|it| it.1 > 0);
+        payouts = due.map(|(method, amount)| (method, money(Money { amount, currency }))).collect();
     }
     let by_hand = !app.payments.provider_capabilities(showtime.info.organisation).refunds;
     let is_moving = terms.cancellation.is_some() && back.waiting + back.under_way > 0 && !by_hand;
@@ -269,7 +295,7 @@ async fn render_page(
     let ends_at = sale.sale.closes_at.filter(|_| sale.state != QueueState::Closed);
     let view = ChangeShow {
         sale_ends_at: ends_at.map(|at| moment(at, cached_event.zone(showtime.info.venue))),
-        show: show(&showtime, Some(&cached_event)),
+        show: show_with_changes(&showtime, Some(&cached_event)),
         forms: form_state(saved, refused, done),
         categories: showtime.layout.map.categories.iter().map(|category| category.name.clone()).collect(),
         currency,
@@ -283,9 +309,13 @@ async fn render_page(
             failures: failures.collect(),
             by_hand,
         },
+        unreachable,
+        payouts,
+        pending,
+        dearer_types,
     };
     let heading = Some(cached_event.seller.clone());
     let notice = problem.as_ref().and_then(error_notice);
     let settings = FrameSettings { heading, refresh_secs: is_moving.then_some(REFRESH_SECS), notice };
-    visit.render(status, &Page::ChangeShowtime(view), settings).await
+    visit.render(status, view, settings).await
 }

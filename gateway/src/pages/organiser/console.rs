@@ -2,14 +2,16 @@
 //! offers an undo and carries the previous values in its URL.
 
 use super::edit_conflicts::{Field, field_fingerprints, merge_concurrent_changes};
-use super::readiness::readiness_part;
+use super::readiness::readiness_view;
 use super::sales_chart::build_sales_chart;
 use super::stats::sale_stats;
-use super::tour_stats::TourStats;
+use super::tour_stats;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
+use crate::pages::shared::about::section_behind_stage;
 use crate::pages::shared::form::Form;
 use crate::pages::shared::retry::with_retry;
+use crate::pages::shared::sale_schedule::sale_schedule;
 use crate::pages::shared::showtime_context::load_event;
 use crate::pages::shared::view_models::{moment, show};
 use crate::pages::shared::visit::{FrameSettings, Visit, error_notice};
@@ -24,8 +26,7 @@ use vestibule_api::bodies::rooms::RoomInput;
 use vestibule_api::bodies::sale::AdmissionInput;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{Method, QueueState, SalePatch, ShowtimeId, ShowtimeView, Timestamp};
-use vestibule_web::Page;
-use vestibule_web::views::{Console, QueueAction, SavedField, SerialisedView, Undo};
+use vestibule_web::views::{Console, QueueAction, SavedField, Undo};
 
 /// The value of `?did=` after a sale was published.
 pub(super) const PUBLISHED: &str = "publish";
@@ -35,6 +36,8 @@ pub(super) const PUBLISHED: &str = "publish";
 struct Extras<'a> {
     undo: Option<Undo>,
     is_new: bool,
+    is_beacon_rejected: bool,
+    is_picture_lost: bool,
     refused: Option<Problem>,
     /// The text of a refused message to the queue.
     rejected_message: Option<&'a str>,
@@ -83,20 +86,26 @@ fn path_of(id: ShowtimeId) -> String {
 pub(crate) async fn show_live(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
-    mut visit: Visit,
+    visit: Visit,
     query: Query,
 ) -> Result<Response, Problem> {
     let is_new = query.text("did") == Some(PUBLISHED);
-    visit.details.organiser.console.is_beacon_rejected = query.text("wrong") == Some("beacon");
-    visit.details.organiser.console.is_picture_lost = query.text("wrong") == Some("picture");
-    render_page(id, caller, visit, Extras { undo: undo(&query), is_new, ..Extras::default() }).await
+    let is_beacon_rejected = query.text("wrong") == Some("beacon");
+    let is_picture_lost = query.text("wrong") == Some("picture");
+    render_page(
+        id,
+        caller,
+        visit,
+        Extras { undo: undo(&query), is_new, is_beacon_rejected, is_picture_lost, ..Extras::default() },
+    )
+    .await
 }
 
 async fn render_page(
     id: ShowtimeId,
     caller: Caller,
     mut visit: Visit,
-    Extras { undo, is_new, refused, rejected_message, conflicts }: Extras<'_>,
+    Extras { undo, is_new, is_beacon_rejected, is_picture_lost, refused, rejected_message, conflicts }: Extras<'_>,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
     visit.path = path_of(id);
@@ -105,7 +114,6 @@ async fn render_page(
         return visit.redirect(&path, None, None);
     }
     let cached_event = load_event(&app, &showtime).await;
-    visit.add_stage_layout(&showtime, cached_event.as_deref());
     // Read from the leader: organisers who control a sale need current statistics.
     if id.is_round() {
         // If this fails, a date that was just added or moved appears a little later.
@@ -113,12 +121,14 @@ async fn render_page(
     }
     let status = with_retry(|| showtime.status_now()).await?;
     let mut figures = with_retry(|| sale_stats(&app, caller, &showtime, cached_event.as_deref(), &status)).await?;
+    let mut tour_dates = None;
     let mut sales = vec![Arc::clone(&showtime)];
     if id.is_round() {
-        let dates = with_retry(|| TourStats::load(&app, caller, cached_event.as_deref(), &status).boxed()).await?;
-        dates.sum_into(&mut figures);
-        sales = dates.showtimes();
-        visit.details.organiser.console.tour_dates = Some(SerialisedView::part(&dates));
+        let (stats, dates) =
+            with_retry(|| tour_stats::load(&app, caller, cached_event.as_deref(), &status).boxed()).await?;
+        tour_stats::sum_into(&stats, &mut figures);
+        sales = dates;
+        tour_dates = Some(stats);
     }
     // If this fails, only the curve of admissions is missing.
     let calls = app.back_office.get_queue_call_history(id).await.ok().flatten();
@@ -134,7 +144,15 @@ async fn render_page(
     let typed = |name: &str| form.filter(|form| form.has(name)).map(|form| form.text(name).to_owned());
     let message = rejected_message.map(str::to_owned).or_else(|| typed("text"));
     let successor = app.sales.get_showtime_replacements(id).await.ok().and_then(|(_, successor)| successor);
-    let page = Page::Console(Console {
+    let mut schedule = None;
+    if !id.is_round() && showtime.info.room.is_none() {
+        schedule = sale_schedule(&app, &showtime, cached_event.as_deref()).boxed().await;
+    }
+    // If this fails, only the warning is missing.
+    let late = app.notifications.are_turn_messages_late(id.group(), status.view.sale.admission.claim_ttl).await;
+    // If this fails, only the areas are missing.
+    let areas = app.inventory.list_areas(caller, id).await.unwrap_or_default();
+    let page = Console {
         show: show.clone(),
         // In the first second after the opening, slightly more are admitted than the rate allows for a minute.
         let_in: figures.line.as_ref().map_or(0, |line| let_in.min(line.rate_max.into())),
@@ -146,26 +164,23 @@ async fn render_page(
         early: restorable_opening(&status.view, app.ctx.clock.now()).flatten().map(|at| moment(at, zone)),
         undo,
         is_new,
-    });
-    visit.details.organiser.console.admission_input =
-        typed("rate").zip(typed("inside")).map(|(rate, inside)| [rate, inside]);
-    // If this fails, only the areas are missing.
-    visit.details.areas =
-        app.inventory.list_areas(caller, id).await.into_iter().flatten().map(super::seats::area_places).collect();
-    visit.details.organiser.console.ballot = super::ballot::figures(&status);
-    visit.details.room = showtime.info.room.map(|room| room.to_string());
-    visit.details.readiness = readiness_part(&app, app.readiness.check_sale(&showtime).boxed().await).await;
-    if !id.is_round() && showtime.info.room.is_none() {
-        visit.add_sale_schedule(&showtime, cached_event.as_deref()).boxed().await;
-    }
-    visit.details.channels = app.notifications.cached_relay_capabilities(id.group()).await;
-    // If this fails, only the warning is missing.
-    let late = app.notifications.are_turn_messages_late(id.group(), status.view.sale.admission.claim_ttl).await;
-    visit.details.organiser.console.are_turn_messages_late = late.unwrap_or(false);
-    visit.details.organiser.console.successor = successor.map(|successor| successor.to_string());
-    visit.details.organiser.console.is_message_rejected = rejected_message.is_some();
-    visit.details.form.version = seen;
-    visit.details.form.conflicts = conflicts;
+        tour_dates,
+        ballot: super::ballot::figures(&status),
+        is_beacon_rejected,
+        is_picture_lost,
+        admission_input: typed("rate").zip(typed("inside")).map(|(rate, inside)| [rate, inside]),
+        successor: successor.map(|successor| successor.to_string()),
+        are_turn_messages_late: late.unwrap_or(false),
+        is_message_rejected: rejected_message.is_some(),
+        behind_stage: section_behind_stage(&showtime, cached_event.as_deref()),
+        areas: areas.into_iter().map(super::seats::area_places).collect(),
+        readiness: readiness_view(&app, app.readiness.check_sale(&showtime).boxed().await).await,
+        schedule,
+        seen,
+        conflicts,
+    };
+    visit.frame.room = showtime.info.room.map(|room| room.to_string());
+    visit.frame.channels = app.notifications.cached_relay_capabilities(id.group()).await;
     let status = match (&refused, form) {
         (Some(problem), _) => problem.status(),
         (None, Some(_)) => StatusCode::PRECONDITION_FAILED,
@@ -176,7 +191,7 @@ async fn render_page(
         notice: if rejected_message.is_some() { None } else { refused.as_ref().and_then(error_notice) },
         ..FrameSettings::default()
     };
-    visit.render(status, &page, settings).await
+    visit.render(status, page, settings).await
 }
 
 /// If a sale was opened early and can return to waiting, returns its scheduled opening time. See [`AwaitOpening`].

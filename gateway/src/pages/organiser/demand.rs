@@ -2,9 +2,10 @@
 
 use crate::http::extract::Id;
 use crate::http::problem::Problem;
+use crate::pages::shared::about::show_with_changes;
 use crate::pages::shared::pager::Pager;
 use crate::pages::shared::retry::with_retry;
-use crate::pages::shared::view_models::{moment, money, show, show_of_record};
+use crate::pages::shared::view_models::{moment, money, show_of_record};
 use crate::pages::shared::visit::{FrameSettings, Visit};
 use crate::services::{COMPARED_MAX, DemandReport, Performance, Period};
 use crate::tokens::Caller;
@@ -13,8 +14,8 @@ use axum::response::Response;
 use futures::stream::{self, StreamExt};
 use http::StatusCode;
 use vestibule_engine::{Demand, OrganisationId, QueueState, ShowtimeId, Timestamp};
-use vestibule_web::Page;
-use vestibule_web::views::{Comparison, FunnelStep, Show, ShowChoice, ShowtimeStatsView};
+use vestibule_web::PageView;
+use vestibule_web::views::{Comparison, FunnelStep, Show, ShowChoice, ShowtimeStatsView, StatisticsPage};
 
 /// How many showtimes are compared by default.
 const DEFAULT_COMPARED: usize = 5;
@@ -22,20 +23,19 @@ const DEFAULT_COMPARED: usize = 5;
 const CONCURRENCY: usize = 4;
 
 /// `GET /organiser/showtimes/{id}/figures`
-pub(crate) async fn show_one(Id(id): Id<ShowtimeId>, caller: Caller, mut visit: Visit) -> Result<Response, Problem> {
+pub(crate) async fn show_one(Id(id): Id<ShowtimeId>, caller: Caller, visit: Visit) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let found = with_retry(|| app.back_office.get_demand_report(caller, id)).await?;
     let mut dates: Vec<_> = found.cached_event.on_offer().map(|other| (other.starts_at, other.showtime)).collect();
     dates.sort_by_key(|(at, _)| at.0.abs_diff(found.showtime.starts_at().0));
-    visit.details.organiser.statistics.dates = dates.iter().take(COMPARED_MAX).map(|(_, id)| id.to_string()).collect();
-    let page = Page::Statistics(demand_stats(&found).await);
-    visit.add_schedule_change(&found.showtime, Some(&found.cached_event));
-    render_page(visit, found.showtime.info.organisation, &page).await
+    let dates = dates.iter().take(COMPARED_MAX).map(|(_, id)| id.to_string()).collect();
+    let page = StatisticsPage { stats: demand_stats(&found).await, dates };
+    render_page(visit, found.showtime.info.organisation, page).await
 }
 
 /// `GET /organiser/figures`, with one `show` parameter per showtime. If a showtime is unavailable, the page shows the
 /// others and is marked as incomplete.
-pub(crate) async fn compare(caller: Caller, mut visit: Visit, RawQuery(query): RawQuery) -> Result<Response, Problem> {
+pub(crate) async fn compare(caller: Caller, visit: Visit, RawQuery(query): RawQuery) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let organisation = caller.organiser()?.organisation()?;
     let now = app.ctx.clock.now();
@@ -52,29 +52,25 @@ pub(crate) async fn compare(caller: Caller, mut visit: Visit, RawQuery(query): R
     let is_cut = ids.len() > COMPARED_MAX;
     ids.truncate(COMPARED_MAX);
     let found = stream::iter(ids.clone()).map(async |id| match app.back_office.get_demand_report(caller, id).await {
-        Ok(found) => Ok((demand_stats(&found).await, found)),
+        Ok(found) => Ok(demand_stats(&found).await),
         Err(error) => Err(error.is_server_error()),
     });
     let found: Vec<_> = found.buffered(CONCURRENCY).collect().await;
     let is_incomplete = found.iter().any(|found| matches!(found, Err(true)));
-    let (mut shows, found): (Vec<ShowtimeStatsView>, Vec<_>) = found.into_iter().flatten().unzip();
-    found.iter().for_each(|found| visit.add_schedule_change(&found.showtime, Some(&found.cached_event)));
-    let held = found.iter().map(|found| (found.showtime.id().to_string(), super::stats::outstanding(&found.amounts)));
-    visit.details.organiser.statistics.outstanding = held.collect();
+    let mut shows: Vec<_> = found.into_iter().flatten().collect();
     shows.sort_by_key(|figures| figures.show.starts_at.millis);
     let dates = with_retry(|| app.ctx.calendar(organisation, Period::All)).await?;
     let pager = Pager::of(&visit.path);
-    visit.details.organiser.statistics.is_choosing = pager.is_requested();
+    let is_choosing = pager.is_requested();
     let page = pager.or_start_near(&dates, now).by_calendar(&dates);
-    visit.details.pager = page.pager;
     let listed = with_retry(|| app.ctx.offered_on(page.items)).await?;
     let choices = choices(&listed, &shows, &ids);
     let max = COMPARED_MAX as u64;
-    let page = Page::Comparison(Comparison { shows, choices, max, is_cut, is_incomplete });
-    render_page(visit, organisation, &page).await
+    let page = Comparison { shows, choices, max, is_cut, is_incomplete, is_choosing, pager: page.pager };
+    render_page(visit, organisation, page).await
 }
 
-async fn render_page(visit: Visit, organisation: OrganisationId, page: &Page) -> Result<Response, Problem> {
+async fn render_page(visit: Visit, organisation: OrganisationId, page: impl PageView) -> Result<Response, Problem> {
     let settings =
         FrameSettings { heading: visit.app.ctx.organisation_name(organisation).await, ..FrameSettings::default() };
     visit.render(StatusCode::OK, page, settings).await
@@ -114,7 +110,7 @@ async fn demand_stats(found: &DemandReport) -> ShowtimeStatsView {
     let at = |at: Timestamp| moment(at, found.cached_event.zone(showtime.info.venue));
     let [gross, returned, net] = [found.amounts.gross, found.amounts.refunded, found.amounts.net].map(money);
     ShowtimeStatsView {
-        show: show(showtime, Some(&found.cached_event)),
+        show: show_with_changes(showtime, Some(&found.cached_event)),
         steps: steps.collect(),
         paid_outside: found.paid_without_queue(),
         is_over: is_closed || demand.sold == demand.for_sale,
@@ -127,6 +123,7 @@ async fn demand_stats(found: &DemandReport) -> ShowtimeStatsView {
         gross,
         returned,
         net,
+        outstanding: Some(super::stats::outstanding(&found.amounts)),
     }
 }
 

@@ -1,6 +1,6 @@
 //! The page of a performance's entry windows. Each field's name ends with the number of its window.
 
-use super::change::field_of;
+use super::run_page::price_bands;
 use super::run_page::{form_values, next_path, render_run_page};
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
@@ -8,12 +8,12 @@ use crate::pages::shared::form::Form;
 use crate::pages::shared::form_reader::{FieldErrors, FormReader};
 use crate::pages::shared::local_time::VenueTimeZone;
 use crate::pages::shared::retry::with_retry;
+use crate::pages::shared::sale_schedule::sale_schedule;
 use crate::pages::shared::visit::Visit;
 use crate::tokens::Caller;
 use axum::response::Response;
 use vestibule_engine::{CategoryId, ENTRY_WINDOWS_MAX, EntryWindow, Millis, ShowtimeId};
-use vestibule_web::Page;
-use vestibule_web::views::RunPage;
+use vestibule_web::views::EntryDaysPage;
 
 const DAY: Millis = Millis::from_secs(24 * 60 * 60);
 
@@ -39,13 +39,11 @@ pub(crate) async fn save(
         Ok(windows) => windows,
         Err(errors) => return render(id, caller, visit, Some((&form, errors)), None).await,
     };
-    let error = match with_retry(|| app.runs.set_entry_windows(caller, id, windows.clone())).await {
+    let errors = match with_retry(|| app.runs.set_entry_windows(caller, id, windows.clone())).await {
         Ok(()) => return visit.redirect(&next_path(id, &form, "days?done=days", &["windows".to_owned()]), None, None),
-        Err(problem) if field_of(&problem) == "from" => "days-outside",
-        Err(problem) if field_of(&problem) == "until" => "days-overlap",
-        Err(problem) => return Err(problem),
+        Err(problem) => FormReader::new(&form)
+            .reject_refused(problem, &[("from", "days", "days-outside"), ("until", "days", "days-overlap")])?,
     };
-    let errors = FieldErrors::from([("days".to_owned(), error)]);
     render(id, caller, visit, Some((&form, errors)), None).await
 }
 
@@ -84,14 +82,21 @@ async fn render(
     let options = with_retry(|| showtime.options_now()).await?;
     let clock = VenueTimeZone::of(event.zone(showtime.info.venue));
     let mut saved = Vec::new();
-    let mut page = RunPage::default();
     for (row, it) in options.windows.iter().enumerate() {
         saved
             .extend([(format!("from-{row}"), clock.format(it.from)), (format!("until-{row}"), clock.format(it.until))]);
         saved.extend(it.categories.iter().map(|band| (format!("band-{}-{row}", band.0), "1".to_owned())));
     }
     let days = event.running_time().map_or(1, |it| it.length().0.div_ceil(DAY.0)) as usize;
-    page.saved = options.windows.len();
-    page.rows = days.max(page.saved + 1).min(ENTRY_WINDOWS_MAX);
-    render_run_page(visit, (showtime, event), form_values(saved, submitted, done), page, Page::EntryDays).await
+    let count = options.windows.len();
+    let schedule = sale_schedule(&app, &showtime, Some(&event)).await;
+    let build = |show, forms| EntryDaysPage {
+        show,
+        forms,
+        schedule,
+        bands: price_bands(&showtime),
+        saved: count,
+        rows: days.max(count + 1).min(ENTRY_WINDOWS_MAX),
+    };
+    render_run_page(visit, &showtime, &event, form_values(saved, submitted, done), build).await
 }

@@ -5,7 +5,7 @@ use crate::pages::shared::visit::Visit;
 use crate::tokens::Caller;
 use std::time::Duration;
 use tokio::time::Instant;
-use vestibule_web::views::SerialisedView;
+use vestibule_web::views::{JobProgress, UnfinishedJob};
 
 const JOBS_SHOWN_MAX: usize = 10;
 /// The page is shown without the notice if the directory takes longer.
@@ -19,14 +19,17 @@ pub(super) fn deadline() -> Instant {
 
 pub(super) async fn add_unfinished_jobs(visit: &mut Visit, caller: Caller) {
     let app = &visit.app;
-    let details = &mut visit.details;
+    let shown = &mut visit.frame.jobs;
     let add = async {
         let jobs = app.jobs.list_jobs(caller).await.ok().filter(|jobs| !jobs.is_empty())?;
         let zone = app.ctx.organisation_time_zone(caller.organiser().ok()?.organisation().ok()?).await.ok()?;
-        let progress: Vec<_> = jobs.iter().take(JOBS_SHOWN_MAX).map(|job| job.progress).collect();
-        details.run.job_progress = Some(SerialisedView::part(&progress));
         for job in jobs.iter().take(JOBS_SHOWN_MAX) {
-            details.jobs.push((job.kind, app.jobs.title_of(job).await, moment(job.begun_at, zone.as_deref())));
+            shown.push(UnfinishedJob {
+                kind: job.kind,
+                title: app.jobs.title_of(job).await,
+                begun_at: moment(job.begun_at, zone.as_deref()),
+                progress: job.progress.map(|it| JobProgress { done: it.done, total: it.total }),
+            });
         }
         Some(())
     };

@@ -14,7 +14,7 @@ use crate::pages::identity::audit_log;
 use crate::pages::shared::form::Form;
 use crate::pages::shared::form_reader::FieldErrors;
 use crate::pages::shared::pass_rows::{can_exchange, staff_rows};
-use crate::pages::shared::receipt_views::add_receipts;
+use crate::pages::shared::receipt_views::receipts_view;
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::showtime_context::load_event;
 use crate::pages::shared::view_models::{
@@ -33,10 +33,9 @@ use vestibule_engine::{
     is_same_email,
 };
 use vestibule_notifications::passes::RETURN_REASON;
-use vestibule_web::Page;
 use vestibule_web::views::{
-    FieldProblem, FormField, MarketingConsent, Moment, OrderDone, OrderHistoryEntry, OrderHistoryEvent, OrderNoteView,
-    OrganiserOrder, SavedField,
+    FieldProblem, FormField, Forms, MarketingConsent, Moment, OrderDone, OrderHistoryEntry, OrderHistoryEvent,
+    OrderNoteView, OrderSale, OrganiserOrder, SavedField,
 };
 
 /// Maximum number of audit log entries on an order's page.
@@ -66,6 +65,10 @@ pub(super) struct Extras<'a> {
     /// Whether the pro forma invoice was asked for.
     shows_pro_forma: bool,
     shows_ticket_link: bool,
+    is_link_renewed: bool,
+    is_resent: bool,
+    /// The input of a rejected request for an invoice.
+    invoice_form: Forms,
 }
 
 impl<'a> Extras<'a> {
@@ -78,18 +81,38 @@ impl<'a> Extras<'a> {
 pub(crate) async fn show_one(
     Id(id): Id<OrderId>,
     caller: Caller,
-    mut visit: Visit,
+    visit: Visit,
     query: Query,
 ) -> Result<Response, Problem> {
-    visit.details.ticket.renewed = query.text("renewed").is_some();
-    visit.details.organiser.order.is_resent = query.text("resent").is_some();
+    render_requested(id, caller, visit, query, Forms::default()).await
+}
+
+/// Renders the page as its query asks.
+pub(super) async fn render_requested(
+    id: OrderId,
+    caller: Caller,
+    visit: Visit,
+    query: Query,
+    invoice_form: Forms,
+) -> Result<Response, Problem> {
+    let is_link_renewed = query.text("renewed").is_some();
+    let is_resent = query.text("resent").is_some();
     let written = query.text("did").and_then(|did| OrderDone::ALL.into_iter().find(|written| written.as_str() == did));
     let booked = query.text("booked").filter(|what| {
         ["transfer", "own", "cancel", "sync", "reverse", "deadline", "paid", "write-off"].contains(what)
     });
     let shows_pro_forma = query.text("invoice").is_some();
-    let shows_ticket_link = visit.details.ticket.renewed || query.text("link").is_some();
-    let extras = Extras { done: written, booked, shows_pro_forma, shows_ticket_link, ..Extras::default() };
+    let shows_ticket_link = is_link_renewed || query.text("link").is_some();
+    let extras = Extras {
+        done: written,
+        booked,
+        shows_pro_forma,
+        shows_ticket_link,
+        is_link_renewed,
+        is_resent,
+        invoice_form,
+        ..Extras::default()
+    };
     render_order(id, caller, visit, extras).await
 }
 
@@ -295,11 +318,8 @@ pub(super) fn render_order(
         let priced = with_retry(|| app.ctx.priced_lines_of(&here)).await?;
         let OrderWithShowtime { order, name, showtime } = here;
         let consent = with_retry(|| app.ctx.order_accounts(vec![id])).await?.remove(&id).and_then(|it| it.consent);
-        if let Some((at, text)) = consent {
-            let consent = visit.details.organiser.order.consent.insert(MarketingConsent::default());
-            consent.given_at = moment(at, showtime.schedule().venue.time_zone.as_deref());
-            consent.text = text;
-        }
+        let venue_zone = showtime.schedule().venue.time_zone.clone();
+        let consent = consent.map(|(at, text)| MarketingConsent { given_at: moment(at, venue_zone.as_deref()), text });
         let cached_event = load_event(&app, &showtime).await;
         let show = show(&showtime, cached_event.as_deref());
         // Times match the ledger and the audit log. Without the directory, the venue's time zone is used.
@@ -315,28 +335,24 @@ pub(super) fn render_order(
         // A partial payment counts as a refund due until the rest arrives, so hide that entry.
         history.retain(|happened| found.transfer.is_none() || !matches!(happened.what, OrderHistoryEvent::Due { .. }));
         let is_unbooked = extras.rejected_booking.is_some();
-        visit.details.organiser.order.corrections = corrections_view(&found);
-        visit.details.organiser.order.corrections.balance = app
+        let mut corrections = corrections_view(&found);
+        corrections.balance = app
             .counter
             .get_account(caller, id)
             .await
             .ok()
             .map(|it| [it.outstanding, it.shortfall, it.written_off].map(money));
         if order.state != OrderState::Completed || order.refund_due.amount > 0 {
-            visit.details.organiser.order.corrections.cash_before =
-                with_retry(|| app.counter.get_counter_account(id)).await?.cash;
+            corrections.cash_before = with_retry(|| app.counter.get_counter_account(id)).await?.cash;
         }
+        let mut seller = Vec::new();
         if extras.shows_pro_forma
             && let Some(tax) = with_retry(|| app.ctx.pricing_options(&showtime)).await?.tax.clone()
         {
-            visit.details.organiser.order.seller =
+            seller =
                 [tax.seller, tax.address, tax.tax_id].iter().flat_map(|it| it.lines()).map(str::to_owned).collect();
         }
-        visit.details.organiser.order.places = format_places(&order.places, &showtime.layout);
-        visit.details.organiser.order.payer_ibans = payer_accounts(&found);
-        visit.details.organiser.order.payee = payee_fields(&found);
-        visit.details.organiser.order.finances =
-            Some(transactions_view(&found, zone.as_deref(), extras.rejected_booking, extras.booked));
+        let finances = Some(transactions_view(&found, zone.as_deref(), extras.rejected_booking, extras.booked));
         if let Some(place) = app.back_office.buyer_queue_position(&order).await {
             history.insert(0, OrderHistoryEntry { what: OrderHistoryEvent::CameIn { place }, at: None });
         }
@@ -346,7 +362,7 @@ pub(super) fn render_order(
             typed if field == "name" && typed.chars().count() > BUYER_LEN_MAX => FieldProblem::TooLong,
             _ => FieldProblem::Wrong,
         };
-        let wrong = extras.refused.as_ref().and_then(|problem| problem.member("field")?.as_str()).unwrap_or_default();
+        let wrong = extras.refused.as_ref().and_then(Problem::field).unwrap_or_default();
         let (email, called) =
             extras.typed.unwrap_or_else(|| (contact_email(&order).to_owned(), name.clone().unwrap_or_default()));
         let field =
@@ -354,23 +370,19 @@ pub(super) fn render_order(
         let email = field("email", email);
         let called = field("name", called);
         let is_over_limit = extras.refused.as_ref().is_some_and(|problem| problem.code() == Code::AddressLimit);
-        visit.details.organiser.order.is_over_email_limit = is_over_limit;
         let is_beside = email.problem.is_some() || called.problem.is_some() || is_over_limit;
         let is_gone = |problem: &Problem| {
             let has_refund = order.refunded.amount + order.refund_due.amount > 0 || refunded != Places::default();
             has_refund && matches!(problem.code(), Code::NotInOrder | Code::WrongOrderState | Code::MoreThanDue)
         };
-        visit.details.organiser.order.is_refunded_before =
-            extras.is_outdated || extras.refused.as_ref().is_some_and(is_gone);
+        let is_refunded_before = extras.is_outdated || extras.refused.as_ref().is_some_and(is_gone);
         let notes = with_retry(|| app.back_office.list_order_notes(&order)).await?;
-        visit.details.organiser.order.bounce = last_bounce(&notes, &order.email);
-        visit.details.channels = app.notifications.cached_relay_capabilities(id.group()).await;
-        visit.details.organiser.order.notes =
-            notes.into_iter().filter_map(|note| note_view(note, &order, &history, &at)).collect();
-        let is_beside = is_beside || visit.details.organiser.order.is_refunded_before;
+        let bounce = last_bounce(&notes, &order.email);
+        visit.frame.channels = app.notifications.cached_relay_capabilities(id.group()).await;
+        let notes = notes.into_iter().filter_map(|note| note_view(note, &order, &history, &at)).collect();
+        let is_beside = is_beside || is_refunded_before;
         let notice = extras.refused.as_ref().filter(|_| !is_beside).and_then(error_notice);
-        visit.details.form.version = field_fingerprints(&fields(contact_email(&order), name.as_deref()));
-        visit.details.form.conflicts = extras.conflicts;
+        let seen = field_fingerprints(&fields(contact_email(&order), name.as_deref()));
         // The page must work while the directory, which stores the audit log, is unavailable.
         let audit_entries = app.organisations.list_audit_entries(
             showtime.info.organisation,
@@ -378,37 +390,34 @@ pub(super) fn render_order(
             Some(id.to_string()),
             AUDIT_ENTRIES_MAX,
         );
-        if let Ok(Ok(audit_entries)) = tokio::time::timeout(DIRECTORY_TIMEOUT, audit_entries).await {
-            visit.details.organiser.order.audit_entries = audit_entries
-                .into_iter()
-                .rev()
-                .map(|(_, audit_entry)| audit_log::row(audit_entry, zone.as_deref()))
-                .collect();
-        }
-        visit.details.ticket.number = order_number(id);
-        add_receipts(&mut visit, &order, &showtime, path_of(id), zone.as_deref()).await;
+        let audit_entries =
+            tokio::time::timeout(DIRECTORY_TIMEOUT, audit_entries).await.ok().and_then(Result::ok).unwrap_or_default();
+        let audit_entries = audit_entries
+            .into_iter()
+            .rev()
+            .map(|(_, audit_entry)| audit_log::row(audit_entry, zone.as_deref()))
+            .collect();
+        let receipts = receipts_view(&app, &order, &showtime, path_of(id), zone.as_deref(), extras.invoice_form).await;
         let heading = app.ctx.organisation_name(showtime.info.organisation).await;
         let lines = with_retry(|| app.passes.get_lines_for_staff(caller, id)).await?;
-        visit.details.organiser.order.can_exchange = lines.lines.iter().any(can_exchange);
-        visit.details.organiser.order.can_void = lines.counter.voidable_until.is_some();
-        visit.details.ticket.passes.rows = staff_rows(&lines, &showtime.layout, zone.as_deref());
         let mut clerks = crate::services::ClerkNames::new();
         if !lines.counter.entries.is_empty() {
             let names = app.back_office.get_clerk_names(showtime.info.organisation);
             clerks = tokio::time::timeout(DIRECTORY_TIMEOUT, names).await.ok().and_then(Result::ok).unwrap_or(clerks);
             name_operator(&mut clerks, heading.as_deref());
         }
-        visit.details.organiser.order.sale = sale_view(&lines, &found, &clerks, &showtime.layout, zone.as_deref());
-        visit.details.organiser.order.price_groups = super::order_sale::price_groups(&lines);
+        let sale = OrderSale {
+            shows_pro_forma: extras.shows_pro_forma,
+            ..sale_view(&lines, &found, &clerks, &showtime.layout, zone.as_deref())
+        };
         omit_exchanged_seats(&mut history, &lines, &showtime.layout);
-        visit.details.pay.priced = extras.shows_pro_forma.then(|| priced_order(&showtime.layout, &order, &lines));
-        visit.details.organiser.order.keeps_readdressed_tickets = !app.ctx.level.supports(Feature::Reissue).await?;
-        visit.details.organiser.order.sale.shows_pro_forma = extras.shows_pro_forma;
+        let mut link = None;
         // The link shows the entry codes, so reading it is audited.
         if extras.shows_ticket_link {
             let code = with_retry(|| app.checkout.get_ticket_link_code(caller, id)).await?;
-            visit.details.ticket.link = Some((app.ctx.site().url(&short_link(&code)), code));
+            link = Some((app.ctx.site().url(&short_link(&code)), code));
         }
+        let keeps_readdressed_tickets = !app.ctx.level.supports(Feature::Reissue).await?;
         let total = current_total(&order, priced.as_ref());
         let view = OrganiserOrder {
             order: id.to_string(),
@@ -426,16 +435,42 @@ pub(super) fn render_order(
             history,
             done: extras.done,
             show,
+            audit_entries,
+            notes,
+            sale,
+            bounce,
+            is_resent: extras.is_resent,
+            is_refunded_before,
+            finances,
+            corrections,
+            seller,
+            consent,
+            receipts,
+            link,
+            renewed: extras.is_link_renewed,
+            seen,
+            places: format_places(&order.places, &showtime.layout),
+            payer_ibans: payer_accounts(&found),
+            payee: payee_fields(&found),
+            is_over_email_limit: is_over_limit,
+            can_exchange: lines.lines.iter().any(can_exchange),
+            can_void: lines.counter.voidable_until.is_some(),
+            price_groups: super::order_sale::price_groups(&lines),
+            number: order_number(id),
+            passes: staff_rows(&lines, &showtime.layout, zone.as_deref()),
+            priced: extras.shows_pro_forma.then(|| priced_order(&showtime.layout, &order, &lines)),
+            conflicts: extras.conflicts,
+            keeps_readdressed_tickets,
         };
         let status = match &extras.refused {
             Some(problem) => problem.status(),
-            None if visit.details.form.conflicts.is_some() => StatusCode::PRECONDITION_FAILED,
+            None if view.conflicts.is_some() => StatusCode::PRECONDITION_FAILED,
             None if is_unbooked && extras.booked.is_none() => StatusCode::UNPROCESSABLE_ENTITY,
             None if extras.is_outdated || is_unbooked => StatusCode::CONFLICT,
             None => StatusCode::OK,
         };
         let settings = FrameSettings { heading, notice, ..FrameSettings::default() };
-        visit.render(status, &Page::OrganiserOrder(view), settings).await
+        visit.render(status, view, settings).await
     })
 }
 

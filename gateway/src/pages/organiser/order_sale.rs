@@ -9,9 +9,7 @@ use crate::tokens::organiser_user_id;
 use std::collections::BTreeMap;
 use vestibule_api::bodies::cash_up::method_name;
 use vestibule_engine::{CounterEntry, CounterEntryKind, LineState, OrderLines, PassHolder, Places};
-use vestibule_web::views::{
-    CashUpRow, HoldItem, Money, OrderHistoryEntry, OrderHistoryEvent, OrderSaleDetails, PassRow,
-};
+use vestibule_web::views::{CashUpRow, HoldItem, Money, OrderHistoryEntry, OrderHistoryEvent, OrderSale, PassRow};
 
 /// Gives the user of the organisation's sign-in link, such as the demo's clerk, the organisation's name.
 pub(super) fn name_operator(clerks: &mut ClerkNames, organisation: Option<&str>) {
@@ -36,14 +34,12 @@ pub(super) fn sale_view(
     clerks: &ClerkNames,
     layout: &Layout,
     zone: Option<&str>,
-) -> OrderSaleDetails {
+) -> OrderSale {
     // The order's history already has its payouts.
     let is_payout = |it: &CounterEntry| matches!(it.kind, CounterEntryKind::Refund | CounterEntryKind::Reversal);
     let entries = lines.counter.entries.iter().filter(|entry| !is_payout(entry));
-    let mut view = OrderSaleDetails {
-        entries: entries.map(|entry| counter_row(entry, clerks, zone)).collect(),
-        ..OrderSaleDetails::default()
-    };
+    let mut view =
+        OrderSale { entries: entries.map(|entry| counter_row(entry, clerks, zone)).collect(), ..OrderSale::default() };
     view.reason.clone_from(&lines.counter.reason);
     view.promo_code.clone_from(&lines.promo_code);
     view.ticket_types = count_ticket_types(&lines.lines);

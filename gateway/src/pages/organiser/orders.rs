@@ -1,7 +1,7 @@
 //! Order search for the box office, and bulk refunds.
 
 use super::order_export::export_orders;
-use super::order_transactions::{order_id_and_number, order_status_view};
+use super::order_transactions::order_status_view;
 use super::refund_confirmation::{empty_row, refund_row, render_refund_confirmation};
 use crate::cache::CachedEvent;
 use crate::http::extract::Query;
@@ -10,6 +10,7 @@ use crate::pages::shared::form::Form;
 use crate::pages::shared::pager::Pager;
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::showtime_context::load_event;
+use crate::pages::shared::view_models::order_number;
 use crate::pages::shared::view_models::{current_total, moment, money, show, show_of_record};
 use crate::pages::shared::visit::{FrameSettings, Visit, error_notice};
 use crate::routes::parse_format;
@@ -21,15 +22,15 @@ use axum::response::Response;
 use futures::stream::{self, StreamExt, TryStreamExt};
 use http::StatusCode;
 use jiff::civil::Date;
-use serde::Serialize;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_api::bodies::orders::contact_email;
 use vestibule_api::words::order_state;
 use vestibule_engine::{OrderId, OrderLines};
-use vestibule_web::views::{FoundOrder, FoundOrders, OrderSelection, OrderStatusView, Outcome, Search, Show};
-use vestibule_web::{Page, PageView};
+use vestibule_web::views::{
+    FoundOrder, FoundOrders, OrderSelection, OrderStatusView, Outcome, PerformanceChoice, PerformanceChoices, Search,
+};
 
 /// The number of orders on a page.
 const PAGE_LEN: usize = 50;
@@ -112,39 +113,20 @@ pub(crate) async fn list(caller: Caller, visit: Visit, query: Query) -> Result<R
     }
 }
 
-/// The list from which staff choose any performance as a filter.
-#[derive(Serialize)]
-struct PerformanceChoices {
-    choices: Vec<PerformanceChoice>,
-    /// The orders of all performances.
-    all_path: String,
-}
-
-#[derive(Serialize)]
-struct PerformanceChoice {
-    show: Show,
-    path: String,
-}
-
-impl PageView for PerformanceChoices {
-    const TEMPLATE: &'static str = "organiser/choose-performance.html";
-}
-
-async fn choose_performance(caller: Caller, mut visit: Visit, mut filters: Filters) -> Result<Response, Problem> {
+async fn choose_performance(caller: Caller, visit: Visit, mut filters: Filters) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let organisation = caller.organiser()?.organisation()?;
     let dates = with_retry(|| app.ctx.calendar(organisation, Period::All)).await?;
     let page = Pager::of(&visit.path).or_start_near(&dates, app.ctx.clock.now()).by_calendar(&dates);
-    visit.details.pager = page.pager;
     let mut choices = Vec::new();
     for it in with_retry(|| app.ctx.performances_on(page.items)).await? {
         filters.search.showtime = it.record.showtime.to_string();
         choices.push(PerformanceChoice { show: show_of_record(&it.record, &it.event), path: filters.path("") });
     }
     filters.search.showtime.clear();
-    let view = PerformanceChoices { choices, all_path: filters.path("") };
+    let view = PerformanceChoices { choices, all_path: filters.path(""), pager: page.pager };
     let settings = FrameSettings { heading: app.ctx.organisation_name(organisation).await, ..FrameSettings::default() };
-    visit.render(StatusCode::OK, &Page::from_view(&view), settings).await
+    visit.render(StatusCode::OK, view, settings).await
 }
 
 /// `POST /organiser/orders/refunds`: asks for confirmation, then refunds each order separately and reports each result.
@@ -193,7 +175,11 @@ pub(crate) async fn refund_all(caller: Caller, mut visit: Visit, form: Form) -> 
         let key = form.key.step(&id.to_string());
         let refund = || app.payments.refund_order(caller, id, RefundSelection::Whole, false, reason.clone(), &key);
         let problem = with_retry(refund).await.err();
-        Outcome { order: id.to_string(), problem: problem.map(|problem| problem.code().to_string()) }
+        Outcome {
+            order: id.to_string(),
+            number: order_number(id),
+            problem: problem.map(|problem| problem.code().to_string()),
+        }
     });
     let outcomes = outcomes.buffered(CONCURRENCY).collect().await;
     visit.path = "/organiser/orders".to_owned();
@@ -202,7 +188,7 @@ pub(crate) async fn refund_all(caller: Caller, mut visit: Visit, form: Form) -> 
 
 async fn render_page(
     caller: Caller,
-    mut visit: Visit,
+    visit: Visit,
     filters: Filters,
     Extras { cursor, ticked, ticks_all, outcomes, refused }: Extras,
 ) -> Result<Response, Problem> {
@@ -222,24 +208,12 @@ async fn render_page(
         shows.push(show(&showtime, load_event(&app, &showtime).await.as_deref()));
     }
     let lines = with_retry(|| app.ctx.get_priced_lines(orders)).await?;
+    let methods = app.back_office.list_payment_methods(orders.iter().map(|here| here.order.order).collect()).await;
     let mut rows = Vec::with_capacity(orders.len());
     for here in orders {
-        rows.push(row(&app, here, lines.get(&here.order.order), &found.zone).await);
+        let id = here.order.order;
+        rows.push(row(&app, here, lines.get(&id), methods.get(&id).cloned(), &found.zone).await);
     }
-    let ids: Vec<OrderId> = orders.iter().map(|here| here.order.order).collect();
-    let methods = app.back_office.list_payment_methods(ids.clone()).await;
-    let summary = &mut visit.details.organiser.order_list.summary;
-    summary.methods = methods.into_iter().map(|(id, method)| (id.to_string(), method)).collect();
-    let refunded = outcomes.iter().filter_map(|outcome| outcome.order.parse::<OrderId>().ok());
-    summary.numbers = ids.into_iter().chain(refunded).map(order_id_and_number).collect();
-    summary.count = found.orders.len() as u64;
-    summary.is_cut = !found.is_complete;
-    summary.from = filters.from.clone();
-    summary.to = filters.to.clone();
-    summary.sort = filters.sort.clone();
-    summary.zone = found.zone.clone();
-    summary.path = filters.path("");
-    summary.is_range_invalid = wanted.days.is_empty();
     let mut ticked: Vec<String> = ticked.iter().map(ToString::to_string).collect();
     let mut elsewhere = ticked.clone();
     elsewhere.retain(|id| rows.iter().all(|row| row.order != *id));
@@ -247,7 +221,7 @@ async fn render_page(
         let paid = rows.iter().filter(|row| matches!(row.standing, OrderStatusView::Paid | OrderStatusView::PartBack));
         ticked = elsewhere.iter().chain(paid.map(|row| &row.order)).cloned().collect();
     }
-    visit.details.organiser.order_list.selection = OrderSelection {
+    let selection = OrderSelection {
         is_full: elsewhere.len() + rows.len() + PAGE_LEN > TICKED_MAX,
         ticked,
         elsewhere,
@@ -255,14 +229,29 @@ async fn render_page(
         next: next.clone().unwrap_or_default(),
     };
     let next = next.map(|cursor| filters.path(&cursor));
-    let page = Page::OrderList(FoundOrders { search: filters.search, shows, rows, next, outcomes });
+    let page = FoundOrders {
+        path: filters.path(""),
+        search: filters.search,
+        shows,
+        rows,
+        next,
+        outcomes,
+        count: found.orders.len() as u64,
+        is_cut: !found.is_complete,
+        from: filters.from,
+        to: filters.to,
+        is_range_invalid: wanted.days.is_empty(),
+        sort: filters.sort,
+        zone: found.zone.clone(),
+        selection,
+    };
     let status = if wanted.days.is_empty() { StatusCode::UNPROCESSABLE_ENTITY } else { StatusCode::OK };
     let status = refused.as_ref().map_or(status, Problem::status);
     let notice = refused.as_ref().and_then(error_notice);
     visit
         .render(
             status,
-            &page,
+            page,
             FrameSettings {
                 heading: app.ctx.organisation_name(organisation).await,
                 notice,
@@ -272,7 +261,13 @@ async fn render_page(
         .await
 }
 
-async fn row(app: &AppState, here: &OrderWithShowtime, lines: Option<&OrderLines>, zone: &str) -> FoundOrder {
+async fn row(
+    app: &AppState,
+    here: &OrderWithShowtime,
+    lines: Option<&OrderLines>,
+    payment_method: Option<String>,
+    zone: &str,
+) -> FoundOrder {
     let OrderWithShowtime { order, name, showtime } = here;
     let cached_event: Option<Arc<CachedEvent>> = load_event(app, showtime).await;
     let show = show(showtime, cached_event.as_deref());
@@ -286,5 +281,7 @@ async fn row(app: &AppState, here: &OrderWithShowtime, lines: Option<&OrderLines
         placed_at: moment(order.placed_at, Some(zone)),
         total: money(total),
         show,
+        number: order_number(order.order),
+        payment_method,
     }
 }

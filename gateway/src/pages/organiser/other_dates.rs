@@ -1,6 +1,5 @@
 //! The preview from which staff apply a performance's settings to other dates.
 
-use super::change::field_of;
 use super::jobs;
 use super::run_page::{form_values, render_run_page};
 use crate::cache::Layout;
@@ -14,28 +13,13 @@ use crate::pages::shared::visit::Visit;
 use crate::services::{CopyRequest, CopyResult, Fact, Facts, Targets, format_seats};
 use crate::tokens::Caller;
 use axum::response::Response;
-use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_api::Code;
 use vestibule_engine::ShowtimeId;
-use vestibule_web::Page;
-use vestibule_web::views::{Forms, RunPage, SerialisedView, SettingChange, SettingPart, SettingPreview};
+use vestibule_web::views::{Forms, OtherDatesPage, SettingChange, SettingPart, SettingPreview};
 
 /// A form has at most 2,000 fields. Chosen settings come first.
 const SETTINGS_MAX: usize = 200;
-
-/// What the page knows about the dates beyond its preview.
-#[derive(Serialize)]
-struct PreviewScope {
-    /// The form returns these.
-    previewed: Vec<String>,
-    /// The number of all other dates.
-    total: usize,
-    is_running: bool,
-    omitted_count: usize,
-    /// Whether the preview shows omitted dates.
-    shows_omitted: bool,
-}
 
 /// The ticked settings and dates. Without `dates`, all are ticked.
 struct Ticked {
@@ -80,7 +64,7 @@ pub(crate) async fn save(
         Ok(CopyResult::Finished(left)) if !left.is_empty() && !is_for_all_dates => "dates-left",
         Ok(_) => return visit.redirect(&done, None, None),
         Err(problem) if problem.code() == Code::InUse => "dates-busy",
-        Err(problem) if problem.code() == Code::VersionMismatch || field_of(&problem) == "showtimeIds" => {
+        Err(problem) if problem.code() == Code::VersionMismatch || problem.field() == Some("showtimeIds") => {
             "dates-changed"
         }
         Err(problem) => return Err(problem),
@@ -126,21 +110,11 @@ async fn render(
         jobs::add_unfinished_jobs(&mut visit, caller).await;
     }
     let listed = Pager::of(&visit.path).by_date(&others, |day| event.position_of_day(&others, day));
-    visit.details.pager = listed.pager;
     let previewed: Vec<_> = listed.items.iter().map(|it| it.showtime).collect();
     let starts: BTreeMap<_, _> =
         listed.items.iter().map(|it| (it.showtime, moment(it.starts_at, event.zone(it.venue)))).collect();
     let mut settings = with_retry(|| app.runs.list_differences(caller, id, &previewed)).await?;
-    let mut page = RunPage {
-        scope: Some(SerialisedView::part(&PreviewScope {
-            previewed: previewed.iter().map(ToString::to_string).collect(),
-            total,
-            is_running: status.is_running,
-            omitted_count: status.omitted.count(),
-            shows_omitted,
-        })),
-        ..RunPage::default()
-    };
+    let mut previews = Vec::new();
     let mut differing = BTreeSet::new();
     settings.sort_by_key(|it| !chosen.contains(&it.name));
     for setting in settings.into_iter().take(SETTINGS_MAX) {
@@ -161,11 +135,22 @@ async fn render(
                 None => preview.changes.push((change, vec![start])),
             }
         }
-        page.settings.push(preview);
+        previews.push(preview);
     }
     let date = |(_, id): (_, ShowtimeId)| {
         (id.to_string(), starts[&id].clone(), dates.as_ref().is_none_or(|it| it.contains(&id)))
     };
-    page.dates = differing.into_iter().map(date).collect();
-    render_run_page(visit, (showtime, event), forms, page, Page::OtherDates).await
+    let build = |show, forms| OtherDatesPage {
+        show,
+        forms,
+        dates: differing.into_iter().map(date).collect(),
+        settings: previews,
+        previewed: previewed.iter().map(ToString::to_string).collect(),
+        total,
+        is_running: status.is_running,
+        omitted_count: status.omitted.count(),
+        shows_omitted,
+        pager: listed.pager,
+    };
+    render_run_page(visit, &showtime, &event, forms, build).await
 }

@@ -1,10 +1,11 @@
 //! The page of a sale's phases. Each field's name ends with the number of its phase.
 
-use super::change::{field_of, is_large_change};
+use super::change::is_large_change;
 use super::planner::prices::{format_amount, parse_amount};
 use super::pricing_forms::{positive, text_of};
+use super::run_page::price_bands;
 use super::run_page::{form_values, next_path, render_run_page};
-use super::timetable::{PriceRow, Question, ask_before_saving};
+use super::timetable::{Question, ask_before_saving};
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::pages::shared::entry_requirements::{parse_admits, requirements_view};
@@ -18,8 +19,8 @@ use crate::services::{Edit, price_changes};
 use crate::tokens::Caller;
 use axum::response::Response;
 use vestibule_engine::{CategoryId, Gate, PHASES_MAX, SaleAudience, SalePhase, ShowtimeId, Timestamp};
-use vestibule_web::views::RunPage;
-use vestibule_web::{Page, minor_digits};
+use vestibule_web::minor_digits;
+use vestibule_web::views::{PhasesPage, PriceRow};
 
 pub(crate) async fn show_page(
     Id(id): Id<ShowtimeId>,
@@ -65,11 +66,11 @@ pub(crate) async fn save(
     }
     match with_retry(|| app.runs.set_phases(caller, id, form.text("phase-name"), phases.clone())).await {
         Ok(()) => visit.redirect(&next_path(id, &form, "phases?done=phases", &["phases".to_owned()]), None, None),
-        Err(problem) if matches!(field_of(&problem), "name" | "currentName") => {
-            let errors = FieldErrors::from([("phase-name".to_owned(), "text")]);
+        Err(problem) => {
+            let fields = [("name", "phase-name", "text"), ("currentName", "phase-name", "text")];
+            let errors = FormReader::new(&form).reject_refused(problem, &fields)?;
             render(id, caller, visit, Some((&form, errors)), None).await
         }
-        Err(problem) => Err(problem),
     }
 }
 
@@ -153,15 +154,19 @@ async fn render(
         );
     }
     let mut forms = form_values(saved, submitted, done);
-    let mut page = RunPage::default();
     let gate = with_retry(|| app.queue.get_gate(id, true)).await?.gate;
     let status = with_retry(|| showtime.status()).await?;
     forms.values.extend([
         ("admits".to_owned(), admits(&gate)),
         ("max".to_owned(), status.view.sale.seats_per_buyer_max.to_string()),
     ]);
-    page.saved = options.phases.len();
-    page.rows = PHASES_MAX.min(page.saved + 1);
-    page.providers = app.sessions.providers().iter().map(|it| (it.name.clone(), it.label.clone())).collect();
-    render_run_page(visit, (showtime, event), forms, page, Page::Phases).await
+    let build = |show, forms| PhasesPage {
+        show,
+        forms,
+        bands: price_bands(&showtime),
+        saved: options.phases.len(),
+        rows: PHASES_MAX.min(options.phases.len() + 1),
+        providers: app.sessions.providers().iter().map(|it| (it.name.clone(), it.label.clone())).collect(),
+    };
+    render_run_page(visit, &showtime, &event, forms, build).await
 }

@@ -1,7 +1,7 @@
 //! The form that corrects a venue's seating plan, and its confirmation.
 
-use super::change::field_of;
 use super::form_state::RejectedForm;
+use super::venues::VenueFeedback;
 use super::venues::render_venue;
 use crate::cache::Layout;
 use crate::common::error::out_of_bounds;
@@ -10,7 +10,9 @@ use crate::http::extract::Id;
 use crate::http::problem::Problem;
 use crate::pages::shared::form::Form;
 use crate::pages::shared::form_reader::FieldErrors;
+use crate::pages::shared::form_reader::FormReader;
 use crate::pages::shared::retry::with_retry;
+use crate::pages::shared::view_models::list_error_view;
 use crate::pages::shared::view_models::moment;
 use crate::pages::shared::visit::Visit;
 use crate::services::{Correction, SEAT_MARKS, format_seats, parse_new_numbers, parse_seats};
@@ -19,7 +21,7 @@ use axum::response::Response;
 use std::time::Duration;
 use vestibule_engine::VenueId;
 use vestibule_seatlist::is_plausible_seat_number;
-use vestibule_web::views::{PlanConflict, PlanCorrectionDetails, VenueStep};
+use vestibule_web::views::{PlanConflict, PlanCorrection};
 
 /// Reads the form. `None` if it names no action or price band of this venue.
 fn parse(form: &Form, layout: &Layout) -> Result<Option<Correction>, ListError> {
@@ -52,7 +54,7 @@ fn parse(form: &Form, layout: &Layout) -> Result<Option<Correction>, ListError> 
 }
 
 /// Gives the confirmation the seats as they were read, and the first new number that is implausible.
-fn describe_seats(correction: &Correction, layout: &Layout, page: &mut PlanCorrectionDetails) {
+fn describe_seats(correction: &Correction, layout: &Layout, page: &mut PlanCorrection) {
     match correction {
         Correction::Remove(seats) | Correction::Change(seats, ..) => page.seats = format_seats(seats, layout),
         Correction::Add { section, row, numbers, .. } => {
@@ -69,28 +71,24 @@ fn describe_seats(correction: &Correction, layout: &Layout, page: &mut PlanCorre
     }
 }
 
-pub(crate) async fn save(
-    Id(id): Id<VenueId>,
-    caller: Caller,
-    mut visit: Visit,
-    form: Form,
-) -> Result<Response, Problem> {
+pub(crate) async fn save(Id(id): Id<VenueId>, caller: Caller, visit: Visit, form: Form) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let mut errors = FieldErrors::new();
     let (venue, _) = with_retry(|| app.catalogue.get_own_venue(caller, id)).await?;
     let layout = with_retry(|| app.ctx.cache.latest_layout(id, Duration::ZERO)).await?;
+    let mut page = PlanCorrection::default();
+    let mut list_error = None;
     let correction = parse(&form, &layout).unwrap_or_else(|error| {
-        visit.show_list_error(&error);
+        list_error = Some(list_error_view(error));
         None
     });
     if let Some(correction) = &correction {
-        describe_seats(correction, &layout, &mut visit.details.organiser.plan_correction);
+        describe_seats(correction, &layout, &mut page);
     }
     let checked = match correction {
         Some(correction) => with_retry(|| app.inventory.check_correction(caller, id, correction.clone())).await,
         None => Err(out_of_bounds("seats", "the plan has no such seats").into()),
     };
-    let page = &mut visit.details.organiser.plan_correction;
     page.submitted = form.to_resend().into_iter().filter(|it| !["sure", "count", "dates"].contains(&&*it.0)).collect();
     match checked {
         Ok(it) if !it.conflicts.is_empty() => {
@@ -114,12 +112,13 @@ pub(crate) async fn save(
                 page.events.insert(app.ctx.cached_event(event).await?.event.details.title.clone());
             }
         }
-        Err(problem) if matches!(field_of(&problem), "seats" | "numbers") => {
+        Err(problem) => {
             let field = if form.text("fix") == "add" { "fix-numbers" } else { "fix-seats" };
-            errors.insert(field.to_owned(), field);
+            errors = FormReader::new(&form)
+                .reject_refused(problem, &[("seats", field, field), ("numbers", field, field)])?;
         }
-        Err(problem) => return Err(problem),
     }
     let refused = (!errors.is_empty()).then_some(RejectedForm { form: &form, errors });
-    render_venue(id, caller, visit, (None, refused), VenueStep::default()).await
+    render_venue(id, caller, visit, VenueFeedback { refused, correction: page, list_error, ..VenueFeedback::default() })
+        .await
 }

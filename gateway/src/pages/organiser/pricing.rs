@@ -2,20 +2,22 @@
 //! `new` opens an empty form.
 
 use super::cancelled;
-use super::change::field_of;
 use super::pricing_forms::{audience_name, code_values, limit_values, parse_code, parse_type, type_values};
+use super::run_page::price_bands;
 use super::run_page::{dearer_types, next_path};
 use super::timetable::{Question, ask_before_saving};
 use crate::pages::shared::form_reader::FieldErrors;
+use crate::pages::shared::form_reader::FormReader;
 use crate::pages::shared::local_time::VenueTimeZone;
 use crate::pages::shared::retry::with_retry;
 use crate::services::Edit;
+use vestibule_web::views::{Forms, PricingPage, PromoCodeRow, TicketTypeRow};
 
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::pages::shared::form::Form;
-use crate::pages::shared::view_models::{moment, money, show};
+use crate::pages::shared::view_models::{moment, money};
 use crate::pages::shared::visit::{FrameSettings, Visit, error_notice};
 use crate::tokens::Caller;
 use axum::response::Response;
@@ -23,8 +25,6 @@ use http::StatusCode;
 use vestibule_api::Code;
 use vestibule_api::bodies::pricing::TaxPercent;
 use vestibule_engine::{Money, PromoCodeView, PromoEffect, ShowtimeId, TicketType, TicketTypeId};
-use vestibule_web::Page;
-use vestibule_web::views::{Forms, PricingPage, PromoCodeRow, ShowtimeForm, TicketTypeRow};
 
 /// The open form, and the result of the last submission.
 #[derive(Default)]
@@ -43,18 +43,19 @@ impl<'a> PageState<'a> {
     }
 
     /// Shows the problem next to its field, if the form has that field.
-    fn with_problem(mut self, problem: Problem) -> Self {
-        let (name, error) = match field_of(&problem) {
-            "name" => ("type-name", "type-name"),
-            "condition" => ("type-condition", "text"),
-            "code" => ("promo-code", "promo-code"),
-            "rate" => ("own-rate", "type-tax"),
-            "exemptionNote" => ("exemptionNote", "needed"),
-            "maxUses" => ("promo-max", "promo-max"),
-            _ => return Self { problem: Some(problem), ..self },
-        };
-        self.wrong.insert(name.to_owned(), error);
-        self
+    fn with_problem(self, form: &Form, problem: Problem) -> Self {
+        let fields = [
+            ("name", "type-name", "type-name"),
+            ("condition", "type-condition", "text"),
+            ("code", "promo-code", "promo-code"),
+            ("rate", "own-rate", "type-tax"),
+            ("exemptionNote", "exemptionNote", "needed"),
+            ("maxUses", "promo-max", "promo-max"),
+        ];
+        match FormReader::new(form).reject_refused(problem, &fields) {
+            Ok(wrong) => Self { wrong, ..self },
+            Err(problem) => Self { problem: Some(problem), ..self },
+        }
     }
 }
 
@@ -95,11 +96,11 @@ pub(crate) async fn save_type(
                 return ask_before_saving(id, caller, visit, &form, question).await;
             }
             Ok(_) => {}
-            Err(problem) => return render(id, caller, visit, state.with_problem(problem)).await,
+            Err(problem) => return render(id, caller, visit, state.with_problem(&form, problem)).await,
         }
     }
     if let Err(problem) = with_retry(|| app.pricing.save_ticket_type(caller, id, version, edited, &spec)).await {
-        return render(id, caller, visit, state.with_problem(problem)).await;
+        return render(id, caller, visit, state.with_problem(&form, problem)).await;
     }
     finish(id, visit, &form, "ticket-type", format!("type:{}", spec.name))
 }
@@ -132,7 +133,7 @@ pub(crate) async fn save_code(
     }
     let key = IdempotencyKey::new(None);
     if let Err(problem) = with_retry(|| app.pricing.save_promo_code(caller, id, &key, &promo, &limits)).await {
-        return render(id, caller, visit, state.with_problem(problem)).await;
+        return render(id, caller, visit, state.with_problem(&form, problem)).await;
     }
     finish(id, visit, &form, "promo-code", format!("code:{}", promo.code))
 }
@@ -155,7 +156,7 @@ pub(crate) async fn save_rate(
     };
     match saved {
         Ok(_) => finish(id, visit, &form, "own-rate", "tax".to_owned()),
-        Err(problem) => render(id, caller, visit, state.with_problem(problem)).await,
+        Err(problem) => render(id, caller, visit, state.with_problem(&form, problem)).await,
     }
 }
 
@@ -180,15 +181,6 @@ async fn render(id: ShowtimeId, caller: Caller, mut visit: Visit, state: PageSta
 
     let limited = with_retry(|| showtime.options_now()).await?;
     let limits = |number| limited.type_limits.get(&TicketTypeId(number)).copied().unwrap_or_default();
-    let usage = |number| {
-        (
-            limited.quota_used.get(&TicketTypeId(number)).copied().unwrap_or(0),
-            limits(number).quota,
-            limits(number).until.map(|at| moment(at, zone)),
-        )
-    };
-    visit.details.run.type_limits = (1..=options.types.len() as u8).map(usage).collect();
-    visit.details.run.dearer_types = dearer_types(&showtime, &options.types);
     let saved = match kind {
         "type" => edited_type.map(|it| type_values(it, currency, &VenueTimeZone::of(zone))),
         _ => (codes.iter().find(|view| view.promo.code == edited))
@@ -220,7 +212,7 @@ async fn render(id: ShowtimeId, caller: Caller, mut visit: Visit, state: PageSta
     forms.wrong = state.wrong;
     forms.done = state.done.map(str::to_owned);
     let price = |amount: i64| money(Money { amount, currency });
-    let type_row = |it: &TicketType| TicketTypeRow {
+    let type_row = |(it, number): (&TicketType, u8)| TicketTypeRow {
         name: it.name.clone(),
         condition: it.condition.clone(),
         prices: it.prices.iter().map(|amount| amount.map(price)).collect(),
@@ -228,6 +220,9 @@ async fn render(id: ShowtimeId, caller: Caller, mut visit: Visit, state: PageSta
         per_order_max: it.per_order_max,
         tax_percent: it.tax_rate.map(|rate| TaxPercent(rate).to_string()),
         is_retired: it.is_retired,
+        quota: limits(number).quota,
+        quota_used: limited.quota_used.get(&TicketTypeId(number)).copied().unwrap_or(0),
+        until: limits(number).until.map(|at| moment(at, zone)),
     };
     let code_row = |view: &PromoCodeView| {
         let (percent, amount, unlocks) = match view.promo.effect {
@@ -252,21 +247,20 @@ async fn render(id: ShowtimeId, caller: Caller, mut visit: Visit, state: PageSta
         None if forms.wrong.is_empty() => StatusCode::OK,
         None => StatusCode::UNPROCESSABLE_ENTITY,
     };
-    let names = showtime.layout.map.categories.iter().map(|category| category.name.clone());
     let page = PricingPage {
-        bands: names.zip(showtime.terms().prices.iter().copied().map(money)).collect(),
+        bands: price_bands(&showtime),
         currency: currency.to_string(),
         version: options.version,
-        types: options.types.iter().map(type_row).collect(),
+        types: options.types.iter().zip(1..=u8::MAX).map(type_row).collect(),
         codes: codes.iter().map(code_row).collect(),
         editor: kind,
         edited,
         other_dates: event.other_dates(id, now).count() as u64,
-        failed_dates: Vec::new(),
         has_conflict,
+        show: visit.add_showtime(&showtime, Some(&event)),
+        forms,
+        dearer_types: dearer_types(&showtime, &options.types),
     };
-    visit.add_showtime_info(&showtime, Some(&event));
     let notice = state.problem.as_ref().filter(|_| !has_conflict).and_then(error_notice);
-    let view = ShowtimeForm::from(show(&showtime, Some(&event))).with_forms(forms);
-    visit.render(status, &Page::Pricing(view, page), FrameSettings { notice, ..FrameSettings::default() }).await
+    visit.render(status, page, FrameSettings { notice, ..FrameSettings::default() }).await
 }

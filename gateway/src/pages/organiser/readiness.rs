@@ -10,32 +10,26 @@ use crate::pages::shared::visit::Visit;
 use crate::services::{AppState, QueueControl, Risk, Warning};
 use crate::tokens::Caller;
 use axum::response::Response;
-use serde::Serialize;
 use vestibule_engine::{BeaconPlan, ShowtimeId};
-use vestibule_web::views::SerialisedView;
+use vestibule_web::views::{Readiness, WarningView};
 
 /// The public server from which staff can copy a round.
 const DRAND_URL: &str = "https://api.drand.sh";
 
-#[derive(Serialize)]
-struct WarningView {
-    code: &'static str,
-    values: Risk,
-    path: String,
-    /// For an overdue draw from drand, where its value is published.
-    beacon_url: Option<String>,
-}
-
 /// `None` if the sale is ready. If the check failed, the page says so, and does not suggest that all is well.
-pub(super) async fn readiness_part(
-    app: &AppState,
-    checked: Result<Vec<Warning>, ServiceError>,
-) -> Option<SerialisedView> {
-    let Ok(warnings) = checked else { return Some(SerialisedView::part(&"failed")) };
+pub(super) async fn readiness_view(app: &AppState, checked: Result<Vec<Warning>, ServiceError>) -> Option<Readiness> {
+    let Ok(warnings) = checked else { return Some(Readiness { has_failed: true, warnings: Vec::new() }) };
     let mut views = Vec::new();
     for warning in &warnings {
-        let mut view =
-            WarningView { code: warning.risk.code(), values: warning.risk, path: warning.path(), beacon_url: None };
+        let mut view = WarningView { code: warning.risk.code(), path: warning.path(), ..WarningView::default() };
+        match warning.risk {
+            Risk::LateCodes { hours } => view.hours = hours,
+            Risk::AbovePaymentLimit { rate, max } | Risk::AboveEmailLimit { rate, max } => {
+                view.rate = rate;
+                view.max = max;
+            }
+            _ => {}
+        }
         if let Risk::DrawOverdue { round } = warning.risk
             && let Ok(plan) = beacon_of(app, warning.showtime).await
         {
@@ -43,7 +37,7 @@ pub(super) async fn readiness_part(
         }
         views.push(view);
     }
-    (!views.is_empty()).then(|| SerialisedView::part(&views))
+    (!views.is_empty()).then_some(Readiness { has_failed: false, warnings: views })
 }
 
 async fn beacon_of(app: &AppState, id: ShowtimeId) -> Result<BeaconPlan, ServiceError> {

@@ -5,6 +5,7 @@ use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::http::responses;
 use crate::pages::shared::form::Form;
+use crate::pages::shared::invoice_form::InvoiceOutcome;
 use crate::pages::shared::invoice_form::{download_pdf, redirect, rejected, save};
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::visit::Visit;
@@ -35,8 +36,10 @@ pub(crate) async fn request_invoice(
 ) -> Result<Response, Problem> {
     let (here, _) = with_retry(|| visit.app.ctx.get_organisation_order(caller, id)).await?;
     visit.path = format!("/organiser/orders/{id}");
-    match save(&mut visit, &here.order, caller.user, &form).await? {
-        Some(index) => redirect(visit, id, index),
-        None => Box::pin(order::show_one(Id(id), caller, visit, query)).await.map(rejected),
+    match save(&visit, &here.order, caller.user, &form).await? {
+        InvoiceOutcome::Saved(index) => redirect(visit, id, index),
+        InvoiceOutcome::Rejected(forms) => {
+            Box::pin(order::render_requested(id, caller, visit, query, forms)).await.map(rejected)
+        }
     }
 }

@@ -9,40 +9,19 @@ use crate::services::{AppState, OrderWithShowtime, RefundPreview, format_places}
 use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
-use serde::Serialize;
 use vestibule_api::bodies::orders::contact_email;
 use vestibule_engine::{LineId, OrderLine, PassHolder, PassTransferState, Places};
-use vestibule_web::Page;
-use vestibule_web::views::{Money, RefundQuestion, RefundRow, SerialisedView};
-
-/// What staff should know about the tickets that a refund takes back.
-#[derive(Default)]
-pub(super) struct Warnings {
-    scanned: usize,
-    transferred: usize,
-    sending: Vec<PendingTransfer>,
-}
-
-/// A ticket whose recipient has not accepted it yet.
-#[derive(Serialize)]
-struct PendingTransfer {
-    email: String,
-    places: Vec<String>,
-}
+use vestibule_web::views::{Money, PendingTransfer, RefundQuestion, RefundRow};
 
 /// Shows what would be refunded. Confirming resubmits the same form with the field `sure`.
 pub(super) async fn render_refund_confirmation(
     caller: Caller,
     mut visit: Visit,
     form: &Form,
-    rows: Vec<(RefundRow, Warnings)>,
+    rows: Vec<RefundRow>,
     back: String,
 ) -> Result<Response, Problem> {
     let heading = visit.app.ctx.organisation_name(caller.organiser()?.organisation()?).await;
-    let (rows, warnings): (Vec<_>, Vec<_>) = rows.into_iter().unzip();
-    visit.details.refund_warnings = warnings.iter().map(|it| [it.scanned, it.transferred]).collect();
-    visit.details.organiser.refund_transfers =
-        Some(SerialisedView::part(&Vec::from_iter(warnings.iter().map(|it| &it.sending))));
     let action = std::mem::replace(&mut visit.path, back.clone());
     let view = RefundQuestion {
         action,
@@ -52,9 +31,7 @@ pub(super) async fn render_refund_confirmation(
         rows,
         keeps_seats: !form.text("keep").is_empty() || form.text("part") == "amount",
     };
-    visit
-        .render(StatusCode::OK, &Page::RefundConfirmation(view), FrameSettings { heading, ..FrameSettings::default() })
-        .await
+    visit.render(StatusCode::OK, view, FrameSettings { heading, ..FrameSettings::default() }).await
 }
 
 /// The sum of all amounts; `None` if there is none, or they have several currencies.
@@ -67,7 +44,7 @@ fn total(rows: &[RefundRow]) -> Option<Money> {
 }
 
 /// The row for one order's refund.
-pub(super) async fn refund_row(app: &AppState, caller: Caller, plan: RefundPreview) -> (RefundRow, Warnings) {
+pub(super) async fn refund_row(app: &AppState, caller: Caller, plan: RefundPreview) -> RefundRow {
     let all = app.passes.get_lines_for_staff(caller, plan.loaded.order.order).await.ok();
     let lines: Vec<&OrderLine> = all
         .iter()
@@ -101,18 +78,21 @@ pub(super) async fn refund_row(app: &AppState, caller: Caller, plan: RefundPrevi
         email: it.email.clone(),
         places: format_places(&Places::from_iter([it.line_id]), &plan.loaded.showtime.layout),
     });
-    let mut warnings = Warnings::default();
-    if all.is_some() {
-        warnings.scanned = count(|it| it.is_used);
-        warnings.transferred = count(|it| it.holder != PassHolder::Buyer);
-        warnings.sending = sending.collect();
+    let row = row(app, &plan.loaded, &plan.places, Some(money(plan.amount))).await;
+    if all.is_none() {
+        return row;
     }
-    (row(app, &plan.loaded, &plan.places, Some(money(plan.amount))).await, warnings)
+    RefundRow {
+        scanned: count(|it| it.is_used),
+        transferred: count(|it| it.holder != PassHolder::Buyer),
+        sending: sending.collect(),
+        ..row
+    }
 }
 
 /// The row for an order with nothing to refund.
-pub(super) async fn empty_row(app: &AppState, here: &OrderWithShowtime) -> (RefundRow, Warnings) {
-    (row(app, here, &here.order.places, None).await, Warnings::default())
+pub(super) async fn empty_row(app: &AppState, here: &OrderWithShowtime) -> RefundRow {
+    row(app, here, &here.order.places, None).await
 }
 
 async fn row(app: &AppState, here: &OrderWithShowtime, places: &Places, amount: Option<Money>) -> RefundRow {
@@ -123,5 +103,6 @@ async fn row(app: &AppState, here: &OrderWithShowtime, places: &Places, amount: 
         name: name.clone(),
         places: format_places(places, &showtime.layout),
         amount,
+        ..RefundRow::default()
     }
 }

@@ -5,8 +5,9 @@ use super::seats::area_places;
 use super::stats::outstanding;
 use crate::http::extract::Id;
 use crate::http::problem::Problem;
+use crate::pages::shared::about::show_with_changes;
 use crate::pages::shared::retry::with_retry;
-use crate::pages::shared::view_models::{moment, money, show};
+use crate::pages::shared::view_models::{moment, money};
 use crate::pages::shared::visit::{FrameSettings, Visit};
 use crate::services::{
     RevenueReport, RevenueTotals, ShowtimeBreakdown, ShowtimeGuestList, format_places, last_name, named_blocks,
@@ -15,20 +16,17 @@ use crate::services::{
 use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
-use std::collections::BTreeMap;
 use vestibule_api::bodies::pricing::TaxPercent;
-use vestibule_engine::{BlockView, Money, ShowtimeId, TicketTypeId, Timestamp, TypeSales};
-use vestibule_web::Page;
+use vestibule_engine::{BlockView, Money, ShowtimeId, TicketTypeId, TypeSales};
 use vestibule_web::views::{
-    BreakdownRow, BreakdownTables, Guest, GuestList, GuestMarks, HeldSeats, Moment, ReportDetails, RevenueRow,
-    RevenueTables, SalesReport, SoldBy,
+    BreakdownRow, BreakdownTables, Guest, GuestList, HeldSeats, Moment, RevenueRow, RevenueTables, SalesReport, SoldBy,
 };
 
 /// Maximum number of orders on a printed guest list. The spreadsheet export holds more.
 const PRINTED_MAX: usize = 10_000;
 
 /// `GET /organiser/showtimes/{id}/report`
-pub(crate) async fn show_sales(Id(id): Id<ShowtimeId>, caller: Caller, mut visit: Visit) -> Result<Response, Problem> {
+pub(crate) async fn show_sales(Id(id): Id<ShowtimeId>, caller: Caller, visit: Visit) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let (movements, report) = futures::try_join!(
         with_retry(|| app.back_office.get_revenue_report(caller, id)),
@@ -36,15 +34,12 @@ pub(crate) async fn show_sales(Id(id): Id<ShowtimeId>, caller: Caller, mut visit
     )?;
     let showtime = movements.showtime.clone();
     let cached_event = app.ctx.cached_event(showtime.info.event).await.ok();
-    let show = show(&showtime, cached_event.as_deref());
-    visit.add_schedule_change(&showtime, cached_event.as_deref());
+    let show = show_with_changes(&showtime, cached_event.as_deref());
     let work = move || (revenue_tables(&movements), movements.amounts(movements.total()));
     let (tables, amounts) = app.ctx.file_pool.run(work).await?;
-    visit.details.organiser.report = tables;
     let breakdown = with_retry(|| app.back_office.get_sales_breakdown(caller, id)).await?;
-    visit.details.organiser.report.breakdown = breakdown_tables(&breakdown);
     let view = SalesReport {
-        // Superseded by `details.books`.
+        // Superseded by `revenue`.
         categories: Vec::new(),
         days: Vec::new(),
         channels: Vec::new(),
@@ -53,40 +48,39 @@ pub(crate) async fn show_sales(Id(id): Id<ShowtimeId>, caller: Caller, mut visit
         returned: money(amounts.refunded),
         due: money(amounts.refund_due),
         show,
+        revenue: Some(tables),
+        breakdown: breakdown_tables(&breakdown),
     };
     let settings = FrameSettings {
         heading: app.ctx.organisation_name(showtime.info.organisation).await,
         ..FrameSettings::default()
     };
-    visit.render(StatusCode::OK, &Page::SalesReport(view), settings).await
+    visit.render(StatusCode::OK, view, settings).await
 }
 
-fn revenue_tables(movements: &RevenueReport) -> ReportDetails {
+fn revenue_tables(movements: &RevenueReport) -> RevenueTables {
     let noon = |day: jiff::civil::Date| {
         let noon = day.at(12, 0, 0, 0).to_zoned_datetime(jiff::tz::TimeZone::UTC);
         // A day without a time is the same in every time zone.
         Moment { millis: noon.map_or(0, |noon| noon.timestamp().as_millisecond()), zone: Some("UTC".to_owned()) }
     };
-    let mut held = BTreeMap::<_, Vec<_>>::new();
-    let mut row = |table, by, sums: RevenueTotals| {
+    let row = |by, sums: RevenueTotals| {
         let amounts = movements.amounts(sums);
-        held.entry(table).or_default().push(outstanding(&amounts));
         let [revenue, returned, net] = [amounts.gross, amounts.refunded, amounts.net].map(money);
-        RevenueRow { by, quantity: sums.seats, revenue, returned, net }
+        RevenueRow { by, quantity: sums.seats, revenue, returned, net, outstanding: outstanding(&amounts) }
     };
     // Amounts without a category come last.
     let categories = movements.totals_by(|it| (it.category.is_none(), it.category)).into_iter();
     let days = movements.totals_by(|it| it.day);
     let channels = movements.totals_by(|it| it.channel.clone());
-    let tables = RevenueTables {
+    RevenueTables {
         categories: categories
-            .map(|((_, at), sums)| row("categories", SoldBy::Category { name: movements.category(at) }, sums))
+            .map(|((_, at), sums)| row(SoldBy::Category { name: movements.category(at) }, sums))
             .collect(),
-        days: days.into_iter().map(|(day, sums)| row("days", SoldBy::Day { day: noon(day) }, sums)).collect(),
-        channels: channels.into_iter().map(|(name, sums)| row("channels", SoldBy::Channel { name }, sums)).collect(),
-        total: row("total", SoldBy::Channel { name: None }, movements.total()),
-    };
-    ReportDetails { revenue: Some(tables), outstanding: held, ..ReportDetails::default() }
+        days: days.into_iter().map(|(day, sums)| row(SoldBy::Day { day: noon(day) }, sums)).collect(),
+        channels: channels.into_iter().map(|(name, sums)| row(SoldBy::Channel { name }, sums)).collect(),
+        total: row(SoldBy::Channel { name: None }, movements.total()),
+    }
 }
 
 /// Leaves a table empty if it would only repeat the totals.
@@ -126,63 +120,54 @@ fn breakdown_tables(ShowtimeBreakdown { showtime, sales, pricing }: &ShowtimeBre
 }
 
 /// `GET /organiser/showtimes/{id}/guests`: the plan of the venue and the guest list.
-pub(crate) async fn show_guests(Id(id): Id<ShowtimeId>, caller: Caller, mut visit: Visit) -> Result<Response, Problem> {
+pub(crate) async fn show_guests(Id(id): Id<ShowtimeId>, caller: Caller, visit: Visit) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let (guests, states) = futures::try_join!(
         with_retry(|| app.back_office.get_guest_list(caller, id)),
         with_retry(|| app.back_office.get_seat_states(caller, id))
     )?;
-    visit.add_schedule_change(&guests.showtime, guests.cached_event.as_deref());
     let now = app.ctx.clock.now();
     let heading = app.ctx.organisation_name(guests.showtime.info.organisation).await;
-    // Drawing the plan and sorting the list take long, and would hold up other requests.
     let (_, blocks) = with_retry(|| app.inventory.list_merged_blocks(caller, id)).await?;
-    let sent = guests.list.iter().take(PRINTED_MAX).map(|guest| u64::from(quantity(&guest.sent)));
-    visit.details.organiser.guest_list.sent = sent.collect();
-    let types = guests.list.iter().take(PRINTED_MAX).map(|guest| guest.ticket_types.clone());
-    visit.details.organiser.guest_list.ticket_types = types.collect();
-    let work = move || (guest_list(&guests, &states, now), guest_highlights(&guests), reserved_seats(blocks, &guests));
-    let (view, marks, blocks) = app.ctx.file_pool.run(work).await?;
-    visit.details.organiser.guest_list.marks = marks;
-    visit.details.organiser.guest_list.blocks = blocks;
-    visit.details.areas =
-        with_retry(|| app.inventory.list_areas(caller, id)).await?.into_iter().map(area_places).collect();
-    visit.details.organiser.guest_list.replaced_showtimes =
-        app.sales.get_showtime_replacements(id).await?.0.iter().map(ToString::to_string).collect();
-    visit.render(StatusCode::OK, &Page::GuestList(view), FrameSettings { heading, ..FrameSettings::default() }).await
+    let areas = with_retry(|| app.inventory.list_areas(caller, id)).await?.into_iter().map(area_places).collect();
+    let replaced_showtimes = app.sales.get_showtime_replacements(id).await?.0.iter().map(ToString::to_string).collect();
+    // Drawing the plan and sorting the list take long, and would hold up other requests.
+    let work = move || {
+        let ShowtimeGuestList { showtime, cached_event, list } = &guests;
+        let zone = cached_event.as_deref().and_then(|cached_event| cached_event.zone(showtime.info.venue));
+        GuestList {
+            show: show_with_changes(showtime, cached_event.as_deref()),
+            plan: seat_plan::draw(&showtime.layout, &states),
+            rows: guest_rows(&guests),
+            is_cut: list.len() > PRINTED_MAX,
+            made_at: moment(now, zone),
+            blocks: reserved_seats(blocks, &guests),
+            replaced_showtimes,
+            areas,
+        }
+    };
+    let view = app.ctx.file_pool.run(work).await?;
+    visit.render(StatusCode::OK, view, FrameSettings { heading, ..FrameSettings::default() }).await
 }
 
-fn guest_list(
-    ShowtimeGuestList { showtime, cached_event, list }: &ShowtimeGuestList,
-    states: &[u8],
-    now: Timestamp,
-) -> GuestList {
-    let rows = list.iter().take(PRINTED_MAX).map(|guest| Guest {
-        name: guest.name.clone(),
-        email: guest.email.clone(),
-        places: format_places(&guest.places, &showtime.layout),
-        quantity: quantity(&guest.places),
-    });
-    GuestList {
-        show: show(showtime, cached_event.as_deref()),
-        plan: seat_plan::draw(&showtime.layout, states),
-        rows: rows.collect(),
-        is_cut: list.len() > PRINTED_MAX,
-        made_at: moment(now, cached_event.as_deref().and_then(|cached_event| cached_event.zone(showtime.info.venue))),
-    }
-}
-
-/// The parts of each row that are highlighted for door staff: the last name and any wheelchair spaces.
-fn guest_highlights(guests: &ShowtimeGuestList) -> Vec<GuestMarks> {
+fn guest_rows(guests: &ShowtimeGuestList) -> Vec<Guest> {
     let wheelchairs = wheelchair_spaces(&guests.showtime.layout);
-    let marks = guests.list.iter().take(PRINTED_MAX).map(|guest| {
+    let rows = guests.list.iter().take(PRINTED_MAX).map(|guest| {
         let name = guest.name.as_deref().unwrap_or_default();
         let last = last_name(name);
         let parts = [0..last.start, last.clone(), last.end..name.len()];
-        let name = parts.map(|part| name.get(part).unwrap_or_default().to_owned());
-        GuestMarks { name, wheelchairs: wheelchairs(&guest.places) }
+        Guest {
+            name: guest.name.clone(),
+            email: guest.email.clone(),
+            places: format_places(&guest.places, &guests.showtime.layout),
+            quantity: quantity(&guest.places),
+            name_parts: Some(parts.map(|part| name.get(part).unwrap_or_default().to_owned())),
+            wheelchairs: wheelchairs(&guest.places),
+            sent: u64::from(quantity(&guest.sent)),
+            ticket_types: guest.ticket_types.clone(),
+        }
     });
-    marks.collect()
+    rows.collect()
 }
 
 fn reserved_seats(blocks: Vec<BlockView>, guests: &ShowtimeGuestList) -> Vec<HeldSeats> {

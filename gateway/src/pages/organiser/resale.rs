@@ -6,30 +6,23 @@ use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::pages::shared::about::event_facts;
 use crate::pages::shared::form::Form;
+use crate::pages::shared::form_reader::RefusedField;
 use crate::pages::shared::form_reader::{FieldErrors, FormReader};
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::view_models::show;
 use crate::pages::shared::visit::{FrameSettings, Visit};
-use crate::services::LateMailing;
 use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
-use serde::Serialize;
 use vestibule_engine::{Millis, PASS_TERM_HOURS_MAX, PassTerms, ShowtimeId, TransferPolicy};
-use vestibule_web::views::{Forms, Show};
-use vestibule_web::{Page, PageView};
+use vestibule_web::views::{LateMailing, ResalePage};
 
-#[derive(Serialize)]
-struct ResalePage {
-    show: Show,
-    forms: Forms,
-    late_mailing: Option<LateMailing>,
-    has_other_dates: bool,
-}
-
-impl PageView for ResalePage {
-    const TEMPLATE: &'static str = "organiser/resale.html";
-}
+/// The terms that the engine may refuse to make stricter.
+const STRICTER_TERMS: [RefusedField<'static>; 3] = [
+    ("transfers", "transfers", "resale-stricter"),
+    ("codeHours", "code-hours", "resale-stricter"),
+    ("checkNames", "names", "resale-stricter"),
+];
 
 fn path_of(id: ShowtimeId) -> String {
     format!("/organiser/showtimes/{id}/resale")
@@ -57,7 +50,7 @@ pub(crate) async fn save(
             Ok(_) => {
                 return visit.redirect(&next_path(id, &form, "resale?done=resale", &["resale".to_owned()]), None, None);
             }
-            Err(problem) => stricter_field(problem)?,
+            Err(problem) => FormReader::new(&form).reject_refused(problem, &STRICTER_TERMS)?,
         },
         Err(errors) => errors,
     };
@@ -81,17 +74,6 @@ fn parse_terms(form: &Form) -> Result<PassTerms, FieldErrors> {
         reader.reject("names", "resale-names");
     }
     reader.finish(PassTerms { transfers: transfers.unwrap_or_default(), code_hours, checks_names: form.has("names") })
-}
-
-/// The error for a term that the engine has refused to make stricter.
-fn stricter_field(problem: Problem) -> Result<FieldErrors, Problem> {
-    let field = match problem.member("field").and_then(|field| field.as_str()) {
-        Some("transfers") => "transfers",
-        Some("codeHours") => "code-hours",
-        Some("checkNames") => "names",
-        _ => return Err(problem),
-    };
-    Ok(FieldErrors::from([(field.to_owned(), "resale-stricter")]))
 }
 
 fn saved_values(terms: PassTerms) -> Vec<(String, String)> {
@@ -124,13 +106,18 @@ async fn render(
     let status = with_retry(|| showtime.status_now()).await?;
     let doors = Millis::from_secs(u64::from(event_facts(&event).doors.unwrap_or(0)) * 60);
     let code = if rejected.is_some() { StatusCode::UNPROCESSABLE_ENTITY } else { StatusCode::OK };
+    let late = with_retry(|| app.passes.find_late_mailing(&status, doors)).await?;
     let view = ResalePage {
         show: show(&showtime, Some(&event)),
         forms: form_values(saved_values(status.sale.pass_rules.terms), rejected, done),
-        late_mailing: with_retry(|| app.passes.find_late_mailing(&status, doors)).await?,
+        late_mailing: late.map(|it| LateMailing {
+            emails: it.emails,
+            per_minute: it.per_minute,
+            hours_min: it.hours_min,
+        }),
         has_other_dates: event.other_dates(id, app.ctx.clock.now()).next().is_some(),
     };
     visit.path = path_of(id);
     let settings = FrameSettings { heading: Some(event.seller.clone()), ..FrameSettings::default() };
-    visit.render(code, &Page::from_view(&view), settings).await
+    visit.render(code, view, settings).await
 }

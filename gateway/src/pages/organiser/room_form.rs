@@ -132,21 +132,24 @@ pub(super) fn parse_run(form: &Form) -> Result<RoomRunInput, FieldErrors> {
 }
 
 /// Attributes a refusal to a field. Any other problem is returned as it is.
-pub(super) fn to_errors(problem: Problem, prefix: &str) -> Result<FieldErrors, Problem> {
-    let (name, error) = match problem.member("field").and_then(|field| field.as_str()) {
-        _ if problem.code() == Code::LimitReached => ("name", "full"),
-        Some("name") => ("name", "room-name"),
-        Some("returnUrls") => ("urls", "room-urls"),
-        Some("admission.ratePerMinute") => ("rate", "number"),
-        Some("admission.maxActive") => ("visitors", "number"),
-        Some("admission.sessionSeconds") => ("session", "number"),
-        Some("sessionTotalSeconds") => ("total", "number"),
-        Some("idleSeconds") => ("idle", "number"),
-        Some("method") => ("method", "room-method"),
-        Some("prequeueAt") => ("prequeue", "room-start"),
-        Some("opensAt") => ("opens", "room-start"),
-        Some("closesAt") => ("closes", "room-end"),
-        _ => return Err(problem),
-    };
-    Ok(FieldErrors::from([(format!("{prefix}{name}"), error)]))
+pub(super) fn to_errors(form: &Form, problem: Problem, prefix: &'static str) -> Result<FieldErrors, Problem> {
+    let mut reader = FormReader::with_prefix(form, prefix);
+    if problem.code() == Code::LimitReached {
+        reader.reject("name", "full");
+        return Ok(reader.into_errors());
+    }
+    let fields = [
+        ("name", "name", "room-name"),
+        ("returnUrls", "urls", "room-urls"),
+        ("admission.ratePerMinute", "rate", "number"),
+        ("admission.maxActive", "visitors", "number"),
+        ("admission.sessionSeconds", "session", "number"),
+        ("sessionTotalSeconds", "total", "number"),
+        ("idleSeconds", "idle", "number"),
+        ("method", "method", "room-method"),
+        ("prequeueAt", "prequeue", "room-start"),
+        ("opensAt", "opens", "room-start"),
+        ("closesAt", "closes", "room-end"),
+    ];
+    reader.reject_refused(problem, &fields)
 }

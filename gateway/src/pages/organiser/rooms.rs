@@ -13,7 +13,7 @@ use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
 use vestibule_engine::{RoomId, Timestamp};
-use vestibule_web::Page;
+use vestibule_web::PageView;
 use vestibule_web::views::{Forms, RoomListPage, RoomPage, RoomSetup, RoomSummary};
 
 const LIST_PATH: &str = "/organiser/rooms";
@@ -55,7 +55,7 @@ pub(crate) async fn create(caller: Caller, visit: Visit, form: Form) -> Result<R
     let errors = match parse_room(&form) {
         Ok(input) => match with_retry(|| app.rooms.create_room(caller, &form.key, &input)).await {
             Ok(room) => return redirect(visit, &path_of(room.value.record.room), "room-created"),
-            Err(problem) => to_errors(problem, ROOM)?,
+            Err(problem) => to_errors(&form, problem, ROOM)?,
         },
         Err(errors) => errors,
     };
@@ -68,7 +68,7 @@ pub(crate) async fn save(Id(id): Id<RoomId>, caller: Caller, visit: Visit, form:
     let errors = match parse_room(&form) {
         Ok(input) => match with_retry(|| app.rooms.update_room(caller, id, &form.key, &input, None)).await {
             Ok(_) => return redirect(visit, &path_of(id), "room-saved"),
-            Err(problem) => to_errors(problem, ROOM)?,
+            Err(problem) => to_errors(&form, problem, ROOM)?,
         },
         Err(errors) => errors,
     };
@@ -86,7 +86,7 @@ pub(crate) async fn start_run(
     let errors = match parse_run(&form) {
         Ok(input) => match with_retry(|| app.rooms.start_run(caller, id, &form.key, &input)).await {
             Ok(_) => return redirect(visit, &path_of(id), "room-run"),
-            Err(problem) => to_errors(problem, RUN)?,
+            Err(problem) => to_errors(&form, problem, RUN)?,
         },
         Err(errors) => errors,
     };
@@ -124,24 +124,28 @@ async fn render(
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let now = app.ctx.clock.now();
-    let (status, page, organisation) = if let Some(id) = id {
+    let (status, page, organisation): (_, Box<dyn PageView>, _) = if let Some(id) = id {
         let room = with_retry(|| app.rooms.get_room(caller, id)).await?;
-        let mut page = RoomPage { room: summary(&room, now), setup: setup(&room, now), ..RoomPage::default() };
+        let mut page = RoomPage {
+            room: summary(&room, now),
+            setup: setup(&room, now),
+            forms: Forms::default(),
+            site_url: app.ctx.site().origin.clone(),
+        };
         page.forms.saved = saved_values(&room);
         page.forms.values.clone_from(&page.forms.saved);
-        (apply_feedback(feedback, &mut page.forms), Page::Room(page), room.record.organisation)
+        (apply_feedback(feedback, &mut page.forms), Box::new(page), room.record.organisation)
     } else {
         let mut page = RoomListPage {
             rooms: with_retry(|| app.rooms.list_rooms(caller)).await?.iter().map(|room| summary(room, now)).collect(),
             ..RoomListPage::default()
         };
         page.forms.values = default_values();
-        (apply_feedback(feedback, &mut page.forms), Page::RoomList(page), caller.organiser()?.organisation()?)
+        (apply_feedback(feedback, &mut page.forms), Box::new(page), caller.organiser()?.organisation()?)
     };
     visit.path = id.map_or_else(|| LIST_PATH.to_owned(), path_of);
-    visit.details.site_url = app.ctx.site().origin.clone();
     let settings = FrameSettings { heading: app.ctx.organisation_name(organisation).await, ..FrameSettings::default() };
-    visit.render(status, &page, settings).await
+    visit.render_boxed(status, page, settings).await
 }
 
 /// Shows the result of the last form in `forms`, and returns the page's status.

@@ -18,43 +18,13 @@ use crate::services::{AppState, BALLOT_TURN_DEFAULT, RoundPlan, SaleChange};
 use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
-use serde::Serialize;
 use vestibule_engine::{
     BALLOT_TURN_MAX, Gate, Method, Millis, PHASE_NAME_LEN_MAX, Sale, SalePatch, ShowtimeId, TOUR_ROUNDS_MAX, Timestamp,
     TourId, TourLimit,
 };
-use vestibule_web::views::{EntryRequirements, Forms, Show};
-use vestibule_web::{Page, PageView};
+use vestibule_web::views::{RoundRow, RoundsPage};
 
 const HOUR: Millis = Millis::from_secs(3_600);
-
-#[derive(Serialize)]
-struct RoundsPage {
-    show: Show,
-    path: String,
-    forms: Forms,
-    zone: String,
-    rounds: Vec<RoundRow>,
-    can_add: bool,
-    has_limit: bool,
-    /// The text that says why a change was refused.
-    refusal: Option<&'static str>,
-}
-
-impl PageView for RoundsPage {
-    const TEMPLATE: &'static str = "organiser/tour/rounds.html";
-}
-
-#[derive(Serialize)]
-struct RoundRow {
-    round: String,
-    name: String,
-    state: &'static str,
-    /// Whether its method and times can still change.
-    is_ahead: bool,
-    is_ballot: bool,
-    entry: EntryRequirements,
-}
 
 /// Why a form was not saved.
 enum Rejection {
@@ -251,7 +221,7 @@ fn read_times(
 }
 
 fn refusal_text(problem: &Problem) -> Option<&'static str> {
-    match problem.member("field")?.as_str()? {
+    match problem.field()? {
         "maxSeatsPerBuyer" => Some("ballot-keeps-limit"),
         "beacon" | "method" | "opensAt" | "prequeueAt" | "closesAt" => Some("round-times-refused"),
         _ => None,
@@ -346,5 +316,5 @@ async fn render(
         refusal,
     };
     let settings = FrameSettings { heading: Some(event.seller.clone()), notice, ..FrameSettings::default() };
-    visit.render(code, &Page::from_view(&view), settings).await
+    visit.render(code, view, settings).await
 }

@@ -5,14 +5,14 @@ use crate::cache::{CachedEvent, Showtime};
 use crate::http::problem::Problem;
 use crate::pages::shared::form::Form;
 use crate::pages::shared::form_reader::FieldErrors;
-use crate::pages::shared::view_models::{money, show};
+use crate::pages::shared::view_models::money;
 use crate::pages::shared::visit::{FrameSettings, Visit};
 use axum::response::Response;
 use http::StatusCode;
 use std::sync::Arc;
 use vestibule_engine::{ShowtimeId, TicketType};
-use vestibule_web::Page;
-use vestibule_web::views::{Forms, RunPage, ShowtimeForm};
+use vestibule_web::PageView;
+use vestibule_web::views::{self, Forms, Show};
 
 /// The submitted values with their errors, or else the saved values.
 pub(super) fn form_values(
@@ -40,22 +40,25 @@ pub(super) fn dearer_types(showtime: &Showtime, types: &[TicketType]) -> Vec<Str
     types.iter().filter(|it| !it.is_retired).filter(is_dearer).map(|it| it.name.clone()).collect()
 }
 
-pub(super) async fn render_run_page(
+/// The price bands with their current prices.
+pub(super) fn price_bands(showtime: &Showtime) -> Vec<(String, views::Money)> {
+    let names = showtime.layout.map.categories.iter().map(|it| it.name.clone());
+    names.zip(showtime.terms().prices.iter().copied().map(money)).collect()
+}
+
+/// Renders the page that `build` makes from the header and the form, unless the performance is cancelled.
+pub(super) async fn render_run_page<V: PageView>(
     mut visit: Visit,
-    (showtime, event): (Arc<Showtime>, Arc<CachedEvent>),
+    showtime: &Arc<Showtime>,
+    event: &CachedEvent,
     forms: Forms,
-    mut page: RunPage,
-    to_page: fn(ShowtimeForm, RunPage) -> Page,
+    build: impl FnOnce(Show, Forms) -> V,
 ) -> Result<Response, Problem> {
-    if let Some(path) = cancelled::redirect_path(&showtime).await {
+    if let Some(path) = cancelled::redirect_path(showtime).await {
         return visit.redirect(&path, None, None);
     }
-    let names = showtime.layout.map.categories.iter().map(|it| it.name.clone());
-    page.bands = names.zip(showtime.terms().prices.iter().copied().map(money)).collect();
-    visit.add_showtime_info(&showtime, Some(&event));
-    visit.add_sale_schedule(&showtime, Some(&event)).await;
     let status = if forms.wrong.is_empty() { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY };
-    let view = ShowtimeForm::from(show(&showtime, Some(&event))).with_forms(forms);
+    let view = build(visit.add_showtime(showtime, Some(event)), forms);
     let settings = FrameSettings { heading: Some(event.seller.clone()), ..FrameSettings::default() };
-    visit.render(status, &to_page(view, page), settings).await
+    visit.render(status, view, settings).await
 }

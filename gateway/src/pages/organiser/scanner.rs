@@ -15,16 +15,19 @@ use http::{HeaderValue, StatusCode, header};
 use serde_json::json;
 use std::sync::Arc;
 use vestibule_engine::ShowtimeId;
-use vestibule_web::{CONTENT_SECURITY_POLICY, Page, assets_url};
+use vestibule_web::CONTENT_SECURITY_POLICY;
+use vestibule_web::assets_url;
+use vestibule_web::views::ScannerPage;
 
 /// `GET /door/{id}`
-pub(crate) async fn show_page(Id(id): Id<ShowtimeId>, mut visit: Visit) -> Result<Response, Problem> {
+pub(crate) async fn show_page(Id(id): Id<ShowtimeId>, visit: Visit) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let showtime = with_retry(|| app.ctx.cache.showtime(id)).await?;
-    let page = Page::Scanner(show(&showtime, load_event(&app, &showtime).await.as_deref()));
-    visit.details.organiser.scanner.former_ids =
-        app.ctx.cache.former_ids(id).await?.iter().map(ToString::to_string).collect();
-    let mut response = visit.render(StatusCode::OK, &page, FrameSettings::default()).await?;
+    let page = ScannerPage {
+        show: show(&showtime, load_event(&app, &showtime).await.as_deref()),
+        former_ids: app.ctx.cache.former_ids(id).await?.iter().map(ToString::to_string).collect(),
+    };
+    let mut response = visit.render(StatusCode::OK, page, FrameSettings::default()).await?;
     // The vendored QR decoder starts its worker from a blob.
     let policy = format!("{CONTENT_SECURITY_POLICY}; manifest-src 'self'; worker-src 'self' blob:");
     let headers = response.headers_mut();

@@ -5,9 +5,11 @@ use crate::common::error::out_of_bounds;
 use crate::common::list_error::ListError;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
+use crate::pages::shared::about::section_behind_stage;
 use crate::pages::shared::form::Form;
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::showtime_context::load_event;
+use crate::pages::shared::view_models::list_error_view;
 use crate::pages::shared::view_models::{moment, show};
 use crate::pages::shared::visit::{FrameSettings, Visit, error_notice};
 use crate::services::{
@@ -22,7 +24,6 @@ use vestibule_api::Code;
 use vestibule_cluster::succession::SOLD_BEFORE;
 use vestibule_engine::{BlockView, SeatId, ShowtimeId};
 use vestibule_seatlist::whole_number;
-use vestibule_web::Page;
 use vestibule_web::views::{
     AreaPlaces, BlockRow, BlockedSeatsPage, ChannelCode, SavedField, SeatsDone, SeatsTyped, SeatsUndo,
 };
@@ -56,6 +57,10 @@ struct Extras {
     conflicts: Option<Vec<SavedField>>,
     /// Existing blocks that contain some of the seats to be blocked.
     overlaps: Vec<BlockView>,
+    is_area_resized: bool,
+    /// The name and the two values of an area whose form was rejected.
+    rejected_area: Option<[String; 3]>,
+    has_area_conflict: bool,
 }
 
 /// A short hash of a block. The page embeds one for each block, to detect concurrent edits.
@@ -98,12 +103,12 @@ async fn find_conflicting_blocks(
 pub(crate) async fn show_blocks(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
-    mut visit: Visit,
+    visit: Visit,
     query: Query,
 ) -> Result<Response, Problem> {
-    visit.details.organiser.blocked_seats.is_area_resized = query.text("did") == Some("sized");
+    let is_area_resized = query.text("did") == Some("sized");
     let written = query.text("did").and_then(|did| SeatsDone::ALL.into_iter().find(|written| written.as_str() == did));
-    render_page(id, caller, visit, Extras { done: written, ..Extras::default() }).await
+    render_page(id, caller, visit, Extras { done: written, is_area_resized, ..Extras::default() }).await
 }
 
 /// `POST /organiser/showtimes/{id}/seats`: blocks the seats that are named, or puts them on sale again.
@@ -267,7 +272,7 @@ pub(crate) async fn create_code(
 pub(crate) async fn resize_area(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
-    mut visit: Visit,
+    visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
@@ -295,10 +300,10 @@ pub(crate) async fn resize_area(
             // Unedited fields show their current values.
             let typed = |name| if matches!(read(name), Ok(None)) { String::new() } else { form.text(name).to_owned() };
             let typed = ["area", "capacity", "kept"].map(typed);
-            visit.details.organiser.blocked_seats.has_area_conflict = problem.code() == Code::VersionMismatch;
-            visit.details.organiser.blocked_seats.rejected_area =
-                matches!(problem.code(), Code::OutOfBounds | Code::VersionMismatch).then_some(typed);
-            render_page(id, caller, visit, Extras { refused: Some(problem), ..Extras::default() }).await
+            let has_area_conflict = problem.code() == Code::VersionMismatch;
+            let rejected_area = matches!(problem.code(), Code::OutOfBounds | Code::VersionMismatch).then_some(typed);
+            let extras = Extras { refused: Some(problem), rejected_area, has_area_conflict, ..Extras::default() };
+            render_page(id, caller, visit, extras).await
         }
     }
 }
@@ -336,16 +341,11 @@ async fn render_page(id: ShowtimeId, caller: Caller, mut visit: Visit, extras: E
         return visit.redirect(&path, None, None);
     }
     let cached_event = load_event(&app, &showtime).await;
-    visit.add_stage_layout(&showtime, cached_event.as_deref());
     let show = show(&showtime, cached_event.as_deref());
     let zone = show.starts_at.zone.clone();
     let layout = &showtime.layout;
     // If this fails, the seats are shown with the reason alone.
     let replaced = app.sales.get_showtime_replacements(id).await.map(|(replaced, _)| replaced).unwrap_or_default();
-    let sold_in = blocks.iter().filter(|block| block.reason == SOLD_BEFORE).filter_map(|block| {
-        Some((layout.index.label(*block.seats.first()?)?.to_owned(), replaced.first()?.to_string()))
-    });
-    visit.details.organiser.blocked_seats.sold_in = sold_in.collect();
     // It begins with a word, so that a page without blocks has one as well.
     let seen = blocks.iter().map(block_fingerprint).fold("blocks".to_owned(), |seen, mark| format!("{seen} {mark}"));
     let blocks = blocks.into_iter().filter_map(|block| {
@@ -353,6 +353,7 @@ async fn render_page(id: ShowtimeId, caller: Caller, mut visit: Visit, extras: E
         let more = places.len().saturating_sub(ROWS_NAMED);
         places.truncate(ROWS_NAMED);
         Some(BlockRow {
+            sold_in: if block.reason == SOLD_BEFORE { replaced.first().map(ToString::to_string) } else { None },
             seat: layout.index.label(*block.seats.first()?)?.to_owned(),
             reason: block.reason,
             channel: block.channel,
@@ -377,12 +378,7 @@ async fn render_page(id: ShowtimeId, caller: Caller, mut visit: Visit, extras: E
         channel: block.channel,
     };
     let undo = extras.changed.unblocked.into_iter().map(in_words);
-    visit.details.organiser.blocked_seats.overlaps = extras.overlaps.into_iter().map(in_words).collect();
-    visit.details.areas =
-        with_retry(|| app.inventory.list_areas(caller, id)).await?.into_iter().map(area_places).collect();
-    visit.details.organiser.blocked_seats.code_channel = extras.code_for;
-    visit.details.organiser.blocked_seats.lacks_name = extras.lacks_name;
-    visit.details.organiser.blocked_seats.wants_code = extras.wants_code;
+    let areas = with_retry(|| app.inventory.list_areas(caller, id)).await?.into_iter().map(area_places).collect();
     let view = BlockedSeatsPage {
         taken: format_seats(&taken, layout),
         venue: showtime.info.venue.to_string(),
@@ -396,29 +392,36 @@ async fn render_page(id: ShowtimeId, caller: Caller, mut visit: Visit, extras: E
         done: extras.done,
         show,
         typed: extras.typed,
+        undo: undo.collect(),
+        overlaps: extras.overlaps.into_iter().map(in_words).collect(),
+        code_channel: extras.code_for,
+        lacks_name: extras.lacks_name,
+        wants_code: extras.wants_code,
+        is_area_resized: extras.is_area_resized,
+        rejected_area: extras.rejected_area,
+        has_area_conflict: extras.has_area_conflict,
+        behind_stage: section_behind_stage(&showtime, cached_event.as_deref()),
+        areas,
+        list_error: extras.list_error.map(list_error_view),
+        seen,
+        conflicts: extras.conflicts,
     };
-    visit.details.organiser.blocked_seats.undo = undo.collect();
-    visit.details.form.version = seen;
-    visit.details.form.conflicts = extras.conflicts;
-    if let Some(error) = &extras.list_error {
-        visit.show_list_error(error);
-    }
     let status = match &extras.refused {
         Some(problem) => problem.status(),
-        None if visit.details.form.conflicts.is_some() => StatusCode::PRECONDITION_FAILED,
-        None if !visit.details.organiser.blocked_seats.overlaps.is_empty() => StatusCode::CONFLICT,
-        None if extras.lacks_name || extras.list_error.is_some() => StatusCode::UNPROCESSABLE_ENTITY,
+        None if view.conflicts.is_some() => StatusCode::PRECONDITION_FAILED,
+        None if !view.overlaps.is_empty() => StatusCode::CONFLICT,
+        None if view.lacks_name || view.list_error.is_some() => StatusCode::UNPROCESSABLE_ENTITY,
         None => StatusCode::OK,
     };
     let notice = extras
         .refused
         .as_ref()
-        .filter(|_| view.taken.is_empty() && visit.details.organiser.blocked_seats.rejected_area.is_none())
+        .filter(|_| view.taken.is_empty() && view.rejected_area.is_none())
         .and_then(error_notice);
     let settings = FrameSettings {
         heading: app.ctx.organisation_name(showtime.info.organisation).await,
         notice,
         ..FrameSettings::default()
     };
-    visit.render(status, &Page::BlockedSeats(view), settings).await
+    visit.render(status, view, settings).await
 }

@@ -13,8 +13,8 @@ use crate::services::{ACCOUNTING_FIELDS, ProfileFieldKind, SELLER_PROFILE_FIELDS
 use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
-use vestibule_web::Page;
-use vestibule_web::views::SettingsPage;
+use vestibule_web::PageView;
+use vestibule_web::views::OrganisationPage;
 
 const PATH: &str = "/organiser/settings";
 
@@ -62,7 +62,7 @@ async fn render_page(
         .map(|&(name, _)| (name.to_owned(), profile.get(name).cloned().unwrap_or_default()))
         .collect();
     let is_refused = refused.is_some();
-    let page = SettingsPage::Organisation {
+    let page = OrganisationPage {
         forms: form_state(saved, refused, done),
         time_zones: ZONES.clone(),
         currencies: vestibule_api::money::currencies().collect(),
@@ -76,10 +76,10 @@ pub(super) async fn render_settings_page(
     mut visit: Visit,
     path: String,
     is_refused: bool,
-    page: SettingsPage,
+    page: impl PageView,
 ) -> Result<Response, Problem> {
     visit.path = path;
     let heading = visit.app.ctx.organisation_name(caller.organiser()?.organisation()?).await;
     let status = if is_refused { StatusCode::UNPROCESSABLE_ENTITY } else { StatusCode::OK };
-    visit.render(status, &Page::Settings(page), FrameSettings { heading, ..FrameSettings::default() }).await
+    visit.render(status, page, FrameSettings { heading, ..FrameSettings::default() }).await
 }

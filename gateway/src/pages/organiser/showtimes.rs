@@ -5,9 +5,10 @@ use crate::cache::{CachedEvent, Showtime};
 use crate::common::error::ServiceError;
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
+use crate::pages::shared::about::show_with_changes;
 use crate::pages::shared::pager::Pager;
 use crate::pages::shared::retry::with_retry;
-use crate::pages::shared::view_models::{moment, show};
+use crate::pages::shared::view_models::moment;
 use crate::pages::shared::visit::{FrameSettings, Visit};
 use crate::services::{AppState, Draft, Period};
 use crate::tokens::Caller;
@@ -20,8 +21,7 @@ use std::sync::Arc;
 use vestibule_api::rights::Scope;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{EventId, ShowtimeId, ShowtimeRecord, ShowtimeState};
-use vestibule_web::Page;
-use vestibule_web::views::{DraftRow, SaleStatsView, SerialisedView, ShowtimeListPage, ShowtimeListRow};
+use vestibule_web::views::{DraftRow, PagerView, RunTotals, SaleStatsView, ShowtimeListPage, ShowtimeListRow};
 
 /// How many dates a row sums up. A page also ends once its events have so many.
 const SHOWTIMES_MAX: usize = 200;
@@ -41,11 +41,7 @@ pub(crate) async fn list(caller: Caller, mut visit: Visit, query: Query) -> Resu
         let settings =
             FrameSettings { heading: app.ctx.organisation_name(organisation).await, ..FrameSettings::default() };
         return visit
-            .render(
-                StatusCode::OK,
-                &Page::ShowtimeList(ShowtimeListPage { draft_count, drafts, ..ShowtimeListPage::default() }),
-                settings,
-            )
+            .render(StatusCode::OK, ShowtimeListPage { draft_count, drafts, ..ShowtimeListPage::default() }, settings)
             .await;
     }
     let past = query.text("past").is_some();
@@ -54,10 +50,9 @@ pub(crate) async fn list(caller: Caller, mut visit: Visit, query: Query) -> Resu
     let app = &app;
     let only = query.parsed::<EventId>("event")?;
     let period = if past { Period::Past(now) } else { Period::Current(now) };
-    let (listed, links) = with_retry(|| select_rows(app, caller, period, only, &pager)).await?;
-    visit.details.pager = links;
+    let (listed, pager) = with_retry(|| select_rows(app, caller, period, only, &pager)).await?;
     let mut rows = Vec::new();
-    let mut shown = Vec::new();
+    let mut groups = BTreeSet::new();
     for (event, dates) in listed {
         let counted: Vec<_> = dates.iter().take(SHOWTIMES_MAX).map(|it| it.showtime).collect();
         let found = stream::iter(counted).map(|id| load_date(app, caller, id, &event)).buffered(CONCURRENCY);
@@ -80,27 +75,23 @@ pub(crate) async fn list(caller: Caller, mut visit: Visit, query: Query) -> Resu
                 summed += usize::from(is_offered(other));
             }
         }
-        if let [_, .., last] = &dates[..] {
-            visit.details.run.totals.insert(
-                lead.id().to_string(),
-                (offered.len().max(1), summed, moment(last.starts_at, event.zone(last.venue))),
-            );
-        }
-        rows.push(ShowtimeListRow { show: show(lead, Some(&event)), figures });
-        shown.push((Arc::clone(lead), Arc::clone(&event)));
+        let totals = match &dates[..] {
+            [_, .., last] => Some(RunTotals {
+                date_count: offered.len().max(1),
+                summed_count: summed,
+                furthest_date: moment(last.starts_at, event.zone(last.venue)),
+            }),
+            _ => None,
+        };
+        rows.push(ShowtimeListRow { show: show_with_changes(lead, Some(&event)), figures, totals });
+        groups.insert(lead.group());
     }
-    shown.iter().for_each(|(showtime, cached_event)| visit.add_schedule_change(showtime, Some(cached_event)));
-    let groups: BTreeSet<_> = shown.iter().map(|(showtime, _)| showtime.group()).collect();
     let channels = join_all(groups.into_iter().map(|group| app.notifications.cached_relay_capabilities(group))).await;
-    visit.details.channels.is_mail_stalled = channels.iter().any(|channels| channels.is_mail_stalled);
+    visit.frame.channels.is_mail_stalled = channels.iter().any(|channels| channels.is_mail_stalled);
     let name = app.ctx.organisation_name(organisation).await;
     let settings = FrameSettings { heading: name, ..FrameSettings::default() };
     visit
-        .render(
-            StatusCode::OK,
-            &Page::ShowtimeList(ShowtimeListPage { rows, past, next: None, draft_count, drafts: None }),
-            settings,
-        )
+        .render(StatusCode::OK, ShowtimeListPage { rows, past, next: None, draft_count, drafts: None, pager }, settings)
         .await
 }
 
@@ -114,7 +105,7 @@ async fn select_rows(
     period: Period,
     only: Option<EventId>,
     pager: &Pager,
-) -> Result<(Vec<Row>, Option<SerialisedView>), ServiceError> {
+) -> Result<(Vec<Row>, Option<PagerView>), ServiceError> {
     if let Some(id) = only {
         let event = app.ctx.cached_event(id).await?;
         caller.organiser()?.require_owner(event.event.organisation)?;

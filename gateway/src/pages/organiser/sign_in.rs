@@ -13,19 +13,18 @@ use axum::response::Response;
 use http::StatusCode;
 use http::request::Parts;
 use vestibule_api::Code;
-use vestibule_web::Page;
 use vestibule_web::views::SignIn;
 
 /// `GET /sign-in/{code}`
 pub(crate) async fn show(Path(code): Path<String>, visit: Visit) -> Result<Response, Problem> {
-    let page = Page::SignIn(SignIn { code: Some(code), over: false });
-    visit.render(StatusCode::OK, &page, FrameSettings::default()).await
+    let page = SignIn { code: Some(code), over: false, site_url: String::new() };
+    visit.render(StatusCode::OK, page, FrameSettings::default()).await
 }
 
 /// `GET /sign-in`: explains how to get a link.
-pub(crate) async fn show_instructions(mut visit: Visit) -> Result<Response, Problem> {
-    visit.details.site_url = visit.app.ctx.site().url("");
-    visit.render(StatusCode::OK, &Page::SignIn(SignIn { code: None, over: false }), FrameSettings::default()).await
+pub(crate) async fn show_instructions(visit: Visit) -> Result<Response, Problem> {
+    let site_url = visit.app.ctx.site().url("");
+    visit.render(StatusCode::OK, SignIn { code: None, over: false, site_url }, FrameSettings::default()).await
 }
 
 /// `POST /sign-in/{code}`
@@ -38,9 +37,8 @@ pub(crate) async fn redeem_link(Path(code): Path<String>, mut visit: Visit, form
             visit.redirect(if caller.admin().is_ok() { "/cluster" } else { "/organiser" }, None, None)
         }
         Err(problem) if problem.code() == Code::NoSuchSignIn => {
-            let page = Page::SignIn(SignIn { code: None, over: true });
-            visit.details.site_url = app.ctx.site().url("");
-            visit.render(StatusCode::GONE, &page, FrameSettings::default()).await
+            let page = SignIn { code: None, over: true, site_url: app.ctx.site().url("") };
+            visit.render(StatusCode::GONE, page, FrameSettings::default()).await
         }
         Err(problem) => Err(problem),
     }

@@ -6,7 +6,6 @@ use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use crate::pages::shared::address_form;
 use crate::pages::shared::form::Form;
-use crate::pages::shared::form_reader::FieldErrors;
 use crate::pages::shared::form_reader::FormReader;
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::view_models::moment;
@@ -18,7 +17,7 @@ use axum::response::Response;
 use vestibule_api::bodies::pricing::TaxPercent;
 use vestibule_engine::TaxTerms;
 use vestibule_web::Language;
-use vestibule_web::views::SettingsPage;
+use vestibule_web::views::TaxPage;
 
 const PATH: &str = "/organiser/settings/tax";
 /// The maximum number of performances listed as behind.
@@ -74,10 +73,11 @@ pub(crate) async fn save(caller: Caller, visit: Visit, form: Form) -> Result<Res
     if let Some(error) = address_form::error(&form, "seller", &problem) {
         return render_page(caller, visit, None, Some(RejectedForm { form: &form, errors: [error].into() })).await;
     }
-    let wrong = problem.member("field").and_then(|field| field.as_str());
-    let Some(index) = FIELDS.iter().position(|(_, name, _)| wrong == Some(*name)) else { return Err(problem) };
-    let (field, _, why) = FIELDS[index];
-    let errors = FieldErrors::from([(field.to_owned(), if values[index].is_empty() { "needed" } else { why })]);
+    let fields = FIELDS
+        .into_iter()
+        .zip(&values)
+        .map(|((field, input, why), value)| (input, field, if value.is_empty() { "needed" } else { why }));
+    let errors = reader.reject_refused(problem, &Vec::from_iter(fields))?;
     render_page(caller, visit, None, Some(RejectedForm { form: &form, errors })).await
 }
 
@@ -108,6 +108,6 @@ async fn render_page(
     let is_refused = refused.is_some();
     let mut forms = form_state(saved.chain(address).collect(), refused, done);
     forms.values.insert("missing".to_owned(), missing.join(" "));
-    let page = SettingsPage::Tax { forms, behind, behind_count: records.len() as u64 };
+    let page = TaxPage { forms, behind, behind_count: records.len() as u64 };
     render_settings_page(caller, visit, PATH.to_owned(), is_refused, page).await
 }

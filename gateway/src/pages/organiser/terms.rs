@@ -25,7 +25,6 @@ use serde_json::{Map, Value, json};
 use vestibule_api::bodies::sale::SaleInput;
 use vestibule_api::time::Time;
 use vestibule_engine::{Method, Millis, QueueState, SEATS_PER_HOLD_MAX, ShowtimeId, Timestamp};
-use vestibule_web::Page;
 use vestibule_web::views::{DedicatedGroupView, Fixed, PlannerFieldError, SaleTerms, SavedField};
 
 const MINUTE: u64 = 60_000;
@@ -53,12 +52,12 @@ const FIELDS: [(&str, &str, PlannerFieldError); 9] = [
 pub(crate) async fn show_terms(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
-    mut visit: Visit,
+    visit: Visit,
     query: Query,
 ) -> Result<Response, Problem> {
-    visit.details.organiser.terms.is_for_all_dates = query.text("done") == Some("all");
-    visit.details.organiser.terms.has_moved = query.text("moved").is_some();
     let extras = Extras {
+        is_for_all_dates: query.text("done") == Some("all"),
+        has_moved: query.text("moved").is_some(),
         is_offer_saved: query.text("transfers").is_some(),
         are_returns_saved: query.text("returns").is_some(),
         ..Extras::default()
@@ -80,6 +79,8 @@ struct Extras<'a> {
     /// The returns form, if it was rejected.
     returns: Option<&'a Form>,
     are_returns_saved: bool,
+    is_for_all_dates: bool,
+    has_moved: bool,
 }
 
 /// `POST /organiser/showtimes/{id}/sale`
@@ -134,7 +135,7 @@ pub(crate) async fn change(
     match changed {
         Ok(sale) => finish_change(id, visit, &form, Some(sale.index)),
         Err(problem) => {
-            let field = problem.member("field").and_then(Value::as_str).unwrap_or_default();
+            let field = problem.field().unwrap_or_default();
             let of_form = FIELDS.iter().filter(|(name, _, _)| *name == field);
             let wrong = of_form.map(|(_, name, wrong)| ((*name).to_owned(), *wrong)).collect();
             let extras = Extras { form: Some(&both), errors: wrong, problem: Some(problem), ..Extras::default() };
@@ -241,7 +242,7 @@ pub(crate) async fn set_return_terms(
     if let Some(change) = return_terms::parse_form(&form, &VenueTimeZone::of(cached_event.zone(showtime.info.venue))) {
         match with_retry(|| app.passes.change_return_terms(caller, id, change, &form.key)).await {
             Ok(_) => return visit.redirect(&format!("/organiser/showtimes/{id}/sale?returns=1#returns"), None, None),
-            Err(problem) if problem.member("field").is_some() => {}
+            Err(problem) if problem.field().is_some() => {}
             Err(problem) => extras = Extras { problem: Some(problem), ..Extras::default() },
         }
     }
@@ -361,8 +362,9 @@ async fn render_page(
     caller: Caller,
     mut visit: Visit,
     written: bool,
-    Extras { form, errors: wrong, problem, conflicts, offer, is_offer_saved, returns, are_returns_saved }: Extras<'_>,
+    extras: Extras<'_>,
 ) -> Result<Response, Problem> {
+    let Extras { form, errors: wrong, problem, conflicts, offer, returns, .. } = extras;
     let app = visit.app.clone();
     visit.path = format!("/organiser/showtimes/{id}/sale");
     let (_, showtime) = with_retry(|| app.ctx.get_own_showtime(caller, id)).await?;
@@ -382,6 +384,13 @@ async fn render_page(
         None if wrong.is_empty() && offer.is_none() && returns.is_none() => StatusCode::OK,
         None => StatusCode::UNPROCESSABLE_ENTITY,
     };
+    let (offered, has_account) = with_retry(|| app.bank_transfers.get_transfer_terms(caller, id)).await?;
+    let transfers = transfer_terms::fields(offered, (&showtime, &clock), offer, extras.is_offer_saved);
+    // The page still works if these queries fail, for example during an upgrade.
+    let dedicated_group = app.sales.get_dedicated_group(caller, id).await.ok();
+    let return_terms = app.passes.get_return_terms(caller, id).await.ok();
+    let has_email_limit = with_retry(|| app.sales.has_email_limit(id)).await?;
+    let context = (&*showtime, &clock, app.ctx.clock.now());
     let view = SaleTerms {
         show: show(&showtime, cached_event.as_deref()),
         zone: zone.unwrap_or("UTC").to_owned(),
@@ -394,26 +403,17 @@ async fn render_page(
         minutes: submitted_or_saved(form, "minutes", || now.minutes),
         wrong,
         done: written,
+        has_email_limit,
+        other_dates: cached_event.as_deref().map_or(0, |cached_event| count_other_dates(&app, id, cached_event) as u64),
+        is_for_all_dates: extras.is_for_all_dates || form.is_some_and(|form| !form.text("all").is_empty()),
+        transfers: Some((transfers, has_account)),
+        returns: return_terms.map(|terms| return_terms::fields(terms, context, returns, extras.are_returns_saved)),
+        dedicated_group: dedicated_group.map(|group| dedicated_group_view(group, zone)),
+        has_moved: extras.has_moved,
+        seen: field_fingerprints(&fields(&status, &clock)),
+        conflicts,
     };
-    visit.details.organiser.terms.other_dates =
-        cached_event.as_deref().map_or(0, |cached_event| count_other_dates(&app, id, cached_event) as u64);
-    visit.details.organiser.terms.is_for_all_dates |= form.is_some_and(|form| !form.text("all").is_empty());
-    let (offered, has_account) = with_retry(|| app.bank_transfers.get_transfer_terms(caller, id)).await?;
-    let transfers = transfer_terms::fields(offered, (&showtime, &clock), offer, is_offer_saved);
-    visit.details.organiser.terms.transfers = Some((transfers, has_account));
-    // The page still works if this query fails, for example during an upgrade.
-    visit.details.organiser.terms.dedicated_group =
-        app.sales.get_dedicated_group(caller, id).await.ok().map(|group| dedicated_group_view(group, zone));
-    if let Ok(terms) = app.passes.get_return_terms(caller, id).await {
-        let context = (&*showtime, &clock, app.ctx.clock.now());
-        visit.details.organiser.terms.returns = Some(return_terms::fields(terms, context, returns, are_returns_saved));
-    }
-    visit.details.organiser.terms.has_email_limit = with_retry(|| app.sales.has_email_limit(id)).await?;
-    visit.details.form.version = field_fingerprints(&fields(&status, &clock));
-    visit.details.form.conflicts = conflicts;
     let notice = problem.as_ref().filter(|_| view.wrong.is_empty()).and_then(error_notice);
     let heading = app.ctx.organisation_name(showtime.info.organisation).await;
-    visit
-        .render(status_code, &Page::SaleSettings(view), FrameSettings { heading, notice, ..FrameSettings::default() })
-        .await
+    visit.render(status_code, view, FrameSettings { heading, notice, ..FrameSettings::default() }).await
 }

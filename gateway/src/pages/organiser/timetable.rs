@@ -3,29 +3,17 @@
 use crate::http::problem::Problem;
 use crate::pages::shared::form::Form;
 use crate::pages::shared::retry::with_retry;
-use crate::pages::shared::view_models::{moment, show};
+use crate::pages::shared::view_models::moment;
 use crate::pages::shared::visit::{FrameSettings, Visit};
 use crate::services::{InheritedTerms, Misfit, Preview, Slot};
 use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
-use serde::Serialize;
 use vestibule_engine::ShowtimeId;
-use vestibule_web::views::{Moment, Money, SerialisedView, Show};
-use vestibule_web::{Page, PageView};
+use vestibule_web::views::{ConfirmTimes, InheritedView, PriceRow, TimeRow};
 
-#[derive(Serialize)]
-struct TimeRow<'a> {
-    kind: &'static str,
-    /// The name of the phase or ticket type, or the number of the entry day.
-    name: String,
-    before: Option<Moment>,
-    after: Moment,
-    misfit: Option<&'a str>,
-}
-
-/// The table of `organiser/timetable.html`. `None` if it has no rows.
-pub(super) fn timetable_part(preview: &Preview, zone: Option<&str>) -> Option<SerialisedView> {
+/// The table of `organiser/timetable.html`.  
+pub(super) fn timetable_rows(preview: &Preview, zone: Option<&str>) -> Vec<TimeRow> {
     let mut rows = Vec::new();
     for it in &preview.rows {
         let kind = match it.slot {
@@ -53,44 +41,14 @@ pub(super) fn timetable_part(preview: &Preview, zone: Option<&str>) -> Option<Se
         let before = it.before.map(|at| moment(at, zone));
         rows.push(TimeRow { kind, name, before, after: moment(it.after, zone), misfit });
     }
-    (!rows.is_empty()).then(|| SerialisedView::part(&rows))
-}
-
-#[derive(Serialize)]
-struct InheritedView {
-    rows: Option<SerialisedView>,
-    is_restricted: bool,
-    has_phase_prices: bool,
-    loses_codes: bool,
+    rows
 }
 
 /// The values of `organiser/plan/inherited.html`. `None` if there is nothing to say.
-pub(super) fn inherited_part(terms: &InheritedTerms, loses_codes: bool, zone: Option<&str>) -> Option<SerialisedView> {
+pub(super) fn inherited_view(terms: &InheritedTerms, loses_codes: bool, zone: Option<&str>) -> Option<InheritedView> {
     let InheritedTerms { is_restricted, has_phase_prices, .. } = *terms;
-    let view = InheritedView { rows: timetable_part(&terms.times, zone), is_restricted, has_phase_prices, loses_codes };
-    (view.rows.is_some() || is_restricted || has_phase_prices || loses_codes).then(|| SerialisedView::part(&view))
-}
-
-/// A price that changes by so much that it may be a typing mistake.
-#[derive(Serialize)]
-pub(super) struct PriceRow {
-    pub(super) name: String,
-    pub(super) before: Money,
-    pub(super) after: Money,
-}
-
-#[derive(Serialize)]
-struct ConfirmTimes {
-    show: Show,
-    action: String,
-    /// The submitted fields, which the confirmation sends again.
-    fields: Vec<(String, String)>,
-    has_conflicts: bool,
-    prices: Vec<PriceRow>,
-}
-
-impl PageView for ConfirmTimes {
-    const TEMPLATE: &'static str = "organiser/confirm-times.html";
+    let view = InheritedView { rows: timetable_rows(&terms.times, zone), is_restricted, has_phase_prices, loses_codes };
+    (!view.rows.is_empty() || is_restricted || has_phase_prices || loses_codes).then_some(view)
 }
 
 /// What a form would change, beyond what was typed.
@@ -111,15 +69,14 @@ pub(super) async fn ask_before_saving(
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let (showtime, event) = with_retry(|| app.sales.reload_own_showtime(caller, id)).await?;
-    visit.add_showtime_info(&showtime, Some(&event));
-    visit.details.run.timetable = timetable_part(&question.preview, event.zone(showtime.info.venue));
     let view = ConfirmTimes {
-        show: show(&showtime, Some(&event)),
+        show: visit.add_showtime(&showtime, Some(&event)),
         action: format!("/organiser/showtimes/{id}/{}", question.path),
         fields: form.to_resend(),
         has_conflicts: question.preview.has_conflicts(),
         prices: question.prices,
+        timetable: timetable_rows(&question.preview, event.zone(showtime.info.venue)),
     };
     let settings = FrameSettings { heading: Some(event.seller.clone()), ..FrameSettings::default() };
-    visit.render(StatusCode::OK, &Page::from_view(&view), settings).await
+    visit.render(StatusCode::OK, view, settings).await
 }

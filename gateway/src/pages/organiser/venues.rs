@@ -1,6 +1,5 @@
 //! The organisation's venues: listing, creating and editing them outside the event wizard.
 
-use super::change::field_of;
 use super::fields::PlannerErrors;
 use super::form_state::{RejectedForm, form_state};
 use super::planner::drawing::draw_venue;
@@ -21,7 +20,9 @@ use axum::response::Response;
 use std::collections::BTreeMap;
 use std::time::Duration;
 use vestibule_engine::VenueId;
-use vestibule_web::views::{PlannerDetails, SettingsPage, VenueStep};
+use vestibule_web::views::{
+    Forms, ListErrorView, NewVenuePage, PlanCorrection, PlanNote, VenueListPage, VenuePage, VenueStep,
+};
 
 const PATH: &str = "/organiser/settings/venues";
 
@@ -30,7 +31,7 @@ pub(crate) async fn list(caller: Caller, visit: Visit) -> Result<Response, Probl
     let venues = with_retry(|| visit.app.catalogue.list_own_venues(caller)).await?;
     let listed = choices(&visit.app, &venues).await;
     let venue_dates = creation_dates(&visit.app, &venues, &listed).await;
-    let page = SettingsPage::Venues { venues: listed, venue_dates };
+    let page = VenueListPage { venues: listed, venue_dates };
     render_settings_page(caller, visit, PATH.to_owned(), false, page).await
 }
 
@@ -38,8 +39,8 @@ pub(crate) async fn list(caller: Caller, visit: Visit) -> Result<Response, Probl
 pub(crate) async fn show_new(caller: Caller, visit: Visit) -> Result<Response, Problem> {
     let organisation = caller.organiser()?.organisation()?;
     let zone = with_retry(|| visit.app.ctx.organisation_time_zone(organisation)).await?;
-    let now = Box::new(new_venue_fields(None, String::new(), zone.unwrap_or_default()));
-    let page = SettingsPage::NewVenue { now, wrong: PlannerErrors::new(), upload: Box::default() };
+    let now = new_venue_fields(None, String::new(), zone.unwrap_or_default());
+    let page = NewVenuePage { now, wrong: PlannerErrors::new() };
     render_settings_page(caller, visit, format!("{PATH}/new"), false, page).await
 }
 
@@ -48,11 +49,10 @@ pub(crate) async fn create(caller: Caller, visit: Visit, request: Request) -> Re
     let app = visit.app.clone();
     let (form, file) = Form::with_file(request, &app).await?;
     let mut now = new_venue_fields(Some(&form), String::new(), String::new());
-    let mut upload = PlannerDetails::default();
     let mut wrong = PlannerErrors::new();
-    let Some(parsed) = parse_new_venue(&app, &form, file, (&mut now, &mut upload), &mut wrong).await? else {
+    let Some(parsed) = parse_new_venue(&app, &form, file, &mut now, &mut wrong).await? else {
         let is_refused = !wrong.is_empty();
-        let page = SettingsPage::NewVenue { now: Box::new(now), wrong, upload: Box::new(upload) };
+        let page = NewVenuePage { now, wrong };
         return render_settings_page(caller, visit, format!("{PATH}/new"), is_refused, page).await;
     };
     let known = with_retry(|| app.catalogue.list_own_venues(caller)).await?;
@@ -61,8 +61,13 @@ pub(crate) async fn create(caller: Caller, visit: Visit, request: Request) -> Re
         return visit.redirect(&format!("{PATH}/{venue}?done=venue"), None, None);
     }
     // Warnings about the file are not stored, so a redirect would lose them.
-    render_venue(venue, caller, visit, (Some("venue"), None), VenueStep { notes: parsed.notes, ..VenueStep::default() })
-        .await
+    render_venue(
+        venue,
+        caller,
+        visit,
+        VenueFeedback { done: Some("venue"), notes: parsed.notes, ..VenueFeedback::default() },
+    )
+    .await
 }
 
 /// `GET /organiser/settings/venues/{id}`
@@ -72,7 +77,7 @@ pub(crate) async fn show_one(
     visit: Visit,
     query: Query,
 ) -> Result<Response, Problem> {
-    render_venue(id, caller, visit, (query.text("done"), None), VenueStep::default()).await
+    render_venue(id, caller, visit, VenueFeedback { done: query.text("done"), ..VenueFeedback::default() }).await
 }
 
 /// `POST /organiser/settings/venues/{id}`
@@ -95,28 +100,40 @@ pub(crate) async fn save(Id(id): Id<VenueId>, caller: Caller, visit: Visit, form
         };
         match with_retry(update).await {
             Ok(()) => return visit.redirect(&format!("{PATH}/{id}?done=venue"), None, None),
-            Err(problem) if field_of(&problem) == "venueId" => {
+            Err(problem) if problem.field() == Some("venueId") => {
                 reader.reject("timeZone", "zone-dates");
             }
-            Err(problem) if form.has(field_of(&problem)) => reader.reject(field_of(&problem), "text"),
+            Err(problem) if form.has(problem.field().unwrap_or_default()) => {
+                reader.reject(problem.field().unwrap_or_default(), "text")
+            }
             Err(problem) => return Err(problem),
         }
     }
     let rejected = RejectedForm { form: &form, errors: reader.into_errors() };
-    render_venue(id, caller, visit, (None, Some(rejected)), VenueStep::default()).await
+    render_venue(id, caller, visit, VenueFeedback { refused: Some(rejected), ..VenueFeedback::default() }).await
+}
+
+/// What the last form left for a venue's page to show.
+#[derive(Default)]
+pub(super) struct VenueFeedback<'a> {
+    pub(super) done: Option<&'a str>,
+    pub(super) refused: Option<RejectedForm<'a>>,
+    /// Warnings about the uploaded file.
+    pub(super) notes: Vec<PlanNote>,
+    pub(super) correction: PlanCorrection,
+    pub(super) list_error: Option<ListErrorView>,
 }
 
 pub(super) async fn render_venue(
     id: VenueId,
     caller: Caller,
     mut visit: Visit,
-    (done, refused): (Option<&str>, Option<RejectedForm<'_>>),
-    plan: VenueStep,
+    VenueFeedback { done, refused, notes, correction, list_error }: VenueFeedback<'_>,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let (venue, profile) = with_retry(|| app.catalogue.get_own_venue(caller, id)).await?;
     let layout = with_retry(|| app.ctx.cache.latest_layout(id, Duration::ZERO)).await?;
-    visit.details.organiser.plan_correction.bands = layout.map.categories.iter().map(|it| it.name.clone()).collect();
+    let bands = layout.map.categories.iter().map(|it| it.name.clone()).collect();
     let mut saved: BTreeMap<String, String> =
         [("name", venue.name), ("city", venue.city), ("timeZone", venue.time_zone.unwrap_or_default())]
             .map(|(name, text)| (name.to_owned(), text))
@@ -129,13 +146,13 @@ pub(super) async fn render_venue(
     let is_refused = refused.is_some();
     super::jobs::add_unfinished_jobs(&mut visit, caller).await;
     // Until the correction has reached all dates, its progress replaces the confirmation.
-    let is_correcting = visit.details.jobs.iter().any(|(kind, ..)| *kind == "plan");
+    let is_correcting = visit.frame.jobs.iter().any(|job| job.kind == "plan");
     let done = done.filter(|&name| name != "fix" || !is_correcting);
-    let page = SettingsPage::Venue {
+    let page = VenuePage {
         id: id.to_string(),
-        forms: form_state(saved, refused, done),
-        now: Box::new(VenueStep { taken, drawing, zones: ZONES.clone(), ..plan }),
-        labels,
+        forms: Forms { list_error, ..form_state(saved, refused, done) },
+        now: VenueStep { taken, drawing, zones: ZONES.clone(), notes, labels, ..VenueStep::default() },
+        correction: PlanCorrection { bands, ..correction },
     };
     render_settings_page(caller, visit, format!("{PATH}/{id}"), is_refused, page).await
 }

@@ -6,7 +6,6 @@ use crate::http::problem::Problem;
 use crate::pages::shared::form::Form;
 use crate::pages::shared::form_reader::FormReader;
 use crate::pages::shared::retry::with_retry;
-use crate::pages::shared::view_models::show;
 use crate::pages::shared::visit::{FrameSettings, Visit};
 use crate::services::{SaleChange, WaitlistOverview, WaitlistTermsChange};
 use crate::tokens::Caller;
@@ -14,8 +13,7 @@ use axum::response::Response;
 use http::StatusCode;
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{SalePatch, ShowtimeId};
-use vestibule_web::Page;
-use vestibule_web::views::{CategoryDemand, Forms, ShowtimeForm, WaitlistPage};
+use vestibule_web::views::{CategoryDemand, Forms, WaitlistSettingsPage};
 
 /// The offer times that the form suggests, in minutes.
 const OFFER_MINUTES: [u64; 11] = [15, 30, 60, 120, 240, 360, 720, 1_440, 2_880, 4_320, 10_080];
@@ -44,17 +42,17 @@ pub(crate) async fn show_page(
     forms.values = forms.saved.clone();
     forms.done = query.text("done").map(str::to_owned);
     let choices: BTreeSet<u64> = OFFER_MINUTES.iter().map(|minutes| minutes * 60).chain([offer_secs]).collect();
-    let page = WaitlistPage::Organiser {
+    let page = WaitlistSettingsPage {
+        show: visit.add_showtime(&showtime, Some(&cached_event)),
+        forms,
         is_accepting: waitlist.status.is_accepting,
         waiting: waitlist.status.waiting,
         offered: waitlist.status.offered,
         demand: demand_by_category(&waitlist),
         offer_choices: choices.into_iter().collect(),
     };
-    visit.add_showtime_info(&showtime, Some(&cached_event));
-    visit.details.channels = app.notifications.cached_relay_capabilities(id.group()).await;
-    let view = ShowtimeForm::from(show(&showtime, Some(&cached_event))).with_forms(forms);
-    visit.render(StatusCode::OK, &Page::Waitlist(view, page), FrameSettings::default()).await
+    visit.frame.channels = app.notifications.cached_relay_capabilities(id.group()).await;
+    visit.render(StatusCode::OK, page, FrameSettings::default()).await
 }
 
 /// `POST /organiser/showtimes/{id}/waitlist`: saves only the edited fields, so that a colleague's change is kept.

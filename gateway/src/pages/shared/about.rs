@@ -6,6 +6,7 @@ use crate::cache::{CachedEvent, PictureName, Showtime};
 use crate::common::time_zones;
 use crate::http::cache_control;
 use crate::http::problem::Problem;
+use crate::pages::shared::view_models::show;
 use crate::services::{AppState, PICTURE_FIELD};
 use axum::extract::{Path, State};
 use axum::response::{IntoResponse, Response};
@@ -14,7 +15,7 @@ use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_engine::{EventId, OrganisationId, ProfileOf};
 use vestibule_web::Language;
-use vestibule_web::views::{Change, Facts, Picture, Seller, VenueAccess};
+use vestibule_web::views::{Change, Facts, Picture, Seller, Show, VenueAccess};
 
 /// Used only as a link target. No page loads anything from this host.
 const MAP_SEARCH_URL: &str = "https://www.openstreetmap.org/search";
@@ -26,55 +27,19 @@ const LINKS: [(&str, &str); 4] = [
 ];
 
 impl Visit {
-    /// Adds the seller, the artwork and any rescheduling or cancellation to a page about one showtime, or the room of a run.
-    pub(crate) fn add_showtime_info(&mut self, showtime: &Showtime, cached_event: Option<&CachedEvent>) {
+    /// Adds the seller, or the room of a run, to a page about one showtime. Returns the header of that page.
+    pub(crate) fn add_showtime(&mut self, showtime: &Showtime, cached_event: Option<&CachedEvent>) -> Show {
         if let Some(cached_event) = cached_event {
             self.add_seller(cached_event);
-            self.add_picture(cached_event);
         }
-        self.details.room = showtime.info.room.map(|room| room.to_string());
-        self.add_schedule_change(showtime, cached_event);
+        self.frame.room = showtime.info.room.map(|room| room.to_string());
+        show_with_artwork(showtime, cached_event)
     }
 
     /// Adds an event's seller with its branding.
     pub(crate) fn add_seller(&mut self, cached_event: &CachedEvent) {
-        self.details.about.seller = Some(seller(cached_event, self.language));
-        self.details.brand.clone_from(&cached_event.brand);
-    }
-
-    pub(crate) fn add_schedule_change(&mut self, showtime: &Showtime, cached_event: Option<&CachedEvent>) {
-        let zone = cached_event.and_then(|cached_event| cached_event.zone(showtime.info.venue));
-        if let Some(running_time) = cached_event.and_then(CachedEvent::running_time).filter(|it| it.minutes >= 24 * 60)
-            && !showtime.is_undated_round()
-        {
-            let ends_at = running_time.end(showtime.starts_at(), &time_zones::named(zone));
-            self.details.run.last_days.insert(showtime.id().to_string(), moment(ends_at, zone));
-        }
-        let change = match (&showtime.terms().cancellation, &showtime.schedule().moved) {
-            (Some(cancellation), _) => Change { moved_from: None, reason: cancellation.reason.clone() },
-            (None, Some(moved)) => Change { moved_from: Some(moment(moved.from, zone)), reason: moved.reason.clone() },
-            (None, None) => return,
-        };
-        self.details.about.changes.insert(showtime.id().to_string(), change);
-    }
-
-    /// Tells a page with a seat map which section is behind the stage.
-    pub(crate) fn add_stage_layout(&mut self, showtime: &Showtime, cached_event: Option<&CachedEvent>) {
-        let of = ProfileOf::Venue(showtime.info.venue);
-        let section = cached_event.and_then(|event| event.text(of, crate::services::BEHIND_STAGE_FIELD));
-        self.details.about.behind_stage = section.map(str::to_owned);
-    }
-
-    pub(crate) fn add_picture(&mut self, cached_event: &CachedEvent) {
-        let event = cached_event.event.event;
-        let of = ProfileOf::Event(cached_event.event.event);
-        if let Some(name) = cached_event.text(of, PICTURE_FIELD).and_then(PictureName::parse) {
-            let small = name.path(event, "small");
-            let large = name.path(event, "large");
-            let url = self.app.ctx.site().url(&large);
-            let text = cached_event.text(of, "pictureText").unwrap_or_default().to_owned();
-            self.details.about.pictures.insert(event.to_string(), Picture { small, large, url, text });
-        }
+        self.frame.seller = Some(seller(cached_event, self.language));
+        self.frame.brand.clone_from(&cached_event.brand);
     }
 
     /// Shows the seller in the header of a list if all its events have the same seller.
@@ -88,7 +53,56 @@ impl Visit {
     }
 }
 
-pub(crate) fn seller(cached_event: &CachedEvent, language: Language) -> Seller {
+/// Like [`show`], with any rescheduling or cancellation, and the end of a showtime that lasts several days.
+pub(crate) fn show_with_changes(showtime: &Showtime, cached_event: Option<&CachedEvent>) -> Show {
+    let zone = cached_event.and_then(|cached_event| cached_event.zone(showtime.info.venue));
+    let mut last_day = None;
+    if let Some(running_time) = cached_event.and_then(CachedEvent::running_time).filter(|it| it.minutes >= 24 * 60)
+        && !showtime.is_undated_round()
+    {
+        last_day = Some(moment(running_time.end(showtime.starts_at(), &time_zones::named(zone)), zone));
+    }
+    let change = match (&showtime.terms().cancellation, &showtime.schedule().moved) {
+        (Some(cancellation), _) => Some(Change { moved_from: None, reason: cancellation.reason.clone() }),
+        (None, Some(moved)) => {
+            Some(Change { moved_from: Some(moment(moved.from, zone)), reason: moved.reason.clone() })
+        }
+        (None, None) => None,
+    };
+    Show { change, last_day, ..show(showtime, cached_event) }
+}
+
+/// Like [`show_with_changes`], with the event's thumbnail.
+pub(crate) fn show_with_artwork(showtime: &Showtime, cached_event: Option<&CachedEvent>) -> Show {
+    Show { thumbnail: cached_event.and_then(thumbnail), ..show_with_changes(showtime, cached_event) }
+}
+
+fn picture_name(cached_event: &CachedEvent) -> Option<PictureName> {
+    cached_event.text(ProfileOf::Event(cached_event.event.event), PICTURE_FIELD).and_then(PictureName::parse)
+}
+
+pub(crate) fn thumbnail(cached_event: &CachedEvent) -> Option<String> {
+    Some(picture_name(cached_event)?.path(cached_event.event.event, "small"))
+}
+
+pub(crate) fn picture(app: &AppState, cached_event: &CachedEvent) -> Option<Picture> {
+    let event = cached_event.event.event;
+    let name = picture_name(cached_event)?;
+    let large = name.path(event, "large");
+    Some(Picture {
+        small: name.path(event, "small"),
+        url: app.ctx.site().url(&large),
+        large,
+        text: cached_event.text(ProfileOf::Event(event), "pictureText").unwrap_or_default().to_owned(),
+    })
+}
+
+/// The section that a seat map draws behind the stage.
+pub(crate) fn section_behind_stage(showtime: &Showtime, cached_event: Option<&CachedEvent>) -> Option<String> {
+    cached_event?.text(ProfileOf::Venue(showtime.info.venue), crate::services::BEHIND_STAGE_FIELD).map(str::to_owned)
+}
+
+fn seller(cached_event: &CachedEvent, language: Language) -> Seller {
     let text =
         |name| cached_event.text(ProfileOf::Organisation(cached_event.event.organisation), name).map(str::to_owned);
     let mut seller = Seller::default();

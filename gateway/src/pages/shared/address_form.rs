@@ -21,7 +21,7 @@ pub(crate) fn values(address: Option<PostalAddress>, prefix: &str) -> Vec<(Strin
 
 /// The field that a problem concerns, with its error.
 pub(crate) fn error(form: &Form, prefix: &str, problem: &Problem) -> Option<(String, &'static str)> {
-    let name = problem.member("field")?.as_str().filter(|name| FIELDS.contains(name))?;
+    let name = problem.field().filter(|name| FIELDS.contains(name))?;
     let field = format!("{prefix}-{name}");
     let why = if name == "country" {
         "country-code"

@@ -46,17 +46,11 @@ impl Visit {
         self.passed_gate.as_ref().is_some_and(|passed| *passed == format!("{id}.{}", view.version))
     }
 
-    /// Adds the sale's entry requirements to the page, unless this browser has already met them.
-    pub(crate) async fn add_entry_requirements(&mut self, id: ShowtimeId) {
-        let Ok(id) = self.app.queue.queue_of(id).await else { return };
-        let Ok(Ok(view)) = tokio::time::timeout(TIMEOUT, self.app.queue.get_gate(id, false)).await else { return };
-        if self.has_passed_gate(id, &view) {
-            return;
-        }
-        self.details.queue.follows_entry = self.details.queue.terms.is_some();
-        if view.gate != Gate::default() {
-            self.details.entry_requirements = Some(requirements_view(&self.app, &view.gate));
-        }
+    /// The sale's entry gate, unless this browser has already passed it or it cannot be read in time.
+    pub(crate) async fn gate_to_pass(&self, id: ShowtimeId) -> Option<Gate> {
+        let id = self.app.queue.queue_of(id).await.ok()?;
+        let view = tokio::time::timeout(TIMEOUT, self.app.queue.get_gate(id, false)).await.ok()?.ok()?;
+        (!self.has_passed_gate(id, &view)).then_some(view.gate)
     }
 
     /// Records in a cookie that the visitor passed the gate. The cookie only hides the hint; it grants no access.

@@ -5,7 +5,6 @@ use super::upload::parse_multipart;
 use super::visit::Visit;
 use crate::common::error::{ServiceError, TokenError};
 use crate::common::idempotency::{IdempotencyKey, digest};
-use crate::common::list_error::ListError;
 use crate::common::validation;
 use crate::http::body::read_body;
 use crate::http::problem::Problem;
@@ -20,7 +19,6 @@ use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_api::hex::hex;
 use vestibule_engine::{LineId, PROMO_CODE_LEN_MAX, Role, SEATS_PER_HOLD_MAX, TicketSelection, TicketTypeId, UserId};
-use vestibule_web::views::SerialisedView;
 
 /// Maximum form size in bytes; enough for a thousand seats with long names.
 const LEN_MAX: usize = 256 << 10;
@@ -163,11 +161,6 @@ impl Form {
 }
 
 impl Visit {
-    /// Makes the rejected field of the page say where its list cannot be read.
-    pub(crate) fn show_list_error(&mut self, error: &ListError) {
-        self.details.form.list_error = Some(SerialisedView::part(error));
-    }
-
     /// Saves the checkout's fields in a cookie, to prefill the next checkout.
     pub(crate) fn save_buyer_details(&mut self, form: &Form) -> Result<(), Problem> {
         let selection = Some(form.ticket_choices()).filter(|it| *it != TicketSelection::default());

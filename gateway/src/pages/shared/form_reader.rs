@@ -5,6 +5,7 @@
 
 use super::form::Form;
 use super::local_time::VenueTimeZone;
+use crate::http::problem::Problem;
 use std::collections::BTreeMap;
 use vestibule_engine::Timestamp;
 
@@ -12,6 +13,9 @@ const ORIGINAL: &str = "was-";
 
 /// Errors by field name. Each names a message by its suffix after `form-error-`.
 pub(crate) type FieldErrors = BTreeMap<String, &'static str>;
+
+/// An input of a service as the API names it, the form field that shows its refusal, and the error.
+pub(crate) type RefusedField<'a> = (&'a str, &'a str, &'static str);
 
 pub(crate) struct FormReader<'a> {
     form: &'a Form,
@@ -126,6 +130,20 @@ impl<'a> FormReader<'a> {
         self.errors.insert(self.full_name(name), error);
     }
 
+    /// Rejects the field that a service has refused, and returns all errors. A problem that is about none of `fields` is
+    /// returned as it is.
+    pub(crate) fn reject_refused(
+        mut self,
+        problem: Problem,
+        fields: &[RefusedField<'_>],
+    ) -> Result<FieldErrors, Problem> {
+        let Some(&(_, name, error)) = fields.iter().find(|(input, ..)| problem.field() == Some(*input)) else {
+            return Err(problem);
+        };
+        self.reject(name, error);
+        Ok(self.errors)
+    }
+
     pub(crate) fn has_errors(&self) -> bool {
         !self.errors.is_empty()
     }
@@ -174,6 +192,17 @@ mod tests {
         let form = Form::of(&[("a", "")]);
         assert_eq!(FormReader::new(&form).edited_text("a"), None);
         assert_eq!(FormReader::new(&form).for_new_record().edited_text("a").as_deref(), Some(""));
+    }
+
+    #[test]
+    fn refusal_is_shown_at_its_field() {
+        let form = Form::of(&[]);
+        let reject = |field| {
+            let problem = Problem::malformed("invalid").with("field", field);
+            FormReader::with_prefix(&form, "room-").reject_refused(problem, &[("returnUrls", "urls", "link")]).ok()
+        };
+        assert_eq!(reject("returnUrls"), Some(FieldErrors::from([("room-urls".to_owned(), "link")])));
+        assert_eq!(reject("name"), None);
     }
 
     #[test]

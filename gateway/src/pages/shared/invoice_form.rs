@@ -11,18 +11,22 @@ use axum::response::Response;
 use http::StatusCode;
 use vestibule_api::Code;
 use vestibule_engine::{BillingAddress, OrderId, OrderView, UserId};
+use vestibule_web::views::Forms;
 
 pub(crate) async fn download_pdf(visit: &Visit, order: &OrderView) -> Result<Response, Problem> {
     download(with_retry(|| visit.app.receipts.render_receipts(order, visit.language)).await?)
 }
 
-/// Saves the billing address and returns the log index, or adds the rejected input to the page and returns `None`.
-pub(crate) async fn save(
-    visit: &mut Visit,
-    order: &OrderView,
-    by: UserId,
-    form: &Form,
-) -> Result<Option<u64>, Problem> {
+/// The result of the form that requests an invoice.
+pub(crate) enum InvoiceOutcome {
+    /// With the log index of the change.
+    Saved(u64),
+    /// With the input to show again.
+    Rejected(Forms),
+}
+
+/// Saves the billing address.
+pub(crate) async fn save(visit: &Visit, order: &OrderView, by: UserId, form: &Form) -> Result<InvoiceOutcome, Problem> {
     let [name, address, tax_id] = BILLING_FIELDS.map(|(field, _)| form.text(field).to_owned());
     let app = visit.app.clone();
     let billing = BillingAddress { name, address, tax_id };
@@ -31,24 +35,24 @@ pub(crate) async fn save(
         match with_retry(|| app.receipts.set_billing_address(order, by, &form.key, (billing.clone(), fields.clone())))
             .await
         {
-            Ok(written) => return Ok(Some(written.index)),
+            Ok(written) => return Ok(InvoiceOutcome::Saved(written.index)),
             Err(problem) => problem,
         };
-    let wrong = problem.member("field").and_then(|field| field.as_str());
+    let wrong = problem.field();
     let in_address = address_form::error(form, "billing", &problem);
     let (field, why) = match BILLING_FIELDS.into_iter().find(|(_, name)| wrong == Some(*name)) {
         Some((field, _)) if form.text(field).is_empty() => (field, "needed"),
         Some((field, "address")) => (field, "postal-address"),
         Some((field, _)) => (field, "text"),
         // The page says that the address can no longer be corrected.
-        None if problem.code() == Code::LimitReached => return Ok(None),
+        None if problem.code() == Code::LimitReached => return Ok(InvoiceOutcome::Rejected(Forms::default())),
         None => in_address.as_ref().map(|it| (it.0.as_str(), it.1)).ok_or(problem)?,
     };
-    let forms = &mut visit.details.ticket.receipts.get_or_insert_default().forms;
+    let mut forms = Forms::default();
     forms.values.extend(BILLING_FIELDS.map(|(field, _)| (field.to_owned(), form.text(field).to_owned())));
     forms.values.extend(address_form::values(fields, "billing"));
     forms.wrong.insert(field.to_owned(), why);
-    Ok(None)
+    Ok(InvoiceOutcome::Rejected(forms))
 }
 
 pub(crate) fn redirect(visit: Visit, id: OrderId, index: u64) -> Result<Response, Problem> {

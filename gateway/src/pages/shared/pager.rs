@@ -5,10 +5,9 @@
 use crate::cache::CalendarDate;
 use crate::http::language::pairs;
 use jiff::civil::Date;
-use serde::Serialize;
 use std::ops::Range;
 use vestibule_engine::Timestamp;
-use vestibule_web::views::SerialisedView;
+use vestibule_web::views::{DateForm, PagerView, Parameter};
 
 /// The number of items on a page.
 const PAGE_LEN: usize = 50;
@@ -24,37 +23,11 @@ pub(crate) struct Pager {
     day: Option<Date>,
 }
 
-#[derive(Serialize)]
-struct Parameter {
-    name: String,
-    value: String,
-}
-
 /// The items of one page.
 pub(crate) struct ListPage<'a, T> {
     pub(crate) items: &'a [T],
-    /// For `PageDetails::pager`. `None` if the page shows the whole list.
-    pub(crate) pager: Option<SerialisedView>,
-}
-
-#[derive(Serialize)]
-struct PagerView<'a> {
-    /// The numbers of the first and the last item, from 1.
-    first: usize,
-    last: usize,
-    total: usize,
-    previous: Option<String>,
-    next: Option<String>,
-    date_form: Option<DateForm<'a>>,
-}
-
-/// The form that leads to the page of a day.
-#[derive(Serialize)]
-struct DateForm<'a> {
-    filters: &'a [Parameter],
-    day: String,
-    /// Whether the list ends before that day.
-    is_beyond_end: bool,
+    /// `None` if the page shows the whole list.
+    pub(crate) pager: Option<PagerView>,
 }
 
 impl Pager {
@@ -94,7 +67,7 @@ impl Pager {
         let is_beyond_end = wanted >= items.len();
         let start = if is_beyond_end { items.len().saturating_sub(PAGE_LEN) } else { wanted };
         let form = DateForm {
-            filters: &self.filters,
+            filters: self.filters.clone(),
             day: self.day.map(|it| it.to_string()).unwrap_or_default(),
             is_beyond_end: is_beyond_end && self.day.is_some(),
         };
@@ -132,7 +105,7 @@ impl Pager {
         items: &'a [T],
         shown: Range<usize>,
         previous: usize,
-        date_form: Option<DateForm<'_>>,
+        date_form: Option<DateForm>,
     ) -> ListPage<'a, T> {
         let view = PagerView {
             first: shown.start + 1,
@@ -142,7 +115,7 @@ impl Pager {
             next: (shown.end < items.len()).then(|| self.url_at(shown.end)),
             date_form,
         };
-        let pager = (shown.len() < items.len()).then(|| SerialisedView::part(&view));
+        let pager = (shown.len() < items.len()).then_some(view);
         ListPage { items: &items[shown], pager }
     }
 

@@ -2,47 +2,27 @@
 
 use super::view_models::moment;
 use crate::cache::Status;
-use serde::Serialize;
-use std::collections::BTreeSet;
 use vestibule_engine::{PassRules, PassTerms, Timestamp, TransferPolicy};
-use vestibule_web::views::{Moment, SerialisedView};
+use vestibule_web::views::{PassTerm, PassTermsView};
 
-#[derive(Default, Serialize)]
-struct PassTermsView {
-    terms: BTreeSet<Term>,
-    /// Whether the dates of a tour have different terms.
-    varies: bool,
-    /// For tickets: whether they cannot be sent now.
-    forbids_transfers: bool,
-    /// For tickets: when their codes appear.
-    codes_at: Option<Moment>,
-}
-
-/// One sentence, which is the message `pass-terms-{name}`.
-#[derive(PartialEq, Eq, PartialOrd, Ord, Serialize)]
-struct Term {
-    name: &'static str,
-    hours: Option<u32>,
-}
-
-fn list_terms(rules: &PassRules) -> Vec<Term> {
+fn list_terms(rules: &PassRules) -> Vec<PassTerm> {
     let mut terms = Vec::new();
     match rules.terms.transfers {
         TransferPolicy::Always => {}
-        TransferPolicy::FromHours(hours) => terms.push(Term { name: "transfers-from", hours: Some(hours) }),
-        _ => terms.push(Term { name: "transfers-never", hours: None }),
+        TransferPolicy::FromHours(hours) => terms.push(PassTerm { name: "transfers-from", hours: Some(hours) }),
+        _ => terms.push(PassTerm { name: "transfers-never", hours: None }),
     }
     if rules.withholds_codes {
-        terms.push(Term { name: "codes", hours: rules.terms.code_hours });
+        terms.push(PassTerm { name: "codes", hours: rules.terms.code_hours });
     }
     if rules.terms.checks_names {
-        terms.push(Term { name: "names", hours: None });
+        terms.push(PassTerm { name: "names", hours: None });
     }
     terms
 }
 
 /// The terms of a date, or of all dates that a round sells.
-pub(crate) fn terms_of_sale(status: &Status) -> Option<SerialisedView> {
+pub(crate) fn terms_of_sale(status: &Status) -> Option<PassTermsView> {
     let all: Vec<_> = match status.tour() {
         Some(tour) if status.view.showtime.is_round() => {
             tour.dates.iter().map(|date| list_terms(&date.pass_rules)).collect()
@@ -51,16 +31,16 @@ pub(crate) fn terms_of_sale(status: &Status) -> Option<SerialisedView> {
     };
     let varies = all.windows(2).any(|pair| pair[0] != pair[1]);
     let view = PassTermsView { terms: all.into_iter().flatten().collect(), varies, ..PassTermsView::default() };
-    (!view.terms.is_empty()).then(|| SerialisedView::part(&view))
+    (!view.terms.is_empty()).then_some(view)
 }
 
 /// The terms of an order's tickets.
-pub(crate) fn terms_of_tickets(rules: PassRules, zone: Option<&str>, now: Timestamp) -> Option<SerialisedView> {
+pub(crate) fn terms_of_tickets(rules: PassRules, zone: Option<&str>, now: Timestamp) -> Option<PassTermsView> {
     let view = PassTermsView {
         terms: list_terms(&rules).into_iter().collect(),
         varies: false,
         forbids_transfers: !rules.allows_transfers(now),
         codes_at: rules.codes_at().map(|at| moment(at, zone)),
     };
-    (rules.terms != PassTerms::default()).then(|| SerialisedView::part(&view))
+    (rules.terms != PassTerms::default()).then_some(view)
 }

@@ -3,9 +3,8 @@
 use super::view_models::{moment, show};
 use crate::services::AppState;
 use crate::tokens::Caller;
-use serde::Serialize;
 use vestibule_engine::{ShowtimeId, TourId};
-use vestibule_web::views::{PerformanceNav, SerialisedView};
+use vestibule_web::views::{PerformanceNav, RoundLink, TourNav};
 
 /// The maximum number of dates in the switch. Half of them come before the current one. A link leads to the others.
 const DATES_MAX: usize = 100;
@@ -34,40 +33,19 @@ pub(crate) async fn load_performance_nav(app: &AppState, caller: Caller, path: &
     Some(PerformanceNav { show: show(&showtime, Some(&event)), is_canceled, dates })
 }
 
-#[derive(Serialize)]
-struct TourNav<'a> {
-    tour: String,
-    /// The round that the page is about, or else the current one.
-    round: String,
-    /// Whether the page is about all dates.
-    is_shared: bool,
-    /// Pages call it a tour only then.
-    has_several_dates: bool,
-    counts_addresses: bool,
-    /// Whether the page is about a round that a later one has ended.
-    is_superseded: bool,
-    rounds: Vec<RoundLink<'a>>,
-}
-
-#[derive(Serialize)]
-struct RoundLink<'a> {
-    round: String,
-    name: &'a str,
-}
-
 /// Returns `None` unless the page is about a tour or one of its rounds or dates, and if a lookup fails.
-pub(crate) async fn load_tour_nav(app: &AppState, caller: Caller, path: &str) -> Option<SerialisedView> {
+pub(crate) async fn load_tour_nav(app: &AppState, caller: Caller, path: &str) -> Option<TourNav> {
     let named = path.strip_prefix("/organiser/tours/").and_then(|rest| rest.split(['/', '?']).next()?.parse().ok());
     let id = named.map(TourId::first_round).or_else(|| showtime_in(path)).filter(|id| id.tour().is_some())?;
     let status = app.queue.get_own_gated(caller, id).await.ok()?.status().await.ok()?;
     let tour = status.tour()?;
-    Some(SerialisedView::part(&TourNav {
+    Some(TourNav {
         tour: tour.tour.to_string(),
         round: if named.is_some() { tour.current_round } else { status.queue() }.to_string(),
         is_shared: id.is_round(),
         has_several_dates: tour.dates.len() > 1,
         counts_addresses: tour.limit.seats_max.is_some() && tour.limit.counts_addresses,
         is_superseded: status.is_superseded(id),
-        rounds: tour.rounds.iter().map(|it| RoundLink { round: it.round.to_string(), name: &it.name }).collect(),
-    }))
+        rounds: tour.rounds.iter().map(|it| RoundLink { round: it.round.to_string(), name: it.name.clone() }).collect(),
+    })
 }

@@ -8,26 +8,14 @@ use crate::http::session::{JoinedQueues, Session};
 use crate::services::AppState;
 use axum::response::Response;
 use http::{HeaderMap, HeaderValue, StatusCode, Uri, header};
-use serde::Serialize;
 use serde_json::Value;
 use vestibule_api::Code;
 use vestibule_api::hex::hex;
-use vestibule_web::views::{Forms, IdentityPage, PageDetails, Problem as Shown, RefusalInfo, SignIn, Topic};
-use vestibule_web::{Frame, Page, PageView};
+use vestibule_web::views::{Forms, IdentityPage, Problem as Shown, RefusalInfo, SignIn, Topic};
+use vestibule_web::{Frame, PageView, render_page};
 
 /// Path prefixes that always return JSON errors, regardless of the `Accept` header.
 const MACHINE_PATHS: [&str; 5] = ["/api", "/guard", "/health", "/metrics", "/.well-known"];
-
-/// The error page for a form or file that exceeds its size limit.
-#[derive(Serialize)]
-struct TooLarge<'a> {
-    problem: &'static str,
-    detail: &'a str,
-}
-
-impl PageView for TooLarge<'_> {
-    const TEMPLATE: &'static str = "problem.html";
-}
 
 /// Content negotiation: whether the client should get HTML.
 pub(crate) fn wants_html(uri: &Uri, headers: &HeaderMap) -> bool {
@@ -52,26 +40,33 @@ pub(crate) async fn render_error_page(
 ) -> Option<Response> {
     let site = app.ctx.site();
     let is_for_organisers = uri.path().starts_with("/organiser") || uri.path().starts_with("/cluster");
-    let page = match problem.status() {
-        StatusCode::UNAUTHORIZED if is_for_organisers => Page::SignIn(SignIn { code: None, over: false }),
-        StatusCode::FORBIDDEN if problem.member("scope").is_some() => {
-            let topic = Topic::Step { step: "no-scope" };
-            Page::Identity(IdentityPage { topic, forms: Forms::default(), onward: String::new() })
-        }
-        StatusCode::FORBIDDEN if is_for_organisers && problem.code() == Code::WrongRole => {
-            Page::SignIn(SignIn { code: None, over: false })
-        }
-        StatusCode::PAYLOAD_TOO_LARGE => Page::from_view(&TooLarge { problem: "too_large", detail: problem.detail() }),
-        _ => Page::Problem(problem_view(problem, request_id)),
+    let needs_sign_in = is_for_organisers
+        && match problem.status() {
+            StatusCode::UNAUTHORIZED => true,
+            StatusCode::FORBIDDEN => problem.member("scope").is_none() && problem.code() == Code::WrongRole,
+            _ => false,
+        };
+    // Load the queue banner only for client errors, to avoid extra work on an overloaded or failing gateway.
+    let mut has_banner = false;
+    let view: Box<dyn PageView> = if needs_sign_in {
+        Box::new(SignIn { code: None, over: false, site_url: site.url("") })
+    } else if problem.status() == StatusCode::FORBIDDEN && problem.member("scope").is_some() {
+        Box::new(IdentityPage {
+            topic: Topic::Step { step: "no-scope" },
+            forms: Forms::default(),
+            onward: String::new(),
+        })
+    } else {
+        let shown = problem_view(problem, request_id);
+        has_banner =
+            !is_for_organisers && matches!(shown, Shown::NotFound | Shown::Gone { .. } | Shown::Refused { .. });
+        Box::new(shown)
     };
     let query = uri.query().unwrap_or_default();
     let language = language::negotiate(query, headers, &site);
     let key = hex(&app.ctx.ids.draw().to_be_bytes());
     let mut frame = Frame::new(language, language::without_settings(uri.path(), query), key);
-    let mut details = PageDetails::default();
-    // Load the queue banner only for client errors, to avoid extra work on an overloaded or failing gateway.
-    if !is_for_organisers && matches!(page, Page::Problem(Shown::NotFound | Shown::Gone { .. } | Shown::Refused { .. }))
-    {
+    if has_banner {
         let turns = load_queue_statuses(
             app,
             &Session::read(headers, &site),
@@ -79,24 +74,21 @@ pub(crate) async fn render_error_page(
             None,
         )
         .await;
-        details.queue.turns = Some(turns.into_iter().flatten().collect());
+        frame.turns = Some(turns.into_iter().flatten().collect());
     }
     if !is_for_organisers {
         // Only "not found" may reload the brand, for the same reason.
         let is_missing = problem.status() == StatusCode::NOT_FOUND;
-        details.brand = if is_missing { app.catalogue.get_site_brand().await } else { app.ctx.site_brand.peek() };
-        frame.house.clone_from(&details.brand.name);
+        frame.brand = if is_missing { app.catalogue.get_site_brand().await } else { app.ctx.site_brand.peek() };
+        frame.house.clone_from(&frame.brand.name);
     }
-    details.site_url = site.url("");
-    match page.render(&frame, &details) {
+    match render_page(&*view, &frame) {
         Ok(text) => {
             let mut response = html(problem.status(), text, site.is_https());
             if let Some(secs) = problem.retry_after_secs() {
                 response.headers_mut().insert(header::RETRY_AFTER, HeaderValue::from(secs));
             }
-            if matches!(page, Page::SignIn(_))
-                && let Some(again) = same_site_refresh(uri, headers)
-            {
+            if needs_sign_in && let Some(again) = same_site_refresh(uri, headers) {
                 response.headers_mut().insert(header::REFRESH, again);
             }
             Some(response)
@@ -120,6 +112,7 @@ fn same_site_refresh(uri: &Uri, headers: &HeaderMap) -> Option<HeaderValue> {
 fn problem_view(problem: &Problem, request_id: &str) -> Shown {
     let retry_after = problem.retry_after_secs().unwrap_or(5);
     match problem.status() {
+        StatusCode::PAYLOAD_TOO_LARGE => Shown::TooLarge { detail: Some(problem.detail().to_owned()) },
         _ if problem.code() == Code::ShortOfMemory => Shown::ShortOfMemory,
         StatusCode::NOT_FOUND => Shown::NotFound,
         StatusCode::GONE => Shown::Gone { show: None },

@@ -1,12 +1,12 @@
-//! Adds receipts to the order pages and the finance page.
+//! The receipts on the order pages and the finance page.
 
 use super::view_models::{moment, money, order_number};
-use super::visit::Visit;
 use crate::cache::Showtime;
+use crate::services::AppState;
 use crate::services::{ReceiptJournal, rate_text, tax_columns};
 use vestibule_engine::{INVOICE_CORRECTIONS_MAX, Money, OrderState, OrderView, ReceiptKind, TaxReceipt};
 use vestibule_web::Language;
-use vestibule_web::views::{ReceiptJournalView, ReceiptRow};
+use vestibule_web::views::{Forms, OrderReceiptsView, ReceiptJournalView, ReceiptRow};
 
 /// The form fields of a billing address, each with its name in the API.
 pub(crate) const BILLING_FIELDS: [(&str, &str); 3] =
@@ -24,28 +24,30 @@ fn row(receipt: &TaxReceipt, zone: Option<&str>) -> ReceiptRow {
     }
 }
 
-/// Adds an order's documents to its page at `base`, and keeps the input of a rejected form. The page is shown without
-/// them if they cannot be read.
-pub(crate) async fn add_receipts(
-    visit: &mut Visit,
+/// An order's documents for its page at `base`. `forms` has the input of a rejected form. `None` if there are no documents,
+/// or they cannot be read.
+pub(crate) async fn receipts_view(
+    app: &AppState,
     order: &OrderView,
     showtime: &Showtime,
     base: String,
     zone: Option<&str>,
-) {
-    let app = visit.app.clone();
-    let rejected = visit.details.ticket.receipts.take();
+    forms: Forms,
+) -> Option<Box<OrderReceiptsView>> {
     if !app.ctx.pricing_options(showtime).await.is_ok_and(|options| options.tax.is_some()) {
-        return;
+        return None;
     }
-    let Ok(found) = app.receipts.get_order_receipts(order).await else { return };
+    let found = app.receipts.get_order_receipts(order).await.ok()?;
     if found.receipts.is_empty() && order.state != OrderState::PendingPayment {
-        return;
+        return None;
     }
-    let mut view = rejected.unwrap_or_default();
-    view.base = base;
-    view.rows = found.receipts.iter().map(|(receipt, _)| row(receipt, zone)).collect();
-    view.can_change = found.invoice.as_ref().is_none_or(|invoice| invoice.corrections < INVOICE_CORRECTIONS_MAX);
+    let mut view = OrderReceiptsView {
+        base,
+        rows: found.receipts.iter().map(|(receipt, _)| row(receipt, zone)).collect(),
+        billing: Vec::new(),
+        can_change: found.invoice.as_ref().is_none_or(|invoice| invoice.corrections < INVOICE_CORRECTIONS_MAX),
+        forms,
+    };
     if let Some(invoice) = found.invoice {
         let values = [invoice.billing.name, invoice.billing.address, invoice.billing.tax_id];
         view.billing = values.iter().flat_map(|value| value.lines()).map(str::to_owned).collect();
@@ -58,7 +60,7 @@ pub(crate) async fn add_receipts(
             view.forms.values.entry(field).or_insert(value);
         }
     }
-    visit.details.ticket.receipts = Some(view);
+    Some(Box::new(view))
 }
 
 /// `None` if there are no documents.

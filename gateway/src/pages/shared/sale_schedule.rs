@@ -2,16 +2,16 @@
 
 use super::tour::{is_ahead, live_rounds};
 use super::view_models::{moment, money};
-use super::visit::Visit;
 use crate::cache::{CachedEvent, Showtime};
 use crate::common::time_zones;
+use crate::services::AppState;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::timeout;
 use vestibule_engine::{CategoryCounts, CategoryId, Money, SaleAudience, Tier, TierState};
 use vestibule_notifications::entry_days::former_entry;
 use vestibule_notifications::passes::OrderPass;
-use vestibule_web::views::SaleSchedule;
+use vestibule_web::views::{PassRow, SaleSchedule};
 
 /// The page is shown without the schedule if the group takes longer.
 const TIMEOUT: Duration = Duration::from_millis(250);
@@ -30,83 +30,86 @@ fn add_other_tiers(schedule: &mut SaleSchedule, tiers: &[Tier], band: &CategoryC
     schedule.later_price = Some(money(later));
 }
 
-impl Visit {
-    pub(crate) async fn add_sale_schedule(&mut self, showtime: &Arc<Showtime>, event: Option<&CachedEvent>) {
-        let now = self.app.ctx.clock.now();
-        let mut schedule = SaleSchedule::default();
-        let local = |at| moment(at, event.and_then(|it| it.zone(showtime.info.venue)));
-        schedule.ends_at = event.and_then(|it| it.stated_end(showtime.starts_at(), showtime.info.venue)).map(local);
-        if let Ok(Ok(options)) = timeout(TIMEOUT, showtime.options()).await {
-            // The cached phases may include one that has just begun.
-            let (begun, upcoming) = options.phases.split_at(options.phases.partition_point(|it| it.starts_at <= now));
-            schedule.phase.clone_from(begun.last().map_or(&options.phase_name, |it| &it.name));
-            schedule.next = upcoming.first().map(|it| (it.name.clone(), local(it.starts_at)));
-            let name = |&id: &CategoryId| Some(showtime.layout.map.category(id)?.name.clone());
-            schedule.windows.extend(
-                options
-                    .windows
-                    .iter()
-                    .map(|it| (local(it.from), local(it.until), it.categories.iter().filter_map(name).collect())),
-            );
-        }
-        if let Ok(Ok(status)) = timeout(TIMEOUT, showtime.status()).await {
-            // Rounds say who can buy, which matters more than a phase's prices.
-            let mut later = None;
-            for round in status.tour().into_iter().flat_map(live_rounds).filter(|round| !round.name.is_empty()).rev() {
-                if !is_ahead(round) {
-                    schedule.phase.clone_from(&round.name);
-                } else if let Some(opens_at) = round.opens_at.filter(|_| round.ballot.is_none()) {
-                    schedule.after_next = later.replace((round.name.clone(), local(opens_at)));
-                    schedule.next.clone_from(&later);
-                }
-            }
-            let bands = &status.view.availability;
-            let ended = bands.iter().filter(|it| status.sale.ended.contains(&it.category));
-            schedule.ended = ended.map(|it| it.name.clone()).collect();
-            let prices = &status.sale.prices;
-            let in_tiers = bands.iter().zip(&prices.categories).filter_map(|(band, it)| {
-                let tier = prices.tiers.iter().find(|tier| tier.id == it.ticket_type)?;
-                (band.available > 0).then_some((band, tier, it.price))
-            });
-            for (band, tier, price) in in_tiers.clone() {
-                schedule.band_tiers.insert(band.name.clone(), (tier.name.clone(), money(price)));
-            }
-            if let Some((band, tier, price)) = in_tiers.min_by_key(|(_, _, price)| price.amount) {
-                schedule.tier = Some((tier.name.clone(), money(price), tier.until.map(local)));
-                add_other_tiers(&mut schedule, &prices.tiers, band, price);
-            }
-            let first_round = status.tour().and_then(|tour| live_rounds(tour).into_iter().next());
-            schedule.needs_code = first_round.is_some_and(|round| round.gate.admits == SaleAudience::Invited);
-            if let Some(ballot) = first_round.filter(|round| round.ballot.is_some()) {
-                schedule.is_ballot = true;
-                schedule.entries_close_at = ballot.opens_at.filter(|_| is_ahead(ballot)).map(local);
+/// `None` if there is nothing to say.
+pub(crate) async fn sale_schedule(
+    app: &AppState,
+    showtime: &Arc<Showtime>,
+    event: Option<&CachedEvent>,
+) -> Option<SaleSchedule> {
+    let now = app.ctx.clock.now();
+    let mut schedule = SaleSchedule::default();
+    let local = |at| moment(at, event.and_then(|it| it.zone(showtime.info.venue)));
+    schedule.ends_at = event.and_then(|it| it.stated_end(showtime.starts_at(), showtime.info.venue)).map(local);
+    if let Ok(Ok(options)) = timeout(TIMEOUT, showtime.options()).await {
+        // The cached phases may include one that has just begun.
+        let (begun, upcoming) = options.phases.split_at(options.phases.partition_point(|it| it.starts_at <= now));
+        schedule.phase.clone_from(begun.last().map_or(&options.phase_name, |it| &it.name));
+        schedule.next = upcoming.first().map(|it| (it.name.clone(), local(it.starts_at)));
+        let name = |&id: &CategoryId| Some(showtime.layout.map.category(id)?.name.clone());
+        schedule.windows.extend(
+            options
+                .windows
+                .iter()
+                .map(|it| (local(it.from), local(it.until), it.categories.iter().filter_map(name).collect())),
+        );
+    }
+    if let Ok(Ok(status)) = timeout(TIMEOUT, showtime.status()).await {
+        // Rounds say who can buy, which matters more than a phase's prices.
+        let mut later = None;
+        for round in status.tour().into_iter().flat_map(live_rounds).filter(|round| !round.name.is_empty()).rev() {
+            if !is_ahead(round) {
+                schedule.phase.clone_from(&round.name);
+            } else if let Some(opens_at) = round.opens_at.filter(|_| round.ballot.is_none()) {
+                schedule.after_next = later.replace((round.name.clone(), local(opens_at)));
+                schedule.next.clone_from(&later);
             }
         }
-        if schedule != SaleSchedule::default() {
-            self.details.run.schedules.insert(showtime.id().to_string(), schedule);
+        let bands = &status.view.availability;
+        let ended = bands.iter().filter(|it| status.sale.ended.contains(&it.category));
+        schedule.ended = ended.map(|it| it.name.clone()).collect();
+        let prices = &status.sale.prices;
+        let in_tiers = bands.iter().zip(&prices.categories).filter_map(|(band, it)| {
+            let tier = prices.tiers.iter().find(|tier| tier.id == it.ticket_type)?;
+            (band.available > 0).then_some((band, tier, it.price))
+        });
+        for (band, tier, price) in in_tiers.clone() {
+            schedule.band_tiers.insert(band.name.clone(), (tier.name.clone(), money(price)));
+        }
+        if let Some((band, tier, price)) = in_tiers.min_by_key(|(_, _, price)| price.amount) {
+            schedule.tier = Some((tier.name.clone(), money(price), tier.until.map(local)));
+            add_other_tiers(&mut schedule, &prices.tiers, band, price);
+        }
+        let first_round = status.tour().and_then(|tour| live_rounds(tour).into_iter().next());
+        schedule.needs_code = first_round.is_some_and(|round| round.gate.admits == SaleAudience::Invited);
+        if let Some(ballot) = first_round.filter(|round| round.ballot.is_some()) {
+            schedule.is_ballot = true;
+            schedule.entries_close_at = ballot.opens_at.filter(|_| is_ahead(ballot)).map(local);
         }
     }
+    (schedule != SaleSchedule::default()).then_some(schedule)
+}
 
-    /// Gives the rows of these passes their entry windows.
-    pub(crate) async fn add_entry_windows(&mut self, showtime: &Showtime, passes: &[OrderPass]) {
-        let options = showtime.options().await.unwrap_or_default();
-        let schedule = showtime.schedule();
-        let first_entry = |pass: &OrderPass| Some(options.windows_of(pass.line.category).next()?.from);
-        if let Some((entry, moved)) = passes.iter().map(first_entry).min().flatten().zip(schedule.moved.as_ref())
-            && entry > showtime.starts_at()
-            && showtime.terms().cancellation.is_none()
-        {
-            let zone = time_zones::named(schedule.venue.time_zone.as_deref());
-            if former_entry(entry, moved.from, showtime.starts_at(), &zone) == Some(entry) {
-                // The performance begins at another time, but these tickets' own day has stayed as it was.
-                self.details.about.changes.remove(&showtime.id().to_string());
-            }
-        }
-        for (row, pass) in self.details.ticket.passes.rows.iter_mut().zip(passes) {
-            let windows = options.windows_of(pass.line.category);
-            row.windows = windows
-                .map(|it| [it.from, it.until].map(|at| moment(at, schedule.venue.time_zone.as_deref())))
-                .collect();
-        }
+/// Whether the performance begins at another time now, but the day of these passes has stayed as it was.
+pub(crate) async fn has_entry_day_stayed(showtime: &Showtime, passes: &[OrderPass]) -> bool {
+    let options = showtime.options().await.unwrap_or_default();
+    let schedule = showtime.schedule();
+    let first_entry = |pass: &OrderPass| Some(options.windows_of(pass.line.category).next()?.from);
+    let Some((entry, moved)) = passes.iter().map(first_entry).min().flatten().zip(schedule.moved.as_ref()) else {
+        return false;
+    };
+    let zone = time_zones::named(schedule.venue.time_zone.as_deref());
+    entry > showtime.starts_at()
+        && showtime.terms().cancellation.is_none()
+        && former_entry(entry, moved.from, showtime.starts_at(), &zone) == Some(entry)
+}
+
+/// Gives the rows of these passes their entry windows.
+pub(crate) async fn add_entry_windows(rows: &mut [PassRow], showtime: &Showtime, passes: &[OrderPass]) {
+    let options = showtime.options().await.unwrap_or_default();
+    let schedule = showtime.schedule();
+    for (row, pass) in rows.iter_mut().zip(passes) {
+        let windows = options.windows_of(pass.line.category);
+        row.windows =
+            windows.map(|it| [it.from, it.until].map(|at| moment(at, schedule.venue.time_zone.as_deref()))).collect();
     }
 }

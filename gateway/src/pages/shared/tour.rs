@@ -3,47 +3,8 @@
 use super::view_models::{moment, money};
 use crate::cache::Status;
 use crate::services::BuyerState;
-use serde::Serialize;
 use vestibule_engine::{QueueState, RoundStatus, SaleAudience, Timestamp, TourStatus};
-use vestibule_web::views::{Moment, Money, SerialisedView};
-
-#[derive(Serialize)]
-struct TourView<'a> {
-    tour: String,
-    /// Whether the page is that of a round, and not of a date.
-    is_round: bool,
-    limit: Option<u32>,
-    dates: Vec<DateRow<'a>>,
-    /// Whether no date has a place that is free or could become free.
-    is_sold_out: bool,
-    rounds: Vec<RoundRow<'a>>,
-    /// For a closed round, the one in which the sale goes on.
-    next_round: Option<String>,
-}
-
-#[derive(Serialize)]
-struct DateRow<'a> {
-    showtime: String,
-    starts_at: Moment,
-    venue: &'a str,
-    city: &'a str,
-    prices: Option<[Money; 2]>,
-    available: u32,
-    is_sold_out: bool,
-    offers_waitlist: bool,
-}
-
-#[derive(Serialize)]
-struct RoundRow<'a> {
-    round: String,
-    name: &'a str,
-    state: &'static str,
-    opens_at: Option<Moment>,
-    needs_code: bool,
-    is_ballot: bool,
-    /// Whether the page shows this round's queue.
-    is_shown: bool,
-}
+use vestibule_web::views::{Allowance, Preserialised, TourDate, TourRound, TourView};
 
 /// The time zone in which the times of a tour's rounds are shown: that of its first date.
 pub(crate) fn tour_zone(status: &Status) -> Option<&str> {
@@ -62,20 +23,20 @@ pub(crate) fn live_rounds(tour: &TourStatus) -> Vec<&RoundStatus> {
 }
 
 /// `None` unless the status is that of a tour's round or date.
-pub(crate) fn tour_view(status: &Status) -> Option<SerialisedView> {
+pub(crate) fn tour_view(status: &Status) -> Option<Preserialised<TourView>> {
     status.tour_view.get_or_init(|| build_tour_view(status)).clone()
 }
 
-fn build_tour_view(status: &Status) -> Option<SerialisedView> {
+fn build_tour_view(status: &Status) -> Option<Preserialised<TourView>> {
     let tour = status.tour()?;
     let are_waitlists_open = !tour.rounds.iter().any(is_ahead);
     let dates = status.tour_dates().map(|(date, left)| {
         let is_sold_out = left.available == 0 && left.held == 0;
-        DateRow {
+        TourDate {
             showtime: date.showtime.to_string(),
             starts_at: moment(date.starts_at, date.venue.time_zone.as_deref()),
-            venue: &date.venue.name,
-            city: &date.venue.city,
+            venue: date.venue.name.clone(),
+            city: date.venue.city.clone(),
             prices: left.prices.map(|range| range.map(money)),
             available: left.available,
             is_sold_out,
@@ -83,16 +44,16 @@ fn build_tour_view(status: &Status) -> Option<SerialisedView> {
         }
     });
     let dates: Vec<_> = dates.collect();
-    let rounds = live_rounds(tour).into_iter().map(|round| RoundRow {
+    let rounds = live_rounds(tour).into_iter().map(|round| TourRound {
         round: round.round.to_string(),
-        name: &round.name,
+        name: round.name.clone(),
         state: round.state.as_str(),
         opens_at: round.opens_at.map(|at| moment(at, tour_zone(status))),
         needs_code: round.gate.admits == SaleAudience::Invited,
         is_ballot: round.ballot.is_some(),
         is_shown: round.round == status.queue(),
     });
-    Some(SerialisedView::part(&TourView {
+    Some(Preserialised::new(TourView {
         tour: tour.tour.to_string(),
         is_round: status.view.showtime.is_round(),
         limit: tour.limit.seats_max,
@@ -103,28 +64,13 @@ fn build_tour_view(status: &Status) -> Option<SerialisedView> {
     }))
 }
 
-/// A limit per person, and how much of it a buyer has used with holds and orders.
-#[derive(Debug, Clone, Copy, Serialize)]
-pub(crate) struct Allowance {
-    pub(crate) max: u32,
-    pub(crate) taken: u32,
-    /// Whether this is the limit for all dates of a tour.
-    pub(crate) spans_dates: bool,
+pub(crate) fn tour_allowance(status: &Status, buyer: &BuyerState) -> Option<Allowance> {
+    let tour = status.tour()?;
+    Some(Allowance { max: tour.limit.seats_max?, taken: buyer.taken_in_tour, spans_dates: tour.dates.len() > 1 })
 }
 
-impl Allowance {
-    pub(crate) fn of_tour(status: &Status, buyer: &BuyerState) -> Option<Self> {
-        let tour = status.tour()?;
-        Some(Self { max: tour.limit.seats_max?, taken: buyer.taken_in_tour, spans_dates: tour.dates.len() > 1 })
-    }
-
-    /// The limit of a date or of its tour, whichever leaves the buyer less.
-    pub(crate) fn of_date(status: &Status, buyer: &BuyerState) -> Self {
-        let own = Self { max: status.view.sale.seats_per_buyer_max, taken: buyer.taken, spans_dates: false };
-        Self::of_tour(status, buyer).filter(|tour| tour.left() <= own.left()).unwrap_or(own)
-    }
-
-    pub(crate) const fn left(self) -> u32 {
-        self.max.saturating_sub(self.taken)
-    }
+/// The limit of a date or of its tour, whichever leaves the buyer less.
+pub(crate) fn date_allowance(status: &Status, buyer: &BuyerState) -> Allowance {
+    let own = Allowance { max: status.view.sale.seats_per_buyer_max, taken: buyer.taken, spans_dates: false };
+    tour_allowance(status, buyer).filter(|tour| tour.left() <= own.left()).unwrap_or(own)
 }

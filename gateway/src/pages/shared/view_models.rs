@@ -1,13 +1,17 @@
 //! Converts engine types into view models for the pages.
 
 use crate::cache::{CachedEvent, Layout, Showtime};
+use crate::common::list_error::ListError;
 pub(crate) use crate::common::validation::order_number;
 use crate::services::{OrderWithShowtime, current_lines};
 use std::collections::BTreeMap;
 use vestibule_engine::{HoldId, LineId, OrderLines, Places, PriceList, SeatId, ShowtimeRecord, Timestamp};
+use vestibule_engine::{SEAT_COMPANION, SEAT_WHEELCHAIR};
 use vestibule_notifications::passes::{OrderPass, PassPlace};
 use vestibule_notifications::seats;
-use vestibule_web::views::{HoldItem, Moment, Money, Pass, PassState, PricedItems, SeatKind, SeatName, Show};
+use vestibule_web::views::{
+    HoldItem, ListErrorView, Moment, Money, Pass, PassState, PricedItems, SeatKind, SeatName, Show,
+};
 
 pub(crate) fn money(money: vestibule_engine::Money) -> Money {
     Money { amount: money.amount, currency: money.currency.to_string() }
@@ -30,7 +34,7 @@ pub(crate) fn show(showtime: &Showtime, cached_event: Option<&CachedEvent>) -> S
     if info.room.is_some() {
         let title = billing.venue.name.clone();
         let starts_at = moment(billing.starts_at, None);
-        return Show { showtime: info.showtime.to_string(), event: None, title, starts_at, venue: None, city: None };
+        return Show { showtime: info.showtime.to_string(), event: None, title, starts_at, ..Show::default() };
     }
     let zone = match info.showtime.is_round() {
         true => billing.venue.time_zone.as_deref(),
@@ -45,6 +49,7 @@ pub(crate) fn show(showtime: &Showtime, cached_event: Option<&CachedEvent>) -> S
         starts_at: moment(billing.starts_at, zone),
         venue: venue.map(|it| it.name.clone()),
         city: venue.map(|it| it.city.clone()),
+        ..Show::default()
     }
 }
 
@@ -56,8 +61,12 @@ pub(crate) fn show_of_record(record: &ShowtimeRecord, event: &CachedEvent) -> Sh
         title: event.event.details.title.clone(),
         starts_at: moment(record.starts_at, event.zone(record.venue)),
         venue: event.venues().find(|it| it.venue == record.venue).map(|it| it.name.clone()),
-        city: None,
+        ..Show::default()
     }
+}
+
+pub(crate) fn list_error_view(ListError { line, column, text, reason }: ListError) -> ListErrorView {
+    ListErrorView { line, column, text, reason }
 }
 
 fn seat_name(layout: &Layout, seat: SeatId) -> Option<SeatName> {
@@ -186,6 +195,13 @@ pub(crate) fn priced_items(
     }
 }
 
+fn seat_mark(layout: &Layout, seat: SeatId) -> Option<&'static str> {
+    match layout.flags(seat) {
+        flags if flags & SEAT_WHEELCHAIR != 0 => Some("wheelchair"),
+        flags => (flags & SEAT_COMPANION != 0).then_some("companion"),
+    }
+}
+
 /// A pass with the name and price of its place, and the name of the guest.
 pub(crate) fn pass(pass: OrderPass, OrderWithShowtime { name, showtime, .. }: &OrderWithShowtime) -> Pass {
     // A pass that was sent to somebody else is shown like a used one: without a code, but not as refunded.
@@ -193,6 +209,7 @@ pub(crate) fn pass(pass: OrderPass, OrderWithShowtime { name, showtime, .. }: &O
     let state = if pass.is_held() { PassState::Valid } else { without_code };
     let OrderPass { pass, line, .. } = pass;
     let layout = &showtime.layout;
+    let mark = pass.place.id().as_seat().and_then(|seat| seat_mark(layout, seat));
     let (seat, area) = match pass.place {
         PassPlace::Seat(id) => (seat_name(layout, id), None),
         PassPlace::InArea(id, _) => (None, layout.map.area(id).map(|area| area.name.clone())),
@@ -204,5 +221,6 @@ pub(crate) fn pass(pass: OrderPass, OrderWithShowtime { name, showtime, .. }: &O
         area,
         price: Some(money(line.price)),
         holder: name.clone(),
+        mark,
     }
 }

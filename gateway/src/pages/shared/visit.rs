@@ -27,8 +27,8 @@ use tokio::time::Instant;
 use vestibule_api::Code;
 use vestibule_api::hex::hex;
 use vestibule_engine::{Actor, GroupId, HoldId, OrderId, PaymentId, ShowtimeId};
-use vestibule_web::views::{CurrentMember, Notice, NotificationsPage, PageDetails, Turn, WaitlistPage};
-use vestibule_web::{Frame, Language, Page};
+use vestibule_web::views::{Compression, CurrentMember, Notice, Turn};
+use vestibule_web::{Frame, Language, PageView, render_page};
 
 /// Lifetime of the flash message cookie.
 const CONFIRMATION_SECS: u64 = 60;
@@ -55,8 +55,8 @@ pub(crate) struct Visit {
     /// Whether the browser says that the request did not begin on one of our pages.
     pub(crate) is_from_elsewhere: bool,
     pub(crate) referer: Option<HeaderValue>,
-    /// Additional template data besides the view.
-    pub(crate) details: Box<PageDetails>,
+    /// The parts of the frame that a handler knows, such as the seller. Rendering adds the rest.
+    pub(crate) frame: Box<Frame>,
     /// The showtime whose queue status this page already shows. The banner omits it.
     pub(crate) current_showtime: Option<ShowtimeId>,
     /// The buyer details from an unfinished checkout.
@@ -65,6 +65,10 @@ pub(crate) struct Visit {
     pub(crate) started_at: Instant,
     /// The short link by which an order was opened. It replaces the order's own path.
     pub(crate) order_link: Option<String>,
+    /// Whether this browser belongs to the buyer of the order behind `order_link`.
+    pub(crate) is_on_buyers_device: bool,
+    /// The code of the link by which a waitlist offer was opened.
+    pub(crate) offer_code: Option<String>,
     session: Session,
     /// The browser's queues, and whether their cookie needs updating.
     queues: JoinedQueues,
@@ -183,11 +187,13 @@ impl FromRequestParts<Arc<AppState>> for Visit {
             is_from_elsewhere: parts.headers.get("sec-fetch-site").is_some_and(|site| site != "same-origin"),
             referer: parts.headers.get(header::REFERER).cloned(),
             path: language::without_settings(parts.uri.path(), query),
-            details: Box::default(),
+            frame: Box::default(),
             current_showtime: None,
             saved_buyer: SavedBuyer::read(&parts.headers, &site),
             started_at: began,
             order_link: None,
+            is_on_buyers_device: false,
+            offer_code: None,
             session,
             queues,
             have_queues_changed,
@@ -283,11 +289,21 @@ impl Visit {
 
     /// Renders a page.
     pub(crate) fn render(
+        self,
+        status: StatusCode,
+        view: impl PageView,
+        settings: FrameSettings,
+    ) -> BoxFuture<'static, Result<Response, Problem>> {
+        self.render_boxed(status, Box::new(view), settings)
+    }
+
+    /// Not generic, so that it is compiled once for all pages.
+    pub(crate) fn render_boxed(
         mut self,
         status: StatusCode,
-        page: &Page,
+        view: Box<dyn PageView>,
         settings: FrameSettings,
-    ) -> BoxFuture<'_, Result<Response, Problem>> {
+    ) -> BoxFuture<'static, Result<Response, Problem>> {
         Box::pin(async move {
             let key = self.key.take().unwrap_or_else(|| hex(&self.app.ctx.ids.draw().to_be_bytes()));
             let site = self.app.ctx.site();
@@ -295,46 +311,40 @@ impl Visit {
                 // A flash message is shown only once.
                 self.cookies.push(session::set_cookie("said", "", 0, &site)?);
             }
-            if is_for_buyers(page) || matches!(page, Page::Identity(_)) && self.staff_caller.is_none() {
+            if view.has_queue_banner() && self.staff_caller.is_none() {
                 self.load_queue_banner().await?;
             }
             if let Some(caller) = self.staff_caller.filter(|caller| caller.session().is_ok()) {
-                self.details.member = Some(staff_member_view(&self.app, caller).await);
+                self.frame.member = Some(staff_member_view(&self.app, caller).await);
             }
             if let Some(caller) = self.staff_caller {
-                self.details.performance = Box::pin(load_performance_nav(&self.app, caller, &self.path)).await;
-                self.details.tour_nav = Box::pin(load_tour_nav(&self.app, caller, &self.path)).await;
+                self.frame.performance = Box::pin(load_performance_nav(&self.app, caller, &self.path)).await;
+                self.frame.tour_nav = Box::pin(load_tour_nav(&self.app, caller, &self.path)).await;
             }
             let has_fixed_query = self.path.split_once('?').is_none_or(|(_, query)| query == "pay=1");
-            let mut frame = Frame::new(self.language, self.path, key);
+            let mut frame = *self.frame;
+            frame.language = self.language;
+            frame.path = self.path;
+            frame.key = key;
             if self.staff_caller.is_some() {
                 // The back office has the product's colours.
-                self.details.brand = Default::default();
-            } else if self.details.brand.name.is_none()
-                && self.details.room.is_none()
-                && !matches!(page, Page::ApiReference(_))
-            {
-                self.details.brand = self.app.catalogue.get_site_brand().await;
+                frame.brand = Default::default();
+            } else if frame.brand.name.is_none() && frame.room.is_none() {
+                frame.brand = self.app.catalogue.get_site_brand().await;
             }
-            frame.house = settings.heading.or_else(|| self.details.brand.name.clone());
+            frame.house = settings.heading.or_else(|| frame.brand.name.clone());
             frame.renew_after = settings.refresh_secs;
             frame.notice = settings.notice.or(self.confirmation.map(Notice::from));
             frame.still = self.is_refresh_disabled;
-            let rendered = match page {
-                // Render on the blocking pool: ten thousand rows would delay other requests.
-                Page::GuestList(_) => {
-                    let page = page.clone();
-                    let render = move || page.render(&frame, &self.details).map(PageBody::Private);
-                    self.app.ctx.file_pool.run(render).await?
-                }
-                _ => self.app.pages.render(page, frame, &mut self.details),
+            let may_compress = match view.compression() {
+                Compression::Never => false,
+                Compression::UnlessReflecting => status == StatusCode::OK && has_fixed_query,
+                Compression::Always => true,
             };
-            // The compressed length could reveal a secret that stands beside reflected input (BREACH). Seat selection and
-            // the catalogue have no secrets. Other pages reflect only their query and rejected forms.
-            let may_compress = match page {
-                Page::Seats(_) | Page::Home(_) | Page::Event(_) => true,
-                Page::Order(_) | Page::Pass(..) | Page::Checkout(_) => status == StatusCode::OK && has_fixed_query,
-                _ => false,
+            let rendered = if view.is_slow_to_render() {
+                self.app.ctx.file_pool.run(move || render_page(&*view, &frame).map(PageBody::Private)).await?
+            } else {
+                self.app.pages.render(view, frame)
             };
             let (body, takes_gzip) = match rendered.map_err(Problem::internal)? {
                 PageBody::Public(body) => (body, self.takes_gzip),
@@ -365,8 +375,9 @@ impl Visit {
     /// Renders only the queue status banner.
     pub(crate) async fn render_banner(mut self) -> Result<Response, Problem> {
         self.load_queue_banner().await?;
-        let frame = Frame::new(self.language, self.path, hex(&self.app.ctx.ids.draw().to_be_bytes()));
-        let banner = vestibule_web::render_queue_banner(&frame, &self.details).map_err(Problem::internal)?;
+        let key = hex(&self.app.ctx.ids.draw().to_be_bytes());
+        let frame = Frame { language: self.language, path: self.path, key, ..*self.frame };
+        let banner = vestibule_web::render_queue_banner(&frame).map_err(Problem::internal)?;
         Ok(with_cookies(
             html(StatusCode::OK, banner, self.app.ctx.site().is_https()),
             self.cookies,
@@ -387,9 +398,9 @@ impl Visit {
             |turn: &Turn| matches!(turn, Turn::Unpaid { order, .. } if self.path.starts_with(&order.href));
         let mut turns: Vec<_> = turns.into_iter().flatten().filter(|turn| !is_this_page(turn)).collect();
         turns.sort_by_key(|turn| !matches!(turn, Turn::Called { .. }));
-        self.details.queue.turns = Some(turns);
+        self.frame.turns = Some(turns);
         self.queues.truncate();
-        self.details.queue.has_more_queues = self.queues.has_more;
+        self.frame.has_more_queues = self.queues.has_more;
         if self.have_queues_changed {
             self.cookies.push(self.queues.cookie(&self.app.ctx.site())?);
         }
@@ -423,25 +434,6 @@ async fn staff_member_view(app: &AppState, caller: Caller) -> CurrentMember {
         colleague.who = Some((name, rank.as_str()));
     }
     colleague
-}
-
-fn is_for_buyers(page: &Page) -> bool {
-    match page {
-        Page::Home(_)
-        | Page::Event(_)
-        | Page::Queue(_)
-        | Page::Draw(_)
-        | Page::Seats(_)
-        | Page::Checkout(_)
-        | Page::Order(_)
-        | Page::Tickets(_)
-        | Page::DeviceTransfer(_)
-        | Page::Problem(_)
-        | Page::Pass(..)
-        | Page::Notifications(NotificationsPage::Contact { .. }) => true,
-        Page::Waitlist(_, page) => !matches!(page, WaitlistPage::Organiser { .. }),
-        _ => false,
-    }
 }
 
 fn referring_showtime(headers: &HeaderMap) -> Option<ShowtimeId> {

@@ -15,7 +15,6 @@ const ASSUMED_EMAILS_PER_MINUTE: u32 = 600;
 const SEATS_PER_ORDER: u64 = 2;
 
 /// The emails with a sold-out showtime's codes would not all be sent when its doors open.
-#[derive(serde::Serialize)]
 pub(crate) struct LateMailing {
     pub(crate) emails: u64,
     pub(crate) per_minute: u32,

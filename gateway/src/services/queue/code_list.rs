@@ -49,11 +49,11 @@ pub(crate) struct CodeList {
     pub(crate) unread_sheets: Vec<String>,
 }
 
-#[derive(Debug, Clone, PartialEq, Eq, serde::Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct ListedCode {
-    line: u64,
+    pub(crate) line: u64,
     column: Option<usize>,
-    text: String,
+    pub(crate) text: String,
 }
 
 #[derive(Debug, PartialEq, Eq)]

@@ -1,24 +1,29 @@
 //! The page on which seats are chosen.
 
-mod details;
+mod offer;
 pub(super) mod preferences;
 
-pub(super) use details::details;
-
+use super::sale_hints::SaleHints;
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
+use crate::pages::shared::about::section_behind_stage;
 use crate::pages::shared::form::Form;
 use crate::pages::shared::sale_terms::current_prices;
 use crate::pages::shared::showtime_context::{ShowtimeContext, pay_path_of};
-use crate::pages::shared::tour::Allowance;
+use crate::pages::shared::tour::date_allowance;
+use crate::pages::shared::view_models::seat_kinds;
 use crate::pages::shared::view_models::{items_at, money, secs_until, total};
 use crate::services::AppState;
+use crate::services::SeatPreferences;
+use crate::services::ticket_id;
+use preferences::OfferRequest;
+use std::collections::BTreeMap;
 use vestibule_api::Code;
 use vestibule_engine::{
     CategoryId, HoldView, PriceList, RowOfSeats, SEAT_GAP_AFTER, SEAT_RESTRICTED_VIEW, SEAT_WHEELCHAIR, SeatId,
     SeatState as State, SeatsView,
 };
-use vestibule_web::views::{self, Area, Hold, OpenSection, Row, Seat, SeatState, Seats, SectionLink};
+use vestibule_web::views::{self, Area, BestForm, Hold, OpenSection, Row, Seat, SeatState, Seats, SectionLink};
 
 /// The page for choosing seats.
 pub(super) async fn view(
@@ -27,6 +32,8 @@ pub(super) async fn view(
     held: Option<&HoldView>,
     query: &Query,
     refused: Option<&Form>,
+    hints: SaleHints,
+    has_reduced_prices: bool,
 ) -> Result<Seats, Problem> {
     let showtime = app.ctx.cache.seats(context.showtime.id()).await?;
     showtime.wait_for_feed(None).await;
@@ -90,8 +97,24 @@ pub(super) async fn view(
     });
     let ticket = context.standing.ticket.as_ref();
     let in_hold = held.map_or(0, |hold| crate::services::quantity(&hold.places));
-    let of_buyer = Allowance::of_date(&context.status, &context.standing).left() + in_hold;
-    let max_seats = status.sale.seats_per_hold_max.min(of_buyer);
+    let allowance = date_allowance(&context.status, &context.standing);
+    let max_seats = status.sale.seats_per_hold_max.min(allowance.left() + in_hold);
+    let best = preferences::search_form(context, query, refused, max_seats);
+    let is_listed = |seat: &SeatId| {
+        let section = layout.index.row_of(*seat).and_then(|row| layout.map.sections.get(row.section as usize));
+        section.zip(open.as_ref()).is_some_and(|(section, open)| section.name == open.name)
+    };
+    let in_basket = held.iter().flat_map(|hold| hold.places.seats.iter().copied());
+    let mut kinds = seat_kinds(layout, in_basket.chain(layout.accessible.iter().copied().filter(is_listed)));
+    let unlocked = context.channel_seats.iter().copied().filter(is_listed).filter_map(|seat| layout.index.label(seat));
+    let by_code: BTreeMap<_, _> = unlocked.map(|label| (label.to_owned(), true)).collect();
+    let mut offer = None;
+    if let Some(asked) = OfferRequest::of(query) {
+        let (found, offered) = offer::offer(app, context, max_seats, asked, query).await?;
+        kinds.extend(seat_kinds(layout, offered.into_iter()));
+        offer = Some(found);
+    }
+    let queue = ticket.map_or(context.showtime.id(), |ticket| ticket.showtime);
     Ok(Seats {
         show: context.show.clone(),
         venue: context.showtime.info.venue.to_string(),
@@ -106,11 +129,41 @@ pub(super) async fn view(
         },
         opened: context.channel_seats.iter().map(|seat| seat.0).collect(),
         asks_need: app.sales.requires_accessibility_confirmation(&context.showtime).await?,
-        best: preferences::search_form(context, query, refused, max_seats),
+        wishes: search_query(&best),
+        best,
         hold: held.map(|hold| hold_view(context, hold, &context.status.sale.prices)),
         pay_href: pay_path_of(context.showtime.id()),
         max_seats,
         session_left: ticket.and_then(|ticket| ticket.session_expires_at).map(|at| secs_until(at, context.now)),
+        seat_kinds: kinds,
+        by_code,
+        has_spaces: !layout.accessible.is_empty(),
+        hold_seconds: status.sale.hold_ttl.0 / 1_000,
+        person_max: allowance.max,
+        limit_spans_dates: allowance.spans_dates,
+        bought: allowance.taken.saturating_sub(in_hold),
+        offer,
+        ticket: ticket.map(|ticket| ticket_id(ticket).to_string()),
+        round: queue.is_round().then(|| queue.to_string()),
+        extension_seconds: status.sale.admission.session_ttl.0 / 1_000,
+        behind_stage: section_behind_stage(&context.showtime, context.cached_event.as_deref()),
+        pass_terms: hints.pass_terms,
+        schedule: hints.schedule,
+        entry_requirements: hints.entry_requirements,
+        is_only_accessible_left: hints.is_only_accessible_left,
+        invites_to_waitlist: hints.invites_to_waitlist,
+        waitlist_position: hints.waitlist_position,
+        has_reduced_prices,
+    })
+}
+
+fn search_query(best: &BestForm) -> String {
+    let named = |name: &String| Some(name.clone()).filter(|name| !name.is_empty());
+    preferences::to_query_string(&SeatPreferences {
+        quantity: best.quantity,
+        section: named(&best.section),
+        category: named(&best.category),
+        wheelchair: best.accessible,
     })
 }
 

@@ -6,6 +6,7 @@ use super::order::{chosen_lines, exchange_view, load_result};
 use crate::cache::Showtime;
 use crate::common::time_zones;
 use crate::http::problem::Problem;
+use crate::pages::shared::about::section_behind_stage;
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::showtime_context::load_event;
 use crate::pages::shared::view_models::{money, show};
@@ -19,8 +20,8 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_engine::{BlockView, HoldId, HoldView, OrderId, Quote, SeatId, TicketSelection, TicketType};
-use vestibule_web::views::{COUNTER_ERRORS, CounterExchange, CounterForm, CounterPage, CounterSource};
-use vestibule_web::{Page, minor_digits};
+use vestibule_web::minor_digits;
+use vestibule_web::views::{COUNTER_ERRORS, CounterExchange, CounterForm, CounterSource};
 
 /// Renders the page. `refused` is the reason why the form's action failed.
 pub(super) fn render(
@@ -35,7 +36,6 @@ pub(super) fn render(
         let id = showtime.id();
         let layout = &showtime.layout;
         let event = load_event(&app, &showtime).await;
-        visit.add_stage_layout(&showtime, event.as_deref());
         let show = show(&showtime, event.as_deref());
         let zone = show.starts_at.zone.clone();
         let sources = load_sources(&app, caller, &showtime).await?;
@@ -47,11 +47,11 @@ pub(super) fn render(
         }
         let (basket, exchange) =
             load_basket(&app, caller, &showtime, &pricing.types, &mut fields, &mut refused).await?;
+        let mut cash_before = 0;
         if let Some(order) = fields.parsed::<OrderId>("order")
             && exchange.is_some()
         {
-            visit.details.organiser.exchange_cash_before =
-                with_retry(|| app.counter.get_counter_account(order)).await?.cash;
+            cash_before = with_retry(|| app.counter.get_counter_account(order)).await?.cash;
         }
         let result = match fields.parsed::<OrderId>("sold") {
             Some(order) => with_retry(|| load_result(&app, caller, (id, order), &fields, zone.as_deref())).await?,
@@ -89,13 +89,14 @@ pub(super) fn render(
             exchange,
             result,
             error,
+            behind_stage: section_behind_stage(&showtime, event.as_deref()),
+            cash_before,
         };
-        let page = Page::Counter(CounterPage::Sale(Box::new(form)));
         let heading = app.ctx.organisation_name(showtime.info.organisation).await;
         let notice = refused.as_ref().filter(|_| error.is_none()).and_then(error_notice);
         let status = refused.as_ref().map_or(StatusCode::OK, Problem::status);
         let settings = FrameSettings { heading, notice, ..FrameSettings::default() };
-        visit.render(status, &page, settings).await
+        visit.render(status, form, settings).await
     })
 }
 
@@ -103,8 +104,7 @@ fn known_error(problem: &Problem) -> Option<&'static str> {
     if problem.is_entry_ended() {
         return Some("day_ended");
     }
-    let field =
-        problem.member("field").and_then(|field| field.as_str()).filter(|_| problem.code() == Code::OutOfBounds);
+    let field = problem.field().filter(|_| problem.code() == Code::OutOfBounds);
     let name = field.unwrap_or(problem.code().as_str());
     COUNTER_ERRORS.iter().copied().find(|known| *known == name)
 }

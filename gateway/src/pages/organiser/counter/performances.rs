@@ -13,14 +13,13 @@ use axum::response::Response;
 use futures::future::join_all;
 use http::StatusCode;
 use vestibule_engine::{ShowtimeId, Timestamp};
-use vestibule_web::Page;
-use vestibule_web::views::{CounterPage, CounterPerformance};
+use vestibule_web::views::{CounterPerformance, CounterPerformances};
 
 /// No performance of today began earlier than this before now.
 const LONGEST_DAY_MILLIS: u64 = 25 * 60 * 60 * 1_000;
 
 /// `GET /organiser/box-office`
-pub(crate) async fn list(caller: Caller, mut visit: Visit) -> Result<Response, Problem> {
+pub(crate) async fn list(caller: Caller, visit: Visit) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let organisation = caller.organiser()?.organisation()?;
     let now = app.ctx.clock.now();
@@ -29,7 +28,6 @@ pub(crate) async fn list(caller: Caller, mut visit: Visit) -> Result<Response, P
     // A performance is listed until it ends, and for the whole day on which it starts.
     dates.retain(|it| now < it.time.end.max(it.first_day_ends_at));
     let page = Pager::of(&visit.path).by_calendar(&dates);
-    visit.details.pager = page.pager;
     let found = with_retry(|| app.ctx.offered_on(page.items)).await?;
     let counts = join_all(found.iter().map(|it| availability(&app, it.record.showtime))).await;
     let rows = found.iter().zip(counts).filter_map(|(it, count)| match count {
@@ -37,9 +35,9 @@ pub(crate) async fn list(caller: Caller, mut visit: Visit) -> Result<Response, P
         Some(Availability::Left(left)) => Some(row(it, Some(left), now)),
         None => Some(row(it, None, now)),
     });
-    let page = Page::Counter(CounterPage::Performances { rows: rows.collect() });
+    let page = CounterPerformances { rows: rows.collect(), pager: page.pager };
     let settings = FrameSettings { heading: app.ctx.organisation_name(organisation).await, ..FrameSettings::default() };
-    visit.render(StatusCode::OK, &page, settings).await
+    visit.render(StatusCode::OK, page, settings).await
 }
 
 fn row(Performance { record, event }: &Performance, left: Option<u64>, now: Timestamp) -> CounterPerformance {

@@ -3,7 +3,6 @@
 
 use crate::http::extract::Id;
 use crate::http::problem::Problem;
-use crate::pages::organiser::change::field_of;
 use crate::pages::organiser::form_state::RejectedForm;
 use crate::pages::organiser::order::{Extras, path_of, render_order};
 use crate::pages::organiser::order_transactions::{booking_fingerprint, outstanding_refund};
@@ -80,7 +79,7 @@ pub(crate) async fn extend_deadline(
     if let Some(day) = form.parsed::<jiff::civil::Date>("payBy") {
         match with_retry(|| app.bank_transfers.extend_transfer_deadline(caller, id, day, &form.key)).await {
             Ok(written) => return redirect_to_order(visit, id, "deadline", &written),
-            Err(problem) => refused = Some(problem).filter(|problem| field_of(problem) != "day"),
+            Err(problem) => refused = Some(problem).filter(|problem| problem.field() != Some("day")),
         }
     }
     let errors = refused.is_none().then(|| ("payBy".to_owned(), "deadline")).into_iter().collect();
@@ -124,7 +123,7 @@ async fn book(id: OrderId, caller: Caller, visit: Visit, form: &Form, kind: Book
                         &written,
                     );
                 }
-                Err(problem) => match (problem.code(), field_of(&problem)) {
+                Err(problem) => match (problem.code(), problem.field().unwrap_or_default()) {
                     (Code::WrongRole, _) => reported = Some("needs-manager"),
                     (Code::PaymentInProgress, _) => reported = Some("busy"),
                     (Code::MoreThanDue, _) => wrong.extend([(amount.to_owned(), "more")]),

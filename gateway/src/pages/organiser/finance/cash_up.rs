@@ -12,7 +12,6 @@ use axum::response::Response;
 use http::StatusCode;
 use vestibule_api::bodies::cash_up::method_name;
 use vestibule_engine::Money;
-use vestibule_web::Page;
 use vestibule_web::views::{CashUpPage, CashUpSumRow};
 
 /// Maximum number of entries shown. The export has them all.
@@ -29,7 +28,7 @@ pub(crate) async fn show_page(caller: Caller, visit: Visit, query: Query) -> Res
     let mut page = app.ctx.file_pool.run(move || page_view(&cash_up)).await?;
     page.start_hour = Some(start_hour);
     let settings = FrameSettings { heading, ..FrameSettings::default() };
-    visit.render(StatusCode::OK, &Page::CashUp(page), settings).await
+    visit.render(StatusCode::OK, page, settings).await
 }
 
 fn page_view(cash_up: &CashUp) -> CashUpPage {

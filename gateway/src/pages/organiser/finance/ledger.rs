@@ -12,6 +12,7 @@ use crate::pages::shared::form::Form;
 use crate::pages::shared::form_reader::FormReader;
 use crate::pages::shared::receipt_views::journal_view;
 use crate::pages::shared::retry::with_retry;
+use crate::pages::shared::view_models::list_error_view;
 use crate::pages::shared::view_models::{moment, money};
 use crate::pages::shared::visit::{FrameSettings, Visit};
 use crate::services::{
@@ -26,8 +27,8 @@ use vestibule_api::Code;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{BY_TRANSFER, LedgerLine};
 use vestibule_payments::bank::statement::{BadFile, Expected, LINES_MAX, StatementError};
-use vestibule_web::Page;
-use vestibule_web::views::{LedgerPart, MoneyPage, MoneyRow, OwingRow, UnmatchedPaymentRow, Unreadable};
+use vestibule_web::PageView;
+use vestibule_web::views::{LedgerPart, ListErrorView, MoneyPage, MoneyRow, OwingRow, UnmatchedPaymentRow, Unreadable};
 
 pub(super) const PATH: &str = "/organiser/money";
 /// Maximum number of ledger entries shown, and of debts.
@@ -39,6 +40,7 @@ struct Extras<'a> {
     query: Option<&'a Query>,
     refused: Option<RejectedForm<'a>>,
     unreadable: Option<Unreadable>,
+    list_error: Option<ListErrorView>,
 }
 
 /// `GET /organiser/money`
@@ -77,18 +79,19 @@ pub(crate) async fn resolve_unmatched(caller: Caller, visit: Visit, form: Form) 
 /// Renders the page after a rejected upload. `of` names the form that submitted the file.
 pub(super) async fn render_upload_error(
     caller: Caller,
-    mut visit: Visit,
+    visit: Visit,
     of: &'static str,
     error: ServiceError,
 ) -> Result<Response, Problem> {
     let ServiceError::BadStatement(error) = error else { return Err(error.into()) };
+    let mut list_error = None;
     if let StatementError::Cell { line, column, cell, expected, .. } = &error {
         let reason = match expected {
             Expected::EndOfLine => "extra-cell",
             Expected::PayoutCurrency => "currency",
             _ => "amount",
         };
-        visit.show_list_error(&ListError::new(*line as u64, Some(*column), cell, reason));
+        list_error = Some(list_error_view(ListError::new(*line as u64, Some(*column), cell, reason)));
     }
     let (why, line) = match BadFile::from(error) {
         BadFile::Format => ("format", 0),
@@ -97,7 +100,7 @@ pub(super) async fn render_upload_error(
         BadFile::TooLong => ("long", LINES_MAX),
     };
     let unreadable = Some(Unreadable { of, why: why.to_owned(), line: line as u64 });
-    render_ledger(caller, visit, Extras { unreadable, ..Extras::default() }).await
+    render_ledger(caller, visit, Extras { unreadable, list_error, ..Extras::default() }).await
 }
 
 /// Renders the finance page or one of its subpages.
@@ -105,7 +108,7 @@ pub(super) async fn render_finance_page(
     caller: Caller,
     mut visit: Visit,
     status: StatusCode,
-    view: &Page,
+    view: impl PageView,
 ) -> Result<Response, Problem> {
     if !visit.path.starts_with(&format!("{PATH}?")) {
         PATH.clone_into(&mut visit.path);
@@ -116,8 +119,8 @@ pub(super) async fn render_finance_page(
 
 async fn render_ledger(
     caller: Caller,
-    mut visit: Visit,
-    Extras { query, refused, unreadable }: Extras<'_>,
+    visit: Visit,
+    Extras { query, refused, unreadable, list_error }: Extras<'_>,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let organisation = caller.organiser()?.organisation()?;
@@ -127,6 +130,7 @@ async fn render_ledger(
     let saved =
         BANK_ACCOUNT_FIELDS.iter().map(|&(name, _)| (name.to_owned(), profile.get(name).cloned().unwrap_or_default()));
     let mut forms = form_state(saved.collect(), refused, asked("done"));
+    forms.list_error = list_error;
     let [from, to] = ["from", "to"].map(|name| {
         forms.values.insert(name.to_owned(), asked(name).unwrap_or_default().to_owned());
         asked(name)?.parse().map_err(|_| forms.wrong.insert(name.to_owned(), "day")).ok()
@@ -144,12 +148,13 @@ async fn render_ledger(
     forms.values.extend(days.map(|(name, day)| (name.to_owned(), day.to_string())));
     forms.values.insert("way".to_owned(), span.method.clone().unwrap_or_default());
 
+    let mut receipts = None;
     if let Some(same_days) = ledger.as_ref().map(Ledger::selection) {
         let journal = with_retry(|| app.receipts.get_journal(caller, &same_days)).await?;
-        visit.details.organiser.finance.receipts = journal_view(&journal, visit.language);
+        receipts = journal_view(&journal, visit.language);
     }
     let mut owing = with_retry(|| app.back_office.list_debts(caller)).await?;
-    visit.details.organiser.finance.outstanding = debt_totals(&owing).iter().map(outstanding).collect();
+    let outstanding = debt_totals(&owing).iter().map(outstanding).collect();
     // List refunds that need staff action first.
     owing.sort_by_key(|it| {
         (
@@ -164,20 +169,22 @@ async fn render_ledger(
     });
     let account = app.payments.payment_account_name(organisation);
     let unmatched = with_retry(|| app.back_office.list_unmatched_payments(caller)).await?;
-    let finance = &mut visit.details.organiser.finance;
-    finance.shortfalls = with_retry(|| app.counter.list_shortfalls(caller))
+    let shortfalls = with_retry(|| app.counter.list_shortfalls(caller))
         .await?
         .into_iter()
         .map(|it| (order_id_and_number(it.order), [it.shortfall, it.written_off].map(money)))
         .collect();
-    finance.are_refunds_paused = with_retry(|| app.payments.restore.are_refunds_paused()).await?;
-    finance.unmatched_payments.extend(unmatched.into_iter().map(|(id, payment)| UnmatchedPaymentRow {
-        id,
-        order_number: order_id_and_number(payment.order).1,
-        at: moment(payment.begun_at, ledger.as_ref().map(|ledger| &*ledger.zone)),
-        amount: money(payment.amount),
-        reference: payment.reference,
-    }));
+    let are_refunds_paused = with_retry(|| app.payments.restore.are_refunds_paused()).await?;
+    let unmatched_payments = unmatched
+        .into_iter()
+        .map(|(id, payment)| UnmatchedPaymentRow {
+            id,
+            order_number: order_id_and_number(payment.order).1,
+            at: moment(payment.begun_at, ledger.as_ref().map(|ledger| &*ledger.zone)),
+            amount: money(payment.amount),
+            reference: payment.reference,
+        })
+        .collect();
     let is_right = forms.wrong.is_empty() && unreadable.is_none();
     let view = MoneyPage {
         forms,
@@ -187,14 +194,14 @@ async fn render_ledger(
         organisation: organisation.to_string(),
         account: account.map(|name| (name, app.payments.provider_capabilities(organisation).is_test)),
         unreadable,
+        receipts,
+        outstanding,
+        are_refunds_paused,
+        unmatched_payments,
+        shortfalls,
     };
-    render_finance_page(
-        caller,
-        visit,
-        if is_right { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY },
-        &Page::Finance(view),
-    )
-    .await
+    render_finance_page(caller, visit, if is_right { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY }, view)
+        .await
 }
 
 fn ledger_view(ledger: &Ledger, method: Option<&str>, account: Option<&str>) -> LedgerPart {

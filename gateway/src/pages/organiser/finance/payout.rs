@@ -12,7 +12,6 @@ use axum::extract::Request;
 use axum::response::Response;
 use http::StatusCode;
 use vestibule_engine::LedgerLine;
-use vestibule_web::Page;
 use vestibule_web::views::{PayoutPage, PayoutRow};
 
 /// How many lines a page shows.
@@ -45,6 +44,5 @@ pub(crate) async fn compare(caller: Caller, visit: Visit, request: Request) -> R
     let more = rows.len().saturating_sub(ROWS_MAX) as u64;
     rows.truncate(ROWS_MAX);
     let sums = payout.sums().into_iter().map(|sums| sums.map(money)).collect();
-    render_finance_page(caller, visit, StatusCode::OK, &Page::Payout(PayoutPage { sums, differences, rows, more }))
-        .await
+    render_finance_page(caller, visit, StatusCode::OK, PayoutPage { sums, differences, rows, more }).await
 }

@@ -23,13 +23,12 @@ use http::StatusCode;
 use std::io::Read;
 use vestibule_engine::Currency;
 use vestibule_payments::bank::statement::{BadFile, Expected, StatementError};
-use vestibule_web::Page;
 use vestibule_web::views::{StatementPage, StatementPreview, StatementQuestion, StatementRow};
 
 /// `POST /organiser/money/statement`: an upload, a changed mapping, or the confirmation.
 ///
 /// Gateways store nothing, so the preview's form carries the file.
-pub(crate) async fn load(caller: Caller, mut visit: Visit, request: Request) -> Result<Response, Problem> {
+pub(crate) async fn load(caller: Caller, visit: Visit, request: Request) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let organisation = caller.organiser()?.organisation()?;
     let (form, upload) = Form::with_file(request, &app).await?;
@@ -63,9 +62,8 @@ pub(crate) async fn load(caller: Caller, mut visit: Visit, request: Request) -> 
                 return render_upload_error(caller, visit, "statement", ServiceError::BadStatement(error)).await;
             };
             preview.question = Some(question);
-            visit.details.organiser.statement.preview = Some(preview);
-            let page = Page::Statement(StatementPage::default());
-            return render_finance_page(caller, visit, StatusCode::UNPROCESSABLE_ENTITY, &page).await;
+            let page = StatementPage { preview: Some(preview), ..StatementPage::default() };
+            return render_finance_page(caller, visit, StatusCode::UNPROCESSABLE_ENTITY, page).await;
         }
     };
     // A mapping that was changed after the preview gets a preview of its own.
@@ -118,7 +116,7 @@ fn question(error: &StatementError) -> Option<StatementQuestion> {
 
 async fn render(
     caller: Caller,
-    mut visit: Visit,
+    visit: Visit,
     mut statement: MatchedStatement,
     preview: Option<StatementPreview>,
 ) -> Result<Response, Problem> {
@@ -133,13 +131,14 @@ async fn render(
         if preview.is_some() || review == Some(ReviewReason::Currency) {
             row.carried.clear();
         }
-        if let Some(note) = results.add(row) {
-            note.reason = reason;
-            note.orders = line.orders.iter().copied().map(order_id_and_number).collect();
-        }
+        results.add(StatementRow {
+            reason,
+            orders: line.orders.iter().copied().map(order_id_and_number).collect(),
+            ..row
+        });
         if preview.is_none() {
-            results.booked.extend(line.earlier.iter().map(|it| entry_id(it.order, it.payment)));
-            results.booked.extend(line.shares.iter().map(|share| entry_id(share.order, share.payment)));
+            results.page.booked.extend(line.earlier.iter().map(|it| entry_id(it.order, it.payment)));
+            results.page.booked.extend(line.shares.iter().map(|share| entry_id(share.order, share.payment)));
         }
     }
     statement.debits.sort_by_key(|debit| !matches!(debit.status, DebitStatus::Reversible(_)));
@@ -150,10 +149,13 @@ async fn render(
             _ => row,
         }
     });
-    let details = &mut visit.details.organiser.statement;
-    details.preview = preview;
-    details.debits = debits.collect();
-    details.has_balance_mismatch = statement.has_balance_mismatch;
-    let others = statement.others.saturating_sub(details.debits.len());
-    results.render(caller, visit, others).await
+    let debits: Vec<_> = debits.collect();
+    results.page = StatementPage {
+        preview,
+        others: statement.others.saturating_sub(debits.len()) as u64,
+        debits,
+        has_balance_mismatch: statement.has_balance_mismatch,
+        ..results.page
+    };
+    results.render(caller, visit).await
 }

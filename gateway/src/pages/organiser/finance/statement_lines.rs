@@ -25,8 +25,8 @@ use std::collections::BTreeMap;
 use vestibule_api::bodies::orders::contact_email;
 use vestibule_engine::{Money, OrderId, PaymentId};
 use vestibule_payments::bank::statement::{Entry, LINES_MAX};
-use vestibule_web::views::{StatementPage, StatementRow, StatementRowNote};
-use vestibule_web::{Page, minor_digits};
+use vestibule_web::minor_digits;
+use vestibule_web::views::{StatementPage, StatementRow};
 
 /// Limits on the number of lines shown and the length of their texts, chosen so that all lines fit into one form.
 pub(super) const ROWS_MAX: usize = 300;
@@ -53,11 +53,8 @@ pub(super) struct Line {
 /// The rows of a result page.
 #[derive(Default)]
 pub(super) struct Results {
-    page: StatementPage,
-    notes: Vec<StatementRowNote>,
+    pub(super) page: StatementPage,
     counts: BTreeMap<&'static str, u64>,
-    /// The [`entry_id`] of each new transfer.
-    pub(super) booked: Vec<String>,
 }
 
 /// Identifies a transfer in the form that reverses it.
@@ -97,37 +94,30 @@ impl Line {
             result,
             order: order.map(order_id_and_number),
             carried: serde_json::to_string(self).ok().filter(|_| is_open).unwrap_or_default(),
-            refused: None,
-            buyer: None,
+            ..StatementRow::default()
         }
     }
 }
 
 impl Results {
-    /// Counts a row. Returns its note, unless the page is full.
-    pub(super) fn add(&mut self, row: StatementRow) -> Option<&mut StatementRowNote> {
+    /// Counts a row. The page shows it unless it is full.
+    pub(super) fn add(&mut self, mut row: StatementRow) {
         *self.counts.entry(row.result).or_default() += 1;
         if self.page.rows.len() == ROWS_MAX {
             self.page.more += 1;
-            return None;
+            return;
         }
-        let mut note = StatementRowNote::default();
         if row.result == "unknown" {
-            note.suggestion = order_number_in(&row.text).unwrap_or_default().to_owned();
+            row.suggestion = order_number_in(&row.text).unwrap_or_default().to_owned();
         }
         self.page.rows.push(row);
-        self.notes.push(note);
-        self.notes.last_mut()
     }
 
-    pub(super) async fn render(self, caller: Caller, mut visit: Visit, others: usize) -> Result<Response, Problem> {
+    pub(super) async fn render(self, caller: Caller, visit: Visit) -> Result<Response, Problem> {
         let is_refused = self.page.rows.iter().any(|row| row.refused.is_some());
         let status = if is_refused { StatusCode::UNPROCESSABLE_ENTITY } else { StatusCode::OK };
-        let details = &mut visit.details.organiser.statement;
-        details.notes = self.notes;
-        details.booked = self.booked;
-        let view = StatementPage { counts: self.counts.into_iter().collect(), others: others as u64, ..self.page };
-        render_finance_page(caller, visit, status, &Page::Statement(view)).await
+        let view = StatementPage { counts: self.counts.into_iter().collect(), ..self.page };
+        render_finance_page(caller, visit, status, view).await
     }
 }
 
@@ -151,14 +141,12 @@ pub(crate) async fn assign(caller: Caller, visit: Visit, form: Form) -> Result<R
                 let refused = (!typed.is_empty()).then(|| typed.to_owned());
                 let reason = line.review.and_then(|it| StatementLineStatus::NeedsReview(it).reason());
                 let row = line.row(if reason.is_some() { "doubtful" } else { "unknown" }, None);
-                if let Some(note) = results.add(StatementRow { refused, ..row }) {
-                    note.reason = reason;
-                }
+                results.add(StatementRow { refused, reason, ..row });
             }
             done => done?,
         }
     }
-    results.render(caller, visit, 0).await
+    results.render(caller, visit).await
 }
 
 /// Adds a row to confirm for each `typed` order number. Each order's share is what it awaits, and the last one gets the
@@ -188,9 +176,8 @@ async fn look_up(
         rows.push((StatementRow { buyer, ..line.row("check", Some(order)) }, share));
     }
     for (row, share) in rows {
-        if let Some(note) = results.add(row) {
-            note.share = format_amount(share, minor_digits(&line.amount.currency.to_string()));
-        }
+        let share = format_amount(share, minor_digits(&line.amount.currency.to_string()));
+        results.add(StatementRow { share, ..row });
     }
     Ok(())
 }
@@ -224,14 +211,14 @@ async fn book(
         let is_new = |id: &PaymentId| before.order.payments.iter().all(|it| it.payment != *id);
         let new =
             after.payments.iter().filter(|it| it.amount == amount && !it.refund).map(|it| it.payment).rfind(is_new);
-        results.booked.extend(new.map(|payment| entry_id(order, payment)));
+        results.page.booked.extend(new.map(|payment| entry_id(order, payment)));
     }
     results.add(StatementRow { amount: money(amount), ..line.row(status.as_str(), Some(order)) });
     Ok(())
 }
 
 /// `POST /organiser/money/undo`: reverses the transfers of an import, or those that the bank has taken back.
-pub(crate) async fn undo(caller: Caller, mut visit: Visit, request: Request) -> Result<Response, Problem> {
+pub(crate) async fn undo(caller: Caller, visit: Visit, request: Request) -> Result<Response, Problem> {
     let app = visit.app.clone();
     caller.organiser()?;
     // The transfers of a long statement exceed the size of an ordinary form.
@@ -256,8 +243,6 @@ pub(crate) async fn undo(caller: Caller, mut visit: Visit, request: Request) -> 
             Err(problem) => return Err(problem),
         }
     }
-    let details = &mut visit.details.organiser.statement;
-    details.reversed = Some(reversed);
-    details.not_reversed = refused;
-    Results::default().render(caller, visit, 0).await
+    let page = StatementPage { reversed: Some(reversed), not_reversed: refused, ..StatementPage::default() };
+    Results { page, ..Results::default() }.render(caller, visit).await
 }

@@ -3,18 +3,19 @@
 use super::{form_state, parse_template, render_notifications_page, unvalidated_template};
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
+use crate::pages::shared::about::show_with_changes;
 use crate::pages::shared::email_frame::render_email_frame;
 use crate::pages::shared::form::Form;
 use crate::pages::shared::form_reader::FieldErrors;
 use crate::pages::shared::retry::with_retry;
-use crate::pages::shared::view_models::{moment, show};
+use crate::pages::shared::view_models::moment;
 use crate::pages::shared::visit::Visit;
 use crate::tokens::Caller;
 use axum::response::Response;
 use vestibule_engine::{MESSAGES_MAX, ShowtimeId};
 use vestibule_notifications::EmailTemplate;
-use vestibule_web::views::{Forms, NotificationsPage};
-use vestibule_web::{Page, Words};
+use vestibule_web::Words;
+use vestibule_web::views::{Forms, MessagesPage, SentMessage};
 
 fn path(id: ShowtimeId) -> String {
     format!("/organiser/showtimes/{id}/messages")
@@ -97,7 +98,7 @@ async fn render_preview(
 async fn render_page(
     id: ShowtimeId,
     caller: Caller,
-    mut visit: Visit,
+    visit: Visit,
     forms: Forms,
     asks: bool,
 ) -> Result<Response, Problem> {
@@ -106,27 +107,31 @@ async fn render_page(
     let messages = with_retry(|| app.notifications.list_announcements(caller, id)).await?;
     let mut recipients = with_retry(|| app.notifications.count_announcement_recipients(caller, id)).await?;
     recipients.resize(messages.len(), None);
-    visit.details.organiser.message_recipients = recipients.into_iter().rev().collect();
     let counts = with_retry(|| app.sales.get_refund_progress(caller, id)).await?;
-    visit.add_schedule_change(&showtime, Some(&cached_event));
     let cancelled_orders =
         showtime.terms().cancellation.as_ref().map(|_| counts.under_way + counts.failed + counts.refunded);
     let orders = counts.waiting + cancelled_orders.unwrap_or(0);
     let left = MESSAGES_MAX.saturating_sub(messages.len()) as u64;
     let sent = messages
         .into_iter()
+        .zip(recipients)
         .rev()
-        .map(|it| (moment(it.at, cached_event.zone(showtime.info.venue)), it.subject, it.text))
+        .map(|(it, recipients)| SentMessage {
+            at: moment(it.at, cached_event.zone(showtime.info.venue)),
+            subject: it.subject,
+            text: it.text,
+            recipients,
+        })
         .collect();
     let organisation = with_retry(|| app.notifications.get_notification_settings(caller)).await?;
     let is_refused = !forms.wrong.is_empty();
-    let view = NotificationsPage::Messages {
-        show: show(&showtime, Some(&cached_event)),
+    let view = MessagesPage {
+        show: show_with_changes(&showtime, Some(&cached_event)),
         forms,
         orders,
         asks: asks && left > 0,
         sent,
         left,
     };
-    render_notifications_page(visit, &organisation, path(id), is_refused, &Page::Notifications(view)).await
+    render_notifications_page(visit, &organisation, path(id), is_refused, view).await
 }

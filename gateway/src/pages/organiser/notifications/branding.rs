@@ -16,7 +16,6 @@ use axum::extract::Request;
 use axum::response::Response;
 use bytes::Bytes;
 use vestibule_notifications::{colour_text, parse_colour};
-use vestibule_web::Page;
 use vestibule_web::views::BrandingPage;
 
 pub(super) const PATH: &str = "/organiser/settings/branding";
@@ -71,5 +70,5 @@ async fn render_page(
     let page = BrandingPage {
         forms: form_state([("colour", colour.as_str()), ("logo", logo.as_str())], wrong.unwrap_or_default(), written),
     };
-    render_notifications_page(visit, &organisation, PATH.to_owned(), form.is_some(), &Page::Branding(page)).await
+    render_notifications_page(visit, &organisation, PATH.to_owned(), form.is_some(), page).await
 }

@@ -13,8 +13,8 @@ use crate::tokens::Caller;
 use axum::response::Response;
 use vestibule_api::Code;
 use vestibule_notifications::{EmailKind, EmailTemplate, colour_text};
-use vestibule_web::views::NotificationsPage;
-use vestibule_web::{Language, Page};
+use vestibule_web::Language;
+use vestibule_web::views::{EmailListPage, EmailTemplatePage};
 
 const PATH: &str = "/organiser/mail";
 
@@ -34,14 +34,7 @@ pub(crate) async fn list(caller: Caller, visit: Visit, query: Query) -> Result<R
     };
     let forms = form_state([("colour", &colour_text(organisation.colour))], FieldErrors::new(), query.text("done"));
     let kinds = EmailKind::ALL.map(|kind| (kind.name(), own(kind))).to_vec();
-    render_notifications_page(
-        visit,
-        &organisation,
-        PATH.to_owned(),
-        false,
-        &Page::Notifications(NotificationsPage::Mails { forms, kinds }),
-    )
-    .await
+    render_notifications_page(visit, &organisation, PATH.to_owned(), false, EmailListPage { forms, kinds }).await
 }
 
 /// `POST /organiser/mail`: the former target of the colour form.
@@ -138,6 +131,6 @@ async fn render_page(
         values.map(|(name, saved)| (name, form.filter(|form| form.has(name)).map_or(saved, |form| form.text(name))));
     let is_own = organisation.own_wording(kind, language).is_some();
     let forms = form_state(values, wrong.unwrap_or_default(), written);
-    let view = NotificationsPage::Wording { kind: kind.name(), written_in: language.code(), is_own, forms };
-    render_notifications_page(visit, &organisation, path(which), form.is_some(), &Page::Notifications(view)).await
+    let view = EmailTemplatePage { kind: kind.name(), written_in: language.code(), is_own, forms };
+    render_notifications_page(visit, &organisation, path(which), form.is_some(), view).await
 }

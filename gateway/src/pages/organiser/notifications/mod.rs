@@ -13,7 +13,7 @@ use crate::services::validate_email_template;
 use axum::response::Response;
 use http::StatusCode;
 use vestibule_notifications::{EmailKind, EmailTemplate, OrganisationSettings, invalid_placeholder};
-use vestibule_web::Page;
+use vestibule_web::PageView;
 use vestibule_web::views::Forms;
 
 /// Parses and validates the subject and text in a form.
@@ -57,11 +57,11 @@ async fn render_notifications_page(
     organisation: &OrganisationSettings,
     path: String,
     is_refused: bool,
-    page: &Page,
+    page: impl PageView,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
     visit.path = path;
-    visit.details.channels =
+    visit.frame.channels =
         app.notifications.fetch_relay_capabilities(app.ctx.organisation_home_group(organisation.id).await?).await?;
     let status = if is_refused { StatusCode::UNPROCESSABLE_ENTITY } else { StatusCode::OK };
     visit

@@ -7,6 +7,7 @@ use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use crate::pages::shared::form::Form;
 use crate::pages::shared::form_reader::FieldErrors;
+use crate::pages::shared::form_reader::FormReader;
 use crate::pages::shared::retry::with_retry;
 use crate::pages::shared::view_models::moment;
 use crate::pages::shared::visit::Visit;
@@ -17,8 +18,7 @@ use axum::response::Response;
 use vestibule_api::events::published_event_types;
 use vestibule_engine::DeadLetterAction;
 use vestibule_notifications::{DisabledReason, ENDPOINTS_MAX, Endpoint, endpoint_name};
-use vestibule_web::Page;
-use vestibule_web::views::{DeliveryAttemptRow, EndpointRow, NotificationsPage};
+use vestibule_web::views::{DeliveryAttemptRow, EndpointListPage, EndpointPage, EndpointRow};
 
 const PATH: &str = "/organiser/webhooks";
 /// Wildcard patterns, listed before the individual event types.
@@ -54,9 +54,8 @@ fn event_type_options(ticked: &[String]) -> Vec<(String, bool)> {
 }
 
 /// Converts a problem into a field error, or returns the problem if it concerns no form field.
-fn to_field_errors(problem: Problem) -> Result<FieldErrors, Problem> {
-    let field = ["url", "events"].into_iter().find(|name| problem.member("field").is_some_and(|field| field == name));
-    field.map(|name| FieldErrors::from([(name.to_owned(), name)])).ok_or(problem)
+fn to_field_errors(form: &Form, problem: Problem) -> Result<FieldErrors, Problem> {
+    FormReader::new(form).reject_refused(problem, &[("url", "url", "url"), ("events", "events", "events")])
 }
 
 /// `GET /organiser/webhooks`
@@ -78,7 +77,7 @@ pub(crate) async fn add(caller: Caller, visit: Visit, form: Form) -> Result<Resp
             render_list(
                 caller,
                 visit,
-                Extras { refused: Some((&form, to_field_errors(problem)?)), ..Extras::default() },
+                Extras { refused: Some((&form, to_field_errors(&form, problem)?)), ..Extras::default() },
             )
             .await
         }
@@ -125,7 +124,7 @@ pub(crate) async fn handle_action(
         {
             Ok(_) => "saved",
             Err(problem) => {
-                let refused = Some((&form, to_field_errors(problem)?));
+                let refused = Some((&form, to_field_errors(&form, problem)?));
                 let endpoint = app.notifications.get_webhook_endpoint(caller, name).await?;
                 return render_endpoint(&endpoint, caller, visit, Extras { refused, ..Extras::default() }).await;
             }
@@ -169,7 +168,7 @@ pub(crate) async fn handle_action(
 async fn render_list(caller: Caller, visit: Visit, extras: Extras<'_>) -> Result<Response, Problem> {
     let organisation = with_retry(|| visit.app.notifications.get_notification_settings(caller)).await?;
     let (form, wrong) = extras.refused.unzip();
-    let view = NotificationsPage::Endpoints {
+    let view = EndpointListPage {
         endpoints: organisation.endpoints.iter().map(row).collect(),
         forms: form_state([("url", form.map_or("", |form| form.text("url")))], wrong.unwrap_or_default(), extras.done),
         types: event_type_options(
@@ -177,7 +176,7 @@ async fn render_list(caller: Caller, visit: Visit, extras: Extras<'_>) -> Result
         ),
         has_room: organisation.endpoints.len() < ENDPOINTS_MAX,
     };
-    render_notifications_page(visit, &organisation, PATH.to_owned(), form.is_some(), &Page::Notifications(view)).await
+    render_notifications_page(visit, &organisation, PATH.to_owned(), form.is_some(), view).await
 }
 
 async fn render_endpoint(
@@ -197,7 +196,7 @@ async fn render_endpoint(
         DeliveryAttemptRow { id: name, event, kind: kind.to_owned(), at, took, is_delivered, said: tried.said }
     };
     let ordering = if organisation.webhook_flow(endpoint.id).is_ordered_per_order { "order" } else { "showtime" };
-    let view = NotificationsPage::Endpoint {
+    let view = EndpointPage {
         endpoint: row(endpoint),
         forms: form_state(
             [("url", form.map_or(&endpoint.url, |form| form.text("url"))), ("ordering", ordering)],
@@ -216,7 +215,7 @@ async fn render_endpoint(
         &organisation,
         format!("{PATH}/{}", endpoint_name(endpoint.id)),
         form.is_some(),
-        &Page::Notifications(view),
+        view,
     )
     .await
 }

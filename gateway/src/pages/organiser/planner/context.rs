@@ -6,6 +6,7 @@ use crate::pages::shared::local_time::VenueTimeZone;
 use crate::pages::shared::retry::with_retry;
 use crate::services::{AppState, Draft, Outline, recommended_sale};
 use crate::tokens::Caller;
+use std::collections::BTreeMap;
 use std::sync::Arc;
 use vestibule_engine::{Timestamp, VenueDetails};
 use vestibule_web::views::SavedField;
@@ -23,6 +24,8 @@ pub(super) struct PlannerContext {
     pub(super) conflicts: Option<Vec<SavedField>>,
     /// The title of the existing event, if the draft adds a showtime to one.
     pub(super) existing_title: Option<String>,
+    /// The submitted values of the fields that the steps do not name.
+    pub(super) submitted: BTreeMap<String, String>,
     pub(super) now: Timestamp,
 }
 
@@ -45,6 +48,7 @@ impl PlannerContext {
             venues,
             layout,
             conflicts: None,
+            submitted: BTreeMap::new(),
             existing_title: known,
             now,
         })
@@ -58,7 +62,18 @@ impl PlannerContext {
         outline.event.city = venues.last().map(|venue| venue.city.clone()).unwrap_or_default();
         let now = app.ctx.clock.now();
         let app = Arc::clone(app);
-        Ok(Self { app, caller, draft: None, outline, venues, layout: None, conflicts: None, existing_title: None, now })
+        Ok(Self {
+            app,
+            caller,
+            draft: None,
+            outline,
+            venues,
+            layout: None,
+            conflicts: None,
+            submitted: BTreeMap::new(),
+            existing_title: None,
+            now,
+        })
     }
 
     pub(super) fn clock(&self) -> VenueTimeZone {

@@ -2,7 +2,7 @@
 
 use super::context::PlannerContext;
 use super::step::{Step, path_of};
-use super::{changes, limits, prices, publish, schedule, show, ticket_types, venue};
+use super::{changes, limits, prices, publish, schedule, show, venue};
 use crate::drand::with_round;
 use crate::http::extract::Id;
 use crate::http::problem::Problem;
@@ -27,10 +27,10 @@ pub(crate) async fn show_new(caller: Caller, visit: Visit) -> Result<Response, P
 }
 
 /// `POST /organiser/new`
-pub(crate) async fn create_draft(caller: Caller, mut visit: Visit, form: Form) -> Result<Response, Problem> {
-    visit.details.organiser.planner.submitted.extend(show::submitted_values(&form));
+pub(crate) async fn create_draft(caller: Caller, visit: Visit, form: Form) -> Result<Response, Problem> {
     let app = Arc::clone(&visit.app);
     let mut context = PlannerContext::new(&app, caller).await?;
+    context.submitted.extend(show::submitted_values(&form));
     let wrong = show::apply_form(&mut context, &form);
     if form.has("add") {
         let now = context.view(Step::Show, Some(&form));
@@ -98,7 +98,7 @@ pub(crate) async fn save(
     Id(id): Id<ShowtimeId>,
     Path((_, step)): Path<(String, String)>,
     caller: Caller,
-    mut visit: Visit,
+    visit: Visit,
     request: Request,
 ) -> Result<Response, Problem> {
     let app = Arc::clone(&visit.app);
@@ -118,7 +118,7 @@ pub(crate) async fn save(
     if step == "discard" {
         if changes::version_of(&form).is_some_and(|seen| seen != draft.version) {
             // Another user has edited the draft in the meantime and may want to keep it.
-            return render_conflict(caller, visit, draft, Step::Review, &form).await;
+            return render_conflict(caller, visit, draft, Step::Review, &form, VenueStep::default()).await;
         }
         with_retry(|| app.sales.delete_draft(caller, &form.key, id)).await?;
         return visit.redirect("/organiser?drafts=1", None, None);
@@ -127,7 +127,7 @@ pub(crate) async fn save(
     let mut context = PlannerContext::from_draft(&app, caller, draft).await?;
     let is_stale = !changes::merge_step_changes(&context, step, &mut form.clone()).is_empty();
     if step == Step::Show {
-        visit.details.organiser.planner.submitted.extend(show::submitted_values(&form));
+        context.submitted.extend(show::submitted_values(&form));
     }
     if step == Step::Show && form.has("add") && !is_stale {
         let now = context.view(step, Some(&form));
@@ -136,9 +136,7 @@ pub(crate) async fn save(
     let mut seen = VenueStep::default();
     let wrong = match step {
         Step::Show => show::apply_form(&mut context, &form),
-        Step::Venue => {
-            venue::apply_form(&mut context, &form, file, (&mut seen, &mut visit.details.organiser.planner)).await?
-        }
+        Step::Venue => venue::apply_form(&mut context, &form, file, &mut seen).await?,
         Step::Prices => prices::apply_form(&mut context, &form),
         Step::Schedule => schedule::apply_form(&mut context, &form),
         Step::Limits => limits::apply_form(&mut context, &form),
@@ -150,9 +148,9 @@ pub(crate) async fn save(
     draft.outline.sale = with_drand_round(&draft.outline.sale, &before.sale)?;
     // If the outline is unchanged, the form was sent twice.
     if is_stale && draft.outline != before {
-        return render_conflict(caller, visit, Draft { outline: before, ..draft }, step, &form).await;
+        return render_conflict(caller, visit, Draft { outline: before, ..draft }, step, &form, seen).await;
     }
-    if wrong.is_empty() && visit.details.organiser.planner.questions.is_empty() {
+    if wrong.is_empty() && seen.questions.is_empty() {
         match with_retry(|| app.sales.save_draft(caller, &form.key, &draft)).await {
             Ok(_) if form.has("later") => return visit.redirect("/organiser?drafts=1", None, None),
             Ok(_) => {
@@ -166,13 +164,10 @@ pub(crate) async fn save(
             Err(refused) if refused.status() == StatusCode::PRECONDITION_FAILED => {
                 // Somebody else has saved the draft at the same moment.
                 let draft = with_retry(|| app.sales.get_own_draft(caller, id)).await?;
-                return render_conflict(caller, visit, draft, step, &form).await;
+                return render_conflict(caller, visit, draft, step, &form, seen).await;
             }
             Err(refused) => problem = Some(refused),
         }
-    }
-    if step == Step::Prices {
-        ticket_types::add_rows(&context, Some(&form), &mut visit.details.organiser.planner);
     }
     let now = match step {
         Step::Venue => PlanStep::House(Box::new(venue::view(&context, Some(&form), seen))),
@@ -184,18 +179,25 @@ pub(crate) async fn save(
 /// Renders a step after an edit conflict, with both users' values. Nothing is saved until the form is resubmitted.
 async fn render_conflict(
     caller: Caller,
-    mut visit: Visit,
+    visit: Visit,
     draft: Draft,
     step: Step,
     form: &Form,
+    upload: VenueStep,
 ) -> Result<Response, Problem> {
     let mut context = PlannerContext::from_draft(&visit.app, caller, draft).await?;
     let mut both = form.clone();
     context.conflicts = Some(changes::merge_step_changes(&context, step, &mut both));
-    if step == Step::Prices {
-        ticket_types::add_rows(&context, Some(&both), &mut visit.details.organiser.planner);
+    if step == Step::Show {
+        context.submitted.extend(show::submitted_values(form));
     }
-    let now = context.view(step, Some(&both));
+    let now = match step {
+        Step::Venue => {
+            let upload = VenueStep { notes: Vec::new(), drawing: None, ..upload };
+            PlanStep::House(Box::new(venue::view(&context, Some(&both), upload)))
+        }
+        step => context.view(step, Some(&both)),
+    };
     context.render_page(visit, now, PlannerErrors::new(), None).await
 }
 

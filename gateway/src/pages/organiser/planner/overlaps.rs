@@ -3,10 +3,10 @@
 use super::context::PlannerContext;
 use crate::http::problem::Problem;
 use crate::pages::organiser::stats::sale_stats;
-use crate::pages::organiser::timetable::inherited_part;
+use crate::pages::organiser::timetable::inherited_view;
 use crate::pages::shared::view_models::show;
 use vestibule_engine::{ShowtimeRecord, ShowtimeState, VenueId};
-use vestibule_web::views::{PlannerDetails, ShowtimeListRow};
+use vestibule_web::views::{ReviewStep, ShowtimeListRow};
 
 /// Maximum number of overlapping showtimes listed. If there are more, the page asks again.
 pub(super) const OVERLAPS_MAX: usize = 20;
@@ -41,31 +41,31 @@ pub(super) async fn overlaps_on_other_plans(context: &PlannerContext) -> Result<
 
 /// Adds the overlapping showtimes to the page, and whether a copied draft keeps its original's layout. Lists none if
 /// the directory is unavailable; the directory checks again on publication.
-pub(super) async fn add_overlaps(context: &PlannerContext, details: &mut PlannerDetails) {
+pub(super) async fn add_overlaps(context: &PlannerContext, review: &mut ReviewStep) {
     let app = &context.app;
     let outline = &context.outline;
     let (Some(venue), Some(layout)) = (outline.venue, &context.layout) else { return };
-    details.inherits_blocks =
+    review.inherits_blocks =
         original_layout(context).await.map(|original| original == (venue, layout.seat_map_version));
     let mut found = overlaps_on_other_plans(context).await.unwrap_or_default();
     found.extend(app.sales.list_overlapping_showtimes(context.caller, venue, &outline.dates).await.unwrap_or_default());
     for record in found.iter().take(OVERLAPS_MAX) {
         if (record.venue, record.seat_map_version) != (venue, layout.seat_map_version) {
-            details.other_plans.push(record.showtime.to_string());
+            review.other_plans.push(record.showtime.to_string());
         }
         // Skip a showtime that is still being created.
         let Ok(showtime) = app.ctx.cache.showtime(record.showtime).await else { continue };
         let loses_codes = app.runs.replacement_loses_codes(context.caller, record.showtime, outline.crowd).await;
         if let Ok(inherited) = app.runs.preview_draft(outline, Some(record.showtime)).await {
             let zone = outline.effective_time_zone(&context.venues);
-            let part = inherited_part(&inherited, loses_codes.unwrap_or(true), zone);
-            details.replacements.extend(part.map(|part| (record.showtime.to_string(), part)));
+            let part = inherited_view(&inherited, loses_codes.unwrap_or(true), zone);
+            review.replacements.extend(part.map(|part| (record.showtime.to_string(), part)));
         }
         let cached_event = app.ctx.cached_event(record.event).await.ok();
         let figures = match showtime.status().await {
             Ok(status) => sale_stats(app, context.caller, &showtime, cached_event.as_deref(), &status).await.ok(),
             Err(_) => None,
         };
-        details.overlaps.push(ShowtimeListRow { show: show(&showtime, cached_event.as_deref()), figures });
+        review.overlaps.push(ShowtimeListRow { show: show(&showtime, cached_event.as_deref()), figures, totals: None });
     }
 }

@@ -2,25 +2,24 @@
 
 use super::context::PlannerContext;
 use super::step::Step;
-use super::{changes, drawing, limits, overlaps, prices, review, schedule, show, ticket_types, tour, venue};
+use super::{changes, drawing, limits, overlaps, prices, review, schedule, show, tour, venue};
 use crate::http::problem::Problem;
 use crate::pages::organiser::fields::PlannerErrors;
-use crate::pages::organiser::readiness::readiness_part;
-use crate::pages::organiser::timetable::inherited_part;
+use crate::pages::organiser::readiness::readiness_view;
+use crate::pages::organiser::timetable::inherited_view;
 use crate::pages::shared::form::Form;
 use crate::pages::shared::view_models::moment;
 use crate::pages::shared::visit::{FrameSettings, Visit, error_notice};
 use axum::response::Response;
 use http::StatusCode;
 use vestibule_api::Code;
-use vestibule_web::Page;
 use vestibule_web::views::{PlanStep, Planner, VenueStep};
 
 impl PlannerContext {
     /// Renders a step with its saved or submitted values.
     pub(super) async fn render_page(
         mut self,
-        mut visit: Visit,
+        visit: Visit,
         mut step_view: PlanStep,
         wrong: PlannerErrors,
         problem: Option<Problem>,
@@ -36,45 +35,26 @@ impl PlannerContext {
                 }
                 let (drawing, labels) = drawing::draw_venue(&layout.corrected_map, &profile);
                 step.drawing = drawing;
-                visit.details.organiser.planner.labels = labels;
+                step.labels = labels;
             }
-            visit.details.organiser.planner.venue_dates =
-                venue::creation_dates(&self.app, &self.venues, &step.venues).await;
+            step.venue_dates = venue::creation_dates(&self.app, &self.venues, &step.venues).await;
         }
-        if matches!(step_view, PlanStep::Prices(_) | PlanStep::Review(_))
-            && visit.details.organiser.planner.ticket_types.is_empty()
-        {
-            ticket_types::add_rows(&self, None, &mut visit.details.organiser.planner);
-        }
-        if let PlanStep::Review(_) = step_view {
-            visit.details.organiser.planner.has_draw = self.outline.sale.lots_until().is_some();
-            visit.details.organiser.planner.opens_late = self.outline.sale.opens_at.is_some_and(|at| at <= self.now);
+        if let PlanStep::Review(step) = &mut step_view {
             let seller = self.app.catalogue.get_seller_profile(self.caller).await;
-            visit.details.organiser.planner.has_bank_account = seller.is_ok_and(|seller| seller.contains_key("iban"));
-            overlaps::add_overlaps(&self, &mut visit.details.organiser.planner).await;
-            tour::add_choices(&self, &mut visit.details.organiser.planner).await?;
+            step.has_bank_account = seller.is_ok_and(|seller| seller.contains_key("iban"));
+            overlaps::add_overlaps(&self, step).await;
+            tour::add_choices(&self, step).await?;
             if let Some(draft) = &self.draft {
                 let checked = Box::pin(self.app.readiness.check_draft(draft)).await;
-                visit.details.readiness = readiness_part(&self.app, checked).await;
+                step.readiness = readiness_view(&self.app, checked).await;
             }
             let inherited = self.app.runs.preview_draft(&self.outline, self.outline.original).await?;
             let zone = self.outline.effective_time_zone(&self.venues);
-            visit.details.organiser.planner.inherited = inherited_part(&inherited, false, zone);
+            step.inherited = inherited_view(&inherited, false, zone);
         }
-        visit.details.organiser.planner.adds_tour_date = self.adds_tour_date();
-        visit.details.organiser.planner.wants_dedicated_group = self.outline.crowd.is_hot();
-        visit
-            .details
-            .organiser
-            .planner
-            .submitted
-            .entry("ends".to_owned())
-            .or_insert(show::saved_end(&self).unwrap_or_default());
+        let saved_end = show::saved_end(&self).unwrap_or_default();
+        self.submitted.entry("ends".to_owned()).or_insert(saved_end);
         let zone = self.outline.effective_time_zone(&self.venues);
-        if let Some(running_time) = self.outline.running_time() {
-            let ends = self.outline.dates.iter().map(|&at| running_time.end(at, &self.clock().zone()));
-            visit.details.run.planned_ends = ends.map(|at| moment(at, zone)).collect();
-        }
         // An edit conflict has its own message.
         let (theirs, problem) = match problem {
             Some(problem) if problem.status() == StatusCode::PRECONDITION_FAILED => {
@@ -82,14 +62,17 @@ impl PlannerContext {
             }
             problem => (self.conflicts.take(), problem),
         };
-        let page = Page::Planner(Planner {
+        let page = Planner {
             draft: self.draft.as_ref().map(|draft| draft.id.to_string()),
             saved_at: self.draft.as_ref().map(|draft| moment(draft.changed_at, zone)),
             seen: changes::draft_fingerprint(&self, Step::of_view(&step_view)),
-            theirs,
+            conflicts: theirs,
             now: step_view,
             wrong,
-        });
+            wants_dedicated_group: self.outline.crowd.is_hot(),
+            adds_tour_date: self.adds_tour_date(),
+            submitted: self.submitted,
+        };
         let organisation = self.caller.organiser()?.organisation()?;
         let settings = FrameSettings {
             heading: self.app.ctx.organisation_name(organisation).await,
@@ -100,16 +83,13 @@ impl PlannerContext {
                 .and_then(error_notice),
             ..FrameSettings::default()
         };
-        let Page::Planner(Planner { wrong, theirs, .. }) = &page else {
-            return Err(Problem::internal("expected the planner view"));
-        };
         let status = match problem {
             Some(problem) => problem.status(),
-            None if theirs.is_some() => StatusCode::PRECONDITION_FAILED,
-            None if wrong.is_empty() => StatusCode::OK,
+            None if page.conflicts.is_some() => StatusCode::PRECONDITION_FAILED,
+            None if page.wrong.is_empty() => StatusCode::OK,
             None => StatusCode::UNPROCESSABLE_ENTITY,
         };
-        visit.render(status, &page, settings).await
+        visit.render(status, page, settings).await
     }
 
     pub(super) fn view(&self, step: Step, form: Option<&Form>) -> PlanStep {

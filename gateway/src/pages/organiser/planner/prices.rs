@@ -99,6 +99,7 @@ pub(super) fn view(context: &PlannerContext, form: Option<&Form>) -> PricesStep 
     };
     let is_unpriced = |name: &&String| !outline.prices.contains_key(*name);
     PricesStep {
+        ticket_types: ticket_types::rows(context, form),
         // Before this step is first saved, all prices are missing, so nothing is marked.
         missing: match kept {
             Some(_) => layout.corrected_map.categories.iter().map(|it| &it.name).filter(is_unpriced).cloned().collect(),

@@ -3,7 +3,7 @@
 
 use super::context::PlannerContext;
 use super::overlaps::{OVERLAPS_MAX, overlaps_on_other_plans};
-use super::step::Step;
+use super::review;
 use super::{changes, tour};
 use crate::common::error::ServiceError;
 use crate::http::problem::Problem;
@@ -21,7 +21,7 @@ use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_engine::ShowtimeId;
 use vestibule_web::Words;
-use vestibule_web::views::PlannerFieldError;
+use vestibule_web::views::{PlanStep, PlannerFieldError, ReviewStep};
 
 fn parse_answers(form: &Form, tour: TourChoice) -> PublishOptions {
     let mut named = OverlapResolution::default();
@@ -82,14 +82,13 @@ async fn store_picture(
 pub(super) async fn publish(
     id: ShowtimeId,
     caller: Caller,
-    mut visit: Visit,
+    visit: Visit,
     form: &Form,
     picture: Option<Bytes>,
 ) -> Result<Response, Problem> {
     let app = Arc::clone(&visit.app);
     let picture_error =
         app.catalogue.prepare_picture(picture.clone()).await.err().map(image_error_reason).transpose()?;
-    visit.details.organiser.planner.picture_error = picture_error;
     let seen = changes::version_of(form);
     let words = Words::of(visit.language);
     let publish = async || {
@@ -130,10 +129,10 @@ pub(super) async fn publish(
         Ok(draft) => draft,
         Err(error) => return Err(problem.unwrap_or_else(|| error.into())),
     };
-    let context = PlannerContext::from_draft(&app, caller, draft).await?;
-    visit.details.organiser.planner.submitted.extend(form.to_resend());
-    let now = context.view(Step::Review, None);
-    visit.details.organiser.planner.overlap_answers =
+    let mut context = PlannerContext::from_draft(&app, caller, draft).await?;
+    context.submitted.extend(form.to_resend());
+    let overlap_answers =
         form.fields_with_prefix("other-").map(|(id, answer)| (id.to_owned(), answer.to_owned())).collect();
+    let now = PlanStep::Review(Box::new(ReviewStep { picture_error, overlap_answers, ..review::view(&context) }));
     context.render_page(visit, now, errors, problem).await
 }

@@ -5,7 +5,7 @@ use super::step::Step;
 use super::{prices, schedule, venue};
 use crate::pages::shared::view_models::{moment, money};
 use crate::services::PublishBlocker;
-use vestibule_web::views::{Missing, PricedGroup, ReviewStep};
+use vestibule_web::views::{Missing, Moment, PricedGroup, ReviewStep};
 
 pub(super) fn view(context: &PlannerContext) -> ReviewStep {
     let outline = &context.outline;
@@ -40,7 +40,19 @@ pub(super) fn view(context: &PlannerContext) -> ReviewStep {
         rate: sale.admission.rate_per_minute,
         inside: sale.admission.active_max,
         missing: gaps.iter().map(missing).collect(),
+        ticket_types: super::ticket_types::rows(context, None),
+        has_draw: context.outline.sale.lots_until().is_some(),
+        opens_late: context.outline.sale.opens_at.is_some_and(|at| at <= context.now),
+        planned_ends: planned_ends(context),
+        // `render_page` adds the facts that need further queries.
+        ..ReviewStep::default()
     }
+}
+
+fn planned_ends(context: &PlannerContext) -> Vec<Moment> {
+    let Some(running_time) = context.outline.running_time() else { return Vec::new() };
+    let zone = context.outline.effective_time_zone(&context.venues);
+    context.outline.dates.iter().map(|&at| moment(running_time.end(at, &context.clock().zone()), zone)).collect()
 }
 
 fn missing(gap: &PublishBlocker) -> Missing {

@@ -7,43 +7,22 @@ use crate::pages::organiser::fields::{PlannerErrors, parse_number_field, submitt
 use crate::pages::shared::form::Form;
 use crate::pages::shared::view_models::{moment, money};
 use crate::services::TicketTypeSpec;
-use serde::Serialize;
-use std::collections::BTreeMap;
 use vestibule_engine::{Currency, Money, TICKET_TYPES_MAX};
 use vestibule_seatlist::ListedTicketType;
 use vestibule_web::minor_digits;
-use vestibule_web::views::{self, Moment, PlannedTypeRow, PlannerDetails, PlannerFieldError, SerialisedView};
+use vestibule_web::views::{PlannedTypeRow, PlannerFieldError, SavedType};
 
 /// The number of empty rows for new types.
 const NEW_ROWS: usize = 3;
 const QUOTA_MAX: u32 = 10_000_000;
 
-/// The limits of a row, as typed.
-#[derive(Serialize)]
-struct TypedLimits {
-    quota: String,
-    until: String,
-    saved: Option<SavedType>,
-}
-
-/// What the review step says about a type.
-#[derive(Serialize)]
-struct SavedType {
-    name: String,
-    prices: BTreeMap<String, views::Money>,
-    until: Option<Moment>,
-    is_tier: bool,
-}
-
-impl SavedType {
-    fn of(spec: &TicketTypeSpec, zone: Option<&str>) -> Self {
-        let has_limits = spec.quota.is_some() || spec.until.is_some();
-        Self {
-            name: spec.name.clone(),
-            prices: spec.prices.iter().map(|(band, &price)| (band.clone(), money(price))).collect(),
-            until: spec.until.map(|at| moment(at, zone)),
-            is_tier: spec.is_tier.unwrap_or(has_limits && spec.condition.is_empty()),
-        }
+fn saved_type(spec: &TicketTypeSpec, zone: Option<&str>) -> SavedType {
+    let has_limits = spec.quota.is_some() || spec.until.is_some();
+    SavedType {
+        name: spec.name.clone(),
+        prices: spec.prices.iter().map(|(band, &price)| (band.clone(), money(price))).collect(),
+        until: spec.until.map(|at| moment(at, zone)),
+        is_tier: spec.is_tier.unwrap_or(has_limits && spec.condition.is_empty()),
     }
 }
 
@@ -118,26 +97,8 @@ fn limit_fields(row: usize) -> [String; 2] {
     ["quota", "until"].map(|name| format!("type-{row}-{name}"))
 }
 
-fn limits(context: &PlannerContext, form: Option<&Form>, row: usize) -> TypedLimits {
-    let saved = context.outline.ticket_types.get(row);
-    let saved_quota = saved.and_then(|spec| spec.quota).map(|quota| quota.to_string());
-    let saved_until = saved.and_then(|spec| spec.until).map(|at| context.clock().format(at));
-    let [quota, until] = limit_fields(row);
-    TypedLimits {
-        quota: submitted_or_saved(form, &quota, || saved_quota.unwrap_or_default()),
-        until: submitted_or_saved(form, &until, || saved_until.unwrap_or_default()),
-        saved: saved.map(|spec| SavedType::of(spec, context.outline.effective_time_zone(&context.venues))),
-    }
-}
-
-pub(super) fn add_rows(context: &PlannerContext, form: Option<&Form>, details: &mut PlannerDetails) {
-    details.ticket_types = rows(context, form);
-    let limits: Vec<_> = (0..details.ticket_types.len()).map(|row| limits(context, form, row)).collect();
-    details.type_limits = Some(SerialisedView::part(&limits));
-}
-
 /// The saved types and the empty rows.
-fn rows(context: &PlannerContext, form: Option<&Form>) -> Vec<PlannedTypeRow> {
+pub(super) fn rows(context: &PlannerContext, form: Option<&Form>) -> Vec<PlannedTypeRow> {
     let Some(layout) = context.layout.as_ref() else { return Vec::new() };
     let saved = &context.outline.ticket_types;
     let view = |row: usize| {
@@ -147,9 +108,16 @@ fn rows(context: &PlannerContext, form: Option<&Form>) -> Vec<PlannedTypeRow> {
             submitted_or_saved(form, &format!("type-{row}-price-{at}"), text)
         };
         let name = || saved.get(row).map(|spec| spec.name.clone()).unwrap_or_default();
+        let spec = saved.get(row);
+        let [quota, until] = limit_fields(row);
+        let saved_quota = spec.and_then(|spec| spec.quota).map(|quota| quota.to_string());
+        let saved_until = spec.and_then(|spec| spec.until).map(|at| context.clock().format(at));
         PlannedTypeRow {
             name: submitted_or_saved(form, &format!("type-{row}"), name),
             prices: layout.map.categories.iter().enumerate().map(price).collect(),
+            quota: submitted_or_saved(form, &quota, || saved_quota.unwrap_or_default()),
+            until: submitted_or_saved(form, &until, || saved_until.unwrap_or_default()),
+            saved: spec.map(|spec| saved_type(spec, context.outline.effective_time_zone(&context.venues))),
         }
     };
     (0..TICKET_TYPES_MAX.min(saved.len() + NEW_ROWS)).map(view).collect()
@@ -160,9 +128,8 @@ pub(super) fn fields(context: &PlannerContext) -> Vec<Field> {
     let mut fields = Vec::new();
     for (row, it) in rows(context, None).into_iter().take(context.outline.ticket_types.len()).enumerate() {
         fields.push(Field::new(&format!("type-{row}"), &it.name).of_group(format!("#{}", row + 1)));
-        let TypedLimits { quota, until, .. } = limits(context, None, row);
-        for (name, value) in limit_fields(row).iter().zip([quota, until]) {
-            fields.push(Field::new(name, &value).of_group(it.name.clone()));
+        for (name, value) in limit_fields(row).iter().zip([&it.quota, &it.until]) {
+            fields.push(Field::new(name, value).of_group(it.name.clone()));
         }
         let categories = context.layout.iter().flat_map(|layout| &layout.map.categories);
         for (at, (category, price)) in categories.zip(&it.prices).enumerate() {

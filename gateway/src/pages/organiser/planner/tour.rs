@@ -9,7 +9,7 @@ use crate::pages::shared::form::Form;
 use crate::services::{BALLOT_TURN_DEFAULT, RoundPlan, SaleChange, TourChoice, TourPlan};
 use vestibule_engine::{Gate, Method, Sale, SaleAudience, SalePatch, ShowtimeId, Timestamp, TourId, TourLimit};
 use vestibule_web::Words;
-use vestibule_web::views::{PlannerDetails, PlannerFieldError};
+use vestibule_web::views::{PlannerFieldError, ReviewStep};
 
 /// The tour that the draft's dates can join: that of its original, or else the event's latest.
 async fn joinable_tour(context: &PlannerContext) -> Result<Option<TourId>, Problem> {
@@ -21,10 +21,10 @@ async fn joinable_tour(context: &PlannerContext) -> Result<Option<TourId>, Probl
     Ok(tours.iter().filter_map(|status| status.tour()).rfind(|tour| !tour.dates.is_empty()).map(|tour| tour.tour))
 }
 
-pub(super) async fn add_choices(context: &PlannerContext, details: &mut PlannerDetails) -> Result<(), Problem> {
-    details.joinable_tour = joinable_tour(context).await?.map(|tour| tour.to_string());
-    details.has_rounds = can_have_rounds(context);
-    details.asks_picture = context.draft.as_ref().is_some_and(|draft| draft.event.is_none());
+pub(super) async fn add_choices(context: &PlannerContext, review: &mut ReviewStep) -> Result<(), Problem> {
+    review.joinable_tour = joinable_tour(context).await?.map(|tour| tour.to_string());
+    review.has_rounds = can_have_rounds(context);
+    review.asks_picture = context.draft.as_ref().is_some_and(|draft| draft.event.is_none());
     Ok(())
 }
 

@@ -22,7 +22,7 @@ use vestibule_engine::{
 use vestibule_seatlist::{CategoryPrice, ListedTicketType};
 use vestibule_web::minor_digits;
 use vestibule_web::views::{
-    ChosenVenue, Drawing, Moment, PlanNote, PlannerDetails, PlannerFieldError, VenueChoice, VenuePart, VenueStep,
+    ChosenVenue, Drawing, Moment, PlanNote, PlannerFieldError, VenueChoice, VenuePart, VenueStep,
 };
 
 /// Maximum number of seats in a generated layout.
@@ -36,7 +36,7 @@ pub(super) async fn apply_form(
     context: &mut PlannerContext,
     form: &Form,
     file: Bytes,
-    page: (&mut VenueStep, &mut PlannerDetails),
+    page: &mut VenueStep,
 ) -> Result<PlannerErrors, Problem> {
     let mut wrong = PlannerErrors::new();
     let before = context.clock();
@@ -67,19 +67,19 @@ pub(in crate::pages::organiser) struct ParsedVenue {
 }
 
 /// Reads a new venue from a file or from seat counts. Returns `None` after recording errors in `wrong`, or questions
-/// about the file in `details`.
+/// about the file in `seen`.
 pub(in crate::pages::organiser) async fn parse_new_venue(
     app: &AppState,
     form: &Form,
     file: Bytes,
-    (seen, details): (&mut VenueStep, &mut PlannerDetails),
+    seen: &mut VenueStep,
     wrong: &mut PlannerErrors,
 ) -> Result<Option<ParsedVenue>, Problem> {
-    details.standing_capacity = form.text("standing").to_owned();
+    seen.standing_capacity = form.text("standing").to_owned();
     let source = match form.text("house") {
         // Filling in one of the options selects it.
         "" if !file.is_empty() => "file",
-        "" if !form.text("seats").is_empty() || !details.standing_capacity.is_empty() => "made",
+        "" if !form.text("seats").is_empty() || !seen.standing_capacity.is_empty() => "made",
         source => source,
     };
     let pool = &app.ctx.file_pool;
@@ -129,8 +129,8 @@ pub(in crate::pages::organiser) async fn parse_new_venue(
         return Ok(None);
     }
     if let Some((asked, file)) = open {
-        details.questions = asked.into_iter().map(questions::view).collect();
-        details.encoded_file = file;
+        seen.questions = asked.into_iter().map(questions::view).collect();
+        seen.encoded_file = file;
         return Ok(None);
     }
     Ok(Some(ParsedVenue { details: new, map, notes, prices, types }))
@@ -369,6 +369,9 @@ pub(super) fn view(context: &PlannerContext, form: Option<&Form>, seen: VenueSte
     VenueStep {
         notes: if is_refused { seen.notes } else { kept.collect() },
         drawing: seen.drawing,
+        standing_capacity: seen.standing_capacity,
+        questions: seen.questions,
+        encoded_file: seen.encoded_file,
         taken,
         way: submitted_or_saved(form, "house", || {
             context.outline.venue.map(|venue| venue.to_string()).unwrap_or_default()

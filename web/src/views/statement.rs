@@ -1,16 +1,22 @@
-//! Optional data for the bank statement page.
+//! The import of a bank statement.
 
-use crate::views::StatementRow;
+use super::{Moment, Money, OrderStatusView, PageView};
 use serde::Serialize;
 use std::collections::BTreeMap;
 
-/// Optional data for the bank statement page.
+/// The result of a bank statement import.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-pub struct StatementDetails {
+pub struct StatementPage {
+    /// How many lines have each result.
+    pub counts: Vec<(&'static str, u64)>,
+    /// The lines to display, starting with those that need manual review.
+    pub rows: Vec<StatementRow>,
+    /// The number of lines that are not shown.
+    pub more: u64,
+    /// The number of lines that are not incoming payments.
+    pub others: u64,
     /// Set while nothing is booked yet.
     pub preview: Option<StatementPreview>,
-    /// One note for each row of the view.
-    pub notes: Vec<StatementRowNote>,
     /// The debits that reference an order. `carried` identifies the transfer that a debit may take back.
     pub debits: Vec<StatementRow>,
     /// Whether the lines do not lead from the opening to the closing balance.
@@ -21,6 +27,12 @@ pub struct StatementDetails {
     pub reversed: Option<u64>,
     /// After an undo, the id and number of each order whose transfer could not be reversed.
     pub not_reversed: Vec<(String, String)>,
+}
+
+impl PageView for StatementPage {
+    fn template(&self) -> &'static str {
+        "organiser/finance/statement.html"
+    }
 }
 
 /// The form that changes a statement's mapping or confirms its import.
@@ -57,9 +69,25 @@ pub struct StatementQuestion {
     pub cell: String,
 }
 
-/// More about a line of a statement.
+/// A line of a bank statement.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-pub struct StatementRowNote {
+pub struct StatementRow {
+    /// The bank's booking date.
+    pub day: Moment,
+    pub amount: Money,
+    pub payer: String,
+    /// The remittance text.
+    pub text: String,
+    /// The suffix of the Fluent key `statement-`.
+    pub result: &'static str,
+    /// The matched order's id and number.
+    pub order: Option<(String, String)>,
+    /// The statement line as encoded by the gateway, if it is not booked yet. The form sends this value back unchanged.
+    pub carried: String,
+    /// A rejected order number entered for this line.
+    pub refused: Option<String>,
+    /// The buyer, total and state of a manually matched order, for confirmation before booking.
+    pub buyer: Option<(String, Money, OrderStatusView)>,
     /// Why the line needs review: the suffix of the Fluent key `statement-why-`.
     pub reason: Option<&'static str>,
     /// The id and number of each order that the line references.

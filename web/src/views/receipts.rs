@@ -1,6 +1,6 @@
 //! Receipts, credit notes and tax totals.
 
-use crate::views::{Forms, Moment, Money};
+use super::{Forms, Moment, Money};
 use serde::Serialize;
 
 /// A receipt or credit note in a list.
@@ -8,7 +8,6 @@ use serde::Serialize;
 pub struct ReceiptRow {
     /// The printed number.
     pub number: String,
-    /// Whether it is a credit note.
     pub is_credit_note: bool,
     /// When it was issued.
     pub at: Moment,

@@ -1,12 +1,11 @@
 //! The organiser's pages about rooms.
 
-use crate::views::{Forms, Moment};
+use super::{Forms, Moment, PageView};
 use serde::Serialize;
 
 /// The list of rooms, with the form for a new one.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct RoomListPage {
-    /// The rooms.
     pub rooms: Vec<RoomSummary>,
     /// The new room's fields, whose names start with `room-`.
     pub forms: Forms,
@@ -14,23 +13,34 @@ pub struct RoomListPage {
     pub draft_count: u64,
 }
 
+impl PageView for RoomListPage {
+    fn template(&self) -> &'static str {
+        "organiser/rooms/list.html"
+    }
+}
+
 /// The setup of one room.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct RoomPage {
-    /// The room.
     pub room: RoomSummary,
     /// The values that the room's site needs.
     pub setup: RoomSetup,
     /// The room's fields, whose names start with `room-`, and those of a new run, which start with `run-`.
     pub forms: Forms,
+    /// This site's URL, for absolute links and commands.
+    pub site_url: String,
+}
+
+impl PageView for RoomPage {
+    fn template(&self) -> &'static str {
+        "organiser/rooms/room.html"
+    }
 }
 
 /// A room and the state of its run.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct RoomSummary {
-    /// The room's id.
     pub id: String,
-    /// Its name.
     pub name: String,
     /// The allowed return URLs.
     pub return_urls: Vec<String>,
@@ -51,7 +61,6 @@ pub struct RoomSummary {
 pub struct RoomSetup {
     /// The origin of the first return URL.
     pub site_origin: String,
-    /// The room's secret.
     pub secret: String,
     /// Until when the secret before the last rotation is accepted, if it still is.
     pub previous_secret_until: Option<Moment>,

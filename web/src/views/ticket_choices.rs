@@ -1,6 +1,6 @@
 //! Ticket types and promo codes at checkout and on the order page.
 
-use crate::views::{HoldItem, Money};
+use super::{HoldItem, Money};
 use serde::Serialize;
 
 /// The problem codes that the checkout explains beside its ticket types and promo code.
@@ -70,9 +70,7 @@ impl PlaceChoice {
 /// A ticket type that a buyer can choose.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct TypeOption {
-    /// The type's number.
     pub number: u8,
-    /// Its name.
     pub name: String,
     /// What the holder must show at the door. It may be empty.
     pub condition: String,

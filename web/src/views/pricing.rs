@@ -1,6 +1,6 @@
 //! The organiser's ticket types and promo codes.
 
-use crate::views::{Moment, Money};
+use super::{Forms, Moment, Money, PageView, Show};
 use serde::Serialize;
 
 /// A performance's ticket types and promo codes, or the form for one of them.
@@ -22,16 +22,23 @@ pub struct PricingPage {
     pub edited: String,
     /// The number of the event's other upcoming performances.
     pub other_dates: u64,
-    /// The performances that a change for all dates did not reach.
-    pub failed_dates: Vec<Moment>,
     /// Whether somebody else changed the types after the form was loaded.
     pub has_conflict: bool,
+    pub show: Show,
+    pub forms: Forms,
+    /// The ticket types that cost more than the full price.
+    pub dearer_types: Vec<String>,
+}
+
+impl PageView for PricingPage {
+    fn template(&self) -> &'static str {
+        "organiser/pricing.html"
+    }
 }
 
 /// A ticket type in the organiser's list.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct TicketTypeRow {
-    /// The name.
     pub name: String,
     /// What the holder must show at the door.
     pub condition: String,
@@ -45,12 +52,15 @@ pub struct TicketTypeRow {
     pub tax_percent: Option<String>,
     /// Whether it is no longer sold.
     pub is_retired: bool,
+    pub quota: Option<u32>,
+    pub quota_used: u32,
+    /// The end of its sale.
+    pub until: Option<Moment>,
 }
 
 /// A promo code in the organiser's list. It has one of `percent`, `amount` and `unlocks`.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct PromoCodeRow {
-    /// The code.
     pub code: String,
     /// The discount in percent.
     pub percent: Option<u8>,
@@ -66,13 +76,4 @@ pub struct PromoCodeRow {
     pub until: Option<Moment>,
     /// Whether that time has passed.
     pub has_ended: bool,
-}
-
-/// The form fields of a ticket type in the new sale wizard.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-pub struct PlannedTypeRow {
-    /// The name.
-    pub name: String,
-    /// The price in each band.
-    pub prices: Vec<String>,
 }

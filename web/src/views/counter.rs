@@ -1,9 +1,69 @@
 //! The box office page, where clerks sell tickets and exchange seats.
 
-use super::SeatKind;
-use crate::views::{Moment, Money, SeatName, Show};
+use super::{Moment, Money, PageView, PagerView, SeatKind, SeatName, Show};
 use serde::Serialize;
 use std::collections::BTreeMap;
+
+/// The seat picker, and beside it the basket or the last result.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct CounterForm {
+    pub show: Show,
+    pub venue: String,
+    /// Whether the performance is today at its venue.
+    pub is_today: bool,
+    /// Whether it has started, after which there are no invoices.
+    pub has_started: bool,
+    /// Whether it was cancelled.
+    pub is_canceled: bool,
+    /// The first seat as a clerk would type it. `None` if the venue has only standing places.
+    pub example: Option<String>,
+    /// The price bands that have seats, and the standing areas.
+    pub sources: Vec<CounterSource>,
+    /// The sales channels that have seats.
+    pub channels: Vec<String>,
+    /// Each block's reason and seat numbers, for the map. Empty in the response to a form.
+    pub blocks: Vec<(String, Vec<u32>)>,
+    /// The number and name of each ticket type on sale, without the full price.
+    pub types: Vec<(u8, String)>,
+    /// Whether the performance has promo codes.
+    pub has_promo_codes: bool,
+    /// The number of decimals of its currency.
+    pub digits: u32,
+    /// The form's values, by field name.
+    pub fields: BTreeMap<String, String>,
+    /// The customer's seats.
+    pub basket: Option<CounterBasket>,
+    /// The order whose seats are being exchanged.
+    pub exchange: Option<CounterExchange>,
+    /// The sale, void or exchange that was just completed.
+    pub result: Option<CounterResult>,
+    /// One of [`COUNTER_ERRORS`].
+    pub error: Option<&'static str>,
+    /// The section that the seat map draws behind the stage.
+    pub behind_stage: Option<String>,
+    /// For an exchange: like [`OrderCorrections::cash_before`](super::OrderCorrections::cash_before).
+    pub cash_before: i64,
+}
+
+impl PageView for CounterForm {
+    fn template(&self) -> &'static str {
+        "organiser/counter/sale.html"
+    }
+}
+
+/// The choice of a performance (`/organiser/box-office`).
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct CounterPerformances {
+    /// Today's and later performances, in order.
+    pub rows: Vec<CounterPerformance>,
+    pub pager: Option<PagerView>,
+}
+
+impl PageView for CounterPerformances {
+    fn template(&self) -> &'static str {
+        "organiser/counter/performances.html"
+    }
+}
 
 /// The errors that the box office explains in its own words: problem codes, and the names of invalid fields.
 pub const COUNTER_ERRORS: &[&str] = &[
@@ -39,28 +99,6 @@ pub const COUNTER_ERRORS: &[&str] = &[
     "replaced",
 ];
 
-/// A page of the box office.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-#[serde(untagged)]
-pub enum CounterPage {
-    /// The choice of a performance (`/organiser/box-office`).
-    Performances {
-        /// Today's and later performances, in order.
-        rows: Vec<CounterPerformance>,
-    },
-    /// Selling for one performance (`/organiser/box-office/{showtime}`).
-    Sale(Box<CounterForm>),
-}
-
-impl CounterPage {
-    pub(crate) const fn template(&self) -> &'static str {
-        match self {
-            Self::Performances { .. } => "organiser/counter/performances.html",
-            Self::Sale(_) => "organiser/counter/sale.html",
-        }
-    }
-}
-
 /// A performance that the box office can sell.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct CounterPerformance {
@@ -72,49 +110,9 @@ pub struct CounterPerformance {
     pub left: Option<u64>,
 }
 
-/// The seat picker, and beside it the basket or the last result.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct CounterForm {
-    /// The performance.
-    pub show: Show,
-    /// Its venue's id.
-    pub venue: String,
-    /// Whether the performance is today at its venue.
-    pub is_today: bool,
-    /// Whether it has started, after which there are no invoices.
-    pub has_started: bool,
-    /// Whether it was cancelled.
-    pub is_canceled: bool,
-    /// The first seat as a clerk would type it. `None` if the venue has only standing places.
-    pub example: Option<String>,
-    /// The price bands that have seats, and the standing areas.
-    pub sources: Vec<CounterSource>,
-    /// The sales channels that have seats.
-    pub channels: Vec<String>,
-    /// Each block's reason and seat numbers, for the map. Empty in the response to a form.
-    pub blocks: Vec<(String, Vec<u32>)>,
-    /// The number and name of each ticket type on sale, without the full price.
-    pub types: Vec<(u8, String)>,
-    /// Whether the performance has promo codes.
-    pub has_promo_codes: bool,
-    /// The number of decimals of its currency.
-    pub digits: u32,
-    /// The form's values, by field name.
-    pub fields: BTreeMap<String, String>,
-    /// The customer's seats.
-    pub basket: Option<CounterBasket>,
-    /// The order whose seats are being exchanged.
-    pub exchange: Option<CounterExchange>,
-    /// The sale, void or exchange that was just completed.
-    pub result: Option<CounterResult>,
-    /// One of [`COUNTER_ERRORS`].
-    pub error: Option<&'static str>,
-}
-
 /// A price band or a standing area to take places from.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct CounterSource {
-    /// Its name.
     pub name: String,
     /// Whether it is a standing area.
     pub is_area: bool,
@@ -127,7 +125,6 @@ pub struct CounterSource {
 /// A customer's hold with its price.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct CounterBasket {
-    /// The hold's id.
     pub hold: String,
     /// When it expires.
     pub expires_at: Moment,
@@ -159,7 +156,6 @@ pub struct CounterLine {
 pub struct CounterTicket {
     /// The number that identifies it in forms.
     pub spot: u32,
-    /// The seat.
     pub seat: Option<SeatName>,
     /// The standing area.
     pub area: Option<String>,

@@ -1,12 +1,11 @@
-//! Data for the check-in page and the ticket scanner.
+//! The check-in page and the ticket scanner.
 
-use crate::views::{Forms, Moment, Show};
+use super::{Forms, Moment, PageView, Show};
 use serde::Serialize;
 
 /// A showtime's arrivals and scanners.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct ArrivalsPage {
-    /// The showtime.
     pub show: Show,
     /// The number of tickets sold.
     pub sold: u64,
@@ -26,10 +25,29 @@ pub struct ArrivalsPage {
     pub forms: Forms,
 }
 
+impl PageView for ArrivalsPage {
+    fn template(&self) -> &'static str {
+        "organiser/check-in.html"
+    }
+}
+
+/// The ticket scanner.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct ScannerPage {
+    pub show: Show,
+    /// The ids that the sale had before it was relocated. A device keeps its pairing and its scans under one of them.
+    pub former_ids: Vec<String>,
+}
+
+impl PageView for ScannerPage {
+    fn template(&self) -> &'static str {
+        "scanner.html"
+    }
+}
+
 /// The counts of one door.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct DoorRow {
-    /// The door's name.
     pub door: String,
     /// The number of check-ins.
     pub check_ins: u64,
@@ -61,15 +79,7 @@ pub struct ConflictRow {
 pub struct ScannerRow {
     /// The id of its API key.
     pub id: String,
-    /// The door's name.
     pub door: String,
     /// When the key expires.
     pub expires_at: Moment,
-}
-
-/// What the scanner needs besides its showtime.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-pub struct ScannerDetails {
-    /// The ids that the sale had before it was relocated. A device keeps its pairing and its scans under one of them.
-    pub former_ids: Vec<String>,
 }

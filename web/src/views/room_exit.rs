@@ -1,5 +1,6 @@
 //! The page that leads from a room's queue to its site.
 
+use super::PageView;
 use serde::Serialize;
 
 /// A page with a link to a room's site.
@@ -7,10 +8,15 @@ use serde::Serialize;
 pub struct RoomExit {
     /// What the page says.
     pub kind: RoomExitKind,
-    /// The room's name.
     pub name: String,
     /// The target of the link.
     pub url: String,
+}
+
+impl PageView for RoomExit {
+    fn template(&self) -> &'static str {
+        "room-exit.html"
+    }
 }
 
 /// Whether the visitor gets in, or why not.

@@ -1,0 +1,59 @@
+//! What both the queue page and seat selection say about a sale.
+
+use crate::pages::shared::entry_requirements::requirements_view;
+use crate::pages::shared::pass_terms::terms_of_sale;
+use crate::pages::shared::sale_schedule::sale_schedule;
+use crate::pages::shared::showtime_context::ShowtimeContext;
+use crate::pages::shared::visit::Visit;
+use futures::FutureExt;
+use vestibule_engine::{Gate, QueueState};
+use vestibule_web::views::{EntryRequirements, PassTermsView, SaleSchedule};
+
+#[derive(Default)]
+pub(super) struct SaleHints {
+    pub(super) pass_terms: Option<PassTermsView>,
+    pub(super) schedule: Option<SaleSchedule>,
+    /// Whether the visitor has yet to meet the entry rule, even if there is none now.
+    pub(super) has_gate_to_pass: bool,
+    pub(super) entry_requirements: Option<EntryRequirements>,
+    pub(super) is_only_accessible_left: bool,
+    pub(super) invites_to_waitlist: bool,
+    pub(super) waitlist_position: Option<u64>,
+}
+
+impl SaleHints {
+    /// `is_choosing` is whether the page is seat selection.
+    pub(super) async fn load(visit: &Visit, context: &ShowtimeContext, is_choosing: bool) -> Self {
+        let id = context.showtime.id();
+        let status = &context.status;
+        let mut gate = None;
+        if is_new_visitor(context) && status.stale_age().is_none() && status.view.state != QueueState::Closed {
+            gate = visit.gate_to_pass(id).boxed().await;
+        }
+        let has_hold = !id.is_round() && context.current_hold().is_some();
+        Self {
+            pass_terms: terms_of_sale(status),
+            schedule: load_schedule(visit, context, is_choosing).await,
+            has_gate_to_pass: gate.is_some(),
+            entry_requirements: gate
+                .filter(|gate| *gate != Gate::default())
+                .map(|gate| requirements_view(&visit.app, &gate)),
+            is_only_accessible_left: visit.app.sales.is_only_accessible_left(&context.showtime, status).await,
+            invites_to_waitlist: !has_hold && visit.invites_to_waitlist(id, &status.view, is_choosing).await,
+            waitlist_position: context.standing.entry.as_ref().and_then(|it| Some(it.view.ahead? + 1)),
+        }
+    }
+}
+
+fn is_new_visitor(context: &ShowtimeContext) -> bool {
+    context.standing.ticket.is_none() && context.standing.holds.is_empty() && context.standing.orders.is_empty()
+}
+
+/// The schedule is for visitors who have yet to decide what to buy.
+pub(super) async fn load_schedule(visit: &Visit, context: &ShowtimeContext, is_choosing: bool) -> Option<SaleSchedule> {
+    let is_deciding = is_choosing || is_new_visitor(context);
+    if !is_deciding || context.showtime.id().is_round() || context.status.stale_age().is_some() {
+        return None;
+    }
+    sale_schedule(&visit.app, &context.showtime, context.cached_event.as_deref()).boxed().await
+}

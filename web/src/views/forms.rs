@@ -1,0 +1,64 @@
+//! The values and errors of forms.
+
+use serde::Serialize;
+use std::collections::BTreeMap;
+
+/// The fields of all forms on a page.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+pub struct Forms {
+    /// The displayed values, by field name.
+    pub values: BTreeMap<String, String>,
+    /// The stored values when the page was loaded. Forms send them back, and only fields that differ are updated.
+    pub saved: BTreeMap<String, String>,
+    /// Validation errors by field, as suffixes of the Fluent key `amend-wrong-`.
+    pub wrong: BTreeMap<String, &'static str>,
+    /// The form that was just saved.
+    pub done: Option<String>,
+    /// Where the list in a rejected field cannot be read.
+    pub list_error: Option<ListErrorView>,
+}
+
+/// A field that another user has changed concurrently.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct SavedField {
+    /// The form field's name. All price fields use `price`.
+    pub field: String,
+    /// The price category, for a price field.
+    pub group: Option<String>,
+    pub value: String,
+}
+
+/// A form field with its submitted value and validation error.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+pub struct FormField {
+    /// The submitted value.
+    pub value: String,
+    /// The validation error.
+    pub problem: Option<FieldProblem>,
+}
+
+/// A validation error of a form field.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum FieldProblem {
+    /// Nothing was typed or chosen.
+    Missing,
+    /// The email address has no @.
+    NoAt,
+    /// The value is invalid.
+    Wrong,
+    /// The value is too long.
+    TooLong,
+}
+
+/// Where a typed, pasted or uploaded list cannot be read, and why.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct ListErrorView {
+    /// Counted from 1.
+    pub line: u64,
+    /// Counted from 1. `None` if the line has no columns.
+    pub column: Option<usize>,
+    pub text: String,
+    /// Names a message by its suffix after `list-error-`.
+    pub reason: &'static str,
+}

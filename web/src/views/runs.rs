@@ -1,0 +1,113 @@
+//! A performance's phases and entry days, and its settings across dates.
+
+use super::{Forms, Moment, Money, PageView, PagerView, SaleSchedule, Show};
+use serde::Serialize;
+
+/// A sale's phases.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+pub struct PhasesPage {
+    pub show: Show,
+    pub forms: Forms,
+    /// The price bands with their current prices.
+    pub bands: Vec<(String, Money)>,
+    /// How many phases are saved.
+    pub saved: usize,
+    /// How many the form has fields for.
+    pub rows: usize,
+    /// The names and labels of the identity providers.
+    pub providers: Vec<(String, String)>,
+}
+
+impl PageView for PhasesPage {
+    fn template(&self) -> &'static str {
+        "organiser/phases.html"
+    }
+}
+
+/// A performance's entry days.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+pub struct EntryDaysPage {
+    pub show: Show,
+    pub forms: Forms,
+    pub schedule: Option<SaleSchedule>,
+    /// The price bands with their current prices.
+    pub bands: Vec<(String, Money)>,
+    /// How many days are saved.
+    pub saved: usize,
+    /// How many the form has fields for.
+    pub rows: usize,
+}
+
+impl PageView for EntryDaysPage {
+    fn template(&self) -> &'static str {
+        "organiser/days.html"
+    }
+}
+
+/// The preview from which staff apply settings to other dates.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+pub struct OtherDatesPage {
+    pub show: Show,
+    pub forms: Forms,
+    /// The event's other dates, and whether each is ticked.
+    pub dates: Vec<(String, Moment, bool)>,
+    /// The settings in which those differ.
+    pub settings: Vec<SettingPreview>,
+    /// The form returns these.
+    pub previewed: Vec<String>,
+    /// The number of all other dates.
+    pub total: usize,
+    pub is_running: bool,
+    pub omitted_count: usize,
+    /// Whether the preview shows omitted dates.
+    pub shows_omitted: bool,
+    pub pager: Option<PagerView>,
+}
+
+impl PageView for OtherDatesPage {
+    fn template(&self) -> &'static str {
+        "organiser/dates.html"
+    }
+}
+
+/// A setting that can be applied to other dates.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+pub struct SettingPreview {
+    /// The kind, and after a colon the name of the band, type, code, hold or area.
+    pub name: String,
+    /// The version that is shown.
+    pub version: String,
+    /// Whether it is ticked.
+    pub is_chosen: bool,
+    /// Each change, with the dates that would get it.
+    pub changes: Vec<(SettingChange, Vec<Moment>)>,
+}
+
+/// What would happen to a setting.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+pub struct SettingChange {
+    /// The labelled parts of the current and of the new value.
+    pub parts: [Vec<(&'static str, SettingPart)>; 2],
+    /// A warning, or the reason why nothing happens.
+    pub conflict: Option<&'static str>,
+    /// False if the conflict prevents it.
+    pub is_possible: bool,
+}
+
+/// One part of a setting's value.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[serde(tag = "kind", content = "value", rename_all = "snake_case")]
+pub enum SettingPart {
+    /// A user's text.
+    Text(String),
+    /// A count.
+    Number(u32),
+    /// An amount.
+    Money(Money),
+    /// An instant.
+    Time(Moment),
+    /// A duration in seconds.
+    Span(u64),
+    /// The key of a translated text.
+    Word(&'static str),
+}

@@ -1,0 +1,129 @@
+//! A tour's dates, rounds and ballots, as buyers see them.
+
+use super::{Moment, Money, PageView, PassTermsView, Show};
+use serde::Serialize;
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct BallotPage {
+    pub show: Show,
+    /// The path of the round, to which the forms go.
+    pub round: String,
+    pub state: BallotState,
+    pub entries_open_at: Option<Moment>,
+    pub draw_at: Option<Moment>,
+    pub turn_seconds: u64,
+    pub limit: Option<u32>,
+    pub entries: u64,
+    pub invited: u64,
+    pub has_ended: bool,
+    pub is_signed_in: bool,
+    pub ticket: Option<String>,
+    pub place: Option<u64>,
+    pub claim_by: Option<Moment>,
+    /// The terms that limit resale, unless they restrict nothing.
+    pub pass_terms: Option<PassTermsView>,
+}
+
+impl PageView for BallotPage {
+    fn template(&self) -> &'static str {
+        "tour/ballot.html"
+    }
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct ChooseDate {
+    pub show: Show,
+    pub ticket: String,
+    pub session_left: Option<u64>,
+    pub until: Option<Moment>,
+    pub allowance: Option<Allowance>,
+    /// The dates on which the buyer holds seats.
+    pub baskets: Vec<String>,
+    /// The terms that limit resale, unless they restrict nothing.
+    pub pass_terms: Option<PassTermsView>,
+}
+
+impl PageView for ChooseDate {
+    fn template(&self) -> &'static str {
+        "tour/choose-date.html"
+    }
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct TourView {
+    pub tour: String,
+    /// Whether the page is that of a round, and not of a date.
+    pub is_round: bool,
+    pub limit: Option<u32>,
+    pub dates: Vec<TourDate>,
+    /// Whether no date has a place that is free or could become free.
+    pub is_sold_out: bool,
+    pub rounds: Vec<TourRound>,
+    /// For a closed round, the one in which the sale goes on.
+    pub next_round: Option<String>,
+}
+
+/// A limit per person, and how much of it a buyer has used with holds and orders.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+pub struct Allowance {
+    pub max: u32,
+    pub taken: u32,
+    /// Whether this is the limit for all dates of a tour.
+    pub spans_dates: bool,
+}
+
+impl Allowance {
+    pub const fn left(self) -> u32 {
+        self.max.saturating_sub(self.taken)
+    }
+}
+
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+pub struct TourRound {
+    pub round: String,
+    pub name: String,
+    pub state: &'static str,
+    pub opens_at: Option<Moment>,
+    pub needs_code: bool,
+    pub is_ballot: bool,
+    /// Whether the page shows this round's queue.
+    pub is_shown: bool,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct TourDate {
+    pub showtime: String,
+    pub starts_at: Moment,
+    pub venue: String,
+    pub city: String,
+    pub prices: Option<[Money; 2]>,
+    pub available: u32,
+    pub is_sold_out: bool,
+    pub offers_waitlist: bool,
+}
+
+/// The visitor's state. The first four are for those who have no entry.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum BallotState {
+    NotYet,
+    Open,
+    Drawn,
+    Over,
+    Entered,
+    Waiting,
+    Invited,
+    Used,
+    Left,
+    Expired,
+    NotInvited,
+}
+
+/// The turn that a buyer still has after paying for one date.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct RemainingTurn {
+    pub round: String,
+    pub left: u64,
+    pub until: Option<Moment>,
+    pub allowance: Option<Allowance>,
+}

@@ -1,0 +1,111 @@
+//! The waitlist pages, for buyers and organisers.
+
+use super::{Forms, Moment, PageView, PriceGroup, Show};
+use serde::Serialize;
+
+/// The organiser's page, with the fields `enabled`, `offer-seconds` and `open-early`.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct WaitlistSettingsPage {
+    /// Whether buyers can join now.
+    pub is_accepting: bool,
+    /// The number of entries that wait.
+    pub waiting: u64,
+    /// The number of entries that have an offer.
+    pub offered: u64,
+    /// The demand by category.
+    pub demand: Vec<CategoryDemand>,
+    /// The offer times to choose from, in seconds.
+    pub offer_choices: Vec<u64>,
+    pub show: Show,
+    pub forms: Forms,
+}
+
+impl PageView for WaitlistSettingsPage {
+    fn template(&self) -> &'static str {
+        "organiser/waitlist.html"
+    }
+}
+
+/// A showtime's waitlist, for buyers.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct WaitlistPage {
+    pub show: Show,
+    pub forms: Forms,
+    #[serde(flatten)]
+    pub state: WaitlistState,
+}
+
+impl PageView for WaitlistPage {
+    fn template(&self) -> &'static str {
+        match self.state {
+            WaitlistState::Join { .. } => "waitlist/join.html",
+            WaitlistState::Waiting { .. } => "waitlist/waiting.html",
+            _ => "waitlist/message.html",
+        }
+    }
+
+    fn has_queue_banner(&self) -> bool {
+        true
+    }
+}
+
+/// The waiting entries of one price category.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+pub struct CategoryDemand {
+    /// The category's name; `None` for entries that accept any category.
+    pub category: Option<String>,
+    /// The number of entries.
+    pub entries: u64,
+    /// The number of seats that they want.
+    pub seats: u64,
+}
+
+/// A waitlist offer at checkout.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct WaitlistOffer {
+    pub entry: String,
+    /// When the offer passes to the next entry.
+    pub expires_at: Moment,
+}
+
+/// The visitor's entry on a waitlist.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct WaitlistPlace {
+    pub position: u64,
+    pub offer_ends_at: Option<Moment>,
+}
+
+/// The content of a [`WaitlistPage`].
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[serde(tag = "kind", rename_all = "snake_case")]
+pub enum WaitlistState {
+    /// The form for joining, with the fields `quantity`, `category`, `together`, `email` and `phone`.
+    Join {
+        /// The price categories.
+        prices: Vec<PriceGroup>,
+        /// The largest number of seats in one entry.
+        quantity_max: u32,
+        /// How long an offer is valid.
+        offer_seconds: u64,
+    },
+    /// The visitor's entry. The form's values are its request and contact details.
+    Waiting {
+        entry: String,
+        /// The position, from 1.
+        position: u64,
+        /// The number of seats wanted.
+        quantity: u32,
+        /// Whether the organiser has switched the waitlist off.
+        is_paused: bool,
+    },
+    /// The waitlist opens later.
+    NotYet,
+    /// The waitlist stays shut until the last round of the sale has opened.
+    AfterRounds,
+    /// The showtime has no waitlist, or its sale has ended.
+    Closed,
+    /// The visitor has left the waitlist or declined an offer.
+    Left,
+    /// The offer has expired, or was declined or ordered.
+    OfferEnded,
+}
