@@ -91,7 +91,7 @@ fn add_organiser_pages(samples: &mut Vec<Sample>) {
         ..RoomListPage::default()
     };
     add("rooms", Box::new(list));
-    add("rooms-none", Box::new(RoomListPage::default()));
+    add("rooms-none", Box::<RoomListPage>::default());
 
     let setup = RoomSetup {
         site_origin: "https://shop.example.org".to_owned(),

@@ -101,7 +101,7 @@ pub(crate) fn all(language: Language) -> Vec<Sample> {
     add("home-typed", Box::new(Home { cities: Vec::new(), categories: Vec::new(), next: None, ..home() }), &still);
     let filters = Filters { q: "operetta".to_owned(), ..Filters::default() };
     add("home-nothing", Box::new(Home { filters, events: Vec::new(), ..home() }), &still);
-    add("home-empty", Box::new(Home::default()), &|frame| frame.house = None);
+    add("home-empty", Box::<Home>::default(), &|frame| frame.house = None);
     add("event", Box::new(event()), &still);
     let only = event().showtimes.into_iter().take(1).collect();
     add("event-one", Box::new(EventPage { showtimes: only, ..event() }), &still);
@@ -160,7 +160,7 @@ pub(crate) fn all(language: Language) -> Vec<Sample> {
     let late = Order { back: vec![refund_view(190, false)], ..order(OrderState::Expired) };
     add("order-expired-late", Box::new(late), &|frame| frame.path = "/orders/order_8F3K22".to_owned());
     add("tickets", Box::new(tickets()), &still);
-    add("tickets-none", Box::new(MyTickets::default()), &still);
+    add("tickets-none", Box::<MyTickets>::default(), &still);
     add("place", Box::new(place_page()), &still);
     let order = Some("order_8F3K22".to_owned());
     add("place-tickets", Box::new(PlacePage { order, ..place_page() }), &still);

@@ -21,13 +21,9 @@ pub const KINDS: [&str; 12] = [
 /// The seller's public profile.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct Seller {
-    /// The name of the organisation.
     pub name: String,
-    /// The contact email address.
     pub email: Option<String>,
-    /// The contact phone number.
     pub phone: Option<String>,
-    /// The returns policy.
     pub returns: Option<String>,
     /// URLs by kind: `terms`, `imprint`, `privacy` or `accessibility`.
     pub links: Vec<(&'static str, String)>,
@@ -40,7 +36,6 @@ pub struct Seller {
 pub struct Picture {
     /// The path of the thumbnail.
     pub small: String,
-    /// The path of the large image.
     pub large: String,
     /// The absolute URL of the large image.
     pub url: String,
@@ -66,7 +61,6 @@ pub struct Facts {
 pub struct VenueAccess {
     /// Street and number.
     pub address: Option<String>,
-    /// The URL of a map.
     pub map: Option<String>,
     /// Accessibility information.
     pub access: Option<String>,

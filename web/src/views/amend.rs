@@ -9,7 +9,6 @@ pub struct ChangeShow {
     pub show: Show,
     /// The form fields: `starts`, `why`, `reason`, and one price per category, starting with `price-0`.
     pub forms: Forms,
-    /// The names of the price categories.
     pub categories: Vec<String>,
     /// The ISO 4217 currency code.
     pub currency: String,
@@ -59,7 +58,6 @@ pub struct Repayment {
     pub under_way: u64,
     /// Orders whose last refund failed.
     pub failed: u64,
-    /// Fully refunded orders.
     pub refunded: u64,
     /// The amount refunded.
     pub returned: Money,

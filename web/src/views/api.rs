@@ -7,7 +7,6 @@ use serde::Serialize;
 /// The API reference.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct ApiPage {
-    /// The server version.
     pub version: String,
     /// Conventions that apply to all operations.
     pub rules: Vec<ApiRule>,
@@ -39,11 +38,9 @@ pub struct ApiRule {
 /// Operations that share an OpenAPI tag.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct ApiGroup {
-    /// The HTML anchor id.
     pub id: String,
     /// Its heading.
     pub name: String,
-    /// The description.
     pub about: String,
     /// The operations.
     pub calls: Vec<ApiCall>,
@@ -52,7 +49,6 @@ pub struct ApiGroup {
 /// One API operation.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct ApiCall {
-    /// The HTML anchor id.
     pub id: String,
     /// The label in the table of contents.
     pub name: String,
@@ -60,7 +56,6 @@ pub struct ApiCall {
     pub method: String,
     /// The path, such as `/api/v1/events/{event}`.
     pub path: String,
-    /// The one-sentence summary.
     pub summary: String,
     /// The long description. May be empty.
     pub about: String,
@@ -68,7 +63,6 @@ pub struct ApiCall {
     pub who: String,
     /// Path, query and header parameters.
     pub parameters: Vec<ApiMember>,
-    /// The alternative request bodies.
     pub bodies: Vec<Vec<ApiMember>>,
     /// The responses.
     pub answers: Vec<ApiAnswer>,
@@ -95,11 +89,9 @@ pub struct ApiMember {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct ApiAnswer {
     pub status: String,
-    /// The description.
     pub about: String,
     /// The body's non-JSON media types.
     pub media: Vec<String>,
-    /// The alternative response bodies.
     pub bodies: Vec<Vec<ApiMember>>,
 }
 
@@ -108,6 +100,5 @@ pub struct ApiAnswer {
 pub struct ApiProblem {
     pub status: u16,
     pub code: String,
-    /// The description.
     pub about: String,
 }

@@ -17,7 +17,6 @@ pub struct FoundOrders {
     pub shows: Vec<Show>,
     /// The orders, the newest first.
     pub rows: Vec<FoundOrder>,
-    /// The URL of the next page.
     pub next: Option<String>,
     /// The results of the refunds that were just made.
     pub outcomes: Vec<Outcome>,
@@ -33,7 +32,6 @@ pub struct FoundOrders {
     pub is_range_invalid: bool,
     /// `oldest`, `highest` or `lowest`. Any other value means the newest first.
     pub sort: String,
-    /// The organisation's time zone.
     pub zone: String,
     /// The URL of the list's first page.
     pub path: String,
@@ -59,7 +57,6 @@ pub struct RefundQuestion {
     pub rows: Vec<RefundRow>,
     /// The sum of all refunds. `None` if nothing can be refunded, or there are several currencies.
     pub total: Option<Money>,
-    /// Whether the buyers keep their seats.
     pub keeps_seats: bool,
 }
 
@@ -74,7 +71,6 @@ impl PageView for RefundQuestion {
 pub struct OrganiserOrder {
     pub order: String,
     pub show: Show,
-    /// The buyer's email address.
     pub address: String,
     /// The buyer's name, if given.
     pub name: Option<String>,
@@ -94,7 +90,6 @@ pub struct OrganiserOrder {
     pub history: Vec<OrderHistoryEntry>,
     /// The action that just succeeded.
     pub done: Option<OrderDone>,
-    /// The order's audit log entries.
     pub audit_entries: Vec<AuditEntryRow>,
     /// The changes made by organisers.
     pub notes: Vec<OrderNoteView>,
@@ -188,7 +183,6 @@ pub struct Search {
 pub struct FoundOrder {
     pub order: String,
     pub show: Show,
-    /// The buyer's email address.
     pub email: String,
     /// The buyer's name, if given.
     pub name: Option<String>,
@@ -216,7 +210,6 @@ pub enum OrderStatusView {
     PartBack,
     /// A full refund is in progress.
     Refunding,
-    /// Fully refunded.
     Refunded,
     /// Cancelled.
     Canceled,
@@ -237,7 +230,6 @@ pub struct Outcome {
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct RefundRow {
     pub show: Show,
-    /// The buyer's email address.
     pub email: String,
     /// The buyer's name, if given.
     pub name: Option<String>,
@@ -275,16 +267,25 @@ pub enum OrderHistoryEvent {
         /// The channel through which its seats were held.
         channel: Option<String>,
     },
-    /// The order was paid.
-    Paid { amount: Money },
+    Paid {
+        amount: Money,
+    },
     /// A payment failed.
-    Declined { amount: Money },
+    Declined {
+        amount: Money,
+    },
     /// A refund was paid.
-    WentBack { amount: Money },
+    WentBack {
+        amount: Money,
+    },
     /// A refund failed.
-    CameBack { amount: Money },
+    CameBack {
+        amount: Money,
+    },
     /// A refund is due, but not paid yet.
-    Due { amount: Money },
+    Due {
+        amount: Money,
+    },
     /// Seats or standing places were returned.
     Returned {
         /// The seats and places, by row.
@@ -300,9 +301,7 @@ pub enum OrderHistoryEvent {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum OrderDone {
-    /// A refund was started.
     Refund,
-    /// The email address was changed.
     Address,
     /// The link and the entry codes were replaced.
     Reissue,
@@ -359,7 +358,6 @@ pub struct OrderNoteView {
     pub amount: Option<Money>,
     /// The reason for a refund, or the previous address or name.
     pub text: String,
-    /// The time of the change.
     pub at: Moment,
     /// The number of order history entries that precede this note. At least 1.
     pub after: u64,

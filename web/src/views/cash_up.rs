@@ -8,7 +8,6 @@ use serde::Serialize;
 pub struct CashUpPage {
     /// The day, as in `2027-03-13`.
     pub day: String,
-    /// The organisation's time zone.
     pub zone: String,
     /// The sums of each clerk.
     pub by_clerk: Vec<CashUpSumRow>,
@@ -52,7 +51,6 @@ pub struct CashUpSumRow {
 /// Something that a clerk did at the counter.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct CashUpRow {
-    /// The time.
     pub at: Moment,
     /// The clerk's name, if the team has the clerk.
     pub clerk: Option<String>,

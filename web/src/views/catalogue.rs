@@ -14,7 +14,6 @@ pub struct Home {
     /// The categories to choose from. If empty, the page shows a text field instead.
     pub categories: Vec<String>,
     pub events: Vec<Card>,
-    /// The URL of the next page.
     pub next: Option<String>,
 }
 
@@ -118,7 +117,6 @@ pub struct Card {
     /// The lowest price.
     pub price_from: Option<Money>,
     pub performers: Vec<String>,
-    /// The venue of its next showtime.
     pub venue: Option<String>,
     /// Whether none of its sales has opened yet.
     pub is_upcoming: bool,
@@ -134,7 +132,6 @@ pub struct Card {
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct ShowtimeRow {
     pub show: Show,
-    /// The state of its sale.
     pub state: ShowtimeState,
     /// The lowest and the highest price.
     pub prices: Option<(Money, Money)>,
@@ -143,7 +140,6 @@ pub struct ShowtimeRow {
     pub schedule: Option<SaleSchedule>,
     /// Whether only wheelchair spaces and companion seats are left.
     pub is_only_accessible_left: bool,
-    /// Whether the checkout offers reduced prices.
     pub has_reduced_prices: bool,
     pub invites_to_waitlist: bool,
     pub waitlist_entry: Option<WaitlistPlace>,
@@ -158,7 +154,6 @@ pub enum ShowtimeState {
         /// The opening time, if known.
         opens_at: Option<Moment>,
     },
-    /// The sale is open.
     Open,
     /// The sale is open, but admissions are paused.
     Paused,

@@ -7,11 +7,9 @@ use serde::Serialize;
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct ArrivalsPage {
     pub show: Show,
-    /// The number of tickets sold.
     pub sold: u64,
     /// The number of tickets that have admitted somebody.
     pub arrived: u64,
-    /// The number of people inside.
     pub inside: u64,
     /// The doors that have recorded a scan.
     pub doors: Vec<DoorRow>,
@@ -21,7 +19,6 @@ pub struct ArrivalsPage {
     pub scanners: Vec<ScannerRow>,
     /// The door and the link of the device that was just paired.
     pub pairing: Option<(String, String)>,
-    /// The pairing form.
     pub forms: Forms,
 }
 
@@ -49,11 +46,8 @@ impl PageView for ScannerPage {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct DoorRow {
     pub door: String,
-    /// The number of check-ins.
     pub check_ins: u64,
-    /// The number of check-outs.
     pub check_outs: u64,
-    /// The number of conflicts.
     pub conflicts: u64,
     /// When the last scan was recorded.
     pub last_scan_at: Moment,
@@ -77,7 +71,6 @@ pub struct ConflictRow {
 /// A paired device.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct ScannerRow {
-    /// The id of its API key.
     pub id: String,
     pub door: String,
     /// When the key expires.

@@ -58,7 +58,6 @@ pub enum ClusterIssue {
     },
     /// Some groups have no leader, although a quorum is reachable.
     NoLeader {
-        /// The number of groups.
         groups: u64,
     },
     DiskFull {
@@ -120,7 +119,6 @@ pub struct ClusterNode {
     pub may_go: bool,
     /// The node's statistics. `None` while it is unreachable.
     pub figures: Option<NodeStatsView>,
-    /// Its availability zone.
     pub zone: Option<String>,
     /// Set if the page can kill and restart the node, as in the demo.
     pub is_running: Option<bool>,
@@ -135,7 +133,6 @@ pub struct NodeStatsView {
     pub disk: Option<DiskRoom>,
     /// Clock skew relative to most other nodes, in milliseconds. Positive if ahead.
     pub clock: i64,
-    /// The version of the node's binary.
     pub version: String,
 }
 
@@ -180,7 +177,6 @@ pub enum NodeAction {
     Drain,
     /// Let the node host replicas again.
     Activate,
-    /// Remove the node permanently.
     Remove,
 }
 
@@ -229,7 +225,6 @@ pub enum ClusterRefusal {
         /// The number of active nodes that would be left.
         left: u64,
     },
-    /// Any other reason.
     Other {
         /// The reason, in English.
         why: String,

@@ -25,7 +25,6 @@ pub struct CounterForm {
     pub blocks: Vec<(String, Vec<u32>)>,
     /// The number and name of each ticket type on sale, without the full price.
     pub types: Vec<(u8, String)>,
-    /// Whether the performance has promo codes.
     pub has_promo_codes: bool,
     /// The number of decimals of its currency.
     pub digits: u32,
@@ -104,7 +103,6 @@ pub const COUNTER_ERRORS: &[&str] = &[
 pub struct CounterPerformance {
     /// The event, time and venue.
     pub show: Show,
-    /// Whether it is today at its venue.
     pub is_today: bool,
     /// The available places, if they are known.
     pub left: Option<u64>,
@@ -114,9 +112,7 @@ pub struct CounterPerformance {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct CounterSource {
     pub name: String,
-    /// Whether it is a standing area.
     pub is_area: bool,
-    /// The full price.
     pub price: Money,
     /// The available places.
     pub left: u32,
@@ -157,7 +153,6 @@ pub struct CounterTicket {
     /// The number that identifies it in forms.
     pub spot: u32,
     pub seat: Option<SeatName>,
-    /// The standing area.
     pub area: Option<String>,
     /// Whether it is a wheelchair space or a companion seat.
     pub kind: Option<SeatKind>,
@@ -199,7 +194,6 @@ pub struct CounterResult {
     pub pay_by: Option<Moment>,
     /// The amount that has yet to be refunded.
     pub refund_due: Money,
-    /// The customer's name.
     pub name: Option<String>,
     /// The customer's email address. It may be empty.
     pub email: String,
@@ -207,6 +201,5 @@ pub struct CounterResult {
     pub tickets: Vec<(CounterTicket, String, String)>,
     /// Whether the sale can still be voided.
     pub can_void: bool,
-    /// Whether the order has a receipt.
     pub has_receipts: bool,
 }

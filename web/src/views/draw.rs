@@ -10,7 +10,6 @@ pub struct DrawPage {
     pub state: DrawState,
     /// The planned opening of the queue.
     pub opens_at: Option<Moment>,
-    /// The source of its public randomness.
     pub randomness: Randomness,
     /// The visitor's own ticket.
     pub mine: Option<MyNumber>,
@@ -48,7 +47,6 @@ pub enum DrawState {
 /// The entrants of a draw.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Entrants {
-    /// The number of entrants.
     pub count: u64,
     /// The Merkle root that uniquely identifies the list of entrants, in hex.
     pub fingerprint: String,
@@ -58,17 +56,12 @@ pub struct Entrants {
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 #[serde(tag = "from", rename_all = "snake_case")]
 pub enum Randomness {
-    /// A round of drand.
     Drand {
         /// Its number.
         round: u64,
     },
     /// Another source, named by the organiser.
-    Other {
-        source: String,
-        /// The number of the round.
-        round: u64,
-    },
+    Other { source: String, round: u64 },
     /// The draw uses no public randomness.
     #[default]
     None,

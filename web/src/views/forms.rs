@@ -31,7 +31,6 @@ pub struct SavedField {
 /// A form field with its submitted value and validation error.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct FormField {
-    /// The submitted value.
     pub value: String,
     /// The validation error.
     pub problem: Option<FieldProblem>,
@@ -47,7 +46,6 @@ pub enum FieldProblem {
     NoAt,
     /// The value is invalid.
     Wrong,
-    /// The value is too long.
     TooLong,
 }
 

@@ -9,7 +9,6 @@ use serde::Serialize;
 /// The parts that all pages have in common.
 #[derive(Debug, Clone, Default, PartialEq, Serialize)]
 pub struct Frame {
-    /// The language of the page.
     pub language: Language,
     /// This page's path and query, without the `lang` and `still` parameters. Used for the language links, the link
     /// that stops auto-refresh, and refreshing without scripts. After a rejected submission, this is the path of the
@@ -36,7 +35,6 @@ pub struct Frame {
     pub brand: Brand,
     /// The room's id, if the page's showtime is a room's run. The page then prefers the `in-room-` variants of messages.
     pub room: Option<String>,
-    /// The enabled notification channels.
     pub channels: EnabledChannels,
     /// The member viewing an organiser page. If `None`, the page offers all actions.
     pub member: Option<CurrentMember>,
@@ -86,7 +84,6 @@ pub enum Language {
 /// The branding of the page's seller, or of the site's only seller.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct Brand {
-    /// The seller's name.
     pub name: Option<String>,
     /// The path of the logo, a square image that is shown beside the name.
     pub logo: Option<String>,

@@ -71,28 +71,22 @@ pub enum Topic {
         has_factor: bool,
         /// Whether the account has a TOTP authenticator.
         has_app: bool,
-        /// Whether the account has a password.
         has_password: bool,
         /// The WebAuthn challenge, if the account has a passkey.
         challenge: Option<String>,
     },
-    /// The user's account settings.
     Account(Box<AccountView>),
     /// Initial second-factor enrolment for staff.
     Factor {
-        /// The passkey registration options.
         passkey: NewPasskey,
     },
-    /// TOTP authenticator enrolment.
     Authenticator {
         /// The `otpauth` URI.
         address: String,
-        /// The TOTP secret.
         secret: String,
     },
     /// New recovery codes. The form value `url` is the next page.
     Recovery {
-        /// The recovery codes.
         codes: Vec<String>,
     },
     /// The organisation picker, for a user who belongs to several organisations.
@@ -100,16 +94,13 @@ pub enum Topic {
         /// The organisations, with the user's role in each.
         houses: Vec<Listed>,
     },
-    /// An organisation's team.
     Team {
         /// The members, sorted by name.
         members: Vec<Listed>,
         /// Pending invitations with their expiry times.
         invitations: Vec<Listed>,
-        /// The roles with their scopes.
         roles: Vec<(&'static str, Vec<&'static str>)>,
     },
-    /// An organisation's API keys.
     Keys {
         /// The keys with their expiry times.
         keys: Vec<KeyRow>,
@@ -120,7 +111,6 @@ pub enum Topic {
         /// The ids of the keys that a restore has suspended.
         suspended_keys: Vec<String>,
     },
-    /// An organisation's audit log.
     Log {
         /// The entries, newest first.
         deeds: Vec<AuditEntryRow>,
@@ -181,9 +171,7 @@ pub enum Topic {
 /// An account, as its owner sees it. Its forms have `name`, `language`, `reminders` and `messages`.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct AccountView {
-    /// The email address.
     pub email: Option<String>,
-    /// Whether the email address is confirmed.
     pub is_confirmed: bool,
     /// A new email address that is awaiting confirmation.
     pub new_email: Option<String>,
@@ -221,9 +209,7 @@ pub struct NewPasskey {
 pub struct Listed {
     /// The id that the row's buttons submit.
     pub id: String,
-    /// The display name.
     pub name: String,
-    /// A member's email address.
     pub email: String,
     pub role: &'static str,
     /// The time shown in the row.
@@ -253,11 +239,9 @@ pub struct KeyRow {
 /// An audit log entry.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct AuditEntryRow {
-    /// The time of the action.
     pub at: Moment,
     /// `person`, `key` or `operator`.
     pub actor: &'static str,
-    /// The actor's name.
     pub name: String,
     /// The action's identifier, shown as is if it has no translation.
     pub action: String,

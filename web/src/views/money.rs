@@ -6,14 +6,12 @@ use serde::Serialize;
 /// The page of a payment in the sandbox.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct SandboxPage {
-    /// The order number.
     pub number: String,
     pub amount: Money,
     /// `open`, `bank` (the bank requests confirmation) or `over`.
     pub step: &'static str,
     /// The selected provider webhook behaviour.
     pub notices: String,
-    /// The selected refund behaviour.
     pub refunds: String,
     /// The buyer's return URL.
     pub back_href: String,
@@ -28,7 +26,6 @@ impl PageView for SandboxPage {
 /// A payment's status, shown in a browser other than the buyer's.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct PaidElsewhere {
-    /// The order number.
     pub number: String,
     /// `paid`, `pending` or `unpaid`.
     pub state: &'static str,
@@ -111,17 +108,14 @@ pub struct PaymentOptions {
 pub enum Awaited {
     /// The buyer is being redirected to the provider.
     Leaving {
-        /// The URL of the provider's page.
         url: String,
     },
     /// The provider has not reported whether the buyer paid.
     Checking {
-        /// The URL of the provider's page.
         url: String,
     },
     /// A bank has yet to confirm the payment.
     Pending,
-    /// A bank transfer.
     Transfer(Box<Invoice>),
 }
 
@@ -133,7 +127,6 @@ pub struct Invoice {
     pub fields: Vec<(&'static str, String)>,
     /// The text of a QR code for banking apps.
     pub code: Option<String>,
-    /// The outstanding amount.
     pub amount: Money,
     /// The amount received.
     pub arrived: Money,
@@ -157,7 +150,6 @@ pub struct Unreadable {
 /// The ledger for a date range.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct LedgerPart {
-    /// The time zone of the days.
     pub zone: String,
     /// The query string for the export links.
     pub query: String,
@@ -175,7 +167,6 @@ pub struct LedgerPart {
 /// A completed or attempted transaction.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct MoneyRow {
-    /// The time of the transaction.
     pub at: Moment,
     /// The suffix of the Fluent key `money-kind-`.
     pub kind: &'static str,
@@ -195,7 +186,6 @@ pub struct MoneyRow {
 pub struct OwingRow {
     /// The order's id and number.
     pub order: (String, String),
-    /// The buyer's email address.
     pub email: String,
     pub amount: Money,
     /// `by_hand`, `failed`, `pending`, `asked`, `unanswered`, `disputed` or `part`.
@@ -218,7 +208,6 @@ pub struct OrderFinances {
 /// A line of a payout list, or a ledger entry missing from the list.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct PayoutRow {
-    /// The provider's label.
     pub label: String,
     /// `same`, `differs`, `unknown`, `account` or `missing`.
     pub result: &'static str,

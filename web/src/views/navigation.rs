@@ -27,7 +27,6 @@ pub struct RoundLink {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct UnfinishedJob {
     pub kind: &'static str,
-    /// The title of its event.
     pub title: Option<String>,
     pub begun_at: Moment,
     pub progress: Option<JobProgress>,

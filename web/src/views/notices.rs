@@ -9,7 +9,6 @@ use serde::Serialize;
 pub enum Notice {
     /// Somebody else took these seats (`seats_unavailable`).
     SeatsTaken {
-        /// The seat labels.
         seats: Vec<String>,
     },
     /// No free seats match the request (`no_seats_fit`).
@@ -18,12 +17,10 @@ pub enum Notice {
     LeavesOrphan,
     /// The seat limit per hold would be exceeded (`too_many_seats`).
     TooManySeats {
-        /// The limit.
         max: u32,
     },
     /// The seat limit per buyer would be exceeded (`buyer_limit`).
     BuyerLimit {
-        /// The limit.
         max: u32,
         /// Seats that the buyer holds or has bought.
         taken: u32,
@@ -67,11 +64,8 @@ pub enum Notice {
     /// The request timed out, so the change may have happened (`outcome_unknown`). Resubmitting is safe. Payments use
     /// [`Problem::PaymentUnknown`](super::Problem::PaymentUnknown) instead.
     Unknown,
-    /// The hold was extended.
     Extended,
-    /// The hold was released.
     Released,
-    /// The buyer left the queue.
     Left,
     /// The order was cancelled.
     Canceled,
@@ -81,7 +75,6 @@ pub enum Notice {
     NoMoreChoosing,
     /// The seat limit per email address would be exceeded (`address_limit`).
     AddressLimit {
-        /// The limit.
         max: u32,
         /// The seats already ordered with this address.
         taken: u32,
@@ -94,7 +87,6 @@ pub enum Notice {
     ShortOfMemory,
     /// The sale is unreachable, so the page shows stale data.
     AsOf {
-        /// The time of the data.
         at: Moment,
     },
     /// Part of the cluster is unreachable, so some of the visitor's tickets may be missing.
@@ -189,9 +181,7 @@ pub enum Retake {
 /// Tickets that were paid for.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Bought {
-    /// The number of tickets.
     pub quantity: u32,
-    /// The URL of the tickets.
     pub href: String,
 }
 
@@ -237,7 +227,6 @@ pub enum Turn {
         show: Show,
         /// Whether seats are held.
         holds: bool,
-        /// Seconds left.
         left: u64,
     },
     /// The turn has ended, and nothing was bought.

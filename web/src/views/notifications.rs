@@ -7,7 +7,6 @@ use serde::Serialize;
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct ContactPage {
     pub show: Show,
-    /// The queue ticket's id.
     pub ticket: String,
     /// The form fields `email` and `phone`.
     pub forms: Forms,
@@ -111,7 +110,6 @@ pub struct EndpointPage {
     pub former_until: Option<Moment>,
     /// The number of dead-lettered events for the endpoint.
     pub waiting: u64,
-    /// The time of the next retry.
     pub next_at: Option<Moment>,
     /// Delivery attempts, newest first.
     pub log: Vec<DeliveryAttemptRow>,
@@ -177,9 +175,7 @@ pub struct EnabledChannels {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct EndpointRow {
     pub id: String,
-    /// The endpoint's URL.
     pub url: String,
-    /// The subscribed event types.
     pub events: Vec<String>,
     /// `on`, or the reason why the endpoint is disabled: `byHand`, `gone` or `failing`.
     pub state: &'static str,
@@ -193,7 +189,6 @@ pub struct DeliveryAttemptRow {
     pub event: String,
     /// The event type.
     pub kind: String,
-    /// The time of the attempt.
     pub at: Moment,
     /// The duration, in milliseconds.
     pub took: u32,
@@ -231,7 +226,6 @@ pub struct LaneRow {
     pub len: u64,
     /// The failure reason, in English.
     pub why: String,
-    /// The time of the next retry.
     pub next_at: Option<Moment>,
 }
 

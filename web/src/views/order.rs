@@ -189,11 +189,9 @@ impl PageView for PlacePage {
 /// The fields of a payment form.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct Pay {
-    /// The buyer's name.
     pub name: FormField,
     /// The email address for the tickets.
     pub email: FormField,
-    /// The card token.
     pub card: FormField,
     /// The test cards of the sandbox, which moves no money.
     pub cards: Vec<TestCard>,
@@ -257,7 +255,6 @@ pub struct Pass {
     pub code: String,
     /// The seat, or `None` for a standing place.
     pub seat: Option<SeatName>,
-    /// The area of a standing place.
     pub area: Option<String>,
     pub price: Option<Money>,
     /// The name of the guest.

@@ -30,9 +30,7 @@ pub struct ShowtimeListPage {
     pub rows: Vec<ShowtimeListRow>,
     /// Whether these are past showtimes.
     pub past: bool,
-    /// The URL of the next page.
     pub next: Option<String>,
-    /// The number of drafts.
     pub draft_count: u64,
     /// The drafts, if the page shows those instead of showtimes.
     pub drafts: Option<Vec<DraftRow>>,
@@ -126,7 +124,6 @@ pub struct SaleStatsView {
     pub seats: u64,
     /// Money that was paid, minus refunds.
     pub paid: Money,
-    /// The number of paid orders.
     pub orders: u64,
     /// The queue's statistics. `None` without a queue.
     pub line: Option<QueueStatsView>,
@@ -156,7 +153,6 @@ pub enum SaleState {
     Soon,
     /// Seats are on sale.
     Selling,
-    /// Admissions are paused.
     Paused,
     /// No seats are available.
     SoldOut,
@@ -182,7 +178,6 @@ pub enum Undo {
         /// The previous limit on concurrent buyers.
         inside: u32,
     },
-    /// The message was changed.
     Message {
         /// The previous message.
         text: String,
@@ -193,9 +188,7 @@ pub enum Undo {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum QueueAction {
-    /// Pause admissions.
     Pause,
-    /// Resume admissions.
     Resume,
     /// Open or reopen the sale.
     Open,

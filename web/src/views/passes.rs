@@ -137,7 +137,6 @@ pub const PASS_REFUSALS: [&str; 13] = [
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct ReceivedCard {
     pub show: Show,
-    /// The path of the ticket's page.
     pub path: String,
     /// Whether the visitor has yet to accept.
     pub is_pending: bool,
@@ -147,11 +146,9 @@ pub struct ReceivedCard {
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct PassRow {
     pub id: String,
-    /// The ticket number.
     pub number: String,
     /// The seat, or `None` for a standing place.
     pub seat: Option<SeatName>,
-    /// The area of a standing place.
     pub area: Option<String>,
     pub price: Option<Money>,
     /// The name of its ticket type. Empty for the full price.
@@ -172,7 +169,6 @@ pub struct PassRow {
     pub is_recipient_erased: bool,
     /// Whether the recipient has yet to accept.
     pub is_pending: bool,
-    /// Whether the visitor can send the ticket.
     pub can_send: bool,
     /// Why the buyer cannot return the ticket.
     pub return_refusal: Option<&'static str>,

@@ -51,9 +51,7 @@ pub enum PlannerFieldError {
     Text,
     /// The value is not a number, or is out of range.
     Number,
-    /// The value is not a price.
     Price,
-    /// The value is not a time.
     Time,
     /// The time is in the past.
     Passed,
@@ -111,7 +109,6 @@ pub enum PlanStep {
 pub struct ShowStep {
     /// The event's title, if the showtime is being added to an existing event.
     pub known: Option<String>,
-    /// The title of a new event.
     pub title: String,
     pub category: String,
     pub city: String,
@@ -129,12 +126,9 @@ pub struct VenueStep {
     pub venues: Vec<VenueChoice>,
     /// The selected option: the id of a venue, `file` or `made`.
     pub way: String,
-    /// The name of a new venue.
     pub name: String,
     pub city: String,
-    /// Its time zone.
     pub zone: String,
-    /// All time zones.
     pub zones: Vec<String>,
     /// The number of seats, for a generated layout.
     pub seats: String,
@@ -150,7 +144,6 @@ pub struct VenueStep {
     pub questions: Vec<SeatQuestion>,
     /// The uploaded file, encoded by the gateway. The form sends it back unchanged.
     pub encoded_file: String,
-    /// The labels of the seating plan.
     pub labels: PlanLabels,
     /// When venues with the same name were created, by venue id.
     pub venue_dates: BTreeMap<String, Moment>,
@@ -165,7 +158,6 @@ pub struct ChosenVenue {
     pub seats: u64,
     /// Its sections and areas.
     pub parts: Vec<VenuePart>,
-    /// The number of wheelchair spaces.
     pub wheelchairs: u64,
     /// The number of seats with a restricted view.
     pub restricted: u64,
@@ -261,9 +253,7 @@ pub struct ScheduleStep {
     pub method: String,
     /// When buyers can start joining, as a form value.
     pub joins: String,
-    /// When the sale opens.
     pub opens: String,
-    /// When the sale closes.
     pub closes: String,
     /// The time zone of the times in this form.
     pub zone: String,
@@ -293,7 +283,6 @@ pub struct LimitsStep {
 /// The review step, which summarises all settings.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct ReviewStep {
-    /// The title of the event.
     pub title: String,
     /// When the shows begin.
     pub dates: Vec<Moment>,

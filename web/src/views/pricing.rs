@@ -46,7 +46,6 @@ pub struct TicketTypeRow {
     pub prices: Vec<Option<Money>>,
     /// Who may choose it: `anybody`, `code`, `counter` or `companion`.
     pub audience: &'static str,
-    /// The limit per order.
     pub per_order_max: Option<u32>,
     /// Its own tax rate.
     pub tax_percent: Option<String>,

@@ -14,12 +14,10 @@ pub enum Problem {
         /// The showtime to link back to.
         show: Option<Box<Show>>,
     },
-    /// Too many requests (429).
     TooMany {
         /// The seconds to wait before retrying.
         retry_after: u32,
     },
-    /// The service is temporarily unavailable (503).
     Unavailable {
         /// The seconds to wait before retrying.
         retry_after: u32,
@@ -42,10 +40,7 @@ pub enum Problem {
         detail: Option<String>,
     },
     /// Anything else (500).
-    Broken {
-        /// The id of the request in the logs.
-        request: Option<String>,
-    },
+    Broken { request: Option<String> },
     /// For organisers: the nodes have too little memory for new data (503).
     ShortOfMemory,
 }

@@ -94,7 +94,6 @@ pub enum QueueViewState {
         draw: bool,
         /// The queue length.
         waiting: Option<u64>,
-        /// Whether admissions are paused.
         paused: bool,
     },
     /// Nobody can join yet.
@@ -108,7 +107,6 @@ pub enum QueueViewState {
     },
     /// The visitor has joined, and the sale has not opened.
     Before {
-        /// The queue ticket's number.
         number: u64,
         /// When the sale opens; `None` if the organiser will open it by hand.
         opens_at: Option<Moment>,
@@ -200,7 +198,6 @@ impl Default for QueueViewState {
 pub struct Place {
     /// The position, starting at 1.
     pub place: u64,
-    /// The number of positions ahead.
     pub ahead: u64,
     /// The last position called. Equals `place` if the visitor missed their turn and will be called next.
     pub called: u64,
@@ -211,7 +208,6 @@ pub struct Place {
 /// A price category with its availability.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct PriceGroup {
-    /// The category's name.
     pub name: String,
     /// The price of one seat, including all fees.
     pub price: Option<Money>,

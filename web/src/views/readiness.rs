@@ -5,7 +5,6 @@ use serde::Serialize;
 /// What would stop a sale.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct Readiness {
-    /// Whether the check itself failed.
     pub has_failed: bool,
     pub warnings: Vec<WarningView>,
 }

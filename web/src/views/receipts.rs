@@ -6,14 +6,12 @@ use serde::Serialize;
 /// A receipt or credit note in a list.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct ReceiptRow {
-    /// The printed number.
     pub number: String,
     pub is_credit_note: bool,
     /// When it was issued.
     pub at: Moment,
     /// The id and the number of its order.
     pub order: (String, String),
-    /// The amount including tax.
     pub amount: Money,
 }
 

@@ -11,7 +11,6 @@ pub struct SalesReport {
     pub categories: Vec<SoldLine>,
     /// Sales by order date.
     pub days: Vec<SoldLine>,
-    /// Sales by channel.
     pub channels: Vec<SoldLine>,
     /// Seats and places sold.
     pub quantity: u64,
@@ -68,7 +67,6 @@ pub struct BlockedSeatsPage {
     pub show: Show,
     /// The venue's id, for the map.
     pub venue: String,
-    /// Whether the venue has numbered seats.
     pub has_seats: bool,
     pub blocks: Vec<BlockRow>,
     /// The submitted values, if the form was rejected.
@@ -83,7 +81,6 @@ pub struct BlockedSeatsPage {
     pub undo: Vec<SeatsUndo>,
     /// Submitted seats that are already blocked for another reason.
     pub overlaps: Vec<SeatsUndo>,
-    /// The channel of the displayed access code.
     pub code_channel: String,
     /// Whether seats were submitted without a name.
     pub lacks_name: bool,
@@ -125,14 +122,14 @@ pub struct SoldLine {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(tag = "by", rename_all = "snake_case")]
 pub enum SoldBy {
-    /// The price category.
-    Category { name: String },
+    Category {
+        name: String,
+    },
     /// The order date.
     Day {
         /// A point in time on that day.
         day: Moment,
     },
-    /// The sales channel.
     Channel {
         /// Its name; `None` for sales without a channel.
         name: Option<String>,
@@ -144,7 +141,6 @@ pub enum SoldBy {
 pub struct Guest {
     /// The guest's name, if given.
     pub name: Option<String>,
-    /// The guest's email address.
     pub email: String,
     /// Their seats and places, row by row.
     pub places: Vec<String>,
@@ -163,7 +159,6 @@ pub struct Guest {
 /// The plan of a venue: SVG paths with a dot for each seat.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct VenuePlanView {
-    /// The width of the drawing.
     pub width: i64,
     pub height: i64,
     /// The SVG path of sold seats.
@@ -197,7 +192,6 @@ pub struct BlockRow {
     pub reason: String,
     /// The sales channel that the seats are reserved for, if any.
     pub channel: Option<String>,
-    /// The number of seats.
     pub quantity: u64,
     /// Labels for the first few rows of the block.
     pub places: Vec<String>,
@@ -262,7 +256,6 @@ pub struct HeldSeats {
     pub channel: Option<String>,
     /// The seats, by row.
     pub places: Vec<String>,
-    /// The number of seats.
     pub quantity: u64,
 }
 
@@ -310,7 +303,6 @@ pub struct RevenueRow {
     pub by: SoldBy,
     /// Seats sold, less those returned.
     pub quantity: i64,
-    /// Gross revenue.
     pub revenue: Money,
     /// Completed refunds.
     pub returned: Money,
@@ -324,7 +316,6 @@ pub struct RevenueRow {
 pub struct BreakdownTables {
     /// By ticket type and price band. The full price has an empty name.
     pub types: Vec<BreakdownRow>,
-    /// By promo code.
     pub codes: Vec<BreakdownRow>,
     /// The rows `online` and `counter`.
     pub outlets: Vec<BreakdownRow>,
@@ -339,9 +330,7 @@ pub struct BreakdownRow {
     pub name: String,
     /// Their price band, if they share one.
     pub band: Option<String>,
-    /// Their number.
     pub quantity: u64,
-    /// The sum of their discounts.
     pub discount: Money,
     /// The sum of their prices.
     pub revenue: Money,

@@ -42,9 +42,7 @@ impl PageView for RoomPage {
 pub struct RoomSummary {
     pub id: String,
     pub name: String,
-    /// The allowed return URLs.
     pub return_urls: Vec<String>,
-    /// The showtime id of the current run.
     pub run: String,
     /// The state of the run's queue, as the API names it. `None` if it is unavailable.
     pub state: Option<String>,

@@ -59,7 +59,6 @@ pub struct OtherDatesPage {
     pub total: usize,
     pub is_running: bool,
     pub omitted_count: usize,
-    /// Whether the preview shows omitted dates.
     pub shows_omitted: bool,
     pub pager: Option<PagerView>,
 }
@@ -98,7 +97,6 @@ pub struct SettingChange {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(tag = "kind", content = "value", rename_all = "snake_case")]
 pub enum SettingPart {
-    /// A user's text.
     Text(String),
     /// A count.
     Number(u32),

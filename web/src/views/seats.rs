@@ -18,7 +18,6 @@ pub struct Seats {
     pub sections: Vec<SectionLink>,
     /// The section whose rows are listed (`?section=`); `None` if the venue has only areas.
     pub open: Option<OpenSection>,
-    /// Standing areas.
     pub areas: Vec<Area>,
     /// Whether the page shows an access code field.
     pub code: Code,
@@ -28,7 +27,6 @@ pub struct Seats {
     pub asks_need: bool,
     /// The best-available form, with its last submitted values.
     pub best: BestForm,
-    /// The current hold.
     pub hold: Option<Hold>,
     /// The most seats that this visitor may have in one hold.
     pub max_seats: u32,
@@ -71,7 +69,6 @@ pub struct Seats {
     pub is_only_accessible_left: bool,
     pub invites_to_waitlist: bool,
     pub waitlist_position: Option<u64>,
-    /// Whether the checkout offers reduced prices.
     pub has_reduced_prices: bool,
 }
 
@@ -110,7 +107,6 @@ pub enum Code {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct SectionLink {
     pub name: String,
-    /// Free seats.
     pub free: u32,
 }
 
@@ -172,9 +168,7 @@ pub struct Seat {
     /// Its price: an index into [`Seats::prices`].
     pub price: usize,
     pub state: SeatState,
-    /// A wheelchair space.
     pub wheelchair: bool,
-    /// The view is restricted.
     pub restricted: bool,
     /// An aisle follows.
     pub aisle_after: bool,
@@ -199,14 +193,12 @@ pub struct Area {
     pub name: String,
     /// Its price: an index into [`Seats::prices`].
     pub price: usize,
-    /// Free places.
     pub free: u32,
 }
 
 /// The form for finding the best available seats.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct BestForm {
-    /// The number of seats.
     pub quantity: u32,
     /// The section to search. Empty for any section.
     pub section: String,
@@ -234,26 +226,14 @@ pub struct Hold {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(tag = "kind", rename_all = "snake_case")]
 pub enum HoldItem {
-    Seat {
-        id: String,
-        name: SeatName,
-        price: Money,
-    },
-    /// Standing places.
-    Places {
-        area: String,
-        /// The number of places.
-        quantity: u32,
-        /// The total price.
-        price: Money,
-    },
+    Seat { id: String, name: SeatName, price: Money },
+    Places { area: String, quantity: u32, price: Money },
 }
 
 /// The kind of an accessible seat.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum SeatKind {
-    /// A wheelchair space.
     Wheelchair,
     /// The companion seat beside a wheelchair space.
     Companion,
@@ -267,7 +247,6 @@ pub struct SeatOffer {
     /// How many seats the visitor wants.
     pub wanted: u32,
     pub items: Vec<HoldItem>,
-    /// The total price.
     pub total: Option<Money>,
     /// Whether the seats can replace those in the basket.
     pub can_swap: bool,
@@ -302,7 +281,6 @@ pub enum OfferReason {
     Nearest,
     /// Fewer seats are left than requested.
     TooFew,
-    /// No wheelchair space is left.
     NoSpace,
     /// There are no seats other than those in the basket.
     NoOthers,

@@ -37,7 +37,6 @@ impl PageView for OrganisationPage {
 /// The organisation's tax terms.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct TaxPage {
-    /// The form fields.
     pub forms: Forms,
     /// The title and start of the first performances that do not have the saved terms.
     pub behind: Vec<(String, Moment)>,
@@ -101,7 +100,6 @@ impl PageView for VenuePage {
 /// A date on which seats of a correction are taken.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct PlanConflict {
-    /// The event's title.
     pub title: String,
     /// The date.
     pub starts_at: Moment,
@@ -112,7 +110,6 @@ pub struct PlanConflict {
 /// The form that corrects a venue's seating plan.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct PlanCorrection {
-    /// The venue's price bands.
     pub bands: Vec<String>,
     /// The submitted values, by field name.
     pub submitted: BTreeMap<String, String>,
@@ -124,7 +121,6 @@ pub struct PlanCorrection {
     pub seat_count: Option<usize>,
     /// How many dates it changes.
     pub date_count: usize,
-    /// The titles of their events.
     pub events: BTreeSet<String>,
     /// The dates that prevent it.
     pub conflicts: Vec<PlanConflict>,

@@ -44,7 +44,6 @@ pub struct StatementPreview {
     pub headings: Vec<String>,
     /// The first rows of the table.
     pub rows: Vec<Vec<String>>,
-    /// The values of the mapping's fields.
     pub mapping: BTreeMap<String, String>,
     /// Identifies the mapping that the preview shows.
     pub fingerprint: String,
@@ -65,7 +64,6 @@ pub struct StatementQuestion {
     pub line: u64,
     /// The column number, or 0.
     pub column: u64,
-    /// The text of the cell.
     pub cell: String,
 }
 
@@ -76,7 +74,6 @@ pub struct StatementRow {
     pub day: Moment,
     pub amount: Money,
     pub payer: String,
-    /// The remittance text.
     pub text: String,
     /// The suffix of the Fluent key `statement-`.
     pub result: &'static str,

@@ -44,7 +44,6 @@ impl PageView for Comparison {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct ShowChoice {
     pub showtime: String,
-    /// The title of its event.
     pub title: String,
     /// When it begins.
     pub starts_at: Moment,
@@ -74,7 +73,6 @@ pub struct ShowtimeStatsView {
     pub sold_within: [u64; 3],
     /// Pairs of a percentage (25, 50, 90 or 100) and the seconds it took to sell that percentage.
     pub sold_after: Vec<(u64, Option<u64>)>,
-    /// Gross revenue.
     pub gross: Money,
     /// Completed refunds.
     pub returned: Money,

@@ -48,13 +48,11 @@ pub struct TicketChoices {
 /// The choice of a type for one place.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct PlaceChoice {
-    /// The name of the form field.
     pub field: String,
     /// The place, with its full price.
     pub item: HoldItem,
     /// The alternatives to the full price.
     pub options: Vec<TypeOption>,
-    /// The number of the chosen type.
     pub chosen: u8,
     /// The number of the tier that takes the place of the full price, or 0.
     pub tier: u8,

@@ -27,12 +27,10 @@ pub struct Show {
     pub showtime: String,
     /// The event's id. If `None`, the page does not link to the event.
     pub event: Option<String>,
-    /// The event's title.
     pub title: String,
     /// The start time, in the venue's time zone.
     pub starts_at: Moment,
     pub venue: Option<String>,
-    /// The venue's city.
     pub city: Option<String>,
     /// The path of the event's small picture, on pages that show it.
     pub thumbnail: Option<String>,
@@ -47,7 +45,6 @@ pub struct Show {
 pub struct SeatName {
     pub section: String,
     pub row: String,
-    /// The number of the seat.
     pub seat: String,
 }
 

@@ -12,7 +12,6 @@ pub struct WaitlistSettingsPage {
     pub waiting: u64,
     /// The number of entries that have an offer.
     pub offered: u64,
-    /// The demand by category.
     pub demand: Vec<CategoryDemand>,
     /// The offer times to choose from, in seconds.
     pub offer_choices: Vec<u64>,
@@ -54,7 +53,6 @@ impl PageView for WaitlistPage {
 pub struct CategoryDemand {
     /// The category's name; `None` for entries that accept any category.
     pub category: Option<String>,
-    /// The number of entries.
     pub entries: u64,
     /// The number of seats that they want.
     pub seats: u64,
@@ -81,7 +79,6 @@ pub struct WaitlistPlace {
 pub enum WaitlistState {
     /// The form for joining, with the fields `quantity`, `category`, `together`, `email` and `phone`.
     Join {
-        /// The price categories.
         prices: Vec<PriceGroup>,
         /// The largest number of seats in one entry.
         quantity_max: u32,
