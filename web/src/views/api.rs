@@ -1,12 +1,12 @@
 //! The API reference page, built from the OpenAPI document and therefore always in English. Text between backticks is
 //! rendered as code.
 
+use super::{Frame, Language, PageView};
 use serde::Serialize;
 
 /// The API reference.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct ApiPage {
-    /// The server version.
     pub version: String,
     /// Conventions that apply to all operations.
     pub rules: Vec<ApiRule>,
@@ -14,6 +14,16 @@ pub struct ApiPage {
     pub groups: Vec<ApiGroup>,
     /// Errors that any operation can return.
     pub general: Vec<ApiProblem>,
+}
+
+impl PageView for ApiPage {
+    fn template(&self) -> &'static str {
+        "api.html"
+    }
+
+    fn language(&self, _: &Frame) -> Language {
+        Language::English
+    }
 }
 
 /// An API convention.
@@ -28,11 +38,9 @@ pub struct ApiRule {
 /// Operations that share an OpenAPI tag.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct ApiGroup {
-    /// The HTML anchor id.
     pub id: String,
     /// Its heading.
     pub name: String,
-    /// The description.
     pub about: String,
     /// The operations.
     pub calls: Vec<ApiCall>,
@@ -41,7 +49,6 @@ pub struct ApiGroup {
 /// One API operation.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct ApiCall {
-    /// The HTML anchor id.
     pub id: String,
     /// The label in the table of contents.
     pub name: String,
@@ -49,7 +56,6 @@ pub struct ApiCall {
     pub method: String,
     /// The path, such as `/api/v1/events/{event}`.
     pub path: String,
-    /// The one-sentence summary.
     pub summary: String,
     /// The long description. May be empty.
     pub about: String,
@@ -57,7 +63,6 @@ pub struct ApiCall {
     pub who: String,
     /// Path, query and header parameters.
     pub parameters: Vec<ApiMember>,
-    /// The alternative request bodies.
     pub bodies: Vec<Vec<ApiMember>>,
     /// The responses.
     pub answers: Vec<ApiAnswer>,
@@ -72,11 +77,9 @@ pub struct ApiCall {
 pub struct ApiMember {
     /// The path of the enclosing object: `sale.admission.`
     pub within: String,
-    /// The name.
     pub name: String,
     /// The type and its constraints.
     pub kind: String,
-    /// Whether it is required.
     pub required: bool,
     /// The description. May be empty.
     pub about: String,
@@ -85,23 +88,17 @@ pub struct ApiMember {
 /// A response.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct ApiAnswer {
-    /// Its status.
     pub status: String,
-    /// The description.
     pub about: String,
     /// The body's non-JSON media types.
     pub media: Vec<String>,
-    /// The alternative response bodies.
     pub bodies: Vec<Vec<ApiMember>>,
 }
 
 /// An error response.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct ApiProblem {
-    /// Its status.
     pub status: u16,
-    /// Its code.
     pub code: String,
-    /// The description.
     pub about: String,
 }

@@ -1,6 +1,6 @@
 //! Ticket types and promo codes at checkout and on the order page.
 
-use crate::views::{HoldItem, Money};
+use super::{HoldItem, Money};
 use serde::Serialize;
 
 /// The problem codes that the checkout explains beside its ticket types and promo code.
@@ -48,13 +48,11 @@ pub struct TicketChoices {
 /// The choice of a type for one place.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct PlaceChoice {
-    /// The name of the form field.
     pub field: String,
     /// The place, with its full price.
     pub item: HoldItem,
     /// The alternatives to the full price.
     pub options: Vec<TypeOption>,
-    /// The number of the chosen type.
     pub chosen: u8,
     /// The number of the tier that takes the place of the full price, or 0.
     pub tier: u8,
@@ -70,9 +68,7 @@ impl PlaceChoice {
 /// A ticket type that a buyer can choose.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct TypeOption {
-    /// The type's number.
     pub number: u8,
-    /// Its name.
     pub name: String,
     /// What the holder must show at the door. It may be empty.
     pub condition: String,

@@ -1,20 +1,17 @@
 //! Receipts, credit notes and tax totals.
 
-use crate::views::{Forms, Moment, Money};
+use super::{Forms, Moment, Money};
 use serde::Serialize;
 
 /// A receipt or credit note in a list.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct ReceiptRow {
-    /// The printed number.
     pub number: String,
-    /// Whether it is a credit note.
     pub is_credit_note: bool,
     /// When it was issued.
     pub at: Moment,
     /// The id and the number of its order.
     pub order: (String, String),
-    /// The amount including tax.
     pub amount: Money,
 }
 
