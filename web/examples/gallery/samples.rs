@@ -619,6 +619,7 @@ fn problems() -> Vec<(&'static str, Problem)> {
         ("not-found", Problem::NotFound),
         ("gone", Problem::Gone { show: Some(Box::new(show())) }),
         ("gone-unknown", Problem::Gone { show: None }),
+        ("link-over", Problem::LinkOver),
         ("too-many", Problem::TooMany { retry_after: 12 }),
         ("unavailable", Problem::Unavailable { retry_after: 3 }),
         ("payment-unknown", Problem::PaymentUnknown { order_href: "/orders/order_8F3K22".to_owned(), retry_after: 5 }),

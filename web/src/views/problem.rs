@@ -34,6 +34,8 @@ pub enum Problem {
         /// The reason, in English.
         detail: Option<String>,
     },
+    /// A link has expired or was replaced (410). Its buyer may have paid.
+    LinkOver,
     /// A form or file exceeds its size limit (413).
     TooLarge {
         /// The limit, in English.

@@ -114,6 +114,7 @@ fn problem_view(problem: &Problem, request_id: &str) -> Shown {
     match problem.status() {
         StatusCode::PAYLOAD_TOO_LARGE => Shown::TooLarge { detail: Some(problem.detail().to_owned()) },
         _ if problem.code() == Code::ShortOfMemory => Shown::ShortOfMemory,
+        _ if problem.code() == Code::LinkOver => Shown::LinkOver,
         StatusCode::NOT_FOUND => Shown::NotFound,
         StatusCode::GONE => Shown::Gone { show: None },
         StatusCode::TOO_MANY_REQUESTS => Shown::TooMany { retry_after },

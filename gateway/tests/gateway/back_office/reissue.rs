@@ -128,7 +128,9 @@ async fn new_address_also_closes_the_order_to_a_link_from_the_queue() {
     let world = World::new().with_public_url(SITE);
     let (order, mut stranger) = order_with_place_link(&world).await;
     world.ok(&world.organizer().await, &format!("PATCH {order}"), json!({"email": RIGHT_ADDRESS})).await;
-    assert_eq!(stranger.open(&order).await.status, 410);
+    let page = stranger.open(&order).await;
+    assert_eq!(page.status, 410);
+    assert!(page.contains("This link no longer works") && !page.contains("been charged"), "{}", page.html);
     assert!(!stranger.open("/tickets").await.contains("/t/"));
     assert_eq!(stranger.send("POST", &format!("{order}/link"), "key=1".to_owned()).await.status, 410);
 }
