@@ -4,8 +4,6 @@ mod about;
 pub(crate) mod email;
 mod personal;
 pub(crate) mod queue_banner;
-pub(crate) mod seats;
-pub(crate) mod timeline;
 
 use crate::{
     Frame, Language, PageView, assets_url, formats, phrases, qr,

@@ -1,10 +1,11 @@
 //! Organisers' pages for orders: the list, refunds, and a single order.
 
+mod timeline;
+
 use super::{
     AuditEntryRow, CashUpRow, FormField, HoldItem, Moment, Money, OrderFinances, OrderReceiptsView, PageView,
     PagerView, PassRow, PricedItems, SavedField, Show,
 };
-use crate::render::timeline;
 use minijinja::{Value, value::Serde};
 use serde::Serialize;
 use std::collections::BTreeMap;

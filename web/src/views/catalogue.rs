@@ -1,8 +1,9 @@
 //! The list of events, and the page of one event.
 
-use super::{Compression, Facts, Moment, Money, PageView, PagerView, Picture, Show, VenueAccess, WaitlistPlace};
+use super::{
+    Compression, Facts, Moment, Money, PageView, PagerView, Picture, SaleSchedule, Show, VenueAccess, WaitlistPlace,
+};
 use serde::Serialize;
-use std::collections::BTreeMap;
 
 /// The home page.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
@@ -162,35 +163,4 @@ pub enum ShowtimeState {
     /// The sale has ended.
     #[default]
     Closed,
-}
-
-/// What buyers learn of a performance's schedule.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-pub struct SaleSchedule {
-    /// The end, if the organiser has given one.
-    pub ends_at: Option<Moment>,
-    /// The name of the current phase, which may be empty.
-    pub phase: String,
-    /// The name and start of the next phase.
-    pub next: Option<(String, Moment)>,
-    /// In a tour, the round after that.
-    pub after_next: Option<(String, Moment)>,
-    /// The name, lowest price and end of the cheapest open tier.
-    pub tier: Option<(String, Money, Option<Moment>)>,
-    /// The names of the cheaper tiers that have sold out.
-    pub sold_out_tiers: Vec<String>,
-    /// What that tier's price band costs after it.
-    pub later_price: Option<Money>,
-    /// Whether the current round of the tour needs an access code.
-    pub needs_code: bool,
-    /// Whether that round is a ballot.
-    pub is_ballot: bool,
-    /// The time of its draw, while that is ahead.
-    pub entries_close_at: Option<Moment>,
-    /// The entry windows, with the names of their price bands.
-    pub windows: Vec<(Moment, Moment, Vec<String>)>,
-    /// The price bands whose last entry day has ended.
-    pub ended: Vec<String>,
-    /// The cheapest open tier of each price band that has one.
-    pub band_tiers: BTreeMap<String, (String, Money)>,
 }

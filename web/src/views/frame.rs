@@ -1,8 +1,8 @@
 //! What all pages share: language, header, navigation, auto-refresh and messages.
 
 use super::{
-    Bought, CurrentMember, EnabledChannels, Loss, Notice, PerformanceNav, Preserialised, Retake, Seller, TourNav,
-    TourView, Turn, UnfinishedJob, UnpaidOrder,
+    Bought, CurrentMember, Loss, Notice, PerformanceNav, Preserialised, Retake, Seller, TourNav, TourView, Turn,
+    UnfinishedJob, UnpaidOrder,
 };
 use serde::Serialize;
 
@@ -89,4 +89,20 @@ pub struct Brand {
     pub logo: Option<String>,
     /// The path of the style sheet that sets the brand colour.
     pub sheet: Option<String>,
+}
+
+/// The notification channels that relays deliver. Pages mention only these.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize)]
+pub struct EnabledChannels {
+    /// Email.
+    pub mail: bool,
+    /// "Your turn" notifications by SMS.
+    pub sms: bool,
+    /// "Your turn" push notifications.
+    pub push: bool,
+    pub webhooks: bool,
+    /// Whether email goes to the demo mailbox.
+    pub mailbox: bool,
+    /// Whether email is waiting because no relay is running.
+    pub is_mail_stalled: bool,
 }

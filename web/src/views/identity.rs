@@ -1,6 +1,6 @@
 //! Identity pages: accounts, teams and sale entry rules.
 
-use super::{Forms, LiveTerms, Moment, PageView, Show};
+use super::{EntryRequirements, Forms, LiveTerms, Moment, PageView, Show};
 use serde::Serialize;
 use std::collections::BTreeMap;
 
@@ -264,17 +264,6 @@ pub struct OrganisationRow {
     /// How many members it has.
     pub members: u64,
     pub is_closed: bool,
-}
-
-/// The entry requirements of a sale.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct EntryRequirements {
-    /// `anybody`, `confirmed`, `invited`, `provider` or `shop`.
-    pub admits: &'static str,
-    /// The identity provider's display name.
-    pub provider: String,
-    /// Whether proof of work is required.
-    pub needs_work: bool,
 }
 
 /// An amount, or a value before and after an action. Values are formatted, and empty if not set.

@@ -1,6 +1,6 @@
 //! The messages above a page: the result of a form, and the status in other queues.
 
-use super::{Moment, Money, Place, Show};
+use super::{Moment, Money, Show};
 use serde::Serialize;
 
 /// A flash message with the result of the last form. Each is translated into every language.
@@ -237,4 +237,16 @@ pub enum Turn {
     Unpaid { show: Show, order: UnpaidOrder },
     /// The sale was closed recently, and the visitor keeps their place if it reopens.
     Closed { show: Show },
+}
+
+/// A position in a queue that has opened.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+pub struct Place {
+    /// The position, starting at 1.
+    pub place: u64,
+    pub ahead: u64,
+    /// The last position called. Equals `place` if the visitor missed their turn and will be called next.
+    pub called: u64,
+    /// The visitor's ticket number in the draw.
+    pub number: Option<u64>,
 }

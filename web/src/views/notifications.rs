@@ -155,22 +155,6 @@ impl PageView for MailboxPage {
     }
 }
 
-/// The notification channels that relays deliver. Pages mention only these.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize)]
-pub struct EnabledChannels {
-    /// Email.
-    pub mail: bool,
-    /// "Your turn" notifications by SMS.
-    pub sms: bool,
-    /// "Your turn" push notifications.
-    pub push: bool,
-    pub webhooks: bool,
-    /// Whether email goes to the demo mailbox.
-    pub mailbox: bool,
-    /// Whether email is waiting because no relay is running.
-    pub is_mail_stalled: bool,
-}
-
 /// A webhook endpoint.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct EndpointRow {

@@ -1,7 +1,7 @@
 //! Organiser pages: sign-in, the showtime list and the live sale console.
 
 use super::{
-    AreaPlaces, BallotStats, DraftRow, Moment, Money, PageView, PagerView, Readiness, SaleSchedule, SalesChart,
+    AreaPlaces, BallotStats, Moment, PageView, PagerView, Readiness, SaleSchedule, SaleStatsView, SalesChart,
     SavedField, Show, TourStats,
 };
 use serde::Serialize;
@@ -108,58 +108,6 @@ pub struct ShowtimeListRow {
     pub totals: Option<RunTotals>,
 }
 
-/// The statistics of a sale.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-pub struct SaleStatsView {
-    pub state: SaleState,
-    /// The planned opening, if the queue has not opened.
-    pub opens_at: Option<Moment>,
-    /// Seats and places sold.
-    pub sold: u64,
-    /// Seats and places held by buyers who have not paid.
-    pub held: u64,
-    /// Seats and places that are not for sale.
-    pub blocked: u64,
-    /// All seats and places.
-    pub seats: u64,
-    /// Money that was paid, minus refunds.
-    pub paid: Money,
-    pub orders: u64,
-    /// The queue's statistics. `None` without a queue.
-    pub line: Option<QueueStatsView>,
-}
-
-/// The statistics of a queue.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct QueueStatsView {
-    /// Buyers waiting in the queue.
-    pub waiting: u64,
-    /// Buyers who left the queue.
-    pub left: u64,
-    /// The admission rate limit per minute.
-    pub rate_max: u32,
-    /// Buyers who are called or admitted.
-    pub inside: u64,
-    /// The limit on concurrent buyers.
-    pub inside_max: u32,
-}
-
-/// The state of a sale, for organisers.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "snake_case")]
-pub enum SaleState {
-    /// The sale has not opened yet.
-    #[default]
-    Soon,
-    /// Seats are on sale.
-    Selling,
-    Paused,
-    /// No seats are available.
-    SoldOut,
-    /// The sale has ended.
-    Closed,
-}
-
 /// The organiser's most recent change, with the previous values that the undo form submits.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(tag = "undo", rename_all = "snake_case")]
@@ -230,4 +178,18 @@ pub struct RunTotals {
     /// How many of the dates the totals cover.
     pub summed_count: usize,
     pub furthest_date: Moment,
+}
+
+/// A draft in the list.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct DraftRow {
+    pub draft: String,
+    /// The title of the event. Empty if it is not set.
+    pub title: String,
+    /// When the first show begins.
+    pub starts_at: Option<Moment>,
+    /// The number of dates after the first.
+    pub more: u64,
+    /// When the draft was last saved.
+    pub saved_at: Moment,
 }

@@ -2,8 +2,8 @@
 
 use super::{Frame, Language};
 use minijinja::{Value, value::Serde};
-use serde::{Serialize, Serializer};
-use std::{any::Any, ops::Deref, sync::Arc};
+use serde::Serialize;
+use std::any::Any;
 
 /// The view model of a page. Its template reads it as `view`, and the [`Frame`] as `frame`.
 ///
@@ -104,39 +104,5 @@ pub struct AutoRefresh<'a> {
 impl AutoRefresh<'_> {
     pub const fn after(seconds: u32) -> Self {
         Self { seconds, path: None }
-    }
-}
-
-/// A part of many visitors' pages, which is serialised only once. Its clones are cheap to make and to compare.
-#[derive(Debug, Clone)]
-pub struct Preserialised<T> {
-    view: Arc<T>,
-    value: Value,
-}
-
-impl<T: Serialize> Preserialised<T> {
-    pub fn new(view: T) -> Self {
-        let value = Serde(&view).into();
-        Self { view: Arc::new(view), value }
-    }
-}
-
-impl<T> Deref for Preserialised<T> {
-    type Target = T;
-
-    fn deref(&self) -> &T {
-        &self.view
-    }
-}
-
-impl<T: Eq> PartialEq for Preserialised<T> {
-    fn eq(&self, other: &Self) -> bool {
-        self.view == other.view
-    }
-}
-
-impl<T> Serialize for Preserialised<T> {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        self.value.serialize(serializer)
     }
 }

@@ -365,20 +365,6 @@ pub struct Missing {
     pub name: Option<String>,
 }
 
-/// A draft in the list.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct DraftRow {
-    pub draft: String,
-    /// The title of the event. Empty if it is not set.
-    pub title: String,
-    /// When the first show begins.
-    pub starts_at: Option<Moment>,
-    /// The number of dates after the first.
-    pub more: u64,
-    /// When the draft was last saved.
-    pub saved_at: Moment,
-}
-
 /// What the review step says about a type.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct SavedType {

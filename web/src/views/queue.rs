@@ -1,6 +1,9 @@
 //! The queue page, from before the sale to its end.
 
-use super::{AutoRefresh, EntryRequirements, Frame, Moment, Money, PageView, PassTermsView, SaleSchedule, Show};
+use super::{
+    AutoRefresh, EntryRequirements, Frame, LiveTerms, Moment, PageView, PassTermsView, Place, PriceGroup, SaleSchedule,
+    Show,
+};
 use serde::Serialize;
 
 /// The queue page.
@@ -193,28 +196,6 @@ impl Default for QueueViewState {
     }
 }
 
-/// A position in a queue that has opened.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
-pub struct Place {
-    /// The position, starting at 1.
-    pub place: u64,
-    pub ahead: u64,
-    /// The last position called. Equals `place` if the visitor missed their turn and will be called next.
-    pub called: u64,
-    /// The visitor's ticket number in the draw.
-    pub number: Option<u64>,
-}
-
-/// A price category with its availability.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct PriceGroup {
-    pub name: String,
-    /// The price of one seat, including all fees.
-    pub price: Option<Money>,
-    /// Seats and places that are free.
-    pub left: Option<u64>,
-}
-
 /// The organiser's message to everyone in the queue.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Message {
@@ -281,46 +262,4 @@ pub struct Lots {
     pub until: Moment,
     /// The seconds remaining in the period.
     pub left: u64,
-}
-
-/// The terms that can change while a visitor waits.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-pub struct LiveTerms {
-    /// The status's `termsVersion`.
-    pub version: u32,
-    /// The name of the current phase, which may be empty.
-    pub phase: String,
-    pub next: Option<NextPhase>,
-    /// The prices in the order in which they apply. Empty if they will not change.
-    pub steps: Vec<PriceStep>,
-    /// The time in Unix seconds. Only a visitor who has yet to join gets it, and the two fields below.
-    pub now_secs: Option<u64>,
-    pub history: String,
-    pub sequence: u64,
-}
-
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct NextPhase {
-    pub name: String,
-    pub starts_at: Moment,
-    /// The seconds of a countdown.
-    pub starts_in: Option<u64>,
-    pub changes_entry: bool,
-}
-
-/// A tier, the full price, or an announced change of the full price.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct PriceStep {
-    /// A tier's state, `full` or `upcoming`.
-    pub kind: &'static str,
-    pub name: String,
-    /// The end of a tier that is on sale, or the start of an upcoming price.
-    pub at: Option<Moment>,
-    pub prices: Vec<BandPrice>,
-}
-
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct BandPrice {
-    pub band: String,
-    pub price: Money,
 }

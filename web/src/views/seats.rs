@@ -1,7 +1,8 @@
 //! The seat selection page: a list by section and row, the best-available form, and the current hold.
 
+mod list;
+
 use super::{Compression, EntryRequirements, Money, PageView, PassTermsView, PriceGroup, SaleSchedule, SeatName, Show};
-use crate::render::seats;
 use minijinja::Value;
 use serde::Serialize;
 use std::collections::BTreeMap;
@@ -86,7 +87,7 @@ impl PageView for Seats {
     }
 
     fn derived_list(&self, path: &str) -> Option<Value> {
-        Some(seats::list(self, path))
+        Some(list::to_value(self, path))
     }
 }
 

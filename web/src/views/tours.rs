@@ -1,6 +1,6 @@
 //! A tour's dates, rounds and ballots, as buyers see them.
 
-use super::{Moment, Money, PageView, PassTermsView, Show};
+use super::{Moment, PageView, PassTermsView, Show};
 use serde::Serialize;
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
@@ -49,20 +49,6 @@ impl PageView for ChooseDate {
     }
 }
 
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct TourView {
-    pub tour: String,
-    /// Whether the page is that of a round, and not of a date.
-    pub is_round: bool,
-    pub limit: Option<u32>,
-    pub dates: Vec<TourDate>,
-    /// Whether no date has a place that is free or could become free.
-    pub is_sold_out: bool,
-    pub rounds: Vec<TourRound>,
-    /// For a closed round, the one in which the sale goes on.
-    pub next_round: Option<String>,
-}
-
 /// A limit per person, and how much of it a buyer has used with holds and orders.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 pub struct Allowance {
@@ -76,30 +62,6 @@ impl Allowance {
     pub const fn left(self) -> u32 {
         self.max.saturating_sub(self.taken)
     }
-}
-
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-pub struct TourRound {
-    pub round: String,
-    pub name: String,
-    pub state: &'static str,
-    pub opens_at: Option<Moment>,
-    pub needs_code: bool,
-    pub is_ballot: bool,
-    /// Whether the page shows this round's queue.
-    pub is_shown: bool,
-}
-
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct TourDate {
-    pub showtime: String,
-    pub starts_at: Moment,
-    pub venue: String,
-    pub city: String,
-    pub prices: Option<[Money; 2]>,
-    pub available: u32,
-    pub is_sold_out: bool,
-    pub offers_waitlist: bool,
 }
 
 /// The visitor's state. The first four are for those who have no entry.

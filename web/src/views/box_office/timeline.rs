@@ -8,7 +8,7 @@ const MATCH_MILLIS_MAX: u64 = 10_000;
 
 /// A fact, a note or a counter entry with the audit log entry of the action that caused it, or an audit log entry alone.
 #[derive(Default, Serialize)]
-pub(crate) struct TimelineEntry<'a> {
+pub(super) struct TimelineEntry<'a> {
     fact: Option<&'a OrderHistoryEvent>,
     note: Option<&'a OrderNoteView>,
     counter: Option<&'a CashUpRow>,
@@ -35,7 +35,7 @@ impl TimelineEntry<'_> {
 }
 
 /// The timeline of an order, oldest first.
-pub(crate) fn entries(order: &OrganiserOrder) -> Vec<TimelineEntry<'_>> {
+pub(super) fn entries(order: &OrganiserOrder) -> Vec<TimelineEntry<'_>> {
     let mut timeline = Vec::new();
     for (entry, position) in order.history.iter().zip(1_u64..) {
         timeline.push(TimelineEntry { fact: Some(&entry.what), at: entry.at.as_ref(), ..TimelineEntry::default() });

@@ -56,7 +56,7 @@ struct Sections<'a> {
     rows_after: Option<String>,
 }
 
-pub(crate) fn list(view: &Seats, path: &str) -> Value {
+pub(super) fn to_value(view: &Seats, path: &str) -> Value {
     let Some(open) = &view.open else {
         return context! { rows => Vec::<Value>::new(), sections => Serde(Sections::none()) };
     };

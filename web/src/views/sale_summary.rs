@@ -1,0 +1,99 @@
+//! A sale's prices, phases and entry rules, as several pages for buyers show them.
+
+use super::{Moment, Money};
+use serde::Serialize;
+use std::collections::BTreeMap;
+
+/// A price category with its availability.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct PriceGroup {
+    pub name: String,
+    /// The price of one seat, including all fees.
+    pub price: Option<Money>,
+    /// Seats and places that are free.
+    pub left: Option<u64>,
+}
+
+/// The terms that can change while a visitor waits.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+pub struct LiveTerms {
+    /// The status's `termsVersion`.
+    pub version: u32,
+    /// The name of the current phase, which may be empty.
+    pub phase: String,
+    pub next: Option<NextPhase>,
+    /// The prices in the order in which they apply. Empty if they will not change.
+    pub steps: Vec<PriceStep>,
+    /// The time in Unix seconds. Only a visitor who has yet to join gets it, and the two fields below.
+    pub now_secs: Option<u64>,
+    pub history: String,
+    pub sequence: u64,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct NextPhase {
+    pub name: String,
+    pub starts_at: Moment,
+    /// The seconds of a countdown.
+    pub starts_in: Option<u64>,
+    pub changes_entry: bool,
+}
+
+/// A tier, the full price, or an announced change of the full price.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct PriceStep {
+    /// A tier's state, `full` or `upcoming`.
+    pub kind: &'static str,
+    pub name: String,
+    /// The end of a tier that is on sale, or the start of an upcoming price.
+    pub at: Option<Moment>,
+    pub prices: Vec<BandPrice>,
+}
+
+/// What buyers learn of a performance's schedule.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+pub struct SaleSchedule {
+    /// The end, if the organiser has given one.
+    pub ends_at: Option<Moment>,
+    /// The name of the current phase, which may be empty.
+    pub phase: String,
+    /// The name and start of the next phase.
+    pub next: Option<(String, Moment)>,
+    /// In a tour, the round after that.
+    pub after_next: Option<(String, Moment)>,
+    /// The name, lowest price and end of the cheapest open tier.
+    pub tier: Option<(String, Money, Option<Moment>)>,
+    /// The names of the cheaper tiers that have sold out.
+    pub sold_out_tiers: Vec<String>,
+    /// What that tier's price band costs after it.
+    pub later_price: Option<Money>,
+    /// Whether the current round of the tour needs an access code.
+    pub needs_code: bool,
+    /// Whether that round is a ballot.
+    pub is_ballot: bool,
+    /// The time of its draw, while that is ahead.
+    pub entries_close_at: Option<Moment>,
+    /// The entry windows, with the names of their price bands.
+    pub windows: Vec<(Moment, Moment, Vec<String>)>,
+    /// The price bands whose last entry day has ended.
+    pub ended: Vec<String>,
+    /// The cheapest open tier of each price band that has one.
+    pub band_tiers: BTreeMap<String, (String, Money)>,
+}
+
+/// The entry requirements of a sale.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct EntryRequirements {
+    /// `anybody`, `confirmed`, `invited`, `provider` or `shop`.
+    pub admits: &'static str,
+    /// The identity provider's display name.
+    pub provider: String,
+    /// Whether proof of work is required.
+    pub needs_work: bool,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct BandPrice {
+    pub band: String,
+    pub price: Money,
+}

@@ -1,0 +1,42 @@
+//! A tour's rounds and dates, which all of its pages for buyers show.
+
+use super::{Moment, Money};
+use serde::Serialize;
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct TourView {
+    pub tour: String,
+    /// Whether the page is that of a round, and not of a date.
+    pub is_round: bool,
+    pub limit: Option<u32>,
+    pub dates: Vec<TourDate>,
+    /// Whether no date has a place that is free or could become free.
+    pub is_sold_out: bool,
+    pub rounds: Vec<TourRound>,
+    /// For a closed round, the one in which the sale goes on.
+    pub next_round: Option<String>,
+}
+
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+pub struct TourRound {
+    pub round: String,
+    pub name: String,
+    pub state: &'static str,
+    pub opens_at: Option<Moment>,
+    pub needs_code: bool,
+    pub is_ballot: bool,
+    /// Whether the page shows this round's queue.
+    pub is_shown: bool,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct TourDate {
+    pub showtime: String,
+    pub starts_at: Moment,
+    pub venue: String,
+    pub city: String,
+    pub prices: Option<[Money; 2]>,
+    pub available: u32,
+    pub is_sold_out: bool,
+    pub offers_waitlist: bool,
+}
