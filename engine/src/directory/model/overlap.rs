@@ -47,9 +47,6 @@ impl Model {
         starts: &[Timestamp],
         overlaps: &DeclaredOverlaps,
     ) -> Result<(), Refusal> {
-        if !Rules::at(self.level).one_show_at_a_time {
-            return Ok(());
-        }
         let mut others = self.overlapping_showtimes(venue.venue, starts);
         if !overlaps.is_strict {
             others.retain(|record| event == Some(record.event) && starts.contains(&record.starts_at));

@@ -68,20 +68,20 @@ impl Model {
 
     pub(super) fn disqualify(&mut self, id: ShowtimeId, holder: UserId) {
         for (sale, user) in self.holder_ids(id, holder) {
-            self.people.passed.remove(&(sale, user.0));
+            self.identity.passed.remove(&(sale, user.0));
         }
     }
 
     pub(super) fn release_code(&mut self, id: ShowtimeId, code: u128) -> Result<Outcome, Refusal> {
         self.permanent_show(id)?;
         let owner = self.code_owner(id);
-        let claim = self.people.claims.get_mut(&(owner, code)).ok_or(Denial::NoSuchCode)?;
+        let claim = self.identity.claims.get_mut(&(owner, code)).ok_or(Denial::NoSuchCode)?;
         let Some(holder) = claim.take() else { return Ok(Outcome::Done) };
         let orders = self.code_use(id, holder).orders;
         if self.level >= 7 && !orders.is_empty() {
-            self.people.codes.released_orders.entry((owner, code)).or_default().extend(orders);
+            self.identity.codes.released_orders.entry((owner, code)).or_default().extend(orders);
         }
-        let gate = self.people.gates.entry(owner).or_default();
+        let gate = self.identity.gates.entry(owner).or_default();
         gate.codes_used = gate.codes_used.saturating_sub(1);
         self.disqualify(id, holder);
         for (sale, user) in self.holder_ids(id, holder) {
@@ -100,8 +100,8 @@ impl Model {
                     self.leave(&LeaveQueue { showtime: sale, user, ticket: TicketNumber(number) })?;
                 }
                 Some((_, ModelTicketState::Missed)) => {
-                    self.people.codes.mark(sale, user, false);
-                    self.people.codes.revoked.insert((sale, user.0));
+                    self.identity.codes.mark(sale, user, false);
+                    self.identity.codes.revoked.insert((sale, user.0));
                 }
                 _ => {}
             }
@@ -112,11 +112,11 @@ impl Model {
 
     pub(super) fn taken_by_former_holders(&self, id: ShowtimeId, user: UserId) -> u32 {
         let ids = self.linked_users(user);
-        let codes = &self.people.codes;
+        let codes = &self.identity.codes;
         let mut inherited = BTreeSet::<OrderId>::new();
         for (&(gate, marked), &code) in &codes.with_released {
             let key = (self.code_owner(gate), code);
-            let holds_it = self.people.claims.get(&key).copied().flatten().is_some_and(|it| ids.contains(&it));
+            let holds_it = self.identity.claims.get(&key).copied().flatten().is_some_and(|it| ids.contains(&it));
             let is_here = gate == id || self.tour_of(id).is_some() && self.tour_of(id) == self.tour_of(gate);
             if is_here && holds_it && ids.contains(&UserId(marked)) {
                 inherited.extend(codes.released_orders.get(&key).into_iter().flatten());
@@ -130,8 +130,8 @@ impl Model {
     }
 
     pub(super) fn next_holder_of_code(&self, order: &OrderView) -> Option<UserId> {
-        let (key, _) = self.people.codes.released_orders.iter().find(|it| it.1.contains(&order.order))?;
-        self.people.claims.get(key).copied().flatten()
+        let (key, _) = self.identity.codes.released_orders.iter().find(|it| it.1.contains(&order.order))?;
+        self.identity.claims.get(key).copied().flatten()
     }
 
     pub(super) fn set_shared_code(&mut self, id: ShowtimeId, code: &Option<SharedCode>) -> Result<Outcome, Refusal> {
@@ -144,15 +144,15 @@ impl Model {
         self.permanent_show(id)?;
         let owner = self.code_owner(id);
         if let Some(code) = code
-            && self.people.codes.latest.insert(owner, code.fingerprint) != Some(code.fingerprint)
+            && self.identity.codes.latest.insert(owner, code.fingerprint) != Some(code.fingerprint)
         {
             let theirs =
                 self.orders.iter().filter(|it| self.code_owner(self.queue_of_hold(it.hold, it.showtime)) == owner);
             let earlier: Vec<_> = theirs.map(|it| it.order).collect();
-            self.people.codes.shared_orders.retain(|it| !earlier.contains(it));
+            self.identity.codes.shared_orders.retain(|it| !earlier.contains(it));
         }
-        self.people.codes.shared.remove(&owner);
-        self.people.codes.shared.extend(code.clone().map(|code| (owner, code)));
+        self.identity.codes.shared.remove(&owner);
+        self.identity.codes.shared.extend(code.clone().map(|code| (owner, code)));
         Ok(Outcome::Done)
     }
 
@@ -161,12 +161,12 @@ impl Model {
         let owner = self.code_owner(id);
         let counts = |order: &&OrderView| {
             let is_live = matches!(order.state, OrderState::PendingPayment | OrderState::Completed);
-            self.people.codes.shared_orders.contains(&order.order)
+            self.identity.codes.shared_orders.contains(&order.order)
                 && self.code_owner(self.queue_of_hold(order.hold, order.showtime)) == owner
                 && (is_live || order.places == Places::default())
         };
         let orders = self.orders.iter().filter(counts).count() as u32;
-        SharedCodeView { code: self.people.codes.shared.get(&owner).cloned(), orders }
+        SharedCodeView { code: self.identity.codes.shared.get(&owner).cloned(), orders }
     }
 
     pub(super) fn is_shared_code_available(&self, id: ShowtimeId) -> bool {
@@ -177,8 +177,8 @@ impl Model {
     pub(super) fn has_only_shared_code(&self, id: ShowtimeId, user: UserId) -> bool {
         let GateView { gate, version, .. } = self.gate(id);
         let (with_shared, others): (Vec<_>, Vec<_>) =
-            self.linked_users(user).into_iter().partition(|it| self.people.codes.with_shared.contains(&(id, it.0)));
-        let has_own = others.iter().any(|it| self.people.passed.get(&(id, it.0)) == Some(&version));
+            self.linked_users(user).into_iter().partition(|it| self.identity.codes.with_shared.contains(&(id, it.0)));
+        let has_own = others.iter().any(|it| self.identity.passed.get(&(id, it.0)) == Some(&version));
         gate.admits == SaleAudience::Invited && !with_shared.is_empty() && !has_own
     }
 
@@ -188,7 +188,7 @@ impl Model {
     }
 
     pub(super) fn has_used_up_shared_code(&self, order: &OrderView) -> bool {
-        self.people.codes.shared_orders.contains(&order.order)
+        self.identity.codes.shared_orders.contains(&order.order)
             && !self.is_shared_code_available(self.queue_of_hold(order.hold, order.showtime))
     }
 }

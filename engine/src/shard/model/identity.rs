@@ -76,7 +76,7 @@ impl Model {
             | IdentityCommand::Change(..)
             | IdentityCommand::Address(..)
             | IdentityCommand::Notify(..) => {
-                let (outcome, mail) = self.people.register.execute(args, self.now, Rules::at(self.level)).unwrap()?;
+                let (outcome, mail) = self.identity.register.execute(args, self.now, Rules::at(self.level)).unwrap()?;
                 if let Some(event) = mail {
                     self.emit(None, event);
                 }
@@ -102,7 +102,7 @@ impl Model {
     }
 
     pub(super) fn gate(&self, id: ShowtimeId) -> GateView {
-        self.people.gates.get(&id).cloned().unwrap_or_default()
+        self.identity.gates.get(&id).cloned().unwrap_or_default()
     }
 
     fn set_gate(&mut self, id: ShowtimeId, gate: &Gate) -> Result<Outcome, Refusal> {
@@ -115,13 +115,13 @@ impl Model {
         }
         let before = self.gate(id);
         if before.gate != *gate {
-            self.people.gates.insert(id, GateView { gate: gate.clone(), version: before.version + 1, ..before });
+            self.identity.gates.insert(id, GateView { gate: gate.clone(), version: before.version + 1, ..before });
         }
         Ok(Outcome::Done)
     }
 
     pub(super) fn code_owner(&self, id: ShowtimeId) -> ShowtimeId {
-        *self.people.code_owners.get(&id).unwrap_or(&id)
+        *self.identity.code_owners.get(&id).unwrap_or(&id)
     }
 
     pub(super) fn share_codes(&mut self, id: ShowtimeId, former: ShowtimeId) -> Result<Outcome, Refusal> {
@@ -131,11 +131,11 @@ impl Model {
         }
         let owner = self.code_owner(former);
         let has_codes = self.gate(self.code_owner(id)).codes > 0 || self.shared_code(id) != SharedCodeView::default();
-        let has_sharers = self.people.code_owners.iter().any(|(&sale, &it)| it == id && sale != id);
+        let has_sharers = self.identity.code_owners.iter().any(|(&sale, &it)| it == id && sale != id);
         if owner != self.code_owner(id) && (has_codes || has_sharers) {
             return Err(Refusal::InUse);
         }
-        self.people.code_owners.insert(id, owner);
+        self.identity.code_owners.insert(id, owner);
         Ok(Outcome::Done)
     }
 
@@ -148,9 +148,9 @@ impl Model {
         if self.gate(id).codes as usize + codes.len() > 2_000_000 {
             return Err(limit_refusal("invitation codes"));
         }
-        let before = self.people.claims.len();
-        codes.iter().for_each(|code| _ = self.people.claims.entry((id, *code)).or_default());
-        self.people.gates.entry(id).or_default().codes += (self.people.claims.len() - before) as u64;
+        let before = self.identity.claims.len();
+        codes.iter().for_each(|code| _ = self.identity.claims.entry((id, *code)).or_default());
+        self.identity.gates.entry(id).or_default().codes += (self.identity.claims.len() - before) as u64;
         Ok(Outcome::Done)
     }
 
@@ -160,16 +160,17 @@ impl Model {
         }
         self.show(id)?;
         let id = self.code_owner(id);
-        let before = self.people.claims.len();
-        self.people.claims.retain(|(of, code), user| *of != id || user.is_some() || !codes.contains(code));
-        let withdrawn = (before - self.people.claims.len()) as u64;
-        self.people.gates.entry(id).and_modify(|view| view.codes = view.codes.saturating_sub(withdrawn));
+        let before = self.identity.claims.len();
+        self.identity.claims.retain(|(of, code), user| *of != id || user.is_some() || !codes.contains(code));
+        let withdrawn = (before - self.identity.claims.len()) as u64;
+        self.identity.gates.entry(id).and_modify(|view| view.codes = view.codes.saturating_sub(withdrawn));
         Ok(Outcome::Done)
     }
 
     pub(super) fn is_eligible(&self, id: ShowtimeId, user: UserId) -> bool {
         let GateView { gate, version, .. } = self.gate(id);
-        let has_passed = self.linked_users(user).iter().any(|it| self.people.passed.get(&(id, it.0)) == Some(&version));
+        let has_passed =
+            self.linked_users(user).iter().any(|it| self.identity.passed.get(&(id, it.0)) == Some(&version));
         let is_used_up = self.has_only_shared_code(id, user) && !self.is_shared_code_available(id);
         gate == Gate::default() || has_passed && !is_used_up
     }
@@ -192,7 +193,7 @@ impl Model {
         let is_shared = gate.admits == SaleAudience::Invited && shared.is_some() && shared == claim;
         let claim = if is_shared { None } else { claim };
         let is_enough = is_enough || is_shared;
-        let before = claim.and_then(|claim| self.people.claims.get(&(owner, claim)).copied());
+        let before = claim.and_then(|claim| self.identity.claims.get(&(owner, claim)).copied());
         let other = before.flatten().filter(|other| !self.linked_users(user).contains(other));
         if is_asked {
             if claim.is_none() && !is_enough || gate.needs_work && !shown.has_worked {
@@ -212,26 +213,26 @@ impl Model {
         let outcome = if joins { self.join(&JoinQueue { showtime: id, user }, true)? } else { Outcome::Done };
         if is_asked {
             other.into_iter().for_each(|other| self.disqualify(id, other));
-            self.people.codes.mark(id, user, is_shared);
-            if let Some(code) = claim.filter(|&code| self.people.codes.released_orders.contains_key(&(owner, code))) {
-                self.people.codes.with_released.insert((id, user.0), code);
+            self.identity.codes.mark(id, user, is_shared);
+            if let Some(code) = claim.filter(|&code| self.identity.codes.released_orders.contains_key(&(owner, code))) {
+                self.identity.codes.with_released.insert((id, user.0), code);
             }
-            self.people.claims.extend(claim.map(|claim| ((owner, claim), Some(user))));
-            self.people.passed.insert((id, user.0), version);
+            self.identity.claims.extend(claim.map(|claim| ((owner, claim), Some(user))));
+            self.identity.passed.insert((id, user.0), version);
             if before == Some(None) {
-                self.people.gates.entry(owner).or_default().codes_used += 1;
+                self.identity.gates.entry(owner).or_default().codes_used += 1;
             }
         }
         Ok(outcome)
     }
 
     fn owning_account(&self, user: UserId) -> UserId {
-        self.people.merged_guests.iter().find(|(former, _)| *former == user).map_or(user, |(_, heir)| *heir)
+        self.identity.merged_guests.iter().find(|(former, _)| *former == user).map_or(user, |(_, heir)| *heir)
     }
 
     /// A user and the guests merged into that user.
     pub(super) fn with_merged_guests(&self, user: UserId) -> Vec<UserId> {
-        let formers = self.people.merged_guests.iter().filter(|(_, heir)| *heir == user).map(|(former, _)| *former);
+        let formers = self.identity.merged_guests.iter().filter(|(_, heir)| *heir == user).map(|(former, _)| *former);
         [user].into_iter().chain(formers).collect()
     }
 
@@ -276,8 +277,8 @@ impl Model {
             if self.with_merged_guests(heir).len() - 1 + coming.len() > 64 {
                 return Err(limit_refusal("former selves of the account"));
             }
-            self.people.merged_guests.retain(|(_, other)| *other != former);
-            self.people.merged_guests.extend(coming.into_iter().map(|user| (user, heir)));
+            self.identity.merged_guests.retain(|(_, other)| *other != former);
+            self.identity.merged_guests.extend(coming.into_iter().map(|user| (user, heir)));
         }
         for &id in showtimes {
             if self.owning_account(former) != heir {
@@ -297,7 +298,7 @@ impl Model {
 
     /// Adds a note to an order. A bounce that repeats the last note is ignored.
     pub(super) fn note_change(&mut self, order: OrderId, change: OrderChanged) {
-        let notes = self.people.notes.entry(order).or_default();
+        let notes = self.identity.notes.entry(order).or_default();
         let is_repeated =
             matches!(change, OrderChanged::Bounced { .. }) && notes.last().is_some_and(|it| it.change == change);
         if !is_repeated {
@@ -314,13 +315,13 @@ impl Model {
     }
 
     pub(super) fn notes_of(&self, order: OrderId) -> &[OrderNote] {
-        self.people.notes.get(&order).map_or(&[], Vec::as_slice)
+        self.identity.notes.get(&order).map_or(&[], Vec::as_slice)
     }
 
     fn erase_free_text(&mut self, order: OrderId, until: Timestamp) {
         let transactions = self.payment_history.get_mut(&order).into_iter().flat_map(|it| &mut it.transactions);
         transactions.filter(|it| it.is_manual() && it.begun_at <= until).for_each(|it| it.memo.clear());
-        for note in self.people.notes.entry(order).or_default() {
+        for note in self.identity.notes.entry(order).or_default() {
             match &mut note.change {
                 OrderChanged::Refunded { reason, .. } if note.at <= until => reason.clear(),
                 _ => {}
@@ -339,7 +340,7 @@ impl Model {
 
     fn erase_from_history(&mut self, order: OrderId, address: ExactAddress) {
         let mut changed_at = None;
-        let notes = self.people.notes.entry(order).or_default();
+        let notes = self.identity.notes.entry(order).or_default();
         for note in notes.extract_if(.., |note| names_address(note, address)) {
             changed_at = if let OrderChanged::Readdressed { .. } = note.change { Some(note.at) } else { changed_at };
         }
@@ -350,7 +351,7 @@ impl Model {
     }
 
     pub(crate) fn consent(&self, order: OrderId) -> Option<&ModelConsent> {
-        self.people.consents.get(&order)
+        self.identity.consents.get(&order)
     }
 
     fn anonymise_order(&mut self, index: usize) {
@@ -358,12 +359,16 @@ impl Model {
         self.orders[index].email = ERASED_ADDRESS.into();
         self.names.remove(&order);
         self.shop_data.remove(&order);
-        self.people.consents.remove(&order);
+        self.identity.consents.remove(&order);
         self.counter.reasons.remove(&order);
         if self.has_unused_billing_address(order) {
             self.receipts.invoices.remove(&order);
         }
-        self.people.notes.entry(order).or_default().retain(|note| matches!(note.change, OrderChanged::Refunded { .. }));
+        self.identity
+            .notes
+            .entry(order)
+            .or_default()
+            .retain(|note| matches!(note.change, OrderChanged::Refunded { .. }));
         self.erase_free_text(order, Timestamp(u64::MAX));
         self.show_mut(showtime).notifications.contacts.remove(&user);
         for round in self.tour_of(showtime).map(|tour| self.rounds(tour)).unwrap_or_default() {
@@ -414,7 +419,7 @@ impl Model {
 
     fn purge_showtime(&mut self, id: ShowtimeId, what: ErasureLevel, from: u64) -> Result<Outcome, Refusal> {
         self.show(id)?;
-        let ModelIdentity { claims, passed, codes, .. } = &mut self.people;
+        let ModelIdentity { claims, passed, codes, .. } = &mut self.identity;
         let marked: std::collections::BTreeSet<_> =
             codes.with_shared.union(&codes.revoked).chain(codes.with_released.keys()).collect();
         let all = claims.keys().chain(passed.keys()).chain(marked).chain(codes.released_orders.keys());
@@ -456,14 +461,14 @@ impl Model {
         let is_held = what > ErasureLevel::Entries && self.holds.values().any(|hold| hold.showtime == id);
         let is_left = what == ErasureLevel::All && all.iter().any(|index| self.orders[*index].email != ERASED_ADDRESS);
         if !has_more && !is_held && !is_left {
-            self.people.purges.push((id, what));
+            self.identity.purges.push((id, what));
         }
         Ok(Outcome::DeadLettersResolved { count, has_more })
     }
 
     /// Tests never have enough traces or orders for an answer to be truncated.
     pub(crate) fn answer_identity(&self, query: &IdentityQuery) -> IdentityAnswer {
-        let ModelIdentity { register, gates, passed, purges: forgotten, .. } = &self.people;
+        let ModelIdentity { register, gates, passed, purges: forgotten, .. } = &self.identity;
         match *query {
             IdentityQuery::Account(user) => IdentityAnswer::Account(register.account(user, self.now).map(Box::new)),
             IdentityQuery::Address(key) => IdentityAnswer::Address(register.address(key, self.now)),
@@ -475,14 +480,14 @@ impl Model {
             }
             IdentityQuery::UnusedCodes(id, from, count) => {
                 let id = self.code_owner(self.queue_of(id));
-                let rest = Vec::from_iter(self.people.claims.iter().filter(|(key, _)| key.0 == id && key.1 >= from));
+                let rest = Vec::from_iter(self.identity.claims.iter().filter(|(key, _)| key.0 == id && key.1 >= from));
                 let unused = rest.iter().take(count as usize).filter(|(_, user)| user.is_none());
                 let next = rest.get(count as usize).map(|(key, _)| key.1);
                 IdentityAnswer::UnusedCodes(unused.map(|(key, _)| key.1).collect(), next)
             }
             IdentityQuery::AccessCode(id, code) => {
                 let id = self.queue_of(id);
-                let holder = self.people.claims.get(&(self.code_owner(id), code));
+                let holder = self.identity.claims.get(&(self.code_owner(id), code));
                 let view = holder.map(|holder| holder.map(|it| self.code_use(id, it)).unwrap_or_default());
                 IdentityAnswer::AccessCode(view.map(Box::new))
             }

@@ -139,7 +139,7 @@ impl Model {
                 .expect("the language was validated");
         }
         if let Some(text) = consent {
-            self.people.consents.insert(order, ModelConsent { given_at: self.now, text });
+            self.identity.consents.insert(order, ModelConsent { given_at: self.now, text });
         }
         if let (Some(payment), 0) = (payment, amount.amount) {
             let outcome = PaymentOutcome::Succeeded;

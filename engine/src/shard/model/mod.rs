@@ -153,7 +153,7 @@ pub struct Model {
     pub(crate) logs: Vec<ModelLog>,
     /// The current language of each order.
     languages: BTreeMap<OrderId, LanguageCode>,
-    people: identity::ModelIdentity,
+    identity: identity::ModelIdentity,
     /// All events ever recorded: event n is at index n - 1.
     records: Vec<EventRecord>,
     /// The size of each event in bytes.
@@ -260,7 +260,7 @@ impl Model {
             lanes: Vec::new(),
             logs: Vec::new(),
             languages: BTreeMap::new(),
-            people: identity::ModelIdentity::default(),
+            identity: identity::ModelIdentity::default(),
             records: Vec::new(),
             record_lens: Vec::new(),
             forgotten: 0,

@@ -198,7 +198,7 @@ impl Model {
         }
         let id = OrderId::new(self.group, self.orders_made + 1);
         if self.orders_with_shared_code(args.hold) {
-            self.people.codes.shared_orders.insert(id);
+            self.identity.codes.shared_orders.insert(id);
         }
         let nothing = Money { amount: 0, currency: show.created.prices[0].currency };
         let mut pay_by = self.now + show.sale.payment_ttl;
@@ -248,7 +248,7 @@ impl Model {
         }
         let from = std::mem::replace(&mut self.orders[index].email, args.email.clone());
         if !from.eq_ignore_ascii_case(&args.email) {
-            self.people.consents.remove(&args.order);
+            self.identity.consents.remove(&args.order);
         }
         if from != args.email {
             self.note_change(args.order, OrderChanged::Readdressed { from });

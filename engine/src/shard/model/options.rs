@@ -79,7 +79,7 @@ impl Model {
         }
         self.update_sale(&UpdateSale { showtime, patch: patch(&phase) }).expect("the limits were validated");
         if let Some(gate) = phase.gate {
-            self.people.gates.entry(showtime).or_default().gate = gate;
+            self.identity.gates.entry(showtime).or_default().gate = gate;
         }
         self.emit_for(showtime, Event::PricingChanged);
     }

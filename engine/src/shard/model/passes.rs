@@ -10,10 +10,9 @@ use std::collections::{BTreeMap, BTreeSet};
 #[derive(Debug, Clone, Default)]
 pub(crate) struct ModelPasses {
     pub(super) void: BTreeSet<(OrderId, LineId)>,
-    /// Every recorded scan.
-    pub(crate) scans: Vec<(Scan, CheckIn)>,
+    /// The offline check-ins with passes that the showtime does not know.
     pub(super) conflicts: Vec<(ShowtimeId, ScanConflict)>,
-    /// These replace the scans and conflicts of each known pass.
+    /// The recorded scans of each known pass.
     pub(super) passages: BTreeMap<(OrderId, LineId), Vec<super::visits::Passage>>,
     pub(super) resets: BTreeMap<ShowtimeId, Timestamp>,
     pub(crate) transfers: BTreeMap<OrderId, Vec<PassTransfer>>,
@@ -101,10 +100,6 @@ impl Model {
     pub(super) fn recipients(&self, order: OrderId, line_id: LineId) -> Vec<u32> {
         let states = [PassTransferState::Accepted, PassTransferState::Pending];
         states.into_iter().filter_map(|state| self.last_transfer(order, line_id, state)).collect()
-    }
-
-    pub(super) fn scans_of(&self, order: OrderId, line_id: LineId) -> Vec<&(Scan, CheckIn)> {
-        self.passes.scans.iter().filter(|(scan, _)| (scan.order, scan.line_id) == (order, line_id)).collect()
     }
 
     pub(super) fn generation(&self, order: OrderId, line_id: LineId) -> u16 {
@@ -333,16 +328,7 @@ impl Model {
             self.passes.conflicts.remove(index);
             return valid;
         }
-        let is_recent = |it: &&(Scan, CheckIn)| (it.0.nonce, it.0.action) == (nonce, action);
-        let recorded = self.scans_of(order, line_id);
-        if let Some(age) = recorded.iter().rev().take(8).position(is_recent)
-            && is_here
-        {
-            let is_undone = age > 0 && matches!(recorded[recorded.len() - age].0.action, ScanAction::Undo(_));
-            return if is_undone { ScanResult { verdict: ScanVerdict::NotInside, ..valid } } else { valid };
-        }
         let is_in = action == ScanAction::In;
-        let inside = line.as_ref().and_then(|it| it.inside.clone());
         let verdict = match &line {
             _ if found.is_none() && order.group() == self.group => ScanVerdict::Unknown,
             _ if !is_here => ScanVerdict::WrongShowtime,
@@ -353,32 +339,19 @@ impl Model {
             Some(line) if scan.generation > Some(line.generation) => ScanVerdict::Unknown,
             Some(line) if scan.generation.unwrap_or(line.generation) < line.generation => ScanVerdict::Replaced,
             Some(line) if line.pending_transfer.is_some() => ScanVerdict::Replaced,
-            _ => match (action, &inside) {
-                (ScanAction::In, Some(_)) => ScanVerdict::AlreadyUsed,
-                (ScanAction::Undo(Some(undone)), Some(it)) if it.nonce != undone => ScanVerdict::NotInside,
-                (ScanAction::In, None) | (_, Some(_)) => ScanVerdict::Valid,
-                (_, None) => ScanVerdict::NotInside,
-            },
+            _ => ScanVerdict::Valid,
         };
         if let Some(line) = logged {
-            let is_valid = [ScanVerdict::Valid, ScanVerdict::AlreadyUsed, ScanVerdict::NotInside].contains(&verdict);
-            return self.pass_door(showtime, scan, check_in, &line, (!is_valid).then_some(verdict));
+            let invalid = (verdict != ScanVerdict::Valid).then_some(verdict);
+            return self.pass_door(showtime, scan, check_in, &line, invalid);
         }
-        let result = ScanResult {
-            verdict,
-            earlier: if matches!(verdict, ScanVerdict::AlreadyUsed | ScanVerdict::Replaced) { inside } else { None },
-            ..valid
-        };
-        if verdict == ScanVerdict::Valid {
-            self.passes.scans.push((scan, check_in.clone()));
-        } else if is_in && offline_at.is_some() {
+        let result = ScanResult { verdict, ..valid };
+        if is_in && offline_at.is_some() {
             let scan = check_in.clone();
             let result = result.clone();
             self.passes.conflicts.push((showtime, ScanConflict { order, line_id, scan, result, synced_at: self.now }));
-        } else {
-            return result;
+            self.emit_for(showtime, Event::PassScanned { order, line_id, action, verdict, scan: Box::new(check_in) });
         }
-        self.emit_for(showtime, Event::PassScanned { order, line_id, action, verdict, scan: Box::new(check_in) });
         result
     }
 

@@ -52,7 +52,7 @@ impl Model {
             return Err(Refusal::QueueFull);
         }
         if !passes
-            && (kept.is_none() || self.people.codes.revoked.contains(&(id, args.user.0)))
+            && (kept.is_none() || self.identity.codes.revoked.contains(&(id, args.user.0)))
             && !self.is_eligible(id, args.user)
         {
             return Err(Denial::NotEligible.into());

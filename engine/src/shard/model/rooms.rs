@@ -95,7 +95,7 @@ impl Model {
         let tickets = unfinished.or(self.shows.remove(&id).map(|show| show.tickets.len())).unwrap();
         self.runs.remove(&id);
         self.transfers.remove(&id);
-        self.people.purges.retain(|(showtime, _)| *showtime != id);
+        self.identity.purges.retain(|(showtime, _)| *showtime != id);
         let left = tickets.saturating_sub(self.bounds.purged_pages_per_step * 1_024);
         if left > 0 {
             self.purges.insert(id, (self.now + Millis(20), left));

@@ -105,7 +105,7 @@ impl Model {
     fn add_round(&mut self, tour: TourId, organisation: OrganisationId, round: &NewRound) -> Outcome {
         let id = tour.round(self.rounds(tour).len() as u8);
         self.tours.get_mut(&tour).unwrap().round_names.push(round.name.clone());
-        self.people.gates.entry(id).or_default().gate = round.gate.clone();
+        self.identity.gates.entry(id).or_default().gate = round.gate.clone();
         let ballot = round.ballot_turn.map(|turn| ModelBallot { turn, unsent: Default::default(), undeliverable: 0 });
         self.ballots.extend(ballot.map(|ballot| (id, ballot)));
         self.insert_show(&CreateShowtime::without_seats(id, organisation, round.sale.clone(), round.draw_secret))

@@ -45,25 +45,8 @@ fn answer(verdict: ScanVerdict, earlier: Option<CheckIn>) -> ScanResult {
 }
 
 impl Model {
-    /// The passages with a pass. Of those from level 4, only a finished visit and the current one count.
     fn passages(&self, order: OrderId, line_id: LineId) -> Vec<Passage> {
-        if let Some(known) = self.passes.passages.get(&(order, line_id)) {
-            return known.clone();
-        }
-        let scans = self.scans_of(order, line_id);
-        let passage = |action, at| {
-            let generation = Some(self.generation(order, line_id));
-            let scan = Scan { order, line_id, generation, action, nonce: 0, offline_at: None };
-            Passage { scan, at, verdict: ScanVerdict::Valid, undone_by: None, ends_at: None }
-        };
-        let long_ago = CheckIn { door: String::new(), at: Timestamp(0), nonce: u64::MAX };
-        let mut passages = Vec::new();
-        if scans.iter().any(|it| it.0.action == ScanAction::Out) {
-            passages.extend([ScanAction::In, ScanAction::Out].map(|action| passage(action, long_ago.clone())));
-        }
-        let current = scans.last().filter(|it| it.0.action == ScanAction::In);
-        passages.extend(current.map(|it| passage(ScanAction::In, it.1.clone())));
-        passages
+        self.passes.passages.get(&(order, line_id)).cloned().unwrap_or_default()
     }
 
     pub(super) fn visits(&self, order: OrderId, line_id: LineId) -> Vec<Visit> {

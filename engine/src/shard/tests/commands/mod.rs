@@ -190,10 +190,6 @@ fn random_among(
     loop {
         let showtime = if known.is_empty() || dice.one_in(100) { unknown } else { dice.pick(&known) };
         let (name, entry) = any_entry(dice);
-        // Nodes refuse these below level 4. Stored lines rely on the record of refunded places, which level 1 lacks.
-        if model.level < 2 && ["RecordScans", "TransferPass", "ReturnPasses", "RefundPasses"].contains(name) {
-            continue;
-        }
         let may_have_effect = |id| model.shows.get(&id).is_some_and(|show| (entry.may_have_effect)(model, show));
         if may_have_effect(showtime) || may_have_effect(model.queue_of(showtime)) || dice.one_in(12) {
             let of = Targets::pick(dice, model, name, showtime);

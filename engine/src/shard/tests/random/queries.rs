@@ -11,7 +11,7 @@ impl MachineAndModel {
             return Err("the public status was asked for".into());
         };
         let queue = &status.sale.queue;
-        for ticket in tickets.iter().filter(|it| it.state == TicketState::Waiting && self.model.level >= 2) {
+        for ticket in tickets.iter().filter(|it| it.state == TicketState::Waiting) {
             if let (Some(place), Some(turns)) = (ticket.place, ticket.ahead)
                 && place > queue.cursor
                 && !(turns - 1..turns + 5).contains(&(queue.ahead_of(place) + queue.returned))
@@ -54,8 +54,7 @@ impl MachineAndModel {
                 let user = view.user;
                 let last = views.iter().rfind(|other| other.user == user).cloned();
                 args(ShardQuery::TicketOf { showtime, user }, ShardAnswer::Ticket(last))?;
-                let is_kept = model.level >= 3
-                    && !model.ballots.contains_key(&showtime)
+                let is_kept = !model.ballots.contains_key(&showtime)
                     && show.tickets[number.0 as usize - 1].at == ModelTicketState::Missed;
                 args(ShardQuery::KeepsPlace { showtime, number }, ShardAnswer::KeepsPlace(is_kept))?;
                 let ShardAnswer::Receipt(receipt) = self.shard.query(&ShardQuery::Receipt { showtime, number }) else {

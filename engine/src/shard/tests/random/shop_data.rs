@@ -43,9 +43,6 @@ impl MachineAndModel {
     }
 
     fn follow_changes(&mut self) -> Result<(), String> {
-        if self.model.level < 4 {
-            return Ok(());
-        }
         for organisation in
             self.model.shows.keys().filter(|id| !id.is_rehearsal()).map(|id| self.shard.showtimes[id].organisation())
         {
