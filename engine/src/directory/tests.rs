@@ -31,6 +31,14 @@ use std::sync::Arc;
 
 const ADMIN: UserId = UserId(1);
 
+/// An empty directory at the newest level.
+fn new_directory(bounds: Bounds) -> Directory {
+    let mut directory = Directory::with_bounds(GroupId::DIRECTORY, bounds);
+    let command = DirectoryCommand::RaiseLevel(RaiseLevel { to: LEVEL_MAX, history: 7 });
+    directory.apply(Timestamp(0), &[Envelope { request: None, command }]).remove(0).result.unwrap();
+    directory
+}
+
 /// Loads rows of the directory into a machine with these bounds.
 pub(super) fn load(bounds: Bounds, rows: impl IntoIterator<Item = Row>) -> Result<Directory, CorruptRow> {
     load_all(DirectoryLoader::new(GroupId::DIRECTORY, bounds), rows.into_iter())

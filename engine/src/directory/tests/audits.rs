@@ -6,7 +6,9 @@ use super::*;
 /// A populated directory: two showtimes of an event, a venue with an older layout, users with roles, and placed nodes.
 fn populated_directory() -> Directory {
     let mut directory = Directory::with_bounds(GroupId::DIRECTORY, Bounds::SMALL);
+    // The samples begin at level 1, where two showtimes may have one start.
     let more = [
+        DirectoryCommand::RaiseLevel(RaiseLevel { to: LEVEL_MAX, history: 7 }),
         DirectoryCommand::CreateOrganisation(CreateOrganisation { by: ADMIN, name: "Circus".into() }),
         create_event(OrganisationId(2), "Clowns"),
         create_venue(OrganisationId(2)),

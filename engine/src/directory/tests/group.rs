@@ -1,6 +1,8 @@
 //! State common to all groups: idempotency records, limits and sinks.
 
+use super::new_directory;
 use super::script::check;
+use crate::bounds::Bounds;
 use crate::*;
 use expect_test::expect;
 
@@ -90,7 +92,7 @@ fn event_pruning_after_a_lapse_is_independent_of_batching() {
     commands.push(register("late"));
     commands.push(DirectoryCommand::AcknowledgeEvents(AcknowledgeEvents { sink: "lazy".into(), sequence: 500 }));
     let play = |batch_max: usize| {
-        let mut directory = Directory::new(GroupId::DIRECTORY);
+        let mut directory = new_directory(Bounds::PRODUCTION);
         let mut replies = Vec::new();
         for batch in commands.chunks(batch_max) {
             let batch: Vec<_> =

@@ -1,11 +1,12 @@
 //! Detection of commands that grow the catalogue, which a node refuses when low on memory.
 
-use super::{create_event, create_venue, schedule};
+use super::{create_event, create_venue, new_directory, schedule};
+use crate::bounds::Bounds;
 use crate::*;
 
 #[test]
 fn only_new_records_grow_the_catalogue() {
-    let mut directory = Directory::new(GroupId::DIRECTORY);
+    let mut directory = new_directory(Bounds::PRODUCTION);
     let organisation = OrganisationId(1);
     let found = CreateOrganisation { by: UserId(1), name: "Opera".into() };
     let draft =

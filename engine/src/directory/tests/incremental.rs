@@ -12,8 +12,7 @@ fn apply_command(directory: &mut Directory, command: DirectoryCommand) {
 }
 
 fn large_directory() -> Directory {
-    let mut directory =
-        Directory::with_bounds(GroupId::DIRECTORY, Bounds { query_step_cost_max: COST_MAX, ..Bounds::PRODUCTION });
+    let mut directory = new_directory(Bounds { query_step_cost_max: COST_MAX, ..Bounds::PRODUCTION });
     let command = CreateOrganisation { by: ADMIN, name: "Opera".into() };
     apply_command(&mut directory, DirectoryCommand::CreateOrganisation(command));
     (1..=EVENTS).for_each(|number| {

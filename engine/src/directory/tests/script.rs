@@ -317,17 +317,13 @@ fn show_outcome(outcome: &Outcome) -> String {
 }
 
 impl World {
-    pub(super) fn with_bounds(bounds: Bounds) -> Self {
-        let directory = Directory::with_bounds(GroupId::DIRECTORY, bounds);
-        Self { directory, stored: BTreeMap::new(), seen: 0 }
-    }
-
     fn for_transcript(expect: &Expect, bounds: Bounds) -> Self {
-        let mut world = Self::with_bounds(bounds);
-        if !crate::testing::transcript::tests_an_upgrade(expect) {
-            world.apply(0, None, DirectoryCommand::RaiseLevel(RaiseLevel { to: LEVEL_MAX, history: 7 }));
-        }
-        world
+        let directory = if crate::testing::transcript::tests_an_upgrade(expect) {
+            Directory::with_bounds(GroupId::DIRECTORY, bounds)
+        } else {
+            super::new_directory(bounds)
+        };
+        Self { directory, stored: BTreeMap::new(), seen: 0 }
     }
 
     fn apply(&mut self, at: u64, request: Option<RequestId>, command: DirectoryCommand) -> String {

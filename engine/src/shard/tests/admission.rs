@@ -409,7 +409,7 @@ fn rate_and_capacity_are_never_exceeded() {
     for (rate, room) in [(1, 5), (59, 3), (60, 1_000), (601, 50), (6_000, 7), (60_000, 400), (6_000_000, 100_000)] {
         let admission = Admission { rate_per_minute: rate, active_max: room, ..Admission::default() };
         let sale = Sale { method: Method::Fifo, opens_at: Some(Timestamp(0)), admission, ..Sale::default() };
-        let mut shard = Shard::new(GROUP);
+        let mut shard = new_shard(Bounds::PRODUCTION);
         let args = |shard: &mut Shard, at: u64, command: ShardCommand| {
             shard.apply(Timestamp(at), &[Envelope { request: None, command }]);
             let ShardAnswer::Showtime(Some(view)) = shard.query(&ShardQuery::Showtime(showtime_id())) else { panic!() };

@@ -250,7 +250,6 @@ fn spurious_or_missing_planned_refunds_are_detected() {
     let mut world = World::with_bounds(Bounds::SMALL);
     for line in [
         "0s org sale passthrough",
-        "0s org raise 2",
         "1s a hold A1",
         "1s a order h1",
         "1s a pay o1 p1 ok 5000",

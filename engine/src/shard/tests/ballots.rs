@@ -10,7 +10,7 @@ fn check(expect: Expect) {
     let mut world = World::with_bounds(Bounds::SMALL);
     commands::script(
         &mut world,
-        "0s org raise 6; 0s org tour create draw opens=10s ballot=100s limit=2; 0s org sale fifo on=date1; \
+        "0s org tour create draw opens=10s ballot=100s limit=2; 0s org sale fifo on=date1; \
          0s org tour join on=date1; 1s repeat 5 u{} people qualify mail=u{}@example.org on=round1",
     );
     let round = parse_showtime("round1");

@@ -211,7 +211,8 @@ fn exhaustive_best(places: &[OracleSeat], best: &BestSeats, with_channel: bool) 
 
 /// A sale in which some seats are held, some blocked, and some blocked for all but one channel.
 fn random_sale(map: &SeatMap, places: &mut [OracleSeat], by_place: bool, dice: &mut RandomSource<'_>) -> Shard {
-    let mut shard = Shard::new(GROUP);
+    // At level 1, neighbours follow the order in the plan.
+    let mut shard = if by_place { new_shard(Bounds::PRODUCTION) } else { Shard::new(GROUP) };
     let showtime = showtime_id();
     let taken_of_ten = dice(7);
     let mut held = Vec::new();
@@ -232,11 +233,7 @@ fn random_sale(map: &SeatMap, places: &mut [OracleSeat], by_place: bool, dice: &
         };
         seats.push(place.seat);
     }
-    let mut commands = Vec::new();
-    if by_place {
-        commands.push(ShardCommand::RaiseLevel(RaiseLevel { to: 2, history: 1 }));
-    }
-    commands.push(ShardCommand::CreateShowtime(CreateShowtime {
+    let mut commands = vec![ShardCommand::CreateShowtime(CreateShowtime {
         showtime,
         organisation: OrganisationId(1),
         seat_map: Arc::new(map.clone()),
@@ -249,7 +246,7 @@ fn random_sale(map: &SeatMap, places: &mut [OracleSeat], by_place: bool, dice: &
             ..Sale::default()
         },
         draw_secret: [0; 32],
-    }));
+    })];
     for (seats, channel) in [(blocked, None), (kept, Some("press".to_owned()))] {
         if !seats.is_empty() {
             commands.push(ShardCommand::BlockSeats(BlockSeats { showtime, seats, reason: "kept".into(), channel }));
@@ -341,7 +338,7 @@ fn accessible_venue() -> SeatMap {
 
 #[test]
 fn accessible_seats_must_be_requested_or_selected() {
-    let mut shard = Shard::new(GROUP);
+    let mut shard = new_shard(Bounds::PRODUCTION);
     let showtime = showtime_id();
     let mut args = |command| shard.apply(Timestamp(1), &[Envelope { request: None, command }]).remove(0).result;
     args(ShardCommand::CreateShowtime(CreateShowtime {

@@ -168,7 +168,7 @@ fn exchanges_can_void_more_standing_places_than_the_area_has() {
 
 #[test]
 fn counter_entries_of_an_order_are_bounded() {
-    let mut world = World { is_checked: false, ..World::at_newest_level(Bounds::PRODUCTION) };
+    let mut world = World { is_checked: false, ..World::new() };
     commands::script(
         &mut world,
         "0s org sale passthrough; 1s @1 pick A1 A2; 1s @1 sell h1 10000 cash; 1s org refund o1 A2; \

@@ -264,7 +264,7 @@ fn queue_without_entrants_is_fifo() {
 /// Opens a queue of `count` entrants, of whom one in every `leaver` has already left.
 fn opened_queue(count: u64, leaver: u64, bounds: Bounds) -> Shard {
     let showtime = showtime_id();
-    let mut shard = Shard::with_bounds(GROUP, bounds);
+    let mut shard = new_shard(bounds);
     let sale = Sale {
         method: Method::Draw,
         prequeue_at: Some(Timestamp(0)),
@@ -272,10 +272,13 @@ fn opened_queue(count: u64, leaver: u64, bounds: Bounds) -> Shard {
         admission: Admission { rate_per_minute: 60_000, active_max: 500, ..Admission::default() },
         ..Sale::default()
     };
+    // A queue calls no more buyers than there are free places.
+    let mut map = Arc::unwrap_or_clone(small_venue());
+    map.areas[0].capacity = 1_000;
     let create = CreateShowtime {
         showtime,
         organisation: OrganisationId(1),
-        seat_map: small_venue(),
+        seat_map: Arc::new(map),
         prices: vec![eur(1), eur(1), eur(1)],
         sale,
         draw_secret: [3; 32],

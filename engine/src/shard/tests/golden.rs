@@ -52,7 +52,7 @@ fn populated_shard() -> Shard {
 
 /// A shard in which every table has a row, except for the roots over full pages of entrants: those need 1,024 entrants.
 fn small_shard() -> Shard {
-    let mut world = World::with_bounds(Bounds::SMALL);
+    let mut world = World::at_level_1(Bounds::SMALL);
     for line in [
         "0s org register broker key=q1",
         "0s org limits age=7200s events=60s eventsmax=2000 tickets=5000 key=q2",
@@ -123,7 +123,7 @@ fn small_shard() -> Shard {
 
 /// A shard with more pending waitlist offers than one step can make.
 fn shard_with_pending_offers() -> Shard {
-    let mut world = World::with_bounds(Bounds::SMALL);
+    let mut world = World::at_level_1(Bounds::SMALL);
     for line in [
         "0s org sale passthrough waitlist=yes",
         "1s org block A1 A2 A3 A4 A5 A6 A7 A8",
@@ -178,7 +178,7 @@ fn commands_report_their_minimum_level() {
 
 #[test]
 fn level_encoding_matches_level_2() {
-    let mut world = World { is_checked: false, ..World::new() };
+    let mut world = World { is_checked: false, ..World::at_level_1(Bounds::PRODUCTION) };
     assert!(world.shard.rows().iter().all(|row| row.key != [0x03]));
     world.run("1s org raise 2 300");
     let row = Row { key: vec![0x03], value: vec![1, 2, 1, 1, 251, 44, 1] };
@@ -190,7 +190,7 @@ fn level_encoding_matches_level_2() {
 
 #[test]
 fn refund_encoding_matches_level_2() {
-    let mut world = World::new();
+    let mut world = World::at_level_1(Bounds::PRODUCTION);
     for line in [
         "0s org sale passthrough",
         "1s ann hold A1 A2 A3",
@@ -215,7 +215,7 @@ fn refund_encoding_matches_level_2() {
 
 #[test]
 fn buyer_name_encoding_matches_level_2() {
-    let mut world = World::new();
+    let mut world = World::at_level_1(Bounds::PRODUCTION);
     for line in ["0s org sale passthrough", "1s org raise 2", "2s ann hold A1", "2s ann buy h1 Ann"] {
         let answer = world.run(line);
         assert!(!answer.starts_with("refused"), "{line}: {answer}");
@@ -226,7 +226,7 @@ fn buyer_name_encoding_matches_level_2() {
 
 #[test]
 fn accessible_hours_encoding_matches_level_2() {
-    let mut world = World::new();
+    let mut world = World::at_level_1(Bounds::PRODUCTION);
     for line in ["0s org sale passthrough", "1s org raise 2", "2s org accessible 24"] {
         let answer = world.run(line);
         assert!(!answer.starts_with("refused"), "{line}: {answer}");
@@ -237,7 +237,7 @@ fn accessible_hours_encoding_matches_level_2() {
 
 #[test]
 fn pending_payment_encoding_matches_level_2() {
-    let mut world = World::new();
+    let mut world = World::at_level_1(Bounds::PRODUCTION);
     for line in ["0s org sale passthrough", "1s ann hold A1", "1s ann order h1", "2s org raise 2", "3s ann begin o1 p9"]
     {
         let answer = world.run(line);
@@ -249,7 +249,7 @@ fn pending_payment_encoding_matches_level_2() {
 
 #[test]
 fn planned_refund_encoding_matches_level_2() {
-    let mut world = World::new();
+    let mut world = World::at_level_1(Bounds::PRODUCTION);
     for line in
         ["0s org sale passthrough", "1s ann hold A1", "1s ann order h1", "2s org raise 2", "3s ann pay o1 p9 ok 7"]
     {
@@ -263,7 +263,7 @@ fn planned_refund_encoding_matches_level_2() {
 
 #[test]
 fn on_sale_encoding_matches_level_3() {
-    let mut world = World::new();
+    let mut world = World::at_level_1(Bounds::PRODUCTION);
     for line in [
         "0s org raise 3",
         "0s org sale fifo prequeue=1s opens=9s session=10s",
@@ -292,7 +292,7 @@ fn on_sale_encoding_matches_level_3() {
 
 #[test]
 fn presence_encoding_matches_level_3() {
-    let mut world = World::new();
+    let mut world = World::at_level_1(Bounds::PRODUCTION);
     for line in [
         "0s org sale fifo rate=6000 room=1 claim=20s",
         "0s org raise 3",
@@ -324,7 +324,7 @@ fn presence_encoding_matches_level_3() {
 
 #[test]
 fn relay_and_notification_encoding_matches_level_3() {
-    let mut world = World::with_bounds(Bounds::SMALL);
+    let mut world = World::at_level_1(Bounds::SMALL);
     commands::script(
         &mut world,
         "0s org raise 3; 0s org sale fifo rate=6000; 0s ann join; 1s ann claim; 1s repeat 3 ann hold A{}; \
@@ -342,7 +342,7 @@ fn relay_and_notification_encoding_matches_level_3() {
 
 #[test]
 fn identity_encoding_matches_level_3() {
-    let mut world = World::new();
+    let mut world = World::at_level_1(Bounds::PRODUCTION);
     commands::script(
         &mut world,
         "0s org raise 3; 0s org sale fifo; 0s org sale fifo showtime=2; 1s ann people register; 1s org people gate invited; \
@@ -360,7 +360,7 @@ fn identity_encoding_matches_level_3() {
 
 #[test]
 fn pass_and_waitlist_encoding_matches_level_4() {
-    let mut world = World::new();
+    let mut world = World::at_level_1(Bounds::PRODUCTION);
     commands::script(
         &mut world,
         "0s org raise 4; 0s org sale passthrough waitlist=yes; 1s ann hold A1 A2; 1s ann order h1; \

@@ -1,11 +1,12 @@
 //! Detection of commands that grow a queue, which a node refuses when low on memory.
 
-use super::{GROUP, eur, showtime_id, small_venue, user_id};
+use super::{eur, new_shard, showtime_id, small_venue, user_id};
+use crate::bounds::Bounds;
 use crate::*;
 
 #[test]
 fn only_buyers_without_a_ticket_grow_the_queue() {
-    let mut shard = Shard::new(GROUP);
+    let mut shard = new_shard(Bounds::PRODUCTION);
     let showtime = showtime_id();
     let create = ShardCommand::CreateShowtime(CreateShowtime {
         showtime,

@@ -5,7 +5,7 @@ use super::*;
 
 fn shard(method: Method) -> Shard {
     let sale = Sale { method, opens_at: Some(Timestamp(0)), waitlist: true, prevent_orphans: true, ..Sale::default() };
-    let mut shard = Shard::new(GROUP);
+    let mut shard = new_shard(Bounds::PRODUCTION);
     shard.apply(Timestamp(0), &[Envelope { request: None, command: create_showtime_command(sale) }]);
     shard
 }
@@ -63,7 +63,7 @@ fn extreme_times_and_numbers_are_bounded() {
         closes_at: Some(Timestamp(u64::MAX)),
         ..Sale::default()
     };
-    let mut shard = Shard::new(GROUP);
+    let mut shard = new_shard(Bounds::PRODUCTION);
     shard.apply(Timestamp(0), &[Envelope { request: None, command: create_showtime_command(sale) }]);
     shard.apply(Timestamp(u64::MAX), &[]);
     shard.audit().unwrap();

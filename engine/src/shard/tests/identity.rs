@@ -191,7 +191,7 @@ fn erasure_of_a_former_address_leaves_the_order_to_its_new_address() {
 
 #[test]
 fn bulk_identity_changes_run_in_batches() {
-    let mut world = World::at_newest_level(Bounds::PRODUCTION);
+    let mut world = World::new();
     commands::script(&mut world, "0s org sale passthrough");
     world.is_repeating = true;
     for number in 1..=600 {

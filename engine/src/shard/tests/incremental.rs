@@ -92,7 +92,7 @@ fn orders_placed_during_a_query_are_counted_once() {
 
 #[test]
 fn growing_queue_of_a_million_is_counted_incrementally() {
-    let mut world = World::with_bounds(Bounds::PRODUCTION);
+    let mut world = World::new();
     world.is_checked = false;
     assert!(!world.run("0s box sale fifo").starts_with("refused"));
     let mut shard = world.shard;

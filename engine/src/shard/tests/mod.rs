@@ -176,6 +176,14 @@ struct World {
     has_leader: bool,
 }
 
+/// An empty shard at the newest level.
+fn new_shard(bounds: Bounds) -> Shard {
+    let mut shard = Shard::with_bounds(GROUP, bounds);
+    let command = ShardCommand::RaiseLevel(RaiseLevel { to: LEVEL_MAX, history: 7 });
+    shard.apply(Timestamp(0), &[Envelope { request: None, command }]).remove(0).result.unwrap();
+    shard
+}
+
 /// Loads rows of [`GROUP`] into a machine with these bounds.
 fn load(bounds: Bounds, rows: impl IntoIterator<Item = Row>) -> Result<Shard, CorruptRow> {
     load_all(ShardLoader::new(GROUP, bounds), rows.into_iter())
@@ -186,19 +194,19 @@ impl World {
         Self::with_bounds(Bounds::PRODUCTION)
     }
 
+    /// A shard at the newest level, with a leader.
     fn with_bounds(bounds: Bounds) -> Self {
+        Self { shard: new_shard(bounds), has_leader: true, ..Self::at_level_1(bounds) }
+    }
+
+    /// A shard for tests of old rules and of released bytes. It has no leader, and the test raises its level.
+    fn at_level_1(bounds: Bounds) -> Self {
         let shard = Shard::with_bounds(GROUP, bounds);
         Self { shard, stored: BTreeMap::new(), seen: 0, is_repeating: false, is_checked: true, has_leader: false }
     }
 
-    fn at_newest_level(bounds: Bounds) -> Self {
-        let mut world = Self { has_leader: true, ..Self::with_bounds(bounds) };
-        world.apply(0, None, ShardCommand::RaiseLevel(RaiseLevel { to: LEVEL_MAX, history: 7 }));
-        world
-    }
-
     fn for_transcript(expect: &Expect, bounds: Bounds) -> Self {
-        if tests_an_upgrade(expect) { Self::with_bounds(bounds) } else { Self::at_newest_level(bounds) }
+        if tests_an_upgrade(expect) { Self::at_level_1(bounds) } else { Self::with_bounds(bounds) }
     }
 
     fn tick_before(&mut self, at: u64) {

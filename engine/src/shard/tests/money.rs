@@ -285,25 +285,28 @@ fn refund_records_its_reason() {
     let mut world = World::with_bounds(Bounds::SMALL);
     let mut reported = Vec::new();
     for (line, reason) in [
-        ("0s org sale passthrough perbuyer=2", ""),
+        ("0s org sale passthrough perbuyer=2 payment=10s", ""),
         ("0s ann hold A1", ""),
         ("0s ann order h1", ""),
         ("1s ann pay o1 p1 ok 4999", "the amount is not that of the order"),
-        ("1s ann cancel o1", ""),
-        ("2s bob hold A1", ""),
-        ("2s ann pay o1 p2 ok 5000", "the seats were gone"),
-        ("3s bob release h2", ""),
-        ("3s ann hold B1 B2", ""),
-        ("3s ann pay o1 p3 ok 5000", "the buyer has as many seats as the sale allows"),
+        ("12s bob hold A1", ""),
+        ("12s ann pay o1 p2 ok 5000", "the seats were gone"),
+        ("13s bob release h2", ""),
+        ("13s ann hold B1 B2", ""),
+        ("13s ann pay o1 p3 ok 5000", "the buyer has as many seats as the sale allows"),
         // Unavailable seats take precedence as the reason, because a buyer at the limit could not get them anyway.
-        ("4s bob hold A1", ""),
-        ("4s ann pay o1 p4 ok 5000", "the seats were gone"),
-        ("4s bob release h4", ""),
-        ("4s ann release h3", ""),
-        ("5s ann pay o1 p5 ok 5000", ""),
-        ("5s ann pay o1 p6 ok 5000", "the order was paid already"),
-        ("6s org refund o1", "asked"),
-        ("6s ann pay o1 p7 ok 5000", "the order was refunded"),
+        ("14s bob hold A1", ""),
+        ("14s ann pay o1 p4 ok 5000", "the seats were gone"),
+        ("14s bob release h4", ""),
+        ("14s ann release h3", ""),
+        ("15s ann pay o1 p5 ok 5000", ""),
+        ("15s ann pay o1 p6 ok 5000", "the order was paid already"),
+        ("16s org refund o1", "asked"),
+        ("16s ann pay o1 p7 ok 5000", "the order was refunded"),
+        ("17s cat hold A2", ""),
+        ("17s cat order h5", ""),
+        ("17s cat cancel o2", ""),
+        ("17s cat pay o2 p8 ok 5000", "the order was cancelled"),
     ] {
         let answer = world.run(line);
         assert!(!answer.starts_with("refused"), "{line}: {answer}");
@@ -316,8 +319,8 @@ fn refund_records_its_reason() {
         assert_eq!(reasons.collect::<Vec<_>>(), reported, "{line}");
     }
     let nothing = "refused: amount is out of bounds: 0 is not between 1 and 1000000000000000";
-    assert_eq!(world.run("7s ann repay o1 r8 ok 0"), nothing);
-    assert_eq!(world.run("7s ann repay o1 r8 no 0"), nothing);
+    assert_eq!(world.run("17s ann repay o1 r9 ok 0"), nothing);
+    assert_eq!(world.run("17s ann repay o1 r9 no 0"), nothing);
 }
 
 /// An order lists only a few of its payments. The others are stored separately, up to a limit that no provider reaches.
@@ -648,7 +651,7 @@ fn sales_are_reported_by_day_channel_and_category() {
 
 #[test]
 fn refund_is_found_by_the_total_that_it_reached() {
-    let mut world = World::at_newest_level(Bounds::PRODUCTION);
+    let mut world = World::new();
     super::commands::script(
         &mut world,
         "0s org sale passthrough; 1s ann hold A1 A2 A3; 1s ann order h1; 1s ann pay o1 p1 ok 15000; \

@@ -46,7 +46,7 @@ impl World {
 /// Runs a transcript that starts with five orders, processed two per step. All but `o3` are paid.
 #[track_caller]
 fn check_with_orders(expect: Expect) {
-    let mut world = World::at_newest_level(Bounds::SMALL);
+    let mut world = World::with_bounds(Bounds::SMALL);
     commands::script(
         &mut world,
         "0s org sale passthrough; 0s repeat 5 u{} hold A{}; 0s repeat 5 u{} order h{}; \
@@ -145,7 +145,7 @@ fn unpaid_transfer_gets_messages_and_bank_details_from_level_4() {
 
 #[test]
 fn message_recipients_are_counted_from_level_4() {
-    let mut world = World::with_bounds(Bounds::SMALL);
+    let mut world = World::at_level_1(Bounds::SMALL);
     commands::script(
         &mut world,
         "0s org raise 3; 0s org sale passthrough; 0s repeat 4 u{} hold A{}; 0s repeat 4 u{} order h{}; \

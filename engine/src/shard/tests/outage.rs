@@ -46,8 +46,8 @@ fn short_leader_delay_extends_no_deadline() {
 /// A read during an outage already shows the extended deadlines.
 #[test]
 fn read_during_an_outage_shows_extended_deadlines() {
-    let mut world = World::new();
-    for line in ["0s org sale passthrough hold=60s", "0s org raise 3", "0s ann hold A1", "1s org tick"] {
+    let mut world = World { has_leader: false, ..World::new() };
+    for line in ["0s org sale passthrough hold=60s", "0s ann hold A1", "1s org tick"] {
         assert!(!world.run(line).starts_with("refused"), "{line}");
     }
     let hold = ShardQuery::Hold(HoldId::new(GROUP, 1));

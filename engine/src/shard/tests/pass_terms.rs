@@ -7,7 +7,7 @@ use expect_test::expect;
 #[track_caller]
 fn check(expect: Expect) {
     let mut world = World::with_bounds(Bounds::SMALL);
-    commands::script(&mut world, "0s org raise 6; 0s org sale passthrough; 0s org start 10000s v1");
+    commands::script(&mut world, "0s org sale passthrough; 0s org start 10000s v1");
     crate::testing::transcript::check(expect, |line| {
         if line != "codes" {
             return world.run(line);

@@ -137,7 +137,7 @@ fn code_only_sale_still_calls_buyers() {
     assert_eq!(world.apply(0, None, ShardCommand::CreateShowtime(created)), "created 1");
     let mut answers = |lines: &[&str]| lines.iter().map(|line| world.run(line)).last().unwrap();
     let seats = "A1 A2 A3 A4 A5 A6 A7 A8 B1 B2 B3 B4 B5 B6 B7";
-    answers(&["0s org raise 3", &format!("1s org block {seats} via=club"), "1s org block B8", "5s ann join"]);
+    answers(&[&format!("1s org block {seats} via=club"), "1s org block B8", "5s ann join"]);
     assert!(answers(&["5s ann show ticket"]).starts_with("#1 called"));
     // Once a seat is on public sale, code-only seats no longer count as available to the queue.
     answers(&["6s org unblock A1", "6s ann claim", "6s ann hold A1", "6s bob join"]);

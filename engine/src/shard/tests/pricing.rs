@@ -135,7 +135,6 @@ fn each_companion_needs_a_wheelchair_space() {
     let mut world = World::new();
     world.apply(0, None, create);
     let transcript = expect![[r#"
-        0s org raise 4                            => done
         0s org types v0 Companion:0,0,-:companion => done
         1s ann hold A1 A2 A3                      => h1 of ann: A1 A2 A3, 15000 until 301s
         1s ann ask quote h1 A1=1                  => refused: each companion ticket needs a separate wheelchair space in the same order

@@ -125,7 +125,7 @@ fn name_on_an_order_without_an_address_is_erased_while_a_refund_is_due() {
 
 #[test]
 fn refunds_that_keep_the_tickets_stop_at_the_bound_on_receipts() {
-    let mut world = World { is_checked: false, ..World::at_newest_level(Bounds::PRODUCTION) };
+    let mut world = World { is_checked: false, ..World::new() };
     script(&mut world, "0s org sale passthrough; 0s org tax 19000; 1s @1 pick A1");
     script(&mut world, "1s @1 sell h1 5000 cash; 1s org repeat 99 return o1 1");
     assert!(world.run("1s org return o1 1").contains("receipts of the order"));
@@ -135,14 +135,19 @@ fn refunds_that_keep_the_tickets_stop_at_the_bound_on_receipts() {
 
 /// A showtime with a row in every table of the box office.
 fn busy_box_office() -> World {
-    let mut world = World::new();
+    fill_box_office(World::new(), 1_350)
+}
+
+/// The exchange pays out `difference`, which depends on the level.
+fn fill_box_office(mut world: World, difference: i64) -> World {
     script(
         &mut world,
-        "0s org raise 4; 0s org sale passthrough; 0s org types v0 Child:2500,1500,-:max2:tax7000; \
+        "0s org sale passthrough; 0s org types v0 Child:2500,1500,-:max2:tax7000; \
          0s org promo TEN 10% uses=5 until=90s; 0s org tax 19000; 0s org block A1 via=press; 1s @1 pick A1 A2; \
-         1s @1 sell h1 6750 cash A2=1 code=TEN; 2s org bill o1 Acme; 3s @2 pick floor x1; \
-         3s @2 exchange -1500 card p2 o1 h2 A2; 4s @3 pick B1; 4s @3 sell h3 3000 free",
+         1s @1 sell h1 6750 cash A2=1 code=TEN; 2s org bill o1 Acme; 3s @2 pick floor x1",
     );
+    script(&mut world, &format!("3s @2 exchange -{difference} card p2 o1 h2 A2"));
+    script(&mut world, "4s @3 pick B1; 4s @3 sell h3 3000 free");
     world
 }
 
@@ -159,13 +164,15 @@ fn restore_begins_a_new_series() {
     script(&mut world, "255s org refund o1 A1; 256s org restart; 300s org refund o1");
     world.shard.audit().unwrap();
     let issued = world.shard.receipts.of(OrderId::new(GROUP, 1));
-    let numbers: Vec<_> = issued[2..].iter().map(|it| (it.series, it.number.as_str())).collect();
-    assert_eq!(numbers, [(0, "R-7-1-00003"), (1, "R-7-1-RFF-00001"), (1, "R-7-1-RFF-00002")]);
+    let numbers: Vec<_> = issued[4..].iter().map(|it| (it.series, it.number.as_str())).collect();
+    assert_eq!(numbers, [(0, "R-7-1-00005"), (1, "R-7-1-RFF-00001"), (1, "R-7-1-RFF-00002")]);
 }
 
 #[test]
 fn encoding_matches_level_4() {
-    let rows: Vec<Row> = busy_box_office().shard.rows().into_iter().filter(is_of_box_office).collect();
+    let mut world = World::at_level_1(Bounds::PRODUCTION);
+    script(&mut world, "0s org raise 4");
+    let rows: Vec<Row> = fill_box_office(world, 1_500).shard.rows().into_iter().filter(is_of_box_office).collect();
     assert_eq!(rows.len(), 8, "every table needs a row");
     let fixture = include_str!("../../../tests/fixtures/shard-box-office-v4.txt");
     golden::check("shard-box-office-v4.txt", fixture, &rows.iter().map(row_line).collect::<Vec<_>>());

@@ -5,12 +5,12 @@ use super::*;
 
 fn restore(backup: &Shard) -> World {
     let rows = backup.rows().into_iter().map(|row| begin_history(row, backup.last_sequence() + 1).unwrap());
-    World { is_checked: false, shard: Shard::load(GROUP, rows).unwrap(), ..World::with_bounds(Bounds::PRODUCTION) }
+    World { is_checked: false, shard: Shard::load(GROUP, rows).unwrap(), ..World::new() }
 }
 
 fn backup() -> Shard {
-    let mut world = World::with_bounds(Bounds::PRODUCTION);
-    script(&mut world, "0s org raise 5; 0s org sale passthrough; 1s ann hold A1 A2; 1s ann order h1");
+    let mut world = World::new();
+    script(&mut world, "0s org sale passthrough; 1s ann hold A1 A2; 1s ann order h1");
     script(&mut world, "1s ann pay o1 p1 ok 10000");
     world.shard
 }
@@ -42,7 +42,7 @@ fn two_restores_of_one_backup_issue_different_ids_and_codes() {
 #[test]
 fn two_restores_of_an_unused_group_issue_different_ids_from_level_6() {
     for (level, differ) in [(5, false), (6, true)] {
-        let mut unused = World::with_bounds(Bounds::PRODUCTION);
+        let mut unused = World::at_level_1(Bounds::PRODUCTION);
         script(&mut unused, &format!("0s org raise {level}"));
         assert_eq!(unused.shard.last_sequence(), 0);
         let [first, second] = [100, 101].map(|at| {
@@ -64,7 +64,7 @@ fn pass_without_generations_left_is_not_transferred() {
 
 #[test]
 fn transfer_that_was_pending_in_the_backup_ends_with_a_new_code() {
-    let mut original = World { is_checked: false, shard: backup(), ..World::with_bounds(Bounds::PRODUCTION) };
+    let mut original = World { is_checked: false, shard: backup(), ..World::new() };
     script(&mut original, "2s ann give o1 A1 bo@b.example");
     for end in ["9s ann takeback o1 t0", "9s bo accept o1 t0"] {
         let mut world = restore(&original.shard);

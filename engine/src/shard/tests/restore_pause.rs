@@ -3,7 +3,8 @@
 use super::*;
 use expect_test::expect;
 
-/// The line `restore` stands for `ctl restore --pause-sales`.
+/// The line `restore` stands for `ctl restore --pause-sales`, and `announce` for the `RaiseLevel` with which the
+/// controller names the new history.
 #[track_caller]
 fn check(expect: Expect) {
     let mut world = World::for_transcript(&expect, Bounds::PRODUCTION);
@@ -12,6 +13,7 @@ fn check(expect: Expect) {
             world.shard.mark_restored(Timestamp(1_000), true);
             format!("{} paused", world.shard.paused_by_restore().len())
         }
+        "announce" => world.run(&format!("2s org raise {LEVEL_MAX}")),
         _ => world.run(line),
     });
 }
@@ -19,14 +21,13 @@ fn check(expect: Expect) {
 #[test]
 fn admitted_buyer_waits_while_the_counter_sells() {
     check(expect![[r#"
-        0s org raise 5     => done
         0s org sale fifo   => created 1
         0s ann join        => #1 called, place 1, 0 ahead, claim by 120s
         0s ann claim       => #1 shopping until 600s, place 1, 0 ahead
         0s org show events => showtimes.created queue.opened queue.joined queue.admitted queue.claimed
         restore            => 1 paused
-        2s org raise 5     => done
-        2s org raise 5     => done
+        announce           => done
+        announce           => done
         2s org show events => showtimes.restored queue.paused
         2s ann hold A1     => refused: the queue is paused
         2s @1 pick A2      => h1 of @1: A2, 5000 until 902s

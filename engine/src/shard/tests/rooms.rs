@@ -24,7 +24,7 @@ fn run_admits_visitors_and_stores_nothing_else() {
 #[test]
 fn visitor_counts_until_the_idle_timeout_if_there_is_one() {
     let active_after = |run: &str, seconds: u64| {
-        let mut world = World::at_newest_level(Bounds::PRODUCTION);
+        let mut world = World::new();
         script(&mut world, &format!("0s org {run}; 0s ann join; 0s ann claim"));
         (0..=seconds).step_by(15).for_each(|at| script(&mut world, &format!("{at}s gw hear")));
         world.shard.showtimes[&showtime_id()].queue.present()
@@ -61,7 +61,7 @@ fn purge_returns_the_rows_to_their_earlier_count_in_bounded_steps() {
     let mut world = World::with_bounds(Bounds::SMALL);
     // Events and cached replies age out by themselves.
     let rows = |world: &World| world.stored.keys().filter(|key| ![0x70, 0x71].contains(&key[0])).count();
-    script(&mut world, "0s org raise 4; 0s org sale fifo showtime=2");
+    script(&mut world, "0s org sale fifo showtime=2");
     let before = rows(&world);
     script(&mut world, "0s org run idle=60s; 0s repeat 2100 u{} join; 1s u1 claim; 2s gw hear 1; 3s org purge");
     assert_eq!(rows(&world), before + 3, "two of three pages remain, and the row of the purge");
@@ -92,10 +92,7 @@ fn rehearsal_sells_until_its_deadline_which_can_be_renewed() {
 fn purge_of_a_rehearsal_returns_the_rows_to_their_earlier_count() {
     let mut world = World::with_bounds(Bounds::SMALL);
     let rows = |world: &World| world.stored.keys().filter(|key| ![0x70, 0x71].contains(&key[0])).count();
-    script(
-        &mut world,
-        "0s org raise 4; 0s org sale passthrough; 0s ann hold A1; 0s ann order h1; 0s ann pay o1 p1 ok 5000",
-    );
+    script(&mut world, "0s org sale passthrough; 0s ann hold A1; 0s ann order h1; 0s ann pay o1 p1 ok 5000");
     let before = rows(&world);
     script(&mut world, "0s org rehearse showtime=rehearsal purge=10s");
     for (number, seat) in (2..).zip(["A1", "A2", "A3", "A4"]) {

@@ -52,7 +52,7 @@ fn events_report_changed_buyers_voided_passes_and_full_refunds() {
 
 #[test]
 fn change_in_the_same_millisecond_follows_the_cursor() {
-    let mut world = World::at_newest_level(Bounds::PRODUCTION);
+    let mut world = World::new();
     script(&mut world, "0s org sale passthrough; 1s ann hold A1; 1s ann order h1; 1s bob hold B1");
     script(&mut world, "1s bob order h2");
     let cursor = changes(&world, ChangePosition::default()).unwrap()[1].0;
@@ -64,7 +64,7 @@ fn change_in_the_same_millisecond_follows_the_cursor() {
 
 #[test]
 fn orders_from_before_level_4_count_as_changed_until_then() {
-    let mut world = World::new();
+    let mut world = World::at_level_1(Bounds::PRODUCTION);
     script(&mut world, "0s org raise 3; 0s org sale passthrough; 1s ann hold A1; 1s ann order h1; 1s bob hold B1");
     script(&mut world, "1s bob order h2");
     assert_eq!(changes(&world, ChangePosition::default()), None);
@@ -77,7 +77,7 @@ fn orders_from_before_level_4_count_as_changed_until_then() {
 
 #[test]
 fn listing_reads_only_the_changed_orders() {
-    let mut world = World { is_checked: false, ..World::at_newest_level(Bounds::PRODUCTION) };
+    let mut world = World { is_checked: false, ..World::new() };
     script(&mut world, "0s org sale passthrough");
     for number in 1..=200 {
         script(&mut world, &format!("1s u{number} hold A1; 1s u{number} order h{number}"));
@@ -91,7 +91,7 @@ fn listing_reads_only_the_changed_orders() {
 
 #[test]
 fn encoding_matches_level_4() {
-    let mut world = World::new();
+    let mut world = World::at_level_1(Bounds::PRODUCTION);
     script(
         &mut world,
         "0s org sale passthrough; 1s ann hold A1; 1s ann order h1; 2s org raise 4; 3s bob hold B1; \

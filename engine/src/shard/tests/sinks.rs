@@ -1,7 +1,8 @@
 //! Event sinks: acknowledgement, retention, and the lapse of sinks that fall behind.
 
 use super::commands::create_showtime_command;
-use super::{GROUP, check, showtime_id};
+use super::{check, new_shard, showtime_id};
+use crate::bounds::Bounds;
 use crate::*;
 use expect_test::expect;
 
@@ -101,7 +102,7 @@ fn sink_lapses_are_independent_of_batching() {
         commands.push(ShardCommand::SetQueueMessage(SetQueueMessage { showtime, text }));
     }
     let play = |batch_max: usize, with_empty: bool| {
-        let mut shard = Shard::new(GROUP);
+        let mut shard = new_shard(Bounds::PRODUCTION);
         let mut kinds = Vec::new();
         for batch in commands.chunks(batch_max) {
             let batch: Vec<_> =
@@ -144,7 +145,7 @@ fn event_pruning_after_a_lapse_is_independent_of_batching() {
     commands.push(register("late"));
     commands.push(ShardCommand::AcknowledgeEvents(AcknowledgeEvents { sink: "lazy".into(), sequence: 500 }));
     let play = |batch_max: usize| {
-        let mut shard = Shard::new(GROUP);
+        let mut shard = new_shard(Bounds::PRODUCTION);
         let mut replies = Vec::new();
         for batch in commands.chunks(batch_max) {
             let batch: Vec<_> =

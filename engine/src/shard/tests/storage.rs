@@ -36,12 +36,12 @@ fn mixed_commands() -> Vec<(Timestamp, Envelope<ShardCommand>)> {
 #[test]
 fn state_is_independent_of_batching() {
     let script = mixed_commands();
-    let mut one_by_one = Shard::new(GROUP);
+    let mut one_by_one = new_shard(Bounds::PRODUCTION);
     let mut replies = Vec::new();
     for (at, envelope) in &script {
         replies.extend(one_by_one.apply(*at, std::slice::from_ref(envelope)));
     }
-    let mut in_batches = Shard::new(GROUP);
+    let mut in_batches = new_shard(Bounds::PRODUCTION);
     let mut batched = Vec::new();
     for batch in script.chunk_by(|a, b| a.0 == b.0) {
         let envelopes: Vec<_> = batch.iter().map(|(_, envelope)| envelope.clone()).collect();
@@ -54,7 +54,7 @@ fn state_is_independent_of_batching() {
 
 #[test]
 fn incremental_drains_reproduce_all_rows() {
-    let mut shard = Shard::new(GROUP);
+    let mut shard = new_shard(Bounds::PRODUCTION);
     let mut stored = DirtyRows::default();
     for (number, (at, envelope)) in mixed_commands().iter().enumerate() {
         shard.apply(*at, std::slice::from_ref(envelope));
@@ -70,16 +70,22 @@ fn incremental_drains_reproduce_all_rows() {
 
 #[test]
 fn corrupt_rows_are_detected() {
-    let mut shard = Shard::new(GROUP);
+    let mut shard = new_shard(Bounds::PRODUCTION);
+    let mut oldest = Shard::new(GROUP);
     for (at, envelope) in mixed_commands() {
+        oldest.apply(at, std::slice::from_ref(&envelope));
         shard.apply(at, &[envelope]);
     }
+    // Data from level 1 must load, so only the tables that it has can be required.
+    let required_tables: Vec<u8> = oldest.rows().iter().map(|row| row.key[0]).collect();
     let rows = shard.rows();
     assert!(Shard::load(GroupId(8), rows.clone().into_iter()).is_err(), "rows of another group");
     assert!(Shard::load(GROUP, rows.iter().rev().cloned()).is_err(), "rows out of order");
     for index in 0..rows.len() {
-        let without = rows.iter().enumerate().filter(|(other, _)| *other != index).map(|(_, row)| row.clone());
-        assert!(Shard::load(GROUP, without).is_err(), "row {index} is missing: {:02x?}", rows[index].key);
+        if required_tables.contains(&rows[index].key[0]) {
+            let without = rows.iter().enumerate().filter(|(other, _)| *other != index).map(|(_, row)| row.clone());
+            assert!(Shard::load(GROUP, without).is_err(), "row {index} is missing: {:02x?}", rows[index].key);
+        }
         let mut cut = rows.clone();
         cut[index].value.pop();
         assert!(Shard::load(GROUP, cut.into_iter()).is_err(), "row {index} is cut");
@@ -92,7 +98,7 @@ fn corrupt_rows_are_detected() {
 /// Each table has one key format: a table with one row per showtime has no pages, and a page belongs to a showtime.
 #[test]
 fn malformed_row_keys_are_detected() {
-    let mut shard = Shard::with_bounds(GROUP, Bounds::SMALL);
+    let mut shard = new_shard(Bounds::SMALL);
     for (at, envelope) in mixed_commands() {
         shard.apply(at, &[envelope]);
     }
@@ -117,12 +123,12 @@ fn malformed_row_keys_are_detected() {
             }
         }
     }
-    assert!(tables.len() == 17, "{tables:02x?}");
+    assert!(tables.len() == 26, "{tables:02x?}");
 }
 
 #[test]
 fn a_flipped_bit_never_panics() {
-    let mut shard = Shard::new(GROUP);
+    let mut shard = new_shard(Bounds::PRODUCTION);
     for (at, envelope) in mixed_commands() {
         shard.apply(at, &[envelope]);
     }
@@ -147,7 +153,7 @@ fn the_empty_machine_has_no_rows() {
 
 #[test]
 fn event_hash_chain_is_verifiable() {
-    let mut shard = Shard::new(GROUP);
+    let mut shard = new_shard(Bounds::PRODUCTION);
     for (at, envelope) in mixed_commands() {
         shard.apply(at, &[envelope]);
     }
@@ -173,7 +179,7 @@ fn event_retention_respects_sinks_age_and_limits() {
         let text = Some(number.to_string());
         ShardCommand::SetQueueMessage(SetQueueMessage { showtime: showtime_id(), text })
     };
-    let mut shard = Shard::new(GROUP);
+    let mut shard = new_shard(Bounds::PRODUCTION);
     for (at, envelope) in mixed_commands().into_iter().take(1) {
         shard.apply(at, &[envelope]);
     }

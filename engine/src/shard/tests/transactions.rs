@@ -203,7 +203,7 @@ fn returned_money_has_its_own_ledger_entry() {
 
 #[test]
 fn stale_report_does_not_complete_a_failed_refund() {
-    let mut world = World::at_newest_level(Bounds::PRODUCTION);
+    let mut world = World::new();
     let lines = "0s org sale passthrough; 1s ann hold A1; 1s ann order h1; 2s gw pay o1 p1 ok 7; \
                  3s gw askback o1 planned 7";
     lines.split("; ").for_each(|line| assert!(!world.run(line).starts_with("refused"), "{line}"));
@@ -212,15 +212,17 @@ fn stale_report_does_not_complete_a_failed_refund() {
     assert!(world.run(&format!("5s gw repay o1 r{refund} ok 7")).ends_with("captured 7, due 7"));
 }
 
+/// The raise from level 1 plans a refund without an event, so the next refund of that amount gets the same id.
 #[test]
 fn refund_stays_in_the_ledger_when_its_id_is_reused_in_another_currency() {
-    let mut world = World::new();
+    let mut world = World::at_level_1(Bounds::PRODUCTION);
     let order = OrderId::new(GROUP, 1);
     let lines = "0s org sale passthrough; 1s ann hold A1; 1s ann order h1; 2s ann pay o1 p1 ok 5000 USD; \
-                 3s ann pay o1 p2 ok 5000; 4s ann pay o1 p3 ok 5000; 4s org raise 3";
+                 3s ann pay o1 p2 ok 5000; 4s ann pay o1 p3 ok 5000";
     for line in lines.split("; ") {
         world.run(line);
     }
+    world.run(&format!("4s org raise {LEVEL_MAX}"));
     let DueRefund { refund, amount, .. } = *world.shard.due_refunds.get(1).unwrap();
     let returned = RecordRefund { order, refund, outcome: PaymentOutcome::Succeeded, amount };
     world.apply(5_000, None, ShardCommand::RecordRefund(returned));

@@ -1,4 +1,4 @@
-//! Presence and head counts from level 5.
+//! Presence and head counts.
 
 use super::commands::script;
 use super::*;
@@ -7,10 +7,7 @@ use expect_test::expect;
 
 fn paid_order() -> World {
     let mut world = World { is_checked: false, ..World::with_bounds(Bounds::SMALL) };
-    script(
-        &mut world,
-        "0s org raise 5; 0s org sale passthrough; 1s ann hold A1; 1s ann order h1; 1s ann pay o1 p1 ok 5000",
-    );
+    script(&mut world, "0s org sale passthrough; 1s ann hold A1; 1s ann order h1; 1s ann pay o1 p1 ok 5000");
     world
 }
 

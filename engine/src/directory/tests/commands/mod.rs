@@ -118,7 +118,7 @@ pub(in crate::directory) fn random(like: &DirectoryCommand, dice: &mut SeededRng
 
 /// Two organisations, the first with a venue, two events and a showtime; two users; three nodes.
 pub(super) fn base_state() -> Directory {
-    let mut directory = Directory::with_bounds(GroupId::DIRECTORY, Bounds::SMALL);
+    let mut directory = new_directory(Bounds::SMALL);
     let groups = DirectoryCommand::SetGroups(SetGroups { expected_version: Some(0), count: 2 });
     let first = OrganisationId(1);
     let second = OrganisationId(2);

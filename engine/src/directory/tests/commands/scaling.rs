@@ -32,7 +32,8 @@ fn plan_groups_entry() -> Entry {
 /// Reserves a group for a showtime other than the first. The second showtime is in group 2, the third in group 1.
 fn reserve_for_other_showtime(world: &mut Directory, group: u32, counter: u64) {
     while world.showtimes.len() < 3 {
-        run(world, schedule(1, 100, 1)).unwrap();
+        let starts_at = world.showtimes.len() as u64 * 86_400_000;
+        run(world, super::showtimes::schedule_at(starts_at)).unwrap();
     }
     let showtime = ShowtimeId::new(GroupId(group), counter);
     world.reserved_groups.insert(GroupId(group), GroupReservation { showtime, until: Timestamp(9_000_000) });

@@ -34,7 +34,7 @@ fn schedule_showtime_entry() -> Entry {
             })
         },
         samples: vec![(115, schedule(1, 12_345, 7)), (116, schedule(1, 100, 8))],
-        valid_cases: vec![(schedule(1, 100, 1), no_setup)],
+        valid_cases: vec![(schedule_at(FREE_START), no_setup)],
         refusal_cases: || {
             vec![
                 row!(ScheduleShowtime, "OutOfBounds", |args| args.sale.admission.rate_per_minute = 0),
@@ -43,7 +43,7 @@ fn schedule_showtime_entry() -> Entry {
                 row!(ScheduleShowtime, "NoSuchEvent", |args| args.event = EventId(9)),
                 dependent(row!(ScheduleShowtime, "OutOfBounds", |args| args.prices.push(args.prices[0]))),
                 row!(ScheduleShowtime, "VersionMismatch", |args| args.seat_map_version = Some(9)),
-                row!(ScheduleShowtime, "VenueTaken", |world| raise_to_3(world), |_ask| {}),
+                row!(ScheduleShowtime, "VenueTaken", |args| args.starts_at = TAKEN_START),
                 exclusive_with(row!(ScheduleShowtime, "NoGroups", |world| world.group_count = 0, |_ask| {}), &[]),
                 row!(ScheduleShowtime, "AtCapacity", |world| fill_with_showtimes(world), |_ask| {}),
             ]
@@ -68,7 +68,7 @@ fn schedule_accessible_entry() -> Entry {
             DirectoryCommand::ScheduleAccessible(ScheduleAccessible { hours, planned })
         },
         samples: vec![(213, schedule_accessible(schedule(1, 7_000, 10)))],
-        valid_cases: vec![(schedule_accessible(schedule(1, 100, 1)), no_setup)],
+        valid_cases: vec![(schedule_accessible(schedule_at(FREE_START)), no_setup)],
         refusal_cases: || {
             vec![
                 row!(ScheduleAccessible, "OutOfBounds", |args| args.hours = 9_000),
@@ -86,7 +86,7 @@ fn schedule_accessible_entry() -> Entry {
                 row!(ScheduleAccessible, "NoSuchEvent", |args| planned_showtime(&mut args.planned).event = EventId(9)),
                 row!(ScheduleAccessible, "VersionMismatch", |args| planned_showtime(&mut args.planned)
                     .seat_map_version = Some(9)),
-                row!(ScheduleAccessible, "VenueTaken", |world| raise_to_3(world), |_ask| {}),
+                row!(ScheduleAccessible, "VenueTaken", |args| use_taken_start(&mut args.planned)),
                 row!(ScheduleAccessible, "NoGroups", |world| world.group_count = 0, |_ask| {}),
                 row!(ScheduleAccessible, "AtCapacity", |world| fill_with_showtimes(world), |_ask| {}),
             ]
@@ -130,7 +130,7 @@ fn schedule_overlapping_entry() -> Entry {
             (302, schedule_overlapping(schedule_at(86_400_000), Vec::new())),
             (304, schedule_overlapping(schedule_at(86_400_001), vec![ShowtimeId::new(GroupId(2), 8)])),
         ],
-        valid_cases: vec![(schedule_overlapping(schedule(1, 100, 1), Vec::new()), no_setup)],
+        valid_cases: vec![(schedule_overlapping(schedule_at(FREE_START), Vec::new()), no_setup)],
         refusal_cases: || {
             vec![
                 row!(ScheduleOverlapping, "OutOfBounds", |args| args.hours = Some(9_000)),
@@ -149,7 +149,7 @@ fn schedule_overlapping_entry() -> Entry {
                 row!(ScheduleOverlapping, "NoSuchEvent", |args| planned_showtime(&mut args.planned).event = EventId(9)),
                 row!(ScheduleOverlapping, "VersionMismatch", |args| planned_showtime(&mut args.planned)
                     .seat_map_version = Some(9)),
-                row!(ScheduleOverlapping, "VenueTaken", |world| raise_to_3(world), |_ask| {}),
+                row!(ScheduleOverlapping, "VenueTaken", |args| use_taken_start(&mut args.planned)),
                 row!(ScheduleOverlapping, "NoGroups", |world| world.group_count = 0, |_ask| {}),
                 row!(ScheduleOverlapping, "AtCapacity", |world| fill_with_showtimes(world), |_ask| {}),
             ]
@@ -282,7 +282,7 @@ fn archive_showtime_entry() -> Entry {
                     &["InUse"],
                 ),
                 row!(ArchiveShowtime, "VersionMismatch", |args| args.expected_version = Some(9)),
-                row!(ArchiveShowtime, "InUse", |world| run(world, schedule(1, 100, 1)).unwrap(), |args| args
+                row!(ArchiveShowtime, "InUse", |world| run(world, schedule_at(FREE_START)).unwrap(), |args| args
                     .showtime =
                     ShowtimeId::new(GroupId(2), 2)),
             ]
@@ -418,7 +418,6 @@ pub(super) fn planned_showtime(planned: &mut Planned) -> &mut ScheduleShowtime {
 
 /// Makes the draft duplicate a showtime that is on sale, with the same event and start time.
 fn draft_duplicate_showtime(directory: &mut Directory) {
-    raise_to_3(directory);
     let draft = directory.drafts.keys().next().copied();
     run(directory, put_draft(draft)).unwrap();
 }
@@ -493,9 +492,17 @@ pub(super) fn publish_draft(draft: ShowtimeId) -> DirectoryCommand {
     })
 }
 
-/// Level 3 allows one showtime at a time per venue. All showtimes scheduled here have the same start as the first one.
-pub(super) fn raise_to_3(directory: &mut Directory) {
-    run(directory, DirectoryCommand::RaiseLevel(RaiseLevel { to: 3, history: 1 })).unwrap();
+/// The start of the showtime in [`base_state`].
+const TAKEN_START: Timestamp = Timestamp(5_000);
+
+/// A start at which the venue of [`base_state`] is free.
+pub(super) const FREE_START: u64 = 43_200_000;
+
+/// Makes a new showtime clash with the one in [`base_state`].
+pub(super) fn use_taken_start(planned: &mut Planned) {
+    if let Planned::Showtime(args) = planned {
+        args.starts_at = TAKEN_START;
+    }
 }
 
 pub(super) fn planned(planned: DirectoryCommand) -> Planned {

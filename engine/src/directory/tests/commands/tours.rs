@@ -1,6 +1,8 @@
 //! The commands that create tours and schedule their dates.
 
-use super::showtimes::{fill_with_showtimes, planned_showtime, schedule_overlapping};
+use super::showtimes::{
+    FREE_START, fill_with_showtimes, planned_showtime, schedule_at, schedule_overlapping, use_taken_start,
+};
 use super::*;
 
 fn create(event: u64, dedicated_until: Option<Timestamp>) -> DirectoryCommand {
@@ -51,8 +53,8 @@ fn schedule_in_tour() -> Entry {
             let existing = existing.map(|id| TourTarget::Existing(TourId::new(id.group(), id.counter())));
             in_tour(existing.unwrap_or(TourTarget::New(dedicated_until(words))), read("overlap", words))
         },
-        samples: vec![(611, new(super::showtimes::schedule_at(864_000_000)))],
-        valid_cases: vec![(new(schedule(1, 100, 1)), no_setup)],
+        samples: vec![(611, new(schedule_at(864_000_000)))],
+        valid_cases: vec![(new(schedule_at(FREE_START)), no_setup)],
         refusal_cases: || {
             vec![
                 row!(ScheduleInTour, "OutOfBounds", |args| args.schedule.hours = Some(9_000)),
@@ -69,7 +71,7 @@ fn schedule_in_tour() -> Entry {
                     EventId(9)),
                 row!(ScheduleInTour, "VersionMismatch", |args| planned_showtime(&mut args.schedule.planned)
                     .seat_map_version = Some(9)),
-                row!(ScheduleInTour, "VenueTaken", |world| super::showtimes::raise_to_3(world), |_ask| {}),
+                row!(ScheduleInTour, "VenueTaken", |args| use_taken_start(&mut args.schedule.planned)),
                 row!(ScheduleInTour, "NoGroups", |world| world.group_count = 0, |_ask| {}),
                 row!(ScheduleInTour, "AtCapacity", |world| fill_with_showtimes(world), |_ask| {}),
             ]

@@ -1,7 +1,7 @@
 //! The commands that correct transfers, their deadlines and refunds.
 
 use super::money::{has_order, parse_order};
-use super::transactions::{NO_ORDER, parse_payment_id, raise_level_and_add_due_refund};
+use super::transactions::{NO_ORDER, add_due_refund, parse_payment_id};
 use super::*;
 
 const DAY: u64 = 86_400_000;
@@ -105,7 +105,7 @@ fn reverse_entry() -> Entry {
         },
         samples: vec![(9_925, reverse_command((ORDER, PaymentId(14)), Timestamp(1 << 40)))],
         valid_cases: vec![(reverse_command((ORDER, PaymentId(7)), Timestamp(1 << 40)), |world| {
-            script(world, "5s org raise 4; 5s org transfer o1 p7 500")
+            script(world, "5s org transfer o1 p7 500")
         })],
         refusal_cases: |_| {
             vec![
@@ -134,13 +134,13 @@ fn park_command(order: OrderId, seen: u64) -> ShardCommand {
 }
 
 fn park_refund() -> Entry {
-    // The fingerprint of the order after `raise_level_and_add_due_refund`.
+    // The fingerprint of the order after `add_due_refund`.
     let seen = 8_287_328_527_048_060_019;
     Entry {
         verb: "parkrefund",
         read: |Line { words, .. }| park_command(parse_order(words), words[1].parse().unwrap()),
         samples: vec![(9_935, park_command(ORDER, 1 << 40))],
-        valid_cases: vec![(park_command(ORDER, seen), raise_level_and_add_due_refund)],
+        valid_cases: vec![(park_command(ORDER, seen), add_due_refund)],
         refusal_cases: |_| {
             vec![
                 row!(ParkRefund, "NoSuchOrder", |args| args.order = NO_ORDER),

@@ -70,7 +70,7 @@ fn hold_at_counter() -> Entry {
         },
         samples: vec![(9_987, pick(SHOWTIME, CUSTOMER, [add(&["B1"]), add(&["B2"])], Some("press".into())))],
         valid_cases: vec![(pick(SHOWTIME, CUSTOMER, [add(&["B1"]), None], None), |world| {
-            script(world, "5s org raise 4; 5s @1 pick B2")
+            script(world, "5s @1 pick B2")
         })],
         refusal_cases: |_| {
             let of_choice = [
@@ -158,7 +158,7 @@ fn sell_at_counter() -> Entry {
             (9_990, sell(plain(CounterPayment::Complimentary { reason: "press".into() }))),
         ],
         valid_cases: vec![(sell(plain(CounterPayment::Now(Tender::Cash))), |world| {
-            script(world, "5s org raise 4; 5s org tax 19000; 5s @1 pick B1")
+            script(world, "5s org tax 19000; 5s @1 pick B1")
         })],
         refusal_cases: |_| {
             vec![
@@ -218,7 +218,7 @@ fn void_sale() -> Entry {
         read: |Line { words, .. }| void(parse_order(words), parse_payment_id(words[1])),
         samples: vec![(9_991, void(ORDER, PaymentId(9)))],
         valid_cases: vec![(void(NEW_ORDER, PaymentId(9)), |world| {
-            script(world, "5s org raise 4; 5s org tax 19000; 5s org block B1; 5s @1 pick B1; 5s @1 sell h3 3000 cash")
+            script(world, "5s org tax 19000; 5s org block B1; 5s @1 pick B1; 5s @1 sell h3 3000 cash")
         })],
         refusal_cases: |_| {
             vec![
@@ -264,7 +264,7 @@ fn refund_at_counter() -> Entry {
         },
         samples: vec![(9_992, pay_out(ORDER, PaymentId(9), eur(500), Tender::Cash))],
         valid_cases: vec![(pay_out(ORDER, PaymentId(8), eur(4_000), Tender::Cash), |world| {
-            script(world, "5s org raise 4; 5s org transfer o1 p1 10000; 5s org refund o1 A3")
+            script(world, "5s org transfer o1 p1 10000; 5s org refund o1 A3")
         })],
         refusal_cases: |_| {
             vec![
@@ -355,7 +355,7 @@ fn exchange_seats() -> Entry {
             (9_995, cheaper(Settlement::Waive)),
         ],
         valid_cases: vec![(cheaper(Settlement::Now(Tender::Cash)), |world| {
-            script(world, "5s org raise 4; 5s org tax 19000; 5s org transfer o1 p1 10000; 5s @1 pick B1")
+            script(world, "5s org tax 19000; 5s org transfer o1 p1 10000; 5s @1 pick B1")
         })],
         refusal_cases: |_| {
             /// These end the order, so no refund of a part can follow.
@@ -443,7 +443,7 @@ fn amend_order() -> Entry {
             )
         },
         samples: (10_550..).zip(all.map(|it| amend(ORDER, it))).collect(),
-        valid_cases: vec![(amend(ORDER, collect(PaymentId(8), eur(10_000))), |world| script(world, "5s org raise 5"))],
+        valid_cases: vec![(amend(ORDER, collect(PaymentId(8), eur(10_000))), no_setup)],
         refusal_cases: |_| {
             const ALL: &[&str] = &[
                 "OutOfBounds",

@@ -230,9 +230,7 @@ fn correct_email() -> Entry {
             Some(_) => correct(ORDER, words[0], None, None),
         },
         samples: vec![(10_520, correct(ORDER, "c@b.example", Some("Ann"), BY_BUYER))],
-        valid_cases: vec![(correct(ORDER, "ann@example.org", Some("Ann"), BY_BUYER), |world| {
-            script(world, "5s org raise 5")
-        })],
+        valid_cases: vec![(correct(ORDER, "ann@example.org", Some("Ann"), BY_BUYER), no_setup)],
         refusal_cases: |_| {
             vec![
                 row!(CorrectEmail, "OutOfBounds", |args| args.email = "nobody".into()),

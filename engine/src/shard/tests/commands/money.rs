@@ -166,7 +166,7 @@ fn readdress_order() -> Entry {
                 row!(
                     ReaddressOrder,
                     "AddressLimit",
-                    "5s org raise 4; 5s org addresses count; 5s ann order h1 c@d.example; 5s org update perbuyer=2",
+                    "5s org addresses count; 5s ann order h1 c@d.example; 5s org update perbuyer=2",
                     |_args| {}
                 ),
             ]

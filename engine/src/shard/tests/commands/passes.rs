@@ -36,7 +36,7 @@ fn parse_holder(words: &[&str]) -> PassHolder {
 }
 
 fn pay(world: &mut World) {
-    script(world, "5s org raise 4; 5s eve pay o1 p1 ok 10000; 5s org returns 900s");
+    script(world, "5s eve pay o1 p1 ok 10000; 5s org returns 900s");
 }
 
 fn pay_and_send(world: &mut World) {

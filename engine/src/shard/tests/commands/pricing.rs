@@ -63,7 +63,7 @@ fn set_ticket_types() -> Entry {
         read: |Line { words, showtime, .. }| types(showtime, words[0][1..].parse().unwrap(), &words[1..]),
         samples: vec![(9_980, types(SHOWTIME, 3, &audiences))],
         valid_cases: vec![(types(SHOWTIME, 1, &["A:1,2,3", "B:0,-,1000000000000"]), |world| {
-            script(world, "5s org raise 4; 5s org types v0 A:1,1,1")
+            script(world, "5s org types v0 A:1,1,1")
         })],
         refusal_cases: |_| {
             vec![
@@ -116,7 +116,7 @@ fn put_promo_code() -> Entry {
             (9_982, promo(SHOWTIME, &["OFF", "500"])),
             (9_983, promo(SHOWTIME, &["KEY", "type2"])),
         ],
-        valid_cases: vec![(promo(SHOWTIME, &["SPRING-26", "100%", "uses=1"]), |world| script(world, "5s org raise 4"))],
+        valid_cases: vec![(promo(SHOWTIME, &["SPRING-26", "100%", "uses=1"]), no_setup)],
         refusal_cases: |_| {
             vec![
                 row!(PutPromoCode, "OutOfBounds", |args| args.promo.code = "spring".into()),
@@ -169,7 +169,7 @@ fn place_priced_order() -> Entry {
         },
         samples: vec![(9_984, checkout(child(USER), eur(900), Some("Ann".into())))],
         valid_cases: vec![(checkout(child(user_id("ann")), eur(900), Some("Ann".into())), |world| {
-            script(world, "5s org raise 4; 5s org types v0 Child:1000,-,-; 5s org promo TEN 10%")
+            script(world, "5s org types v0 Child:1000,-,-; 5s org promo TEN 10%")
         })],
         refusal_cases: |_| {
             vec![
@@ -225,7 +225,7 @@ fn set_tax_terms() -> Entry {
         // `tax 19000 RH`
         read: |Line { words, showtime, .. }| tax(showtime, words[0].parse().unwrap(), words.get(1).unwrap_or(&"R")),
         samples: vec![(9_985, tax(SHOWTIME, 19_000, "RH"))],
-        valid_cases: vec![(tax(SHOWTIME, 100_000, "ABCDE12345"), |world| script(world, "5s org raise 4"))],
+        valid_cases: vec![(tax(SHOWTIME, 100_000, "ABCDE12345"), no_setup)],
         refusal_cases: |_| {
             vec![
                 row!(SetTaxTerms, "OutOfBounds", |args| args.terms.rate.0 += 1),
@@ -254,10 +254,7 @@ fn set_billing_address() -> Entry {
         read: |Line { words, .. }| bill(parse_order(words), words[1]),
         samples: vec![(9_986, bill(ORDER, "Acme"))],
         valid_cases: vec![(bill(ORDER, "Acme"), |world| {
-            script(
-                world,
-                "5s org raise 4; 5s org tax 19000; 5s eve pay o1 p1 ok 10000; 5s ann order h1; 5s ann cancel o2",
-            )
+            script(world, "5s org tax 19000; 5s eve pay o1 p1 ok 10000; 5s ann order h1; 5s ann cancel o2")
         })],
         refusal_cases: |_| {
             vec![

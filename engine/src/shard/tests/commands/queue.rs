@@ -36,7 +36,6 @@ fn join_queue() -> Entry {
                 }),
                 // Dan left, and joins again.
                 with_setup(row!(JoinQueue, "BuyerLimit", |args| args.user = user_id("dan")), |world| {
-                    script(world, "5s org raise 2");
                     let showtime = world.shard.showtimes.get_mut(&showtime_id()).unwrap();
                     showtime.buyers.entry(user_id("dan")).or_default().taken = 6;
                 }),
@@ -74,7 +73,8 @@ fn leave_queue() -> Entry {
                     &["TicketOver"],
                 ),
                 with_setup(row!(LeaveQueue, "TicketOver", |_ask| {}), |world| {
-                    script(world, "5s org update session=1s; 5s org tick; 604s org tick");
+                    // Ann's session ends at 601 s.
+                    world.tick_before(605_000);
                 }),
             ]
         },

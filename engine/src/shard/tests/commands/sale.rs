@@ -136,7 +136,7 @@ fn open_queue() -> Entry {
                     row!(OpenQueue, "ShowtimeCanceled", "5s org calloff Storm showtime=2", |_ask| {}),
                     &["BeaconMissing", "DrawAnnounced"],
                 ),
-                row!(OpenQueue, "WrongQueueState", "5s org close showtime=2", |_ask| {}),
+                row!(OpenQueue, "WrongQueueState", "5s org apply 1 replace showtime=2", |_ask| {}),
                 // A closed queue never receives its beacon.
                 with_setup(row!(OpenQueue, "BeaconMissing", |_ask| {}), |world| {
                     let showtime = world.shard.showtimes.get_mut(&ShowtimeId::new(GROUP, 2)).unwrap();
@@ -147,7 +147,7 @@ fn open_queue() -> Entry {
                     with_setup(
                         row!(OpenQueue, "DrawAnnounced", |args| args.showtime = ShowtimeId::new(GROUP, 4)),
                         |world| {
-                            script(world, "5s org raise 3; 5s org sale draw showtime=4 opens=99s");
+                            script(world, "5s org sale draw showtime=4 opens=99s");
                         },
                     ),
                     &["NoSuchShowtime", "WrongQueueState", "BeaconMissing"],

@@ -133,7 +133,7 @@ pub(super) fn entries() -> Vec<Entry> {
         },
         samples: (10_600..).zip(changes.map(|change| tour_command(TOUR, change))).collect(),
         valid_cases: vec![(tour_command(TOUR, TourChange::AddRound(parse_round(&["fifo"]))), |world| {
-            script(world, "5s org raise 6; 5s org tour create fifo");
+            script(world, "5s org tour create fifo");
         })],
         refusal_cases: |_| {
             vec![

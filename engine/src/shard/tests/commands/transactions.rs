@@ -117,14 +117,9 @@ fn open_refund_command(order: OrderId, refund: PaymentId, amount: Money) -> Shar
 }
 
 /// Makes 500 due for refund on the order. The planned refund has id 7.
-fn add_due_refund(world: &mut World) {
+pub(super) fn add_due_refund(world: &mut World) {
     script(world, "5s eve send o1 p1; 5s eve pay o1 p1 ok 500");
     world.shard.due_refunds.get_mut(1).unwrap().refund = PaymentId(7);
-}
-
-pub(super) fn raise_level_and_add_due_refund(world: &mut World) {
-    script(world, "5s org raise 3");
-    add_due_refund(world);
 }
 
 fn open_refund() -> Entry {
@@ -134,7 +129,7 @@ fn open_refund() -> Entry {
             open_refund_command(parse_order(words), parse_payment_id(words[1]), eur(words[2].parse().unwrap()))
         },
         samples: vec![(8_110, open_refund_command(ORDER, PaymentId(12), eur(500)))],
-        valid_cases: vec![(open_refund_command(ORDER, PaymentId(7), eur(500)), raise_level_and_add_due_refund)],
+        valid_cases: vec![(open_refund_command(ORDER, PaymentId(7), eur(500)), add_due_refund)],
         refusal_cases: |_| {
             vec![
                 row!(OpenRefund, "OutOfBounds", |args| args.payment_method.clear()),
@@ -249,7 +244,7 @@ fn note_withdrawal() -> Entry {
             ))
         },
         samples: vec![(8_140, disputed(11, 13))],
-        valid_cases: vec![(disputed(1, 8), raise_level_and_add_due_refund)],
+        valid_cases: vec![(disputed(1, 8), add_due_refund)],
         refusal_cases: |_| {
             vec![
                 row!(NoteWithdrawal, "OutOfBounds", |args| args.state = Open),
@@ -424,7 +419,7 @@ fn record_own_refund() -> Entry {
             manual_refund_command(parse_order(words), parse_payment_id(words[1]).0, eur(words[2].parse().unwrap()))
         },
         samples: vec![(8_190, manual_refund_command(ORDER, 15, eur(500)))],
-        valid_cases: vec![(manual_refund_command(ORDER, 8, eur(500)), raise_level_and_add_due_refund)],
+        valid_cases: vec![(manual_refund_command(ORDER, 8, eur(500)), add_due_refund)],
         refusal_cases: |_| {
             vec![
                 row!(RecordOwnRefund, "OutOfBounds", |args| args.payment_method.clear()),
