@@ -192,6 +192,14 @@ fn accepts_json_text_encodings() {
     }
 }
 
+#[test]
+fn area_without_places_is_valid_from_level_3() {
+    let mut map = import_value(&fixture()).unwrap();
+    map.areas = vec![crate::Area { name: "floor".into(), capacity: 0, category: crate::CategoryId(0) }];
+    assert!(map.check_with_rules(Rules::at(2)).is_err());
+    map.check_with_rules(Rules::at(3)).unwrap();
+}
+
 /// A map with newer features needs level 2, because released nodes do not support them.
 #[test]
 fn new_map_features_need_level_2() {

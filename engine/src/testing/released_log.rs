@@ -51,7 +51,8 @@ fn directory_applies_logs_as_the_releases_did() {
     replay(include_bytes!("../../tests/fixtures/directory-log-v6.zlib"), new);
 }
 
-/// The recorded logs do not reach every old rule: some affect only queries, restores or very large inputs.
+/// Pins the level of each rule. The recorded logs test the old behaviour, except where it affects only queries, restores
+/// or rare inputs. Those rules have tests of their own, such as `shard::tests::old_rules`.
 #[test]
 fn released_levels_keep_their_rules() {
     let rules_at = |level| {

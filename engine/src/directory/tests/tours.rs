@@ -1,6 +1,7 @@
 //! Tours and their dates. `g1/1d2` is the second date of tour 1, which is in group 1.
 
 use super::script::{check, check_bounds};
+use crate::*;
 use expect_test::expect;
 
 #[test]
@@ -40,4 +41,15 @@ fn refusals_name_their_cause() {
         0s repeat 13 date event1 venue1 price=1 starts={}1100000s => refused: showtimes are at their limit
         0s tour event1                                            => refused: showtimes are at their limit
     "#]]);
+}
+
+#[test]
+fn restore_skips_tour_numbers_from_level_6() {
+    for (level, skipped) in [(5, None), (6, Some(64))] {
+        let mut directory = Directory::new(GroupId::DIRECTORY);
+        let command = DirectoryCommand::RaiseLevel(RaiseLevel { to: level, history: 1 });
+        directory.apply(Timestamp(0), &[Envelope { request: None, command }]).remove(0).result.unwrap();
+        directory.skip_ids(1 << 20);
+        assert_eq!(directory.tours.last_number.get(), skipped, "level {level}");
+    }
 }

@@ -255,6 +255,16 @@ impl Harness<Shard> {
 }
 
 #[test]
+fn account_has_no_details_and_no_named_changes_below_level_4() {
+    let mut bench = Harness::confirmed();
+    bench.submit(ShardCommand::RaiseLevel(RaiseLevel { to: 3, history: 1 })).unwrap();
+    bench.change(SetPassword(password(2), 1)).unwrap();
+    assert_eq!(bench.queued_emails().pop(), Some((account_id(1), AccountMail::Changed)));
+    bench.move_to("0@example.org");
+    assert_eq!(bench.details(), AccountDetails::default());
+}
+
+#[test]
 fn credential_id_is_kept_only_as_long_as_its_passkey() {
     let mut bench = Harness::with_passkey();
     assert_eq!([bench.change(SetCredentialId(vec![1])), bench.change(SetCredentialId(vec![2]))], [DONE, DONE]);

@@ -102,6 +102,17 @@ fn review_is_due_until_its_latest_request_is_announced() {
 }
 
 #[test]
+fn scanner_keys_have_their_own_limit_from_level_5() {
+    let mut harness = Harness::with_two_admins(4);
+    for id in 1..=50 {
+        harness.add_key(1, id, "shop", 5).unwrap();
+    }
+    assert!(matches!(harness.add_key(1, 51, "door", SCAN), Err(Refusal::AtCapacity { .. })));
+    harness.raise(5);
+    harness.add_key(1, 51, "door", SCAN).unwrap();
+}
+
+#[test]
 fn raise_finds_the_owners_of_older_keys_and_revokes_nothing() {
     let mut harness = Harness::with_two_admins(6);
     harness.add_member(3, MemberRole::Admin);

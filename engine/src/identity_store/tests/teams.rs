@@ -168,9 +168,9 @@ fn oldest_audit_entries_are_evicted() {
     );
 }
 
-#[test]
-fn reads_of_codes_do_not_push_changes_out_of_the_audit_log() {
-    let mut log = crate::identity_store::audit_log::AuditLog::default();
+/// The numbers of the oldest entries that remain when reads of codes have overfilled the log after one change.
+fn oldest_entries_after_many_reads(level: Level) -> Vec<u64> {
+    let mut log = AuditLog::default();
     let entry = |action: &str| AuditEntry {
         at: Timestamp(1),
         by: Actor::Operator,
@@ -179,11 +179,21 @@ fn reads_of_codes_do_not_push_changes_out_of_the_audit_log() {
         detail: vec![],
         is_done: true,
     };
-    let rules = crate::Rules::at(6);
+    let rules = crate::Rules::at(level);
     for action in ["refund"].into_iter().chain(std::iter::repeat_n(crate::READ_CODES_ACTION, 100_001)) {
         log.add(ORGANISATION, entry(action), rules).expect("the entry is valid");
     }
-    assert_eq!(Vec::from_iter(log.page(ORGANISATION, 5, None, 9).into_iter().map(|it| it.0)), [4, 1]);
+    Vec::from_iter(log.page(ORGANISATION, 5, None, 9).into_iter().map(|it| it.0))
+}
+
+#[test]
+fn reads_of_codes_do_not_push_changes_out_of_the_audit_log() {
+    assert_eq!(oldest_entries_after_many_reads(LEVEL_MAX), [4, 1]);
+}
+
+#[test]
+fn reads_of_codes_push_changes_out_of_the_audit_log_below_level_6() {
+    assert_eq!(oldest_entries_after_many_reads(5), [4, 3]);
 }
 
 #[test]

@@ -30,6 +30,7 @@ mod incremental;
 mod jobs;
 mod money;
 mod notifications;
+mod old_rules;
 mod on_sale;
 mod outage;
 mod pass_terms;

@@ -40,6 +40,15 @@ fn two_restores_of_one_backup_issue_different_ids_and_codes() {
 }
 
 #[test]
+fn restore_skips_no_order_ids_below_level_5() {
+    let mut original = World::at_level_1(Bounds::PRODUCTION);
+    script(&mut original, "0s org raise 4; 0s org sale passthrough; 1s ann hold A1; 1s ann order h1");
+    let mut world = restore(&original.shard);
+    script(&mut world, "100s bob hold B1; 100s bob order h2");
+    assert_eq!(world.shard.counters.order, 2);
+}
+
+#[test]
 fn two_restores_of_an_unused_group_issue_different_ids_from_level_6() {
     for (level, differ) in [(5, false), (6, true)] {
         let mut unused = World::at_level_1(Bounds::PRODUCTION);
