@@ -16,6 +16,10 @@ vestibule-planted simulator [ARGUMENTS]   does `vestibule-sim mutants ARGUMENTS`
 /// The timeout for the test run without a bug.
 const TIMEOUT_MAX: Duration = Duration::from_secs(3600);
 
+/// The longest time that a test of each stage takes. Slower tests form a last stage. Quick tests detect most bugs, so a
+/// stage runs only if the earlier ones have passed.
+const STAGE_LIMITS: [Duration; 3] = [Duration::from_millis(20), Duration::from_millis(200), Duration::from_secs(2)];
+
 /// The number of random commands that the engine's tests run.
 const RANDOM_COMMANDS: &str = "20000";
 
@@ -47,8 +51,9 @@ fn run_tests(words: &str) -> io::Result<bool> {
     let tests =
         tests.ok_or_else(|| io::Error::other(format!("no tests: {}", String::from_utf8_lossy(&built.stderr))))?;
 
+    let stages = copy.sort_into_stages(tests)?;
     let begun = Instant::now();
-    let healthy = copy.test_with_bug(tests, "", TIMEOUT_MAX)?;
+    let healthy = copy.test_with_bug(tests, &stages, "", TIMEOUT_MAX)?;
     if healthy != TestOutcome::Passed {
         return Err(io::Error::other(format!("without a bug the tests fail: {healthy:?}")));
     }
@@ -59,7 +64,7 @@ fn run_tests(words: &str) -> io::Result<bool> {
     let mut unnoticed = 0;
     for Bug { name, .. } in bugs().iter().filter(|bug| bug.watcher == Watcher::Tests && bug.name.contains(words)) {
         let begun = Instant::now();
-        let by = match copy.test_with_bug(tests, name, timeout)? {
+        let by = match copy.test_with_bug(tests, &stages, name, timeout)? {
             TestOutcome::Failed(test) => format!("`{test}`"),
             TestOutcome::Passed => "NOBODY".to_owned(),
             TestOutcome::Endless => "NOBODY: the tests do not end".to_owned(),
@@ -149,11 +154,47 @@ impl Copy {
         cargo
     }
 
-    /// Runs tests with a bug until the first of them fails.
-    fn test_with_bug(&self, tests: &str, bug: &str, timeout: Duration) -> io::Result<TestOutcome> {
+    /// Times each test without a bug, and groups their names by [`STAGE_LIMITS`].
+    fn sort_into_stages(&self, tests: &str) -> io::Result<Vec<Vec<String>>> {
+        let listed = Command::new(tests).args(["--list", "--skip", "shard::tests::random::long_"]).output()?;
+        let mut stages = vec![Vec::new(); STAGE_LIMITS.len() + 1];
+        let [.., limit_max] = STAGE_LIMITS;
+        for name in String::from_utf8_lossy(&listed.stdout).lines().filter_map(|line| line.strip_suffix(": test")) {
+            let name = name.to_owned();
+            let begun = Instant::now();
+            self.run_stage(tests, std::slice::from_ref(&name), "", limit_max)?;
+            let elapsed = begun.elapsed();
+            stages[STAGE_LIMITS.partition_point(|limit| *limit <= elapsed)].push(name);
+        }
+        // The test program runs all tests if it is given no names.
+        stages.retain(|names| !names.is_empty());
+        Ok(stages)
+    }
+
+    /// Runs the stages with a bug until a test fails. A later stage may still detect a bug that makes a test hang.
+    fn test_with_bug(
+        &self,
+        tests: &str,
+        stages: &[Vec<String>],
+        bug: &str,
+        timeout: Duration,
+    ) -> io::Result<TestOutcome> {
+        let mut outcome = TestOutcome::Passed;
+        for names in stages {
+            match self.run_stage(tests, names, bug, timeout)? {
+                TestOutcome::Passed => {}
+                TestOutcome::Endless => outcome = TestOutcome::Endless,
+                failed @ TestOutcome::Failed(_) => return Ok(failed),
+            }
+        }
+        Ok(outcome)
+    }
+
+    /// Runs the named tests with a bug until the first of them fails.
+    fn run_stage(&self, tests: &str, names: &[String], bug: &str, timeout: Duration) -> io::Result<TestOutcome> {
         let mut child = Command::new(tests)
-            .arg("--include-ignored")
-            .args(["--skip", "shard::tests::random::long_"])
+            .args(["--include-ignored", "--exact"])
+            .args(names)
             .current_dir(self.root.join("engine"))
             .env(VARIABLE, bug)
             .env(
