@@ -27,6 +27,12 @@ impl<K: Hash + Eq> Default for CodeAttempts<K> {
 }
 
 impl<K: Hash + Eq> CodeAttempts<K> {
+    /// Whether the buyer has tried this code recently.
+    pub(crate) fn has_tried(&self, buyer: &K, code: Fingerprint) -> bool {
+        let is_code = |it: &Attempt| it.hash == code as u64 && it.at.elapsed() < WINDOW;
+        self.0.lock().peek(buyer).is_some_and(|tried| tried.iter().any(is_code))
+    }
+
     /// Counts a code before it is looked up, so that concurrent requests cannot exceed the limit. Repeating a code is
     /// free, because a checkout sends it with every change. The error is the number of seconds to wait.
     pub(crate) fn count(&self, buyer: K, code: Fingerprint) -> Result<(), u32> {

@@ -11,7 +11,7 @@ use crate::pages::shared::form::Form;
 use crate::pages::shared::pass_rows::{confirmation, holder_row};
 use crate::pages::shared::pass_terms::terms_of_tickets;
 use crate::pages::shared::retry::with_retry;
-use crate::pages::shared::sale_schedule::add_entry_windows;
+use crate::pages::shared::sale_schedule::{add_entry_windows, has_entry_day_stayed};
 use crate::pages::shared::showtime_context::load_event;
 use crate::pages::shared::visit::FrameSettings;
 use axum::response::Response;
@@ -60,6 +60,9 @@ pub(crate) async fn show(mut holder: HolderVisit, headers: HeaderMap, query: Que
         // Only the buyer can return a ticket.
         returns_until: None,
     };
+    if view.show.change.is_some() && has_entry_day_stayed(&here.showtime, &found.passes).await {
+        view.show.change = None;
+    }
     add_entry_windows(&mut view.rows, &here.showtime, &found.passes).await;
     holder.visit.render(StatusCode::OK, view, FrameSettings::default()).await
 }

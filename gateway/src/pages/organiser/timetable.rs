@@ -12,7 +12,7 @@ use http::StatusCode;
 use vestibule_engine::ShowtimeId;
 use vestibule_web::views::{ConfirmTimes, InheritedView, PriceRow, TimeRow};
 
-/// The table of `organiser/timetable.html`.  
+/// The table of `organiser/timetable.html`.
 pub(super) fn timetable_rows(preview: &Preview, zone: Option<&str>) -> Vec<TimeRow> {
     let mut rows = Vec::new();
     for it in &preview.rows {

@@ -5,8 +5,8 @@
 //!
 //! | Beyond the limit on | A verified address | An address that may be a CDN's |
 //! |---|---|---|
-//! | access codes | needs a proof of work or an account | the same |
-//! | promo codes | needs an account to use one | the same |
+//! | access codes | needs a proof of work or a confirmed account | the same |
+//! | promo codes | needs a confirmed account to try another | the same |
 //! | passwords | needs an emailed link or a passkey | the same |
 //! | ticket links | opens none | opens a right link, unless it has guessed at that order |
 //! | searches | gets 429 | has no limit |

@@ -1,6 +1,6 @@
 //! Checkout: turns a hold into an order.
 
-use super::service::{CheckoutService, count_wrong_promo_code};
+use super::service::CheckoutService;
 use crate::cache::SeatWrite;
 use crate::common::error::{ServiceError, no_such_hold};
 use crate::common::idempotency::{IdempotencyKey, step};
@@ -72,15 +72,14 @@ impl CheckoutService {
         // The engine refuses a priced order whose total is not the expected one.
         self.payments.require_payable(hold, new.priced.map(|(_, total)| *total)).await?;
         let request = key.request_id(&*self.ctx.ids, user);
-        if let Some((selection, _)) = new.priced {
-            self.count_promo_attempt(caller, user, selection.promo_code.as_deref())?;
-        }
+        let promo_code = new.priced.and_then(|(selection, _)| selection.promo_code.as_deref());
+        let attempt = self.begin_promo_attempt(caller, user, promo_code)?;
         validation::check_line("marketingConsent", new.consent.unwrap_or_default())?;
 
         let create =
             CreateOrder { order: PlaceOrder { hold, user, email }, options: new.options(name.clone(), request) };
         let applied = self.ctx.cluster.shard(hold.group(), request, ShardCommand::CreateOrder(create)).await?;
-        let written = applied.into_write_result(None, extract_order).inspect_err(count_wrong_promo_code)?;
+        let written = applied.into_write_result(None, extract_order).inspect_err(|error| attempt.fail(error))?;
         // A replayed response may refer to a hold that has since ended, so its showtime was not checked above.
         if !caller.covers_showtime(written.value.showtime) {
             return Err(no_such_hold());

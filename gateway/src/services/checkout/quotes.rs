@@ -1,6 +1,6 @@
 //! Prices a buyer's choice of ticket types and promo code.
 
-use super::service::{CheckoutService, count_wrong_promo_code};
+use super::service::CheckoutService;
 use crate::cache::Showtime;
 use crate::common::error::{ServiceError, no_such_hold};
 use crate::services::inventory::ticket_choices::ticket_types_by_line;
@@ -38,8 +38,8 @@ impl CheckoutService {
     ) -> Result<Quote, ServiceError> {
         let caller = self.sessions.resolve_acting_user(caller, ResourceId::Hold(hold)).await?;
         let user = self.require_hold_owner(caller, hold).await?;
-        self.count_promo_attempt(caller, user, selection.promo_code.as_deref())?;
+        let attempt = self.begin_promo_attempt(caller, user, selection.promo_code.as_deref())?;
         let quote = self.ctx.cluster.quote(QuoteRequest { hold, user, selection }).await;
-        quote.map_err(ServiceError::from).inspect_err(count_wrong_promo_code)
+        quote.map_err(ServiceError::from).inspect_err(|error| attempt.fail(error))
     }
 }

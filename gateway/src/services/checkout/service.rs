@@ -63,28 +63,40 @@ impl CheckoutService {
         })
     }
 
-    /// Checks the limits on guessing before a promo code is looked up. Pass a failure of the lookup to [`count_wrong_promo_code`].
-    pub(super) fn count_promo_attempt(
+    /// Checks the limits on guessing before a promo code is looked up.
+    pub(super) fn begin_promo_attempt(
         &self,
         caller: Caller,
         user: UserId,
         code: Option<&str>,
-    ) -> Result<(), ServiceError> {
-        let Some(code) = code else { return Ok(()) };
+    ) -> Result<PromoAttempt, ServiceError> {
+        let code = code.map(|code| fingerprint(&[normalise_promo_code(code).as_bytes()]));
+        // A checkout repeats its code up to the payment, which reveals nothing new.
+        let Some(code) = code.filter(|code| !self.promo_attempts.has_tried(&user, *code)) else {
+            return Ok(PromoAttempt { is_guess: false });
+        };
         // Guests cost nothing, so their own limit does not slow down somebody who keeps making new ones.
-        if !caller.has_credentials()
-            && let Some(wait) = promo_guesses::wait()
+        if let Some(wait) = promo_guesses::wait()
+            && !self.sessions.is_confirmed(caller)
         {
             return Err(ServiceError::PromoCodesThrottled(wait.as_secs() as u32 + 1));
         }
-        let code = fingerprint(&[normalise_promo_code(code).as_bytes()]);
-        self.promo_attempts.count(user, code).map_err(ServiceError::PromoCodesThrottled)
+        self.promo_attempts.count(user, code).map_err(ServiceError::PromoCodesThrottled)?;
+        Ok(PromoAttempt { is_guess: true })
     }
 }
 
-/// Counts an unknown promo code against the request's address.
-pub(super) fn count_wrong_promo_code(error: &ServiceError) {
-    if error.code() == Code::PromoCodeUnknown {
-        promo_guesses::record_wrong_code();
+/// The lookup of a request's promo code, if it has one.
+#[must_use]
+pub(super) struct PromoAttempt {
+    is_guess: bool,
+}
+
+impl PromoAttempt {
+    /// Counts a wrong guess against the request's address.
+    pub(super) fn fail(self, error: &ServiceError) {
+        if self.is_guess && error.code() == Code::PromoCodeUnknown {
+            promo_guesses::record_wrong_code();
+        }
     }
 }

@@ -243,7 +243,7 @@ impl QueueService {
         };
         if let Some(&code) = codes.last() {
             // Guests cost nothing, so only work slows down somebody who keeps making new ones. It locks nobody out.
-            if proofs.is_address_throttled && !has_worked && !caller.has_credentials() {
+            if proofs.is_address_throttled && !has_worked && !self.sessions.is_confirmed(caller) {
                 return Err(ServiceError::ProofOfWorkRequired);
             }
             self.code_attempts.count((user, sale_key(showtime)), code).map_err(ServiceError::AccessCodesThrottled)?;

@@ -31,6 +31,16 @@ pub(crate) struct SignedIn {
 }
 
 impl SessionService {
+    /// Whether an authenticated caller has a confirmed account, or a shop vouches for them. Other identities cost nothing.
+    pub(in crate::services) fn is_confirmed(&self, caller: Caller) -> bool {
+        match caller.via {
+            AuthSource::Session(account, session) => {
+                self.active.get_stale(&(account, session)).flatten().is_some_and(|live| !live.is_provisional)
+            }
+            via => matches!(via, AuthSource::Shop(_)),
+        }
+    }
+
     /// Checks a token or an API key.
     pub(crate) async fn authenticate(&self, token: &str, is_write: bool) -> Result<Verified, ServiceError> {
         let mut verified = match token.starts_with(API_KEY_PREFIX) {

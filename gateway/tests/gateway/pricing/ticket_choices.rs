@@ -181,8 +181,8 @@ async fn guesses_are_limited_in_quotes_and_orders() {
 
 #[tokio::test(start_paused = true)]
 async fn new_guests_gain_no_new_guesses_at_promo_codes() {
-    let world = World::new().another_gateway_configured(Gateway::with_guess_limits);
-    let shop = Shop::open(world, ORGANISATION).await;
+    let fixture = RelayFixture::open().await;
+    let shop = fixture.through(fixture.world.another_gateway_configured(Gateway::with_guess_limits));
     let world = &shop.world;
     offer_code(&shop, "SPRING", json!({"amountOff": eur(500)})).await;
     let quote = async |buyer: &Buyer<'_>, address: &str, choice: Value| {
@@ -207,8 +207,10 @@ async fn new_guests_gain_no_new_guesses_at_promo_codes() {
     let mut fan = Buyer::holding(&shop, json!({"seats": ["Stalls-B-1"]})).await;
     quote(&fan, school, spring.clone()).await.expect_problem(429, "too_many_tries");
     quote(&fan, school, json!({})).await.expect(StatusCode::OK);
-    quote(&fan, "203.0.113.9", spring.clone()).await.expect(StatusCode::OK);
     fan.token = world.register(&fan.token, "fan@example.org", PASSWORD).await.token;
+    quote(&fan, school, spring.clone()).await.expect_problem(429, "too_many_tries");
+    quote(&fan, "203.0.113.9", spring.clone()).await.expect(StatusCode::OK);
+    // The buyer keeps a code that was accepted.
     quote(&fan, school, spring).await.expect(StatusCode::OK);
 }
 
