@@ -72,12 +72,15 @@ def is_expected(command: str, library: str) -> bool:
 def main() -> None:
     tested = libraries("test --no-run")
     commands = sorted(documented_commands() | commands_of_quick())
+    has_failed = False
     for command in commands:
         needed = libraries(command)
         rebuilt = {name.split()[0] for name in needed if name in tested and not needed[name] <= tested[name]}
         if unexpected := sorted(library for library in rebuilt if not is_expected(command, library)):
             print(f"`cargo {command}` compiles these again: {', '.join(unexpected)}")
-            sys.exit("Find their missing features with `cargo tree -e features`, and add them to tests/workspace-hack.")
+            has_failed = True
+    if has_failed:
+        sys.exit("Find their missing features with `cargo tree -e features`, and add them to tests/workspace-hack.")
     print(f"{len(commands)} commands reuse the build of `cargo test`.")
 
 
