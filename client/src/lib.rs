@@ -10,11 +10,11 @@
 //!
 //! Calls that take an [`IdempotencyKey`] can be retried safely with that key, even from another process.
 //!
-//! In reading order: [`client`] sends requests; [`buyers`], [`organisers`] and [`operators`] define the calls;
-//! [`types`] has their bodies. A contract test compares them with the OpenAPI document (`tests/client/contract/`).
-//! `examples/buy_a_ticket.rs` shows a whole purchase; [`rush`] is the load generator.
+//! [`Client::call`] calls any of the [`endpoints`]. An endpoint's type names its path values, its request and its
+//! response, which are the server's own [`bodies`]. The steps of a purchase also have methods, such as
+//! [`Client::hold`]. `examples/buy_a_ticket.rs` shows a whole purchase; [`rush`] is the load generator.
 //!
-//! # Example
+//! # Examples
 //!
 //! Buy a seat in a sale without a queue, with the sandbox's test card:
 //!
@@ -33,24 +33,66 @@
 //! # Ok(())
 //! # }
 //! ```
+//!
+//! Every other request uses [`Client::call`]. This program orders a hold with a promo code, and downloads its tickets
+//! after paying:
+//!
+//! ```no_run
+//! use vestibule_client::bodies::orders::OrderInput;
+//! use vestibule_client::{Client, Error, HoldId, Token, endpoints};
+//!
+//! # async fn buy(client: Client, token: Token, hold_id: HoldId) -> Result<(), Error> {
+//! let input = OrderInput {
+//!     hold_id,
+//!     email: "ann@example.org".to_owned(),
+//!     promo_code: Some("SPRING".to_owned()),
+//!     ..Default::default()
+//! };
+//! let order = client.call(&endpoints::PLACE_ORDER, ()).json(&input).token(&token).key(&client.new_key()).await?;
+//! client.pay(&token, &order.order_id, "tok_ok", &client.new_key()).await?;
+//!
+//! let tickets = client.call(&endpoints::GET_PASSES_PDF, &order.order_id).token(&token).query("gift", true);
+//! let pdf = tickets.bytes().await?;
+//! println!("{}: {} bytes", order.order_id, pdf.len());
+//! # Ok(())
+//! # }
+//! ```
+//!
+//! Write request bodies with `..Default::default()`, so that your program still compiles when a release adds a field.
+//! Responses may gain fields and enum values too: the client skips an unknown field, and reads an unknown value as
+//! `Unknown`.
 
 #![cfg_attr(not(test), warn(clippy::disallowed_methods, clippy::disallowed_types))]
 
 mod base_url;
-pub mod buyers;
-pub mod client;
+mod call;
+mod client;
 mod error;
+mod hold_request;
+mod idempotency_key;
 mod live;
-mod oauth;
-pub mod operators;
-mod organisations;
-pub mod organisers;
-mod path;
+mod purchase;
+mod request;
+mod response;
 pub mod rush;
-pub mod types;
+mod sandbox;
+mod settings;
 
 pub use base_url::{BadUrl, BaseUrl};
-pub use client::{Client, ClientStats, Connector, IdempotencyKey, Settings, entropy_seed};
+pub use call::{Call, ReadyToSend};
+pub use client::{Client, ClientStats, Connector, entropy_seed};
 pub use error::{Error, Problem};
+pub use hold_request::{BestSeats, HoldRequest};
+pub use idempotency_key::IdempotencyKey;
 pub use live::Updates;
-pub use types::*;
+pub use response::Versioned;
+pub use sandbox::sandbox_reference;
+pub use settings::Settings;
+pub use vestibule_api::ids::*;
+pub use vestibule_api::money::{MoneyBody, MoneyInput};
+pub use vestibule_api::time::Time;
+pub use vestibule_api::token::Token;
+pub use vestibule_api::words::{
+    NodeState, OrderState, PaymentStatus, QueueState, SeatState, ShowtimeState, TicketState,
+};
+pub use vestibule_api::{bodies, endpoints};

@@ -1,8 +1,8 @@
 //! Live streams of a queue's status and of seat availability.
 
-use crate::client::{Call, Connector};
-use crate::path::segments;
-use crate::{Client, Error, QueueDetails, SeatUpdate, ShowtimeId, Token};
+use crate::bodies::queue_status::QueueStatusBody;
+use crate::bodies::seats::CompactSeats;
+use crate::{Client, Connector, Error, ShowtimeId, Token, endpoints};
 use futures::stream::{self, BoxStream, Stream, StreamExt};
 use http::StatusCode;
 use http_body_util::BodyExt;
@@ -42,9 +42,10 @@ impl<C: Connector> Client<C> {
         &self,
         showtime: &ShowtimeId,
         token: Option<&Token>,
-    ) -> Result<Updates<QueueDetails>, Error> {
-        let call = Call::get(segments!["showtimes", showtime, "queue", "live"]).optional_token(token);
-        let body = self.open(call, &[("accept", "text/event-stream")], StatusCode::OK).await?.into_body();
+    ) -> Result<Updates<QueueStatusBody>, Error> {
+        let call = self.call(&endpoints::WATCH_LINE, showtime).optional_token(token);
+        let body =
+            self.open(call.into_request(), &[("accept", "text/event-stream")], StatusCode::OK).await?.into_body();
         let limit = self.response_len_max();
         let events = stream::try_unfold((body, Vec::<u8>::new()), move |(mut body, mut buffer)| async move {
             loop {
@@ -72,8 +73,8 @@ impl<C: Connector> Client<C> {
         showtime: &ShowtimeId,
         since: Option<&str>,
         token: Option<&Token>,
-    ) -> Result<Updates<SeatUpdate>, Error> {
-        let call = Call::get(segments!["showtimes", showtime, "live"]).query("since", since).optional_token(token);
+    ) -> Result<Updates<CompactSeats>, Error> {
+        let call = self.call(&endpoints::WATCH_SEATS, showtime).optional_query("since", since).optional_token(token);
         // These 24 characters are base64 of 16 bytes.
         let nonce = format!("{:.21}A==", self.new_key().as_str());
         let headers = [
@@ -82,7 +83,7 @@ impl<C: Connector> Client<C> {
             ("sec-websocket-version", "13"),
             ("sec-websocket-key", nonce.as_str()),
         ];
-        let response = self.open(call, &headers, StatusCode::SWITCHING_PROTOCOLS).await?;
+        let response = self.open(call.into_request(), &headers, StatusCode::SWITCHING_PROTOCOLS).await?;
         let connection = TokioIo::new(hyper::upgrade::on(response).await.map_err(lost)?);
         let config = WebSocketConfig::default().max_message_size(Some(self.response_len_max()));
         let socket = WebSocketStream::from_raw_socket(connection, Role::Client, Some(config)).await;

@@ -5,8 +5,10 @@ use super::absence::Absence;
 use super::record::HoldEnd;
 use super::report::{Outcome, Step};
 use super::script::Script;
+use crate::bodies::orders::OrderBody;
+use crate::bodies::queue::TicketBody;
 use crate::client::Connector;
-use crate::{Client, Error, Order, PaymentStatus, Ticket, Token};
+use crate::{Client, Error, PaymentStatus, Token, endpoints};
 
 pub(super) struct Buyer<'a, C> {
     pub(super) rush: &'a LoadTest<C>,
@@ -15,7 +17,7 @@ pub(super) struct Buyer<'a, C> {
     pub(super) absence: Option<Absence>,
     pub(super) number: u32,
     pub(super) access: Token,
-    pub(super) ticket: Option<Ticket>,
+    pub(super) ticket: Option<TicketBody>,
 }
 
 /// Why a buyer stopped.
@@ -33,12 +35,10 @@ impl From<Outcome> for Stop {
 
 impl<C: Connector> Buyer<'_, C> {
     /// Cancels the order and leaves the queue.
-    pub(super) async fn cancel(&mut self, order: &Order, record: usize) -> Result<Outcome, Stop> {
+    pub(super) async fn cancel(&mut self, order: &OrderBody, record: usize) -> Result<Outcome, Stop> {
         let key = self.client.new_key();
-        let (answer, asked, _) = self
-            .rush
-            .step_with_retry(Step::Cancel, || self.client.cancel_order(&self.access, &order.order_id, &key))
-            .await;
+        let cancel = || self.client.call(&endpoints::CANCEL_ORDER, &order.order_id).token(&self.access).key(&key);
+        let (answer, asked, _) = self.rush.step_with_retry(Step::Cancel, cancel).await;
         let answer = answer.map_err(|error| Stop::Failed("cancel", error));
         self.record_end(record, answer, HoldEnd::Released { asked })?;
         self.leave().await?;
@@ -70,10 +70,8 @@ impl<C: Connector> Buyer<'_, C> {
     pub(super) async fn leave(&mut self) -> Result<(), Stop> {
         let Some(ticket) = self.ticket.take() else { return Ok(()) };
         let showtime = &self.rush.options.showtime;
-        let (answer, ..) = self
-            .rush
-            .step_with_retry(Step::Leave, || self.client.leave(&self.access, showtime, &ticket.ticket_id))
-            .await;
+        let leave = || self.client.call(&endpoints::LEAVE_LINE, (showtime, &ticket.ticket_id)).token(&self.access);
+        let (answer, ..) = self.rush.step_with_retry(Step::Leave, leave).await;
         answer.or_else(|error| ignore_gone(error, "leave"))
     }
 }

@@ -1,10 +1,12 @@
 //! The input to the consistency checks: the recorded responses and the final snapshots.
 
+use super::SeatTally;
 use super::record::Record;
-use crate::{Counts, Ledger, Report, SeatState};
+use crate::bodies::ledger::LedgerBody;
+use crate::bodies::reports::SaleReport;
+use crate::{SeatState, Time};
 use std::collections::BTreeMap;
 use std::time::Duration;
-use time::OffsetDateTime;
 
 /// The input to all checks.
 pub(super) struct CheckInput {
@@ -19,35 +21,22 @@ pub(super) struct CheckInput {
 }
 
 /// The state that the public API reports after the load test.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, Default)]
 pub(super) struct FinalSnapshot {
     /// Whether the snapshot could be fetched.
     pub(super) complete: bool,
     pub(super) states: BTreeMap<String, SeatState>,
     /// The seat counts that the server reported. `None` if they include standing places.
-    pub(super) counts: Option<Counts>,
+    pub(super) counts: Option<SeatTally>,
     pub(super) cursor: u64,
     /// The seat states rebuilt from deltas alone, if they reached the same sequence number as this snapshot.
     pub(super) from_deltas: Option<BTreeMap<String, SeatState>>,
-    pub(super) now: OffsetDateTime,
-}
-
-impl Default for FinalSnapshot {
-    fn default() -> Self {
-        Self {
-            complete: false,
-            states: BTreeMap::new(),
-            counts: None,
-            cursor: 0,
-            from_deltas: None,
-            now: OffsetDateTime::UNIX_EPOCH,
-        }
-    }
+    pub(super) now: Time,
 }
 
 /// The organisation's ledger and the showtime's report. The report is fetched both before and after the ledger, because
 /// other buyers may change the totals in between.
 pub(super) struct LedgerSnapshot {
-    pub(super) ledger: Ledger,
-    pub(super) reports: [Report; 2],
+    pub(super) ledger: LedgerBody,
+    pub(super) reports: [SaleReport; 2],
 }

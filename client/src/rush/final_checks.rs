@@ -1,15 +1,15 @@
 //! The final phase of a load test: waits for abandoned holds to expire, then rereads all seats and orders.
 
 use super::check_input::{CheckInput, FinalSnapshot};
+use super::clock::{between, now};
 use super::reconcile::reconcile;
 use super::record::{FoundOrder, HoldEnd, Record, Vanished};
 use super::report::{RushReport, Step};
-use super::{LoadTest, lock, settling, stock};
+use super::{LoadTest, fetch_seats, lock, settling, stock};
 use crate::client::Connector;
-use crate::{Error, HoldId, OrderState};
+use crate::{Error, HoldId, OrderState, Time, endpoints};
 use futures::stream::{self, StreamExt};
-use std::time::{Duration, SystemTime};
-use time::OffsetDateTime;
+use std::time::Duration;
 use tokio::time::{Instant, sleep};
 
 /// The grace period after a hold's `expiresAt`. It allows for clock skew and for an idle leader's delay in processing
@@ -25,7 +25,7 @@ pub(super) async fn wait_for_expiry<C: Connector>(rush: &LoadTest<C>) {
         poll_abandoned_holds(rush).await;
         let (count, next) = next_to_expire(&rush.record());
         let Some(next) = next else { return };
-        let wait = Duration::try_from(next - now()).unwrap_or_default().max(Duration::from_millis(300));
+        let wait = between(now(), next).max(Duration::from_millis(300));
         if Instant::now() + wait > give_up {
             return;
         }
@@ -45,19 +45,19 @@ async fn poll_abandoned_holds<C: Connector>(rush: &LoadTest<C>) {
     let answers = stream::iter(due).map(|(position, hold, vanished)| async move {
         let (gone, expires_at) = if let Some(order) = &vanished.order {
             let (answer, ..) =
-                rush.step_with_retry(Step::Check, || rush.client.order_details(&vanished.access, order)).await;
+                rush.step_with_retry(Step::Check, || rush.client.get_order(&vanished.access, order)).await;
             match answer {
                 Ok(order) if order.state == OrderState::PendingPayment => (false, Some(order.pay_by)),
                 answer => (answer.is_ok(), None),
             }
         } else {
-            let (answer, ..) =
-                rush.step_with_retry(Step::Check, || rush.client.get_hold(&vanished.access, &hold)).await;
+            let get_hold = || rush.client.call(&endpoints::GET_HOLD, &hold).token(&vanished.access);
+            let (answer, ..) = rush.step_with_retry(Step::Check, get_hold).await;
             let gone = matches!(&answer, Err(Error::Refused(problem)) if matches!(problem.status, 404 | 410));
             (gone, answer.ok().map(|hold| hold.expires_at))
         };
         // An outage extends deadlines, so the expiry in the latest response counts.
-        let overdue = expires_at.is_some_and(|at| now() > at + EXPIRY_MARGIN);
+        let overdue = expires_at.is_some_and(|at| between(at, now()) > EXPIRY_MARGIN);
         (position, Vanished { gone, overdue, expires_at: expires_at.unwrap_or(vanished.expires_at), ..vanished })
     });
     let mut answers = answers.buffer_unordered(rush.options.concurrency.max(1) as usize);
@@ -67,7 +67,7 @@ async fn poll_abandoned_holds<C: Connector>(rush: &LoadTest<C>) {
 }
 
 /// How many abandoned holds still exist, and when the next one expires.
-fn next_to_expire(record: &Record) -> (usize, Option<OffsetDateTime>) {
+fn next_to_expire(record: &Record) -> (usize, Option<Time>) {
     let open = abandoned_holds(record).filter(|(_, vanished)| !vanished.gone && !vanished.overdue);
     let due: Vec<_> = open.map(|(_, vanished)| vanished.expires_at).collect();
     (due.len(), due.into_iter().min())
@@ -137,10 +137,10 @@ pub(super) async fn run_final_checks<C: Connector>(rush: &LoadTest<C>, buying: D
 async fn fetch_final_snapshot<C: Connector>(rush: &LoadTest<C>) -> Result<FinalSnapshot, Error> {
     let showtime = &rush.options.showtime;
     let since = rush.seat_cache().sequence();
-    let changes = rush.client.seats_bytes(showtime, Some(since)).await?;
+    let changes = fetch_seats(&rush.client, showtime, Some(since)).await?;
     rush.seat_cache().apply(&changes)?;
-    let all = rush.client.seats_bytes(showtime, None).await?;
-    let status = rush.client.queue_status(showtime).await?;
+    let all = fetch_seats(&rush.client, showtime, None).await?;
+    let status = rush.client.call(&endpoints::GET_LINE, showtime).await?;
     let answer = stock::parse(&all)?;
     let sequence = answer.sequence;
     let counts = (!answer.has_areas()).then_some(answer.counts);
@@ -158,12 +158,10 @@ async fn fetch_paid_orders<C: Connector>(rush: &LoadTest<C>) {
         let (answer, ..) = rush.step_with_retry(Step::Check, || rush.client.get_order(&access, &order)).await;
         let found = answer
             .map(|order| {
-                let has_money =
-                    |name: &str| order.extra.get(name).is_some_and(|money| money["amount"].as_i64() > Some(0));
-                let is_refunded = has_money("refunded") || has_money("refundDue");
+                let is_refunded = order.refunded.amount > 0 || order.refund_due.amount > 0;
                 FoundOrder {
                     state: order.state,
-                    seats: order.seats.into_iter().map(|seat| seat.id).collect(),
+                    seats: order.places.seats.into_iter().map(|seat| seat.id).collect(),
                     is_refunded,
                 }
             })
@@ -174,10 +172,4 @@ async fn fetch_paid_orders<C: Connector>(rush: &LoadTest<C>) {
     while let Some((position, found)) = answers.next().await {
         rush.record().orders[position].fetched = Some(found);
     }
-}
-
-/// The local wall-clock time. Used only for comparison with the server's `expiresAt`.
-#[expect(clippy::disallowed_methods, reason = "it is compared with the time of a real server")]
-pub(super) fn now() -> OffsetDateTime {
-    SystemTime::now().into()
 }

@@ -6,9 +6,12 @@ use super::buyer::{Buyer, Stop, ignore_gone, status_of};
 use super::record::{Claim, HoldEnd, HoldRecord, Join, OrderRecord, Probe, Rejoin, Vanished};
 use super::report::{Outcome, Step};
 use super::script::{BuyerRng, Ending, Script};
-use super::{LoadTest, final_checks, lock, payment_page};
+use super::{LoadTest, clock, fetch_seats, lock, payment_page};
+use crate::bodies::holds::HoldBody;
+use crate::bodies::orders::OrderBody;
+use crate::bodies::queue::TicketBody;
 use crate::client::Connector;
-use crate::{Error, Hold, HoldRequest, IdempotencyKey, Order, OrderState, PaymentStatus, Ticket, TicketState, Token};
+use crate::{Error, HoldRequest, IdempotencyKey, OrderState, PaymentStatus, TicketState, Token, endpoints};
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -110,8 +113,7 @@ impl<C: Connector> Buyer<'_, C> {
             match ticket.state {
                 TicketState::Called if self.absence == Some(Absence::Late) => {
                     self.absence = None;
-                    let left =
-                        ticket.claim_by.map(|at| Duration::try_from(at - final_checks::now()).unwrap_or_default());
+                    let left = ticket.claim_by.map(|at| clock::between(clock::now(), at));
                     if !self.rush.pause(left.unwrap_or_default() + LATE_BY).await {
                         return Err(Outcome::Unfinished.into());
                     }
@@ -145,7 +147,7 @@ impl<C: Connector> Buyer<'_, C> {
                         continue;
                     }
                 }
-                TicketState::Waiting | TicketState::Prequeue | TicketState::Unknown => {}
+                TicketState::Waiting | TicketState::Prequeue | TicketState::Closed | TicketState::Unknown => {}
                 TicketState::Done | TicketState::Left | TicketState::Expired => return Err(Outcome::Missed.into()),
             }
             if self.rush.is_sold_out() {
@@ -191,7 +193,7 @@ impl<C: Connector> Buyer<'_, C> {
     }
 
     /// Rejoins after a missed turn. Returns the ticket, which must be unchanged, and the rejoin's index in the record.
-    async fn rejoin(&mut self, ticket: &Ticket) -> Result<(Ticket, Option<usize>), Stop> {
+    async fn rejoin(&mut self, ticket: &TicketBody) -> Result<(TicketBody, Option<usize>), Stop> {
         let showtime = &self.rush.options.showtime;
         self.rush.record().rejoins_started += 1;
         let (now, _, acked) = self.rush.step_with_retry(Step::Join, || self.client.join(&self.access, showtime)).await;
@@ -205,7 +207,7 @@ impl<C: Connector> Buyer<'_, C> {
     }
 
     /// Records a violation if the ticket's number or position changed.
-    fn record_if_moved(&self, ticket: &Ticket, now: &Ticket) {
+    fn record_if_moved(&self, ticket: &TicketBody, now: &TicketBody) {
         if now.number != ticket.number || (ticket.place.is_some() && now.place != ticket.place) {
             let before = format!("number {} at position {:?}", ticket.number, ticket.place);
             let after = format!("number {} at position {:?}", now.number, now.place);
@@ -214,7 +216,7 @@ impl<C: Connector> Buyer<'_, C> {
     }
 
     /// A waiting buyer tries to hold a seat with every token it has. All attempts must be refused.
-    async fn try_to_jump_the_queue(&mut self, ticket: &Ticket) {
+    async fn try_to_jump_the_queue(&mut self, ticket: &TicketBody) {
         let showtime = &self.rush.options.showtime;
         let seats = self.rush.seat_cache().pick(&mut self.script.rng, 1);
         if seats.is_empty() {
@@ -234,7 +236,7 @@ impl<C: Connector> Buyer<'_, C> {
         }
     }
 
-    fn record_probe(&self, with: &'static str, response: Result<Hold, Error>) {
+    fn record_probe(&self, with: &'static str, response: Result<HoldBody, Error>) {
         let refused = match response {
             Ok(hold) => Err(hold.hold_id),
             Err(Error::Refused(problem)) if matches!(problem.status, 401 | 403) => Ok(problem.code),
@@ -245,14 +247,14 @@ impl<C: Connector> Buyer<'_, C> {
     }
 
     /// Fetches seat availability and retries until a hold succeeds.
-    async fn find_seats(&mut self, token: &Token) -> Result<(Hold, usize), Stop> {
+    async fn find_seats(&mut self, token: &Token) -> Result<(HoldBody, usize), Stop> {
         let showtime = &self.rush.options.showtime;
         let mut party = self.script.party_size;
         let mut conflicts = 0;
         loop {
             let since = self.rush.seat_cache().sequence();
             let (response, ..) =
-                self.rush.step_with_retry(Step::Look, || self.client.seats_bytes(showtime, Some(since))).await;
+                self.rush.step_with_retry(Step::Look, || fetch_seats(&self.client, showtime, Some(since))).await;
             self.rush.record().seat_reads += 1;
             let response = response.map_err(|error| Stop::Failed("look", error))?;
             let seats = {
@@ -324,7 +326,7 @@ impl<C: Connector> Buyer<'_, C> {
     }
 
     /// Pays for, releases or abandons the hold, according to the buyer's script.
-    async fn finish(&mut self, hold: Hold, record: usize) -> Result<Outcome, Stop> {
+    async fn finish(&mut self, hold: HoldBody, record: usize) -> Result<Outcome, Stop> {
         match self.script.ending {
             Ending::Vanish => {
                 let access = self.access.clone();
@@ -334,10 +336,8 @@ impl<C: Connector> Buyer<'_, C> {
                 return Ok(Outcome::Vanished);
             }
             Ending::Release => {
-                let (response, requested, _) = self
-                    .rush
-                    .step_with_retry(Step::Release, || self.client.release_hold(&self.access, &hold.hold_id))
-                    .await;
+                let release = || self.client.call(&endpoints::RELEASE_HOLD, &hold.hold_id).token(&self.access);
+                let (response, requested, _) = self.rush.step_with_retry(Step::Release, release).await;
                 // A missing hold has already expired, so other buyers may have held its seats since.
                 let end = if response.is_ok() { HoldEnd::Released { asked: requested } } else { HoldEnd::Expired };
                 let response = response.or_else(|error| ignore_gone(error, "release"));
@@ -390,7 +390,7 @@ impl<C: Connector> Buyer<'_, C> {
     }
 
     /// Pays with a good card, and records the order as paid.
-    async fn pay_with_good_card(&mut self, hold: Hold, order: Order, record: usize) -> Result<(), Stop> {
+    async fn pay_with_good_card(&mut self, hold: HoldBody, order: OrderBody, record: usize) -> Result<(), Stop> {
         let status = self.pay(&order, GOOD_CARD, record).await?;
         if status != PaymentStatus::Succeeded {
             return Err(self.unexpected_status("a good card", status));
@@ -407,7 +407,7 @@ impl<C: Connector> Buyer<'_, C> {
         Ok(())
     }
 
-    async fn pay(&mut self, order: &Order, card: &str, record: usize) -> Result<PaymentStatus, Stop> {
+    async fn pay(&mut self, order: &OrderBody, card: &str, record: usize) -> Result<PaymentStatus, Stop> {
         let key: IdempotencyKey = self.client.new_key();
         let (response, ..) =
             self.rush.step_with_retry(Step::Pay, || self.client.pay(&self.access, &order.order_id, card, &key)).await;

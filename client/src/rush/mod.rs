@@ -30,6 +30,7 @@ mod args;
 mod arrival;
 mod buyer;
 mod check_input;
+mod clock;
 mod final_checks;
 mod journey;
 mod monitor;
@@ -45,6 +46,7 @@ mod report;
 mod script;
 mod settling;
 mod stock;
+mod tally;
 mod timeline;
 
 pub use absence::{AbsenceArgs, Absences};
@@ -54,15 +56,16 @@ pub use ramp::run_ramped;
 pub use redirect::{RedirectArgs, Redirects};
 pub use redirect_report::{RedirectReport, RedirectStats};
 pub use report::{Check, Outcome, RushReport, SeatStats, Step, StepStats, Violation};
+pub use tally::SeatTally;
 pub use timeline::{Timeline, TimelineSecond};
 
 use crate::client::Connector;
-use crate::{Client, Error, Settings, ShowtimeId};
+use crate::{Client, Error, Settings, ShowtimeId, endpoints};
+use bytes::Bytes;
 use indicatif::{ProgressBar, ProgressStyle};
 use record::Record;
 use report::StepLatencies;
 use std::collections::BTreeMap;
-use std::future::Future;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 use stock::SeatCache;
@@ -235,7 +238,7 @@ impl<C: Connector> LoadTest<C> {
         redirects: Redirects,
         progress: ProgressBar,
     ) -> Result<Self, Error> {
-        let status = client.queue_status(&options.showtime).await?;
+        let status = client.call(&endpoints::GET_LINE, &options.showtime).await?;
         let stock = Self::fetch_initial_seats(&client, &options).await?;
         let record = Record { initial_seats: stock.states(), ..Record::default() };
         Ok(Self {
@@ -260,11 +263,11 @@ impl<C: Connector> LoadTest<C> {
 
     /// Fetches the seats until two responses match, because a recent sale may not be visible yet.
     async fn fetch_initial_seats(client: &Client<C>, options: &RushOptions) -> Result<SeatCache, Error> {
-        let mut stock = SeatCache::new(&client.seats_bytes(&options.showtime, None).await?)?;
+        let mut stock = SeatCache::new(&fetch_seats(client, &options.showtime, None).await?)?;
         let deadline = Instant::now() + options.staleness_max;
         while Instant::now() < deadline {
             sleep(INITIAL_SNAPSHOT_PAUSE.min(options.staleness_max)).await;
-            let again = SeatCache::new(&client.seats_bytes(&options.showtime, None).await?)?;
+            let again = SeatCache::new(&fetch_seats(client, &options.showtime, None).await?)?;
             let same = again.states() == stock.states();
             stock = again;
             if same {
@@ -308,7 +311,7 @@ impl<C: Connector> LoadTest<C> {
 
     /// Waits for a request slot, then makes the call and records its latency. Returns the result with its send and
     /// receive times.
-    async fn step<T>(&self, step: Step, call: impl Future<Output = T>) -> (T, Instant, Instant) {
+    async fn step<T>(&self, step: Step, call: impl IntoFuture<Output = T>) -> (T, Instant, Instant) {
         let ready = Instant::now();
         // The semaphore is never closed.
         let slot = self.request_slots.acquire().await;
@@ -329,7 +332,7 @@ impl<C: Connector> LoadTest<C> {
         mut call: impl FnMut() -> F,
     ) -> (Result<T, Error>, Instant, Instant)
     where
-        F: Future<Output = Result<T, Error>>,
+        F: IntoFuture<Output = Result<T, Error>>,
     {
         let (mut answer, first_sent, mut last_acked) = self.step(step, call()).await;
         let mut out_since = first_sent;
@@ -379,6 +382,15 @@ impl<C: Connector> LoadTest<C> {
         let none_for = stock.empty_since().map(|since| since.elapsed());
         !stock.has_any_left() && (counts.held == 0 || none_for.is_some_and(|span| span >= self.options.wait_expiry))
     }
+}
+
+/// Fetches the seats unparsed, for the faster parser in [`stock`].
+async fn fetch_seats<C: Connector>(
+    client: &Client<C>,
+    showtime: &ShowtimeId,
+    since: Option<u64>,
+) -> Result<Bytes, Error> {
+    client.call(&endpoints::GET_SEATS, showtime).optional_query("since", since).bytes().await
 }
 
 /// Locks a mutex and ignores poisoning, because the recorded data is still valid after another task panics.

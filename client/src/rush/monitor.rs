@@ -1,9 +1,10 @@
 //! Samples the public queue status and the seats during a load test.
 
-use super::LoadTest;
 use super::record::Sample;
 use super::report::Step;
+use super::{LoadTest, fetch_seats};
 use crate::client::Connector;
+use crate::endpoints;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::{Instant, sleep};
@@ -31,7 +32,7 @@ async fn sample<C: Connector>(rush: &LoadTest<C>) {
     let showtime = &rush.options.showtime;
     // Sampling bypasses the concurrency limit, so that samples stay on schedule even when buyers have to wait.
     let sent = Instant::now();
-    if let Ok(status) = rush.client.queue_status(showtime).await {
+    if let Ok(status) = rush.client.call(&endpoints::GET_LINE, showtime).await {
         super::lock(&rush.steps).add(Step::Status, sent.elapsed());
         {
             let mut record = rush.record();
@@ -50,7 +51,7 @@ async fn sample<C: Connector>(rush: &LoadTest<C>) {
         ));
     }
     let since = rush.seat_cache().sequence();
-    if let Ok(answer) = rush.client.seats_bytes(showtime, Some(since)).await {
+    if let Ok(answer) = fetch_seats(&rush.client, showtime, Some(since)).await {
         let read = rush.seat_cache().apply(&answer);
         let mut record = rush.record();
         record.seat_reads += 1;

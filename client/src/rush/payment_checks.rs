@@ -3,7 +3,9 @@
 use super::check_input::LedgerSnapshot;
 use super::record::PaymentVisit;
 use super::report::Findings;
-use crate::{LedgerLine, Money, Report};
+use crate::MoneyBody;
+use crate::bodies::ledger::LedgerLineBody;
+use crate::bodies::reports::SaleReport;
 use std::collections::BTreeMap;
 
 const PAYMENT_KINDS: &[&str] = &["payment"];
@@ -79,7 +81,7 @@ fn check_ledger_matches_report(snapshot: &LedgerSnapshot) -> (usize, Vec<String>
     let showtime_entries: Vec<_> =
         ledger.items.iter().filter(|line| line.showtime_id == reports[0].showtime_id).collect();
     let [paid, refunded] = paid_and_refunded(&showtime_entries, &reports[0].captured);
-    let reported = |of: fn(&Report) -> i64| reports.each_ref().map(of);
+    let reported = |of: fn(&SaleReport) -> i64| reports.each_ref().map(of);
     for (what, sum, [before, after]) in
         [("paid", paid, reported(|it| it.captured.amount)), ("refunded", refunded, reported(|it| it.refunded.amount))]
     {
@@ -99,7 +101,7 @@ fn check_ledger_matches_report(snapshot: &LedgerSnapshot) -> (usize, Vec<String>
 }
 
 /// The paid and refunded totals of these entries, counting only those in the same currency as `currency_of`.
-fn paid_and_refunded(lines: &[&LedgerLine], currency_of: &Money) -> [i64; 2] {
+fn paid_and_refunded(lines: &[&LedgerLineBody], currency_of: &MoneyBody) -> [i64; 2] {
     let sum = |kinds: &[&str]| -> i64 {
         let lines = lines.iter().filter(|line| line.amount.currency == currency_of.currency);
         lines.filter(|line| kinds.contains(&line.kind.as_str())).map(|line| line.amount.amount).sum()
@@ -114,15 +116,15 @@ fn charged_amount(visit: &PaymentVisit) -> i64 {
 #[cfg(test)]
 mod tests {
     use super::super::record::OrderPayments;
-    use super::super::redirect::RedirectBehaviour;
+    use super::super::redirect::{RedirectBehaviour, WebhookTiming};
     use super::*;
-    use crate::{OrderState, SandboxNotices, Token};
+    use crate::{OrderState, Token};
     use serde_json::{from_value, json};
 
     /// Returns the checks that fail for an order with a total of 10 that was charged `charges` times. The three pairs
     /// are the paid and refunded amounts according to the order, the ledger and the report.
     fn failed_checks(charges: usize, has_tickets: bool, [order, ledger, report]: [[i64; 2]; 3]) -> Vec<&'static str> {
-        let euros = |amount: i64| Money { amount, currency: "EUR".to_owned() };
+        let euros = |amount: i64| MoneyBody { amount, currency: "EUR".to_owned() };
         let [captured, refunded] = order;
         let visit = PaymentVisit {
             order: "order_1".into(),
@@ -130,7 +132,7 @@ mod tests {
             total: euros(10),
             hold: 0,
             behaviour: RedirectBehaviour {
-                webhooks: SandboxNotices::AtOnce,
+                webhooks: WebhookTiming::AtOnce,
                 pays_later: false,
                 has_two_tabs: true,
                 departure: None,
@@ -152,10 +154,13 @@ mod tests {
                 "orderId": "order_1", "showtimeId": "showtime_1", "paymentId": "pay_1", "reference": ""})
         };
         let items = [line("payment", ledger[0]), line("refund", -ledger[1])];
-        let ledger = from_value(json!({"from": "", "to": "", "timeZone": "", "items": items, "sums": []})).unwrap();
-        let report: Report = from_value(json!({
+        let ledger =
+            from_value(json!({"from": "", "to": "", "timeZone": "", "items": items, "sums": [], "taxes": []})).unwrap();
+        let report: SaleReport = from_value(json!({
             "showtimeId": "showtime_1", "categories": [], "orders": {}, "holds": 0, "captured": euros(report[0]),
             "refundDue": euros(0), "refunded": euros(report[1]),
+            "totals": {"gross": euros(0), "refunded": euros(0), "refundDue": euros(0), "unallocated": euros(0),
+                "writtenOff": euros(0), "net": euros(0)},
             "queue": {"joined": 0, "called": 0, "claimed": 0, "done": 0, "left": 0, "missed": 0, "expired": 0},
         }))
         .unwrap();

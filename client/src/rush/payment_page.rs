@@ -13,11 +13,12 @@ use super::record::{HoldEnd, PaymentVisit, Vanished};
 use super::redirect::{Departure, RedirectBehaviour};
 use super::report::{Outcome, Step};
 use super::script::Ending;
+use crate::bodies::money::SandboxInput;
+use crate::bodies::orders::{OrderBody, PaymentInput, PaymentMethod, PaymentResult};
 use crate::client::Connector;
-use crate::{Error, IdempotencyKey, Order, OrderState, PaymentStage, PaymentStatus, SandboxAction, SandboxChoice};
+use crate::{Error, IdempotencyKey, OrderState, PaymentStatus, Time, endpoints, sandbox_reference};
 use std::collections::BTreeSet;
 use std::time::Duration;
-use time::OffsetDateTime;
 
 /// The maximum number of attempts to start a payment.
 const OPEN_ATTEMPTS_MAX: u32 = 3;
@@ -28,13 +29,13 @@ const PENDING_PAUSE: Duration = Duration::from_secs(3);
 struct OpenPayment {
     key: IdempotencyKey,
     reference: String,
-    pay_by: OffsetDateTime,
+    pay_by: Time,
 }
 
 /// The redirect payment flow of one order.
 struct RedirectFlow<'a, C> {
     buyer: &'a Buyer<'a, C>,
-    order: &'a Order,
+    order: &'a OrderBody,
     behaviour: RedirectBehaviour,
     /// The index of the order's hold in the record. `visit` is the index of its payment page visit.
     hold: usize,
@@ -44,7 +45,7 @@ struct RedirectFlow<'a, C> {
 /// Runs the buyer's script on the payment page. The `settling` module records the purchases later.
 pub(super) async fn visit<C: Connector>(
     buyer: &mut Buyer<'_, C>,
-    order: &Order,
+    order: &OrderBody,
     behaviour: RedirectBehaviour,
     hold: usize,
 ) -> Result<Outcome, Stop> {
@@ -79,7 +80,7 @@ pub(super) async fn visit<C: Connector>(
 impl<C: Connector> RedirectFlow<'_, C> {
     async fn pay_with_declined_card(&self) -> Result<(), Stop> {
         let page = self.start_payment().await?;
-        self.submit_action(&page, SandboxAction::Decline).await?;
+        self.submit_action(&page, "decline").await?;
         self.update_visit(|visit| visit.declined = true);
         match self.poll_outcome(&page).await? {
             (PaymentStatus::Failed, _) => Ok(()),
@@ -95,7 +96,7 @@ impl<C: Connector> RedirectFlow<'_, C> {
             return Ok(Outcome::Vanished);
         }
         let second = if self.behaviour.has_two_tabs { Some(self.start_payment().await?) } else { None };
-        let action = if self.behaviour.pays_later { SandboxAction::Later } else { SandboxAction::Pay };
+        let action = if self.behaviour.pays_later { "later" } else { "pay" };
         let mut has_paid = false;
         for tab in second.iter().chain([&page]) {
             has_paid |= self.submit_action(tab, action).await?;
@@ -124,26 +125,28 @@ impl<C: Connector> RedirectFlow<'_, C> {
         for _ in 0..OPEN_ATTEMPTS_MAX {
             let key = self.buyer.client.new_key();
             let open = match self.request_payment(&key).await {
-                Ok(PaymentStage::UnderWay(open)) => open,
-                Ok(PaymentStage::Over(over)) if over.status == PaymentStatus::Failed => continue,
-                Ok(PaymentStage::Over(_)) => return Err(open_failed("the order needs no payment")),
+                Ok(PaymentResult::UnderWay(open)) => open,
+                Ok(PaymentResult::Paid(over)) if over.status == PaymentStatus::Failed => continue,
+                Ok(PaymentResult::Paid(_)) => return Err(open_failed("the order needs no payment")),
                 Err(error) if error.code() == Some("wrong_order_state") => {
                     self.buyer.end_hold(self.hold, HoldEnd::Expired);
                     return Err(Outcome::HoldRanOut.into());
                 }
                 Err(error) => return self.failed("open the page", error),
             };
-            let reference = open.sandbox_reference().ok_or_else(|| open_failed("the provider is not the sandbox"))?;
+            let reference = sandbox_reference(&open).ok_or_else(|| open_failed("the provider is not the sandbox"))?;
             return Ok(OpenPayment { key, reference: reference.to_owned(), pay_by: open.order.pay_by });
         }
         Err(open_failed("every payment attempt failed before the redirect"))
     }
 
     /// Acts on the sandbox page. Returns whether the charge succeeded or is pending.
-    async fn submit_action(&self, page: &OpenPayment, action: SandboxAction) -> Result<bool, Stop> {
+    async fn submit_action(&self, page: &OpenPayment, action: &str) -> Result<bool, Stop> {
         let Buyer { rush, client, .. } = self.buyer;
-        let choice = SandboxChoice { notices: Some(self.behaviour.webhooks), ..SandboxChoice::new(action) };
-        let (response, ..) = rush.step_with_retry(Step::Pay, || client.play_sandbox(&page.reference, &choice)).await;
+        let notices = Some(self.behaviour.webhooks.as_str().to_owned());
+        let input = SandboxInput { action: action.to_owned(), notices, ..Default::default() };
+        let submit = || client.call(&endpoints::PLAY_SANDBOX, &page.reference).json(&input);
+        let (response, ..) = rush.step_with_retry(Step::Pay, submit).await;
         let status = response.or_else(|error| self.failed("submit the payment page", error))?.status;
         let is_paid = matches!(status.as_str(), "paid" | "pending");
         self.update_visit(|visit| visit.paid.extend(is_paid.then(|| page.reference.clone())));
@@ -154,16 +157,18 @@ impl<C: Connector> RedirectFlow<'_, C> {
     async fn poll_outcome(&self, page: &OpenPayment) -> Result<(PaymentStatus, OrderState), Stop> {
         loop {
             match self.request_payment(&page.key).await.or_else(|error| self.failed("poll the payment", error))? {
-                PaymentStage::Over(over) => return Ok((over.status, over.order.state)),
-                PaymentStage::UnderWay(_) if self.buyer.rush.pause(PENDING_PAUSE).await => {}
-                PaymentStage::UnderWay(_) => return Err(Outcome::Unfinished.into()),
+                PaymentResult::Paid(over) => return Ok((over.status, over.order.state)),
+                PaymentResult::UnderWay(_) if self.buyer.rush.pause(PENDING_PAUSE).await => {}
+                PaymentResult::UnderWay(_) => return Err(Outcome::Unfinished.into()),
             }
         }
     }
 
-    async fn request_payment(&self, key: &IdempotencyKey) -> Result<PaymentStage, Error> {
+    async fn request_payment(&self, key: &IdempotencyKey) -> Result<PaymentResult, Error> {
         let Buyer { rush, client, access, .. } = self.buyer;
-        rush.step_with_retry(Step::Pay, || client.pay_by_redirect(access, &self.order.order_id, key)).await.0
+        let input = PaymentInput { method: PaymentMethod::Card { token: None }, return_url: None };
+        let pay = || client.call(&endpoints::PAY_ORDER, &self.order.order_id).json(&input).token(access).key(key);
+        rush.step_with_retry(Step::Pay, pay).await.0
     }
 
     /// Leaves the order to expire.

@@ -4,6 +4,7 @@ use super::check_input::CheckInput;
 use super::payment_checks::check_payments;
 use super::record::{HoldEnd, HoldRecord, OrderRecord, Record};
 use super::report::{Check, Findings, Violation};
+use super::{SeatTally, clock};
 use crate::{OrderState, SeatState};
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
@@ -361,7 +362,7 @@ fn check_held_seats_are_known(input: &CheckInput, findings: &mut Findings) {
         _ => false,
     });
     let certainly_held = seats_of(&input.record, |end| match end {
-        HoldEnd::Vanished(vanished) => !vanished.gone && vanished.expires_at > now + CLOCK_MARGIN,
+        HoldEnd::Vanished(vanished) => !vanished.gone && clock::between(now, vanished.expires_at) > CLOCK_MARGIN,
         _ => false,
     });
     let mut found = Vec::new();
@@ -378,7 +379,7 @@ fn check_held_seats_are_known(input: &CheckInput, findings: &mut Findings) {
             SeatState::Blocked if before != Some(&SeatState::Blocked) => {
                 found.push(format!("{seat} became blocked during the load test"));
             }
-            SeatState::Available | SeatState::Sold | SeatState::Blocked => {
+            SeatState::Available | SeatState::Sold | SeatState::Blocked | SeatState::Unknown => {
                 if certainly_held.contains(seat.as_str()) && *state == SeatState::Available {
                     found.push(format!("{seat} is available, but its hold has not expired"));
                 }
@@ -395,15 +396,7 @@ fn check_held_seats_are_known(input: &CheckInput, findings: &mut Findings) {
 
 fn check_seat_counts(input: &CheckInput, findings: &mut Findings) {
     let Some(claimed) = input.final_snapshot.counts else { return };
-    let mut counted = crate::Counts::default();
-    for state in input.final_snapshot.states.values() {
-        match state {
-            SeatState::Available => counted.available += 1,
-            SeatState::Held => counted.held += 1,
-            SeatState::Sold => counted.sold += 1,
-            SeatState::Blocked => counted.blocked += 1,
-        }
-    }
+    let counted = SeatTally::of(input.final_snapshot.states.values());
     let mut found = Vec::new();
     if counted != claimed {
         found.push(format!("the seat states add up to {counted:?}, but the server reported {claimed:?}"));
@@ -464,7 +457,7 @@ mod tests {
     use super::super::check_input::FinalSnapshot;
     use super::super::record::FoundOrder;
     use super::*;
-    use crate::{Money, OrderId, Token};
+    use crate::{MoneyBody, OrderId, Token};
 
     /// The checks that fail when a buyer paid for A1 and A2, and the server then returned `found`.
     fn failed_checks(allow_other_buyers: bool, found: FoundOrder) -> Vec<&'static str> {
@@ -478,7 +471,7 @@ mod tests {
             order: OrderId("order_1".to_owned()),
             access: Token::new("token"),
             seats: seats.clone(),
-            paid: Money { amount: 2, currency: "EUR".to_owned() },
+            paid: MoneyBody { amount: 2, currency: "EUR".to_owned() },
             fetched: Some(Ok(found)),
         };
         let before = seats.into_iter().map(|seat| (seat, SeatState::Available)).collect();

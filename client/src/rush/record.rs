@@ -1,10 +1,10 @@
 //! The observations recorded during a load test, which are checked afterwards.
 
 use super::redirect::{Departure, RedirectBehaviour};
-use crate::{HoldId, Money, OrderId, OrderState, SeatState, Token};
+use crate::bodies::queue::TicketBody;
+use crate::{HoldId, MoneyBody, OrderId, OrderState, SeatState, Time, Token};
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
-use time::OffsetDateTime;
 use tokio::time::Instant;
 
 /// All observations of a load test.
@@ -45,7 +45,7 @@ const UNEXPECTED_MAX: usize = 100;
 impl Record {
     /// Checks the known queue cursor against the upper bound implied by a ticket's position and `ahead`. Only a bound
     /// can be derived: departures reduce `ahead`, and rejoins increase it.
-    pub(super) fn check_implied_cursor(&mut self, ticket: &crate::Ticket, sent: Instant, staleness_max: Duration) {
+    pub(super) fn check_implied_cursor(&mut self, ticket: &TicketBody, sent: Instant, staleness_max: Duration) {
         let (Some(place), Some(ahead)) = (ticket.place, ticket.ahead) else { return };
         self.cursor_observations += 1;
         let cursor = (place + self.rejoins_started).saturating_sub(ahead);
@@ -163,7 +163,7 @@ pub(super) struct Vanished {
     pub(super) access: Token,
     /// The unpaid order created from the hold.
     pub(super) order: Option<OrderId>,
-    pub(super) expires_at: OffsetDateTime,
+    pub(super) expires_at: Time,
     /// Whether the server reports the hold as expired.
     pub(super) gone: bool,
     /// Whether the hold still existed well after `expires_at`.
@@ -177,7 +177,7 @@ pub(super) struct OrderRecord {
     pub(super) access: Token,
     /// The seats that were held for the order.
     pub(super) seats: Vec<String>,
-    pub(super) paid: Money,
+    pub(super) paid: MoneyBody,
     /// The order as fetched after the load test.
     pub(super) fetched: Option<Result<FoundOrder, String>>,
 }
@@ -218,7 +218,7 @@ impl OrderRecord {
 pub(super) struct PaymentVisit {
     pub(super) order: OrderId,
     pub(super) access: Token,
-    pub(super) total: Money,
+    pub(super) total: MoneyBody,
     /// The index of the order's hold in the record.
     pub(super) hold: usize,
     pub(super) behaviour: RedirectBehaviour,

@@ -2,7 +2,7 @@
 
 use super::Percent;
 use super::script::BuyerRng;
-use crate::{SandboxNotices, Token};
+use crate::Token;
 
 /// The share of redirected buyers who also pay in a second tab.
 const TWO_TABS_SHARE: f64 = 0.1;
@@ -99,10 +99,38 @@ impl RedirectArgs {
 /// How one buyer pays on the page.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct RedirectBehaviour {
-    pub(super) webhooks: SandboxNotices,
+    pub(super) webhooks: WebhookTiming,
     pub(super) pays_later: bool,
     pub(super) has_two_tabs: bool,
     pub(super) departure: Option<Departure>,
+}
+
+/// How the sandbox sends a payment's provider webhooks.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum WebhookTiming {
+    /// One webhook, immediately.
+    AtOnce,
+    /// One webhook, 8 seconds late.
+    Late,
+    /// Two webhooks, immediately.
+    Twice,
+    /// A refund webhook first, and the payment webhook 8 seconds later.
+    OutOfOrder,
+    /// No webhook.
+    Never,
+}
+
+impl WebhookTiming {
+    /// The value of `notices` in the sandbox's request.
+    pub(super) const fn as_str(self) -> &'static str {
+        match self {
+            Self::AtOnce => "atOnce",
+            Self::Late => "late",
+            Self::Twice => "twice",
+            Self::OutOfOrder => "outOfOrder",
+            Self::Never => "never",
+        }
+    }
 }
 
 /// The point at which a buyer abandons the payment flow.
@@ -120,14 +148,14 @@ impl Redirects {
     /// Picks a buyer's redirect behaviour, if any, from a dedicated random stream.
     pub(super) fn pick(&self, mut rng: BuyerRng) -> Option<RedirectBehaviour> {
         let notices = [
-            (self.notices_late, SandboxNotices::Late),
-            (self.notices_twice, SandboxNotices::Twice),
-            (self.notices_out_of_order, SandboxNotices::OutOfOrder),
-            (self.notices_never, SandboxNotices::Never),
+            (self.notices_late, WebhookTiming::Late),
+            (self.notices_twice, WebhookTiming::Twice),
+            (self.notices_out_of_order, WebhookTiming::OutOfOrder),
+            (self.notices_never, WebhookTiming::Never),
         ];
         let walks = [(self.walk_away, Departure::BeforePaying), (self.never_back, Departure::AfterPaying)];
         (rng.fraction() < self.share).then(|| RedirectBehaviour {
-            webhooks: pick_weighted(&notices, rng.fraction()).unwrap_or(SandboxNotices::AtOnce),
+            webhooks: pick_weighted(&notices, rng.fraction()).unwrap_or(WebhookTiming::AtOnce),
             pays_later: rng.fraction() < self.pay_later,
             has_two_tabs: rng.fraction() < TWO_TABS_SHARE,
             departure: pick_weighted(&walks, rng.fraction()),

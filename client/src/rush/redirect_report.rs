@@ -3,7 +3,7 @@
 use super::RushReport;
 use super::record::{OrderPayments, PaymentVisit};
 use super::redirect::Departure;
-use crate::SandboxNotices;
+use super::redirect::WebhookTiming;
 use serde::Serialize;
 use std::fmt;
 
@@ -65,10 +65,10 @@ impl RedirectStats {
             paid_later: paid(&|visit| visit.behaviour.pays_later),
             two_tabs: paid(&|visit| visit.behaviour.has_two_tabs),
             never_back: paid(&|visit| visit.departure == Some(Departure::AfterPaying)),
-            notices_late: notices(SandboxNotices::Late),
-            notices_twice: notices(SandboxNotices::Twice),
-            notices_out_of_order: notices(SandboxNotices::OutOfOrder),
-            notices_never: notices(SandboxNotices::Never),
+            notices_late: notices(WebhookTiming::Late),
+            notices_twice: notices(WebhookTiming::Twice),
+            notices_out_of_order: notices(WebhookTiming::OutOfOrder),
+            notices_never: notices(WebhookTiming::Never),
             with_tickets: paid(&|visit| visit.payments().is_some_and(|found| found.has_tickets)),
             went_back: paid(&|visit| visit.payments().is_some_and(OrderPayments::is_fully_refunded)),
         }

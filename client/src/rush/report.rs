@@ -1,9 +1,10 @@
 //! The load test report.
 
 use super::RushOptions;
+use super::SeatTally;
 use super::check_input::CheckInput;
 use super::record::HoldEnd;
-use crate::{ClientStats, Counts, SeatState};
+use crate::ClientStats;
 use hdrhistogram::Histogram;
 use serde::Serialize;
 use std::collections::BTreeMap;
@@ -58,9 +59,9 @@ const VIOLATIONS_MAX: usize = 200;
 #[serde(rename_all = "camelCase")]
 pub struct SeatStats {
     /// The counts before the load test.
-    pub before: Counts,
+    pub before: SeatTally,
     /// The counts after the load test.
-    pub after: Counts,
+    pub after: SeatTally,
     /// Seats in orders paid during the load test.
     pub paid: u64,
     /// Holds that buyers abandoned without releasing them.
@@ -271,8 +272,8 @@ impl RushReport {
             orders_paid: record.orders.len() as u64,
             paid,
             seats: SeatStats {
-                before: count_seats(&record.initial_seats),
-                after: count_seats(&input.final_snapshot.states),
+                before: SeatTally::of(record.initial_seats.values()),
+                after: SeatTally::of(input.final_snapshot.states.values()),
                 paid: record.orders.iter().map(|order| order.seats.len() as u64).sum(),
                 holds_left_behind: vanished().count() as u64,
                 holds_still_running: vanished().filter(|vanished| !vanished.gone).count() as u64,
@@ -289,19 +290,6 @@ impl RushReport {
     pub fn is_clean(&self) -> bool {
         self.violation_count == 0
     }
-}
-
-fn count_seats(states: &BTreeMap<String, SeatState>) -> Counts {
-    let mut counts = Counts::default();
-    for state in states.values() {
-        match state {
-            SeatState::Available => counts.available += 1,
-            SeatState::Held => counts.held += 1,
-            SeatState::Sold => counts.sold += 1,
-            SeatState::Blocked => counts.blocked += 1,
-        }
-    }
-    counts
 }
 
 impl fmt::Display for RushReport {
@@ -324,7 +312,7 @@ impl RushReport {
         let SeatStats { before, after, paid, holds_left_behind, holds_still_running } = self.seats;
         writeln!(f, "  {:<22}{:>9}{:>9}{:>9}{:>9}", "seats", "free", "held", "sold", "blocked")?;
         for (when, counts) in [("before", before), ("after", after)] {
-            let Counts { available, held, sold, blocked } = counts;
+            let SeatTally { available, held, sold, blocked } = counts;
             writeln!(f, "  {when:<22}{available:>9}{held:>9}{sold:>9}{blocked:>9}")?;
         }
         let money: Vec<_> = self.paid.iter().map(|(currency, amount)| format!("{amount} {currency} (minor)")).collect();

@@ -7,8 +7,9 @@ use super::LoadTest;
 use super::check_input::LedgerSnapshot;
 use super::record::{HoldEnd, OrderPayments, OrderRecord};
 use super::report::Step;
+use crate::bodies::passes::PassState;
 use crate::client::Connector;
-use crate::{Error, LedgerFilter, OrderId, OrderState, PassState, PaymentStatus, Token};
+use crate::{Error, OrderId, OrderState, PaymentStatus, Token, endpoints};
 use futures::stream::{self, StreamExt};
 use std::time::Duration;
 use tokio::time::{Instant, sleep};
@@ -52,10 +53,10 @@ pub(super) async fn fetch_ledger_snapshot<C: Connector>(rush: &LoadTest<C>) -> R
     let Some(token) = rush.redirects.organiser.as_ref().filter(|_| rush.redirects.is_enabled()) else {
         return Ok(None);
     };
-    let filter = LedgerFilter { from: Some(FIRST_DAY.to_owned()), ..LedgerFilter::default() };
-    let before = rush.client.report_details(token, &rush.options.showtime).await?;
-    let ledger = rush.client.ledger(token, &filter).await?;
-    let after = rush.client.report_details(token, &rush.options.showtime).await?;
+    let report = || rush.client.call(&endpoints::GET_REPORT, &rush.options.showtime).token(token);
+    let before = report().await?;
+    let ledger = rush.client.call(&endpoints::GET_LEDGER, ()).query("from", FIRST_DAY).token(token).await?;
+    let after = report().await?;
     Ok(Some(LedgerSnapshot { ledger, reports: [before, after] }))
 }
 
@@ -78,13 +79,14 @@ async fn fetch_order_payments<C: Connector>(
     access: &Token,
     id: &OrderId,
 ) -> Result<OrderPayments, Error> {
-    let order = rush.step_with_retry(Step::Check, || rush.client.order_details(access, id)).await.0?;
+    let order = rush.step_with_retry(Step::Check, || rush.client.get_order(access, id)).await.0?;
     let has_tickets = order.state == OrderState::Completed && {
-        let passes = rush.step_with_retry(Step::Check, || rush.client.passes_details(access, id)).await.0?;
+        let get_passes = || rush.client.call(&endpoints::GET_PASSES, id).token(access);
+        let passes = rush.step_with_retry(Step::Check, get_passes).await.0?.items;
         let is_refunded = order.refunded.amount > 0 || order.refund_due.amount > 0;
         let valid = passes.iter().filter(|pass| pass.state != PassState::Void).count();
         // An organiser may have refunded some of the seats.
-        valid == order.seats.len() || (is_refunded && valid > 0)
+        valid == order.places.seats.len() || (is_refunded && valid > 0)
     };
     let mut payments = order.payments.iter().filter(|it| !it.refund && it.status == PaymentStatus::Succeeded);
     let is_late = payments.any(|payment| payment.at >= order.pay_by);

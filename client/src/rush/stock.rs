@@ -4,8 +4,9 @@
 //! All responses update this cache. Reading 20,000 seats therefore costs one request and a small delta, not a megabyte
 //! of JSON.
 
+use super::SeatTally;
 use super::script::BuyerRng;
-use crate::{Counts, Error, SeatState};
+use crate::{Error, SeatState};
 use serde::de::{MapAccess, Visitor};
 use serde::{Deserialize, Deserializer};
 use std::borrow::Cow;
@@ -22,7 +23,7 @@ pub(super) struct SeatCache {
     available: BTreeSet<u32>,
     /// Seats that the server refused to hold, each with the sequence number up to which buyers skip it.
     refused: BTreeMap<u32, u64>,
-    counts: Counts,
+    counts: SeatTally,
     /// When the last available seat was taken.
     empty_since: Option<Instant>,
 }
@@ -41,7 +42,7 @@ impl SeatCache {
             states: Vec::with_capacity(seats.len()),
             available: BTreeSet::new(),
             refused: BTreeMap::new(),
-            counts: Counts::default(),
+            counts: SeatTally::default(),
             empty_since: None,
         };
         for (rank, (label, state)) in seats.into_iter().enumerate() {
@@ -54,7 +55,7 @@ impl SeatCache {
             if state == SeatState::Available {
                 stock.available.insert(rank as u32);
             }
-            *stock.count_of(state) += 1;
+            stock.counts.add(state);
         }
         stock.update_empty_since();
         Ok(stock)
@@ -83,7 +84,7 @@ impl SeatCache {
     }
 
     /// How many seats are in each state.
-    pub(super) fn counts(&self) -> Counts {
+    pub(super) fn counts(&self) -> SeatTally {
         self.counts
     }
 
@@ -135,21 +136,12 @@ impl SeatCache {
 
     fn set(&mut self, rank: u32, state: SeatState) {
         let before = std::mem::replace(&mut self.states[rank as usize], state);
-        *self.count_of(before) -= 1;
-        *self.count_of(state) += 1;
+        self.counts.remove(before);
+        self.counts.add(state);
         if state == SeatState::Available {
             self.available.insert(rank);
         } else {
             self.available.remove(&rank);
-        }
-    }
-
-    fn count_of(&mut self, state: SeatState) -> &mut u64 {
-        match state {
-            SeatState::Available => &mut self.counts.available,
-            SeatState::Held => &mut self.counts.held,
-            SeatState::Sold => &mut self.counts.sold,
-            SeatState::Blocked => &mut self.counts.blocked,
         }
     }
 
@@ -170,7 +162,7 @@ pub(super) fn parse(body: &[u8]) -> Result<SeatsResponse<'_>, Error> {
 #[derive(Deserialize)]
 pub(super) struct SeatsResponse<'a> {
     pub(super) sequence: u64,
-    pub(super) counts: Counts,
+    pub(super) counts: SeatTally,
     #[serde(borrow, deserialize_with = "pairs")]
     pub(super) states: Vec<(Cow<'a, str>, SeatState)>,
     #[serde(default)]
@@ -243,7 +235,7 @@ mod tests {
             stock.labels.iter().map(|label| &**label).collect::<Vec<_>>(),
             ["A-1-1", "A-1-9", "A-1-10", "B-1-1"]
         );
-        assert_eq!(stock.counts(), Counts { available: 3, sold: 1, ..Counts::default() });
+        assert_eq!(stock.counts(), SeatTally { available: 3, sold: 1, ..SeatTally::default() });
         stock.apply(br#"{"sequence": 7, "counts": {}, "states": {"A-1-9": "held"}}"#).unwrap();
         stock.apply(br#"{"sequence": 6, "counts": {}, "states": {"A-1-9": "available"}}"#).unwrap();
         assert_eq!((stock.counts().held, stock.sequence()), (1, 7));

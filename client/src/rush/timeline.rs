@@ -1,8 +1,9 @@
 //! [`Timeline`]: the latencies, errors and sales of a load test, second by second.
 
+use super::SeatTally;
 use super::lock;
 use super::report::{Step, StepLatencies, StepStats};
-use crate::{ClientStats, Counts};
+use crate::ClientStats;
 use std::sync::Mutex;
 use std::time::Duration;
 use tokio::time::Instant;
@@ -26,7 +27,7 @@ pub struct TimelineSecond {
     /// Requests that got 429, 503 or no response.
     pub errors: u64,
     /// The seats at the end of this second.
-    pub seats: Counts,
+    pub seats: SeatTally,
     /// The longest time that a buyer waited because of the concurrency limit.
     pub slot_wait_max: Duration,
     /// The longest delay of a timer, which shows whether the load generator had enough processor time.
@@ -36,7 +37,7 @@ pub struct TimelineSecond {
 pub(super) struct TimelineSample {
     /// How late the sample's timer fired.
     pub(super) lag: Duration,
-    pub(super) seats: Counts,
+    pub(super) seats: SeatTally,
     pub(super) is_sold_out: bool,
     pub(super) http: ClientStats,
 }

@@ -1,5 +1,6 @@
 //! An in-memory fake gateway that follows the API, or violates it with one injected fault.
 
+use crate::samples;
 use axum::Router;
 use axum::body::{Body, to_bytes};
 use axum::extract::{Request, State};
@@ -9,8 +10,7 @@ use serde_json::{Map, Value, json};
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant, SystemTime};
-use time::OffsetDateTime;
-use time::format_description::well_known::Rfc3339;
+use vestibule_client::Time;
 
 /// How the server violates the API.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -432,12 +432,11 @@ impl GatewayState {
         let available = self.counts["available"];
         let method = if self.has_fault(Fault::SendsMalformedStatus) { json!(7) } else { json!(self.settings.method) };
         let status = json!({
-            "showtimeId": "showtime_1", "state": "open", "method": method, "opensAt": null,
-            "entrants": 0, "joined": self.tickets.len(), "cursor": cursor, "active": active, "ratePerMinute": 60_000,
-            "message": null, "availability": [{"category": "Stalls", "available": available, "price": price()}],
-            "sequence": self.sequence, "lastUpdated": time_text(SystemTime::now()), "refreshIntervalSeconds": 5
+            "method": method, "joined": self.tickets.len(), "cursor": cursor, "active": active,
+            "availability": [{"category": "Stalls", "available": available, "price": price()}],
+            "sequence": self.sequence
         });
-        (200, status)
+        (200, samples::with(samples::queue_status(), status))
     }
 
     fn join(&mut self, user: u64) -> Answer {
@@ -620,10 +619,10 @@ impl GatewayState {
             seats.pop();
         }
         let order = json!({
-            "orderId": format!("order_{order}"), "showtimeId": "showtime_1", "holdId": format!("hold_{hold}"),
-            "state": state, "seats": self.priced(&seats), "areas": [], "total": self.total(&seats)
+            "orderId": format!("order_{order}"), "holdId": format!("hold_{hold}"),
+            "state": state, "seats": self.priced(&seats), "total": self.total(&seats)
         });
-        (status, order)
+        (status, samples::with(samples::order(), order))
     }
 
     fn on_order(&mut self, user: u64, order: usize, rest: &[&str], body: &Value) -> Answer {
@@ -660,10 +659,12 @@ impl GatewayState {
                     }
                 }
                 let status = if good { "succeeded" } else { "failed" };
-                (
-                    200,
-                    json!({"paymentId": format!("pay_{order}"), "orderId": format!("order_{order}"), "status": status}),
-                )
+                let (_, updated) = self.order_response(200, order);
+                let paid = json!({
+                    "paymentId": format!("pay_{order}"), "orderId": updated["orderId"], "status": status,
+                    "amount": updated["total"], "order": updated
+                });
+                (200, paid)
             }
             _ => refuse(409, "wrong_order_state"),
         }
@@ -671,5 +672,6 @@ impl GatewayState {
 }
 
 fn time_text(at: SystemTime) -> String {
-    OffsetDateTime::from(at).format(&Rfc3339).unwrap()
+    let since_epoch = at.duration_since(SystemTime::UNIX_EPOCH).unwrap();
+    Time::from_unix_millis(since_epoch.as_millis() as u64).to_string()
 }

@@ -3,6 +3,6 @@
 #![allow(clippy::unwrap_used, reason = "a test that cannot go on stops")]
 
 mod calls;
-mod contract;
 mod fake_gateway;
 mod rush;
+mod samples;
