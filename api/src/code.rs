@@ -1,7 +1,6 @@
 //! Error codes: the name, HTTP status and description of each.
 
 use std::fmt;
-use vestibule_engine::{CounterRefusal, Denial, PassRefusal, PricingRefusal, Refusal};
 
 macro_rules! codes {
     ($($status:literal $code:ident $name:literal $meaning:literal;)+) => {
@@ -231,118 +230,6 @@ impl Code {
     /// Whether this is a 404: the resource does not exist or belongs to somebody else.
     pub const fn is_absence(self) -> bool {
         self.status() == 404
-    }
-
-    /// Maps an engine refusal to its code. The gateway narrows `AtCapacity` to `LimitReached` for fixed limits.
-    pub const fn of(refusal: &Refusal) -> Self {
-        match refusal {
-            Refusal::RequestIdReused => Self::IdempotencyKeyReused,
-            Refusal::OutOfBounds { .. } => Self::OutOfBounds,
-            Refusal::NoSuchShowtime => Self::NoSuchShowtime,
-            Refusal::NoSuchTicket => Self::NoSuchTicket,
-            Refusal::NoSuchHold => Self::NoSuchHold,
-            Refusal::HoldGone => Self::HoldGone,
-            Refusal::NoSuchOrder => Self::NoSuchOrder,
-            Refusal::NoSuchSeat(_) => Self::NoSuchSeat,
-            Refusal::NoSuchArea(_) => Self::NoSuchArea,
-            Refusal::NoSuchOrganisation => Self::NoSuchOrganisation,
-            Refusal::NoSuchVenue => Self::NoSuchVenue,
-            Refusal::NoSuchEvent => Self::NoSuchEvent,
-            Refusal::NoSuchEntry => Self::NoSuchEntry,
-            Refusal::NoSuchUser => Self::NoSuchUser,
-            Refusal::NoSuchNode => Self::NoSuchNode,
-            Refusal::NoSuchGroup => Self::NoSuchGroup,
-            Refusal::NoSuchSink => Self::NoSuchSink,
-            Refusal::NoSuchDelivery => Self::NoSuchDelivery,
-            Refusal::NotLeased => Self::NotLeased,
-            Refusal::NoSuchSignIn => Self::NoSuchSignIn,
-            Refusal::AlreadyExists => Self::AlreadyExists,
-            Refusal::VersionMismatch { .. } => Self::VersionMismatch,
-            Refusal::NoGroups => Self::NoGroups,
-            Refusal::InUse => Self::InUse,
-            Refusal::SaleRejects => Self::SaleRejects,
-            Refusal::NoWaitlist => Self::NoWaitlist,
-            Refusal::BeaconMissing => Self::BeaconMissing,
-            Refusal::SeatsFit => Self::SeatsFit,
-            Refusal::MoreThanDue { .. } => Self::MoreThanDue,
-            // It answers only `RefundOnce`, which no gateway sends.
-            Refusal::DuplicateRefund => Self::Refused,
-            Refusal::NoLine => Self::NoLine,
-            Refusal::WrongQueueState { .. } => Self::WrongQueueState,
-            Refusal::QueueFull => Self::QueueFull,
-            Refusal::NotCalledYet { .. } => Self::NotCalledYet,
-            Refusal::TicketOver => Self::TicketOver,
-            Refusal::NotAdmitted => Self::NotAdmitted,
-            Refusal::TooManySeats { .. } => Self::TooManySeats,
-            Refusal::BuyerLimit { .. } => Self::BuyerLimit,
-            Refusal::SeatsUnavailable { .. } => Self::SeatsUnavailable,
-            Refusal::LeavesOrphan { .. } => Self::LeavesOrphan,
-            Refusal::NoSeatsFit => Self::NoSeatsFit,
-            Refusal::AreaFull { .. } => Self::AreaFull,
-            Refusal::HoldHasOrder => Self::HoldHasOrder,
-            Refusal::HoldTotalReached => Self::HoldTotalReached,
-            Refusal::WrongOrderState { .. } => Self::WrongOrderState,
-            Refusal::PaymentIdReused => Self::PaymentIdReused,
-            Refusal::AtCapacity { .. } => Self::AtCapacity,
-            Refusal::SinkLapsed { .. } => Self::SinkLapsed,
-            Refusal::TooFewNodes { .. } => Self::TooFewNodes,
-            Refusal::HoldIsOffer => Self::HoldIsOffer,
-            Refusal::PaymentInProgress { .. } => Self::PaymentInProgress,
-            Refusal::SessionTotalReached => Self::SessionTotalReached,
-            Refusal::AddressLimit { .. } => Self::AddressLimit,
-            Refusal::DrawAnnounced { .. } => Self::DrawAnnounced,
-            Refusal::VenueTaken => Self::VenueTaken,
-            Refusal::ShowtimeCanceled => Self::ShowtimeCanceled,
-            Refusal::WaitlistNotOpen => Self::WaitlistNotOpen,
-            Refusal::Pass(refusal) => match refusal {
-                PassRefusal::NotFound => Self::NoSuchPass,
-                PassRefusal::NotValid => Self::PassNotValid,
-                PassRefusal::NotHolder => Self::PassTransferred,
-                PassRefusal::TransferPending => Self::TransferPending,
-                PassRefusal::Used => Self::PassUsed,
-                PassRefusal::TooManyTransfers => Self::TooManyTransfers,
-                PassRefusal::TransfersNotAllowed => Self::TransfersNotAllowed,
-                PassRefusal::TransferAccepted => Self::TransferAccepted,
-                PassRefusal::TransferCancelled => Self::TransferCanceled,
-                PassRefusal::ReturnsNotAllowed => Self::ReturnsNotAllowed,
-                PassRefusal::ReturnsClosed => Self::ReturnsClosed,
-                PassRefusal::NobodyWaiting => Self::NobodyWaiting,
-            },
-            Refusal::Pricing(refusal) => match refusal {
-                PricingRefusal::PlaceNotHeld(_) => Self::NotHeld,
-                PricingRefusal::TypeNotAvailable(_) => Self::TicketTypeNotAvailable,
-                PricingRefusal::TypeLimit { .. } => Self::TicketTypeLimit,
-                PricingRefusal::CompanionNeedsWheelchairSpace => Self::WheelchairSpaceRequired,
-                PricingRefusal::PromoCodeUnknown => Self::PromoCodeUnknown,
-                PricingRefusal::PromoCodeExpired => Self::PromoCodeExpired,
-                PricingRefusal::PromoCodeUsedUp => Self::PromoCodeUsedUp,
-                PricingRefusal::AmountChanged(_) => Self::AmountChanged,
-            },
-            Refusal::Counter(refusal) => match refusal {
-                CounterRefusal::NotCounterSale => Self::NotCounterSale,
-                CounterRefusal::VoidPeriodOver => Self::VoidPeriodOver,
-                CounterRefusal::OrderChanged => Self::OrderChanged,
-                CounterRefusal::TicketRefunded => Self::PassRefunded,
-                CounterRefusal::SeatRefundedBefore => Self::SeatRefundedBefore,
-                CounterRefusal::DifferenceUnpaid => Self::DifferenceUnpaid,
-            },
-            Refusal::Denied(denial) => match denial {
-                Denial::Credentials => Self::WrongCredentials,
-                Denial::SessionOver => Self::SessionOver,
-                Denial::TooOften(_) => Self::TooManyTries,
-                Denial::Taken => Self::AddressTaken,
-                Denial::LastSignInMethod => Self::LastWay,
-                Denial::LastAdmin => Self::LastAdmin,
-                Denial::OtherAddress => Self::OtherAddress,
-                Denial::Closed => Self::OrganisationClosed,
-                Denial::NotEligible => Self::NotEligible,
-                Denial::NoSuchCode => Self::NoSuchInvitationCode,
-                Denial::Used => Self::AlreadyUsed,
-                Denial::HasPlace => Self::HasPlace,
-                Denial::SharedCodeUsedUp => Self::SharedCodeUsedUp,
-                Denial::BallotDrawn => Self::BallotDrawn,
-            },
-        }
     }
 }
 

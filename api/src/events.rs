@@ -17,63 +17,6 @@ use vestibule_engine::{
     Sequence, UserId,
 };
 
-const EVENT_TYPES: &[&str] = &[
-    "inventory.hold.created",
-    "inventory.hold.changed",
-    "inventory.hold.released",
-    "inventory.hold.expired",
-    "inventory.seats.purchased",
-    "inventory.seats.blocked",
-    "inventory.seats.released",
-    "orders.created",
-    "orders.completed",
-    "orders.canceled",
-    "orders.expired",
-    "payments.succeeded",
-    "payments.failed",
-    "payments.refunded",
-    "queue.opened",
-    "queue.paused",
-    "queue.resumed",
-    "queue.closed",
-    "queue.draw.published",
-    "queue.admitted",
-    "showtimes.canceled",
-    "showtimes.start.changed",
-    "showtimes.reminder.due",
-    "waitlist.joined",
-    "waitlist.offered",
-    "waitlist.accepted",
-    "waitlist.expired",
-    "waitlist.left",
-    "passes.checked_in",
-    "passes.checked_out",
-    "passes.check_in.undone",
-    "passes.check_in.conflict",
-    "passes.transfer.sent",
-    "passes.transfer.accepted",
-    "passes.transfer.canceled",
-    "passes.returned",
-    "payments.reversed",
-    "passes.voided",
-    "orders.refunded",
-    "orders.reopened",
-    "orders.buyer.changed",
-    "orders.tickets.released",
-    "showtimes.prices.changed",
-    "orders.voided",
-    "orders.exchanged",
-    "showtimes.restored",
-];
-
-/// The event types that an organisation can receive.
-pub fn published_event_types() -> impl Iterator<Item = &'static str> + Clone {
-    EVENT_TYPES.iter().copied()
-}
-
-/// The event type used to test a webhook endpoint.
-pub const TRIAL_TYPE: &str = "webhooks.test";
-
 /// The audience of an event, which determines the visible fields.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Audience {
@@ -234,7 +177,7 @@ impl<'a> EventEnvelope<'a> {
             id: Since::new(history, record.sequence).to_string(),
             sequence: record.sequence,
             r#type: kind,
-            at: Time(record.at),
+            at: Time::from(record.at),
             showtime_id,
             chain: hex(&record.chain),
             data,
@@ -290,7 +233,7 @@ fn event_payload<'a>(event: &Event, map: &'a SeatMap, index: &'a SeatIndex) -> O
         |entry: String, user: &UserId| PrivateData { entry_id: Some(entry), ..PrivateData::default() }.with_user(*user);
     Some(match event {
         Event::SeatsHeld { hold, user, places, expires_at } => Data {
-            expires_at: Some(Time(*expires_at)),
+            expires_at: Some(Time::from(*expires_at)),
             ..about(PrivateData::hold(*hold).with_user(*user), Some(named(places)))
         },
         Event::HoldChanged { hold, user, added, removed } => Data {
@@ -320,11 +263,11 @@ fn event_payload<'a>(event: &Event, map: &'a SeatMap, index: &'a SeatIndex) -> O
             about(PrivateData::payment(*order, *payment, *amount), None)
         }
         Event::ShowtimeRestored { complete_until } => {
-            Data { complete_until: Some(Time(*complete_until)), ..Data::default() }
+            Data { complete_until: Some(Time::from(*complete_until)), ..Data::default() }
         }
         Event::ShowtimeCanceled { reason } => about(because(reason), None),
         Event::StartChanged { starts_at, .. } | Event::ReminderDue { starts_at } => {
-            Data { starts_at: Some(Time(*starts_at)), ..Data::default() }
+            Data { starts_at: Some(Time::from(*starts_at)), ..Data::default() }
         }
         Event::QueueOpened | Event::QueuePaused | Event::QueueResumed | Event::QueueClosed => Data::default(),
         Event::QueueAdmitted { from, to, .. } => {
@@ -345,12 +288,13 @@ fn event_payload<'a>(event: &Event, map: &'a SeatMap, index: &'a SeatIndex) -> O
         | Event::WaitlistAccepted { entry, user }
         | Event::WaitlistLeft { entry, user }
         | Event::WaitlistExpired { entry, user } => about(waiting(entry.to_string(), user), None),
-        Event::WaitlistOffered { entry, user, places, expires_at, .. } => {
-            Data { expires_at: Some(Time(*expires_at)), ..about(waiting(entry.to_string(), user), Some(named(places))) }
-        }
+        Event::WaitlistOffered { entry, user, places, expires_at, .. } => Data {
+            expires_at: Some(Time::from(*expires_at)),
+            ..about(waiting(entry.to_string(), user), Some(named(places)))
+        },
         Event::PassScanned { order, line_id, verdict, scan, .. } => {
             let door = Some(scan.door.clone());
-            let scanned_at = Some(Time(scan.at));
+            let scanned_at = Some(Time::from(scan.at));
             let result = (*verdict != ScanVerdict::Valid).then(|| (*verdict).into());
             about(PrivateData { door, scanned_at, result, ..PrivateData::passes(*order, &[*line_id]) }, None)
         }
@@ -369,7 +313,7 @@ fn event_payload<'a>(event: &Event, map: &'a SeatMap, index: &'a SeatIndex) -> O
             about(PrivateData { amount, currency, ..PrivateData::order(*order).with_user(*user) }, None)
         }
         Event::OrderReopened { order, places, pay_by, .. } => {
-            Data { expires_at: Some(Time(*pay_by)), ..about(PrivateData::order(*order), Some(named(places))) }
+            Data { expires_at: Some(Time::from(*pay_by)), ..about(PrivateData::order(*order), Some(named(places))) }
         }
         Event::BuyerChanged { order } | Event::SaleVoided { order } | Event::TicketsReleased { order } => {
             about(PrivateData::order(*order), None)

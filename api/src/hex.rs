@@ -1,7 +1,7 @@
 //! Hex encoding and decoding.
 
 use data_encoding::{HEXLOWER, HEXLOWER_PERMISSIVE};
-use serde::{Deserialize, Deserializer, de};
+use serde::{Deserialize, Deserializer, Serializer, de};
 
 /// Bytes as lower-case hex.
 pub fn hex(bytes: &[u8]) -> String {
@@ -17,4 +17,9 @@ pub fn bytes_of_hex(text: &str) -> Option<Vec<u8>> {
 pub fn from_hex<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<u8>, D::Error> {
     let text = String::deserialize(deserializer)?;
     bytes_of_hex(&text).ok_or_else(|| de::Error::custom("invalid hex: expected two hex digits per byte"))
+}
+
+/// Serialises a field as a hex string.
+pub(crate) fn to_hex<S: Serializer>(bytes: &[u8], serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.serialize_str(&hex(bytes))
 }

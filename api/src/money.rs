@@ -3,53 +3,43 @@
 use iso_currency::Currency as Iso;
 use serde::{Deserialize, Deserializer, Serialize, de};
 use std::collections::{BTreeMap, BTreeSet};
+use std::fmt;
 use utoipa::ToSchema;
-use vestibule_engine::{Currency, Money, SeatMap};
 
 /// Money in a response.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[allow(missing_docs, reason = "the OpenAPI document takes the descriptions from `MoneyInput`")]
 pub struct MoneyBody {
-    pub(crate) amount: i64,
-    pub(crate) currency: String,
+    pub amount: i64,
+    pub currency: String,
 }
 
-impl From<Money> for MoneyBody {
-    fn from(money: Money) -> Self {
-        Self { amount: money.amount, currency: money.currency.to_string() }
+impl fmt::Display for MoneyBody {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{} {}", self.amount, self.currency)
     }
 }
 
 /// Money in a request.
-#[derive(Debug, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct MoneyInput {
     /// In minor units: 12050 is 120.50 EUR.
-    amount: i64,
+    pub amount: i64,
     /// An ISO 4217 code, such as `EUR`.
     #[serde(deserialize_with = "currency")]
-    #[schema(value_type = String, min_length = 3, max_length = 3)]
-    currency: Currency,
+    #[schema(min_length = 3, max_length = 3)]
+    pub currency: String,
 }
 
-impl From<MoneyInput> for Money {
-    fn from(input: MoneyInput) -> Self {
-        Self { amount: input.amount, currency: input.currency }
+impl From<MoneyBody> for MoneyInput {
+    fn from(MoneyBody { amount, currency }: MoneyBody) -> Self {
+        Self { amount, currency }
     }
 }
 
 /// Prices by category name.
 pub type Prices<T> = BTreeMap<String, T>;
-
-/// Converts the prices of a request to engine amounts.
-pub fn amounts(prices: Prices<MoneyInput>) -> Prices<Money> {
-    prices.into_iter().map(|(category, price)| (category, price.into())).collect()
-}
-
-/// Builds a map from category name to price. `prices` must be in the order of the seat map's categories.
-pub fn price_list(map: &SeatMap, prices: &[Money]) -> Prices<MoneyBody> {
-    let names = map.categories.iter().map(|category| category.name.clone());
-    names.zip(prices.iter().map(|&price| price.into())).collect()
-}
 
 /// The codes of the currencies in use, in alphabetical order. Excludes precious metals, funds and test codes.
 pub fn currencies() -> impl Iterator<Item = &'static str> {
@@ -64,10 +54,12 @@ fn is_in_use(currency: Iso) -> bool {
 }
 
 /// Deserialises a currency code, rejecting currencies that are not in use.
-fn currency<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Currency, D::Error> {
+fn currency<'de, D: Deserializer<'de>>(deserializer: D) -> Result<String, D::Error> {
     let code = String::deserialize(deserializer)?;
-    let known = Currency::new(&code).filter(|_| Iso::from_code(&code).is_some_and(is_in_use));
-    known.ok_or_else(|| de::Error::custom("not the ISO 4217 code of a currency, such as EUR"))
+    if !Iso::from_code(&code).is_some_and(is_in_use) {
+        return Err(de::Error::custom("not the ISO 4217 code of a currency, such as EUR"));
+    }
+    Ok(code)
 }
 
 #[cfg(test)]

@@ -1,7 +1,5 @@
 //! The id of a pass.
 
-use crate::code::Code;
-use crate::ids::PathId;
 use std::fmt;
 use std::str::FromStr;
 use vestibule_engine::{LineId, OrderId};
@@ -20,11 +18,6 @@ impl PassId {
     pub const fn new(order: OrderId, line_id: LineId) -> Self {
         Self { order, line_id }
     }
-}
-
-impl PathId for PassId {
-    const PARAM: &'static str = "pass";
-    const ABSENT: Code = Code::NoSuchPass;
 }
 
 impl fmt::Display for PassId {

@@ -1,25 +1,26 @@
 //! Problems (RFC 9457): the body of every error response.
 
 use crate::code::Code;
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 use utoipa::ToSchema;
 
 /// An error response (RFC 9457). Some codes add fields, such as `seats` or `field`.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct ProblemBody {
     /// The code as a URN.
-    r#type: String,
+    pub r#type: String,
     /// A human-readable form of the error code.
-    title: String,
-    status: u16,
+    pub title: String,
+    #[allow(missing_docs, reason = "it needs no OpenAPI description")]
+    pub status: u16,
     /// A human-readable explanation.
-    detail: String,
+    pub detail: String,
     /// A stable, machine-readable error code.
-    code: String,
+    pub code: String,
     /// Matches the `X-Request-Id` header and the server log.
-    request_id: String,
+    pub request_id: String,
 }
 
 impl ProblemBody {

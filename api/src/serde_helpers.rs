@@ -45,3 +45,10 @@ pub(crate) fn each_once<'de, D: Deserializer<'de>, T: Deserialize<'de>>(
 
     deserializer.deserialize_map(UniqueKeysVisitor(PhantomData))
 }
+
+/// Like [`each_once`], for a field that may be absent but not `null`.
+pub(crate) fn some_each_once<'de, D: Deserializer<'de>, T: Deserialize<'de>>(
+    deserializer: D,
+) -> Result<Option<BTreeMap<String, T>>, D::Error> {
+    each_once(deserializer).map(Some)
+}

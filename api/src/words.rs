@@ -1,49 +1,149 @@
-//! OpenAPI schemas for constrained string fields: state names and hex bytes.
+//! State names, and the schema of hex strings.
 
+use serde::{Deserialize, Serialize};
+use std::fmt;
 use utoipa::openapi::schema::{ObjectBuilder, Schema, Type};
 use utoipa::openapi::{Object, RefOr};
 use utoipa::{PartialSchema, ToSchema};
-use vestibule_engine::{self as engine, OrderState, PaymentOutcome};
 
-/// Defines a string enum schema. Omitting a state is a compile error.
+/// Defines enums that are strings in JSON. Their doc comments are not part of the OpenAPI document.
 macro_rules! words {
-    ($($(#[$about:meta])* $name:ident as $shown:literal: $states:ty, $name_of:expr, [$($state:ident)+];)+) => {$(
+    ($($(#[$about:meta])* $name:ident { $($(#[$meaning:meta])* $state:ident = $word:literal,)+ })+) => {$(
         $(#[$about])*
-        pub(crate) enum $name {}
+        #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+        pub enum $name {
+            $($(#[$meaning])* #[serde(rename = $word)] $state,)+
+            /// A value that this version does not know.
+            #[serde(other, rename = "unknown")]
+            Unknown,
+        }
+
+        impl $name {
+            /// The value with this name in JSON.
+            pub fn named(name: &str) -> Self {
+                match name {
+                    $($word => Self::$state,)+
+                    _ => Self::Unknown,
+                }
+            }
+
+            /// The name in JSON.
+            pub const fn as_str(self) -> &'static str {
+                match self {
+                    $(Self::$state => $word,)+
+                    Self::Unknown => "unknown",
+                }
+            }
+        }
+
+        impl fmt::Display for $name {
+            fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+                f.pad(self.as_str())
+            }
+        }
 
         impl PartialSchema for $name {
             fn schema() -> RefOr<Schema> {
-                type States = $states;
-                let name_of = |state: States| match state { $(States::$state => $name_of(state)),+ };
-                ObjectBuilder::new().schema_type(Type::String).enum_values(Some([$(name_of(States::$state)),+])).into()
+                ObjectBuilder::new().schema_type(Type::String).enum_values(Some([$($word),+])).into()
             }
         }
 
-        impl ToSchema for $name {
-            fn name() -> std::borrow::Cow<'static, str> {
-                $shown.into()
-            }
-        }
+        impl ToSchema for $name {}
     )+};
 }
 
 words! {
-    /// The states of a queue.
-    QueueStates as "QueueState": engine::QueueState, engine::QueueState::as_str, [Scheduled Prequeue Open Paused Closed];
-    /// The states of a seat.
-    SeatStates as "SeatState": engine::SeatState, engine::SeatState::as_str, [Available Held Sold Blocked];
-    /// The states of a showtime in the catalogue.
-    ShowtimeStates as "ShowtimeState": engine::ShowtimeState, engine::ShowtimeState::as_str, [Provisioning Active Archived];
-    /// The states of a queue ticket.
-    TicketStates as "TicketState": engine::TicketState, engine::TicketState::as_str,
-        [Prequeue Waiting Called Shopping Done Left Expired Closed];
-    /// The states of an order.
-    OrderStates as "OrderState": engine::OrderState, engine::OrderState::as_str,
-        [PendingPayment Completed Canceled Expired RefundDue Refunded];
+    /// The state of a queue.
+    QueueState {
+        /// Nobody can join yet.
+        Scheduled = "scheduled",
+        /// Buyers can join, but have no position yet.
+        Prequeue = "prequeue",
+        /// Buyers are being admitted.
+        Open = "open",
+        /// Buyers can join, but nobody is called.
+        Paused = "paused",
+        /// Nobody can join, claim or hold any more.
+        Closed = "closed",
+    }
+
+    /// The state of a seat.
+    SeatState {
+        /// Available for sale.
+        Available = "available",
+        /// Held by a buyer.
+        Held = "held",
+        /// Sold.
+        Sold = "sold",
+        /// Taken off sale.
+        Blocked = "blocked",
+    }
+
+    /// The state of a showtime in the catalogue.
+    ShowtimeState {
+        /// The showtime is being published.
+        Provisioning = "provisioning",
+        /// The showtime is or will be on sale.
+        Active = "active",
+        /// The showtime has ended and is archived.
+        Archived = "archived",
+    }
+
+    /// The state of a queue ticket.
+    TicketState {
+        /// The queue has not opened.
+        Prequeue = "prequeue",
+        /// Waiting in the queue.
+        Waiting = "waiting",
+        /// It is the buyer's turn, and the ticket can be claimed.
+        Called = "called",
+        /// The buyer has claimed the ticket and can hold seats.
+        Shopping = "shopping",
+        /// The buyer has completed a purchase.
+        Done = "done",
+        /// The buyer has left the queue.
+        Left = "left",
+        /// The buyer did not claim the ticket or finish buying in time.
+        Expired = "expired",
+        /// The queue has closed.
+        Closed = "closed",
+    }
+
+    /// The state of an order.
+    OrderState {
+        /// Awaiting payment.
+        PendingPayment = "pendingPayment",
+        /// The order is paid and its seats are sold.
+        Completed = "completed",
+        /// The order was cancelled.
+        Canceled = "canceled",
+        /// Not paid in time.
+        Expired = "expired",
+        /// A refund is due.
+        RefundDue = "refundDue",
+        /// The order was refunded.
+        Refunded = "refunded",
+    }
+
     /// The desired state of a node.
-    NodeState as "NodeState": engine::NodeState, engine::NodeState::as_str, [Active Draining Leaving Removed];
+    NodeState {
+        /// The node can host replicas.
+        Active = "active",
+        /// The node's replicas move to other nodes. It can be reactivated later.
+        Draining = "draining",
+        /// The node's replicas move to other nodes, and then it is removed.
+        Leaving = "leaving",
+        /// Permanently removed.
+        Removed = "removed",
+    }
+
     /// How a payment ended.
-    PaymentStatus as "PaymentStatus": PaymentOutcome, payment_status, [Succeeded Failed];
+    PaymentStatus {
+        /// The amount was captured.
+        Succeeded = "succeeded",
+        /// The payment was declined.
+        Failed = "failed",
+    }
 }
 
 /// Bytes in hex, two digits each.
@@ -59,18 +159,3 @@ impl PartialSchema for Hex {
 }
 
 impl ToSchema for Hex {}
-
-/// The order state with this name.
-pub fn order_state(name: &str) -> Option<OrderState> {
-    use OrderState::{Canceled, Completed, Expired, PendingPayment, RefundDue, Refunded};
-    let all = [PendingPayment, Completed, Canceled, Expired, RefundDue, Refunded];
-    all.into_iter().find(|state| state.as_str() == name)
-}
-
-/// The name of a payment's outcome.
-pub const fn payment_status(outcome: PaymentOutcome) -> &'static str {
-    match outcome {
-        PaymentOutcome::Succeeded => "succeeded",
-        PaymentOutcome::Failed => "failed",
-    }
-}

@@ -2,16 +2,17 @@
 
 use super::cash_up::CounterRefundMethod;
 use super::pricing::TaxPercent;
+use crate::ids::OrderId;
 use crate::money::{MoneyBody, MoneyInput};
+use crate::serde_helpers::clearable;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use vestibule_engine::{CancellationTasks, Currency, Money, OrderAccount, PostalAddress};
 
 /// What an order owes.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct OrderBalanceBody {
-    pub order_id: String,
+    pub order_id: OrderId,
     /// The rest of an unpaid order's total, plus the shortfall.
     pub outstanding: MoneyBody,
     /// Money that the buyer got back twice, through a refund and a recalled transfer, and still owes.
@@ -19,19 +20,8 @@ pub struct OrderBalanceBody {
     pub written_off: MoneyBody,
 }
 
-impl From<OrderAccount> for OrderBalanceBody {
-    fn from(it: OrderAccount) -> Self {
-        Self {
-            order_id: it.order.to_string(),
-            outstanding: it.outstanding.into(),
-            shortfall: it.shortfall.into(),
-            written_off: it.written_off.into(),
-        }
-    }
-}
-
 /// The payment of an existing order at the counter.
-#[derive(Debug, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct CounterPaymentInput {
     /// The whole outstanding amount, before any cash rounding.
@@ -40,7 +30,7 @@ pub struct CounterPaymentInput {
 }
 
 /// The write-off of a shortfall.
-#[derive(Debug, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct WriteOffInput {
     /// The whole shortfall.
@@ -50,7 +40,7 @@ pub struct WriteOffInput {
 }
 
 /// The rules for refunds through the API.
-#[derive(Debug, Clone, Default, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct RefundSettings {
     /// Always `true`: a refund that a retry could pay twice needs an `Idempotency-Key`.
@@ -58,7 +48,7 @@ pub struct RefundSettings {
 }
 
 /// What staff without the scope `money` may do at the counter.
-#[derive(Debug, Default, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct CounterSettings {
     /// How much they may pay out, waive and give away for one order, in whole units of its currency. `null` means four
@@ -68,26 +58,13 @@ pub struct CounterSettings {
     pub limit: Option<u32>,
     /// How much ticket types and a promo code may take off one order, in whole units of its currency. Tiers do not count.
     /// `null` means no limit. A request without this field keeps the limit.
-    #[serde(default)]
-    #[schema(maximum = 100_000_000)]
-    pub reduction_limit: Option<u32>,
-}
-
-/// [`CounterSettings`] in a request, where a missing field differs from `null`.
-#[derive(Debug, Default, Deserialize)]
-#[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub struct CounterSettingsInput {
-    /// The limit on what they pay out, waive and give away. `null` restores the default.
-    #[serde(deserialize_with = "Option::deserialize")]
-    pub limit: Option<u32>,
-    /// The limit on reductions by ticket types and a promo code. `null` removes it, and a request without this field
-    /// keeps it.
-    #[serde(default, deserialize_with = "present")]
+    #[serde(default, deserialize_with = "clearable", skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<u32>, maximum = 100_000_000)]
     pub reduction_limit: Option<Option<u32>>,
 }
 
 /// A showtime's own tax rate.
-#[derive(Debug, Default, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct ShowtimeTax {
     /// `null` means the organisation's rate. Ticket types with a rate of their own keep it.
@@ -101,7 +78,7 @@ pub struct ShowtimeTax {
 }
 
 /// A postal address in fields.
-#[derive(Debug, Default, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct PostalAddressBody {
     #[schema(min_length = 1, max_length = 100)]
@@ -118,53 +95,16 @@ pub struct PostalAddressBody {
     pub country: String,
 }
 
-impl From<PostalAddress> for PostalAddressBody {
-    fn from(PostalAddress { line1, line2, postal_code, city, country, .. }: PostalAddress) -> Self {
-        Self { line1, line2, postal_code, city, country }
-    }
-}
-
-impl From<PostalAddressBody> for PostalAddress {
-    fn from(body: PostalAddressBody) -> Self {
-        let mut it = Self::default();
-        PostalAddressBody {
-            line1: it.line1,
-            line2: it.line2,
-            postal_code: it.postal_code,
-            city: it.city,
-            country: it.country,
-        } = body;
-        it
-    }
-}
-
 /// What cancelling a showtime leaves to staff.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct CancellationTasksBody {
     /// The orders without an email address that have tickets or are owed money.
-    pub unreachable_order_ids: Vec<String>,
+    pub unreachable_order_ids: Vec<OrderId>,
     /// To be paid out in cash.
     pub cash: MoneyBody,
     /// To be refunded on the card terminal.
     pub terminal: MoneyBody,
     /// To be refunded by bank transfer.
     pub transfer: MoneyBody,
-}
-
-impl CancellationTasksBody {
-    pub fn new(tasks: &CancellationTasks, currency: Currency) -> Self {
-        let [cash, terminal, transfer] = tasks.payouts.map(|amount| Money { amount, currency }.into());
-        Self {
-            unreachable_order_ids: tasks.unreachable.iter().map(ToString::to_string).collect(),
-            cash,
-            terminal,
-            transfer,
-        }
-    }
-}
-
-/// Tells `null` from a missing field.
-fn present<'de, D: serde::Deserializer<'de>>(deserializer: D) -> Result<Option<Option<u32>>, D::Error> {
-    Option::deserialize(deserializer).map(Some)
 }

@@ -1,12 +1,15 @@
-//! Accounts and sessions. Bodies that contain secrets do not implement `Debug`.
+//! Accounts and sessions. The `Debug` output of a body omits its secrets.
 
 use crate::bodies::orders::OrderBody;
+use crate::ids::{OrganisationId, SessionId, UserId};
+use crate::serde_helpers::clearable;
 use crate::time::Time;
+use crate::token::Token;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 /// The body of `POST /auth/register`.
-#[derive(Deserialize, ToSchema)]
+#[derive(Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct RegisterInput {
     pub email: String,
@@ -16,45 +19,49 @@ pub struct RegisterInput {
 }
 
 /// The body of `POST /auth/login`.
-#[derive(Deserialize, ToSchema)]
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct LoginInput {
     pub email: String,
     pub password: String,
     /// A TOTP code or a recovery code.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub code: Option<String>,
     /// The organisation to scope the access token to. Requires a second factor.
-    pub organisation_id: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub organisation_id: Option<OrganisationId>,
 }
 
 /// The body of `POST /auth/link`.
-#[derive(Deserialize, ToSchema)]
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct LinkInput {
     /// The token at the end of the emailed link.
     pub token: String,
     /// A TOTP code or a recovery code.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub code: Option<String>,
 }
 
 /// The body of `POST /auth/refresh`.
-#[derive(Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct RefreshInput {
-    pub refresh_token: String,
+    pub refresh_token: Token,
     /// The organisation to scope the access token to.
-    pub organisation_id: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub organisation_id: Option<OrganisationId>,
 }
 
 /// The body of `POST /auth/logout`.
-#[derive(Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct LogoutInput {
-    pub refresh_token: String,
+    pub refresh_token: Token,
 }
 
 /// The body of `POST /auth/mail`.
-#[derive(Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct MailInput {
     pub email: String,
@@ -62,17 +69,18 @@ pub struct MailInput {
 }
 
 /// The body of `POST /auth/confirm`.
-#[derive(Deserialize, ToSchema)]
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct ConfirmInput {
     /// The token at the end of the emailed link.
     pub token: String,
     /// Required unless the request has an access token for the account.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub password: Option<String>,
 }
 
 /// The body of `POST /auth/reset`.
-#[derive(Deserialize, ToSchema)]
+#[derive(Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct ResetInput {
     /// The token at the end of the emailed link.
@@ -81,7 +89,7 @@ pub struct ResetInput {
 }
 
 /// A token received by email.
-#[derive(Deserialize, ToSchema)]
+#[derive(Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct TokenInput {
     /// The token at the end of the emailed link.
@@ -89,21 +97,21 @@ pub struct TokenInput {
 }
 
 /// An email address.
-#[derive(Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct AddressInput {
     pub email: String,
 }
 
 /// A new password.
-#[derive(Deserialize, ToSchema)]
+#[derive(Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct PasswordInput {
     pub password: String,
 }
 
 /// The body of `POST /account/proof`.
-#[derive(Deserialize, ToSchema)]
+#[derive(Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct ProofInput {
     /// A second-factor code, or the password if the account has no second factor.
@@ -111,7 +119,7 @@ pub struct ProofInput {
 }
 
 /// The body of `POST /account/authenticator`.
-#[derive(Deserialize, ToSchema)]
+#[derive(Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct AuthenticatorInput {
     /// The TOTP secret: 20 random bytes in base 32.
@@ -121,33 +129,37 @@ pub struct AuthenticatorInput {
 }
 
 /// A partial update of an account. Omitted fields are unchanged.
-#[derive(Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct AccountPatch {
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
     /// `en` or `de`.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub language: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub reminders: Option<bool>,
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub messages: Option<bool>,
 }
 
 /// A new or refreshed session.
-#[derive(Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct SignedInBody {
     pub user: UserBody,
-    pub access_token: String,
+    pub access_token: Token,
     /// A single-use refresh token, which expires at most 30 days after sign-in.
-    pub refresh_token: String,
+    pub refresh_token: Token,
     /// The lifetime of the access token, in seconds.
     pub expires_in: u64,
 }
 
 /// An account.
-#[derive(Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct UserBody {
-    pub user_id: String,
+    pub user_id: UserId,
     pub email: Option<String>,
     pub email_confirmed: bool,
     /// A new email address that is awaiting confirmation.
@@ -167,7 +179,7 @@ pub struct UserBody {
 }
 
 /// A passkey. Passkeys are created on the account page.
-#[derive(Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct PasskeyBody {
     pub device: String,
@@ -175,10 +187,10 @@ pub struct PasskeyBody {
 }
 
 /// A signed-in session.
-#[derive(Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct SessionBody {
-    pub session_id: String,
+    pub session_id: SessionId,
     pub device: String,
     /// Whether this session made the request.
     pub current: bool,
@@ -189,30 +201,30 @@ pub struct SessionBody {
 }
 
 /// The sessions of an account, the oldest first.
-#[derive(Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct SessionList {
     pub items: Vec<SessionBody>,
 }
 
 /// A user's membership of an organisation.
-#[derive(Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct MembershipBody {
-    pub organisation_id: String,
+    pub organisation_id: OrganisationId,
     pub name: String,
-    pub role: &'static str,
+    pub role: String,
 }
 
 /// The organisations that a user belongs to.
-#[derive(Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct MembershipList {
     pub items: Vec<MembershipBody>,
 }
 
 /// Single-use recovery codes that replace a second factor.
-#[derive(Serialize, ToSchema)]
+#[derive(Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct RecoveryBody {
     /// The new codes. Empty if the account already has recovery codes.
@@ -220,7 +232,7 @@ pub struct RecoveryBody {
 }
 
 /// An order of an account.
-#[derive(Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct OwnOrderBody {
     pub order: OrderBody,
@@ -229,31 +241,36 @@ pub struct OwnOrderBody {
     pub tickets_url: Option<String>,
 }
 
-/// The orders of an account, the newest first.
-#[derive(Serialize, ToSchema)]
+/// The orders of an account or of a shop's buyer, the newest first.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct OwnOrderList {
     pub items: Vec<OwnOrderBody>,
     /// Whether the list is complete. `false` while part of the cluster is unreachable.
     pub complete: bool,
-}
-
-/// A personal data export: everything stored about a user, except the hashes of passwords and codes.
-#[derive(Serialize, ToSchema)]
-#[serde(rename_all = "camelCase")]
-pub struct ExportBody {
-    pub user: UserBody,
-    pub sessions: Vec<SessionBody>,
-    pub memberships: Vec<MembershipBody>,
-    pub orders: Vec<OwnOrderBody>,
-    /// The showtimes for which the user is queuing or holds seats.
-    pub queues: Vec<String>,
+    /// Present if the request has `limit`, and `null` on the last page.
+    #[serde(default, deserialize_with = "clearable", skip_serializing_if = "Option::is_none")]
+    #[schema(ignore)]
+    pub next_cursor: Option<Option<String>>,
 }
 
 /// The purpose of an emailed link.
-#[derive(Debug, Clone, Copy, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub enum MailPurpose {
     SignIn,
     Reset,
 }
+
+redacted_debug!(
+    RegisterInput,
+    LoginInput,
+    LinkInput,
+    ConfirmInput,
+    ResetInput,
+    TokenInput,
+    PasswordInput,
+    ProofInput,
+    AuthenticatorInput,
+    RecoveryBody
+);

@@ -1,16 +1,16 @@
 //! The personal data that is stored under an email address apart from its orders.
 
 use super::accounts::{MembershipBody, OwnOrderBody, SessionBody, UserBody};
+use super::orders::OrderBody;
 use super::receipts::BillingAddressBody;
-use super::shop_orders::OwnShopOrderBody;
 use super::waitlist::WaitlistEntryBody;
+use crate::ids::{OrderId, ShowtimeId};
 use crate::time::Time;
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use vestibule_engine::{PassTransferState, ReceivedTransfer};
 
 /// The waitlist entries of an email address, and the tickets that were sent to it.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct AddressRecordsBody {
     pub waitlist_entries: Vec<WaitlistEntryBody>,
@@ -18,47 +18,29 @@ pub struct AddressRecordsBody {
 }
 
 /// A ticket that was sent to an email address.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct ReceivedTransferBody {
-    pub showtime_id: String,
+    pub showtime_id: ShowtimeId,
     /// The order that the ticket belongs to.
-    pub order_id: String,
+    pub order_id: OrderId,
     pub email: String,
     /// `pending`, `accepted` or `canceled`.
-    pub state: &'static str,
+    pub state: String,
     pub sent_at: Time,
 }
 
-impl From<&ReceivedTransfer> for ReceivedTransferBody {
-    fn from(received: &ReceivedTransfer) -> Self {
-        Self {
-            showtime_id: received.showtime.to_string(),
-            order_id: received.order.to_string(),
-            email: received.transfer.email.clone(),
-            state: match received.transfer.state {
-                PassTransferState::Pending => "pending",
-                PassTransferState::Accepted => "accepted",
-                PassTransferState::Cancelled => "canceled",
-            },
-            sent_at: Time(received.transfer.sent_at),
-        }
-    }
-}
-
 /// A personal data export: everything stored about a user, except the hashes of passwords and codes.
-// The released `ExportBody` cannot gain fields, so this type takes its place in the OpenAPI document.
-#[derive(Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(as = ExportBody)]
 pub struct AccountExportBody {
     pub user: UserBody,
     pub sessions: Vec<SessionBody>,
     pub memberships: Vec<MembershipBody>,
-    #[schema(value_type = Vec<OwnOrderBody>)]
-    pub orders: Vec<OwnShopOrderBody>,
+    pub orders: Vec<OwnOrderBody>,
     /// The showtimes for which the user is queuing or holds seats.
-    pub queues: Vec<String>,
+    pub queues: Vec<ShowtimeId>,
     /// The waitlist entries with the user's confirmed email address.
     pub waitlist_entries: Vec<WaitlistEntryBody>,
     /// The tickets that were sent to the user's confirmed email address.
@@ -67,32 +49,8 @@ pub struct AccountExportBody {
     pub billing_addresses: Vec<BillingAddressBody>,
 }
 
-impl AccountExportBody {
-    pub fn new(
-        user: UserBody,
-        sessions: Vec<SessionBody>,
-        memberships: Vec<MembershipBody>,
-        orders: Vec<OwnShopOrderBody>,
-        queues: Vec<String>,
-        records: AddressRecordsBody,
-    ) -> Self {
-        let AddressRecordsBody { waitlist_entries, received_transfers } = records;
-        Self {
-            user,
-            sessions,
-            memberships,
-            orders,
-            queues,
-            waitlist_entries,
-            received_transfers,
-            billing_addresses: Vec::new(),
-        }
-    }
-}
-
 /// The result of a personal data erasure.
-// The released `ErasedBody` cannot gain fields, so this type takes its place in the OpenAPI document.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(as = ErasedBody)]
 pub struct ErasureBody {
@@ -109,80 +67,32 @@ pub struct ErasureBody {
 }
 
 /// A kind of data that an erasure keeps.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct KeptDataBody {
     /// `accounting`, `staffText`, `account`, `suppression`, `deliveryLogs` or `copies`.
-    pub kind: &'static str,
+    pub kind: String,
     /// Why the data is kept, and for how long.
-    pub reason: &'static str,
-}
-
-const KEPT: [(&str, &str); 6] = [
-    (
-        "accounting",
-        "Seats, amounts and the payment provider's references are needed for your books. The name and address on an \
-         invoice are kept for eleven years.",
-    ),
-    ("staffText", "Seat blocks, channel names, messages and the audit log are not linked to a buyer's address."),
-    ("account", "Only its owner can close a buyer's account."),
-    ("suppression", "A hash of an address that bounced or unsubscribed prevents further emails to it."),
-    (
-        "deliveryLogs",
-        "Recent events, replies and delivery logs are needed for retries until newer ones replace them. They can contain \
-         an address or the reason for a refund.",
-    ),
-    ("copies", "Backups, sent emails, delivered events and downloaded files are outside the cluster."),
-];
-
-impl ErasureBody {
-    pub fn new(orders: u64, complete: bool, related_addresses: Vec<String>) -> Self {
-        Self {
-            orders,
-            complete,
-            related_addresses,
-            kept: KEPT.map(|(kind, reason)| KeptDataBody { kind, reason }).into(),
-        }
-    }
+    pub reason: String,
 }
 
 /// Everything that an organisation stores under an email address, for an access request.
-#[derive(Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct PersonExportBody {
-    email: String,
+    pub email: String,
     /// For human readers: each order's number, event and date.
-    summary: Vec<String>,
-    #[schema(value_type = Vec<super::orders::OrderBody>)]
-    orders: Vec<super::shop_orders::ShopOrderBody>,
-    billing_addresses: Vec<BillingAddressBody>,
-    marketing_consents: Vec<ConsentBody>,
-    records: AddressRecordsBody,
-}
-
-impl PersonExportBody {
-    pub fn new(
-        email: String,
-        summary: Vec<String>,
-        orders: Vec<super::shop_orders::ShopOrderBody>,
-        billing_addresses: Vec<BillingAddressBody>,
-        marketing_consents: Vec<ConsentBody>,
-        records: AddressRecordsBody,
-    ) -> Self {
-        Self { email, orders, summary, billing_addresses, marketing_consents, records }
-    }
+    pub summary: Vec<String>,
+    pub orders: Vec<OrderBody>,
+    pub billing_addresses: Vec<BillingAddressBody>,
+    pub marketing_consents: Vec<ConsentBody>,
+    pub records: AddressRecordsBody,
 }
 
 /// A marketing consent that was given with an order.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct ConsentBody {
-    order_id: String,
-    given_at: Time,
-    text: String,
-}
-
-impl ConsentBody {
-    pub fn of(account: vestibule_engine::OrderAccount) -> Option<Self> {
-        account.consent.map(|(at, text)| Self { order_id: account.order.to_string(), given_at: Time(at), text })
-    }
+    pub order_id: OrderId,
+    pub given_at: Time,
+    pub text: String,
 }

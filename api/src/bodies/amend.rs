@@ -1,14 +1,14 @@
 //! Rescheduling, repricing and cancelling a showtime that is on sale.
 
+use crate::ids::{OrderId, ShowtimeId};
 use crate::money::{MoneyBody, MoneyInput, Prices};
 use crate::serde_helpers::each_once;
 use crate::time::Time;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use vestibule_engine::{RefundProgress, ShowtimeId, Timestamp};
 
 /// The body of `POST /showtimes/{id}/cancel`.
-#[derive(Debug, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct CancelInput {
     /// The reason, shown to buyers.
@@ -16,22 +16,8 @@ pub struct CancelInput {
     pub reason: String,
 }
 
-/// [`RescheduleInput`] without its later fields.
-#[derive(Debug, Deserialize, ToSchema)]
-#[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub struct MoveInput {
-    pub starts_at: Time,
-    /// The reason, shown to buyers.
-    #[serde(default)]
-    #[schema(max_length = 200)]
-    pub reason: String,
-    /// Allows the showtime to start within an hour of another showtime at the same venue.
-    #[serde(default)]
-    pub alongside: bool,
-}
-
 /// The body of `POST /showtimes/{id}/move`.
-#[derive(Debug, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 #[schema(as = MoveInput)]
 pub struct RescheduleInput {
@@ -45,11 +31,12 @@ pub struct RescheduleInput {
     pub alongside: bool,
     /// Whether tickets that were scanned admit again. By default they do if the new start is more than six hours after
     /// both the old start and the present.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub reset_check_ins: Option<bool>,
 }
 
 /// The body of `PATCH /showtimes/{id}/prices`.
-#[derive(Debug, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct PricesInput {
     /// The new prices, keyed by category name. Omitted categories keep their prices.
@@ -59,14 +46,14 @@ pub struct PricesInput {
 }
 
 /// The cancellation of a showtime.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct CancellationBody {
     pub at: Time,
     pub reason: String,
 }
 
 /// The rescheduling of a showtime.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct MovedBody {
     /// The previous start time.
     pub from: Time,
@@ -76,87 +63,58 @@ pub struct MovedBody {
 }
 
 /// Refund progress for a showtime. Each paid order counts once.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct RepaymentBody {
     /// Orders that still have their seats.
-    waiting: u64,
+    pub waiting: u64,
     /// Orders with a refund due.
-    under_way: u64,
+    pub under_way: u64,
     /// Orders whose last refund failed. These refunds are retried with backoff.
-    failed: u64,
+    pub failed: u64,
     /// Fully refunded orders.
-    refunded: u64,
+    pub refunded: u64,
     /// The amount refunded.
-    returned: MoneyBody,
+    pub returned: MoneyBody,
     /// The amount not yet refunded.
-    outstanding: MoneyBody,
+    pub outstanding: MoneyBody,
     /// The first 100 orders with a failed refund.
-    failures: Vec<FailedRefundBody>,
+    pub failures: Vec<FailedRefundBody>,
 }
 
 /// An order whose refund has failed.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct FailedRefundBody {
-    order_id: String,
-    due: MoneyBody,
-}
-
-impl RepaymentBody {
-    pub fn new(repayment: &RefundProgress) -> Self {
-        let &RefundProgress { waiting, under_way, failed, refunded, returned, outstanding, ref failures } = repayment;
-        let failures = failures.iter().map(|&(id, due)| FailedRefundBody { order_id: id.to_string(), due: due.into() });
-        let returned = returned.into();
-        let outstanding = outstanding.into();
-        Self { waiting, under_way, failed, refunded, returned, outstanding, failures: failures.collect() }
-    }
+    pub order_id: OrderId,
+    pub due: MoneyBody,
 }
 
 /// The response to `GET /jobs`.
-#[derive(Debug, Default, Serialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct JobList {
     /// The oldest first.
-    items: Vec<JobBody>,
+    pub items: Vec<JobBody>,
 }
 
 /// A change that is stored, but not yet fully applied.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-struct JobBody {
+pub struct JobBody {
     /// `publish`, `reschedule`, `cancel`, `relocate`, `tax`, `statement`, `settings`, `plan`, `erase` or `other`.
-    kind: &'static str,
-    created_at: Time,
+    pub kind: String,
+    pub created_at: Time,
     /// Empty if the job concerns the whole organisation. With `progress`, these are the dates that remain.
-    showtime_ids: Vec<String>,
+    pub showtime_ids: Vec<ShowtimeId>,
     /// Only a change of many dates has it.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
-    progress: Option<JobProgressBody>,
+    pub progress: Option<JobProgressBody>,
 }
 
 /// How many dates a job has changed.
-#[derive(Debug, Serialize, ToSchema)]
-struct JobProgressBody {
-    done: usize,
-    total: usize,
-}
-
-impl JobList {
-    /// Appends a job.
-    pub fn add(&mut self, kind: &'static str, created_at: Timestamp, showtimes: &[ShowtimeId]) {
-        self.items.push(JobBody {
-            kind,
-            created_at: Time(created_at),
-            showtime_ids: showtimes.iter().map(ToString::to_string).collect(),
-            progress: None,
-        });
-    }
-
-    /// Sets the progress of the job that was appended last.
-    pub fn set_progress(&mut self, done: usize, total: usize) {
-        if let Some(job) = self.items.last_mut() {
-            job.progress = Some(JobProgressBody { done, total });
-        }
-    }
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+pub struct JobProgressBody {
+    pub done: usize,
+    pub total: usize,
 }

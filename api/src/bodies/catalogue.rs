@@ -1,13 +1,16 @@
 //! The events of the catalogue.
 
+use crate::ids::{EventId, OrganisationId, ShowtimeId, VenueId};
 use crate::time::Time;
-use crate::words::ShowtimeStates;
+use crate::words::ShowtimeState;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use vestibule_engine::{EventDetails, EventEntry};
+
+/// The maximum length of the pages' search fields, in characters. The API accepts longer queries.
+pub const SEARCH_LEN_MAX: usize = 200;
 
 /// The body of `POST /events`.
-#[derive(Debug, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct EventInput {
     #[schema(min_length = 1, max_length = 300)]
@@ -28,94 +31,73 @@ pub struct EventInput {
 }
 
 /// The response to `POST /events`.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct MadeEvent {
-    pub event_id: String,
+    pub event_id: EventId,
     pub version: u64,
 }
 
 /// A partial update of an event.
-#[derive(Debug, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct EventPatch {
+    #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(min_length = 1, max_length = 300)]
     pub title: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 20000)]
     pub description: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 100)]
     pub category: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 200)]
     pub city: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(max_items = 100)]
     pub performers: Option<Vec<String>>,
 }
 
 /// An event of the catalogue.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-pub struct EventBody<'a> {
-    pub event_id: String,
-    pub organisation_id: String,
+pub struct EventBody {
+    pub event_id: EventId,
+    pub organisation_id: OrganisationId,
     /// Incremented on each change. Also sent in the `ETag`.
     pub version: u64,
-    pub title: &'a str,
-    pub description: &'a str,
-    pub category: &'a str,
-    pub city: &'a str,
-    #[schema(value_type = Vec<String>)]
-    pub performers: &'a [String],
-}
-
-impl<'a> EventBody<'a> {
-    pub fn new(entry: &'a EventEntry) -> Self {
-        Self {
-            event_id: entry.event.to_string(),
-            organisation_id: entry.organisation.to_string(),
-            version: entry.version,
-            title: &entry.details.title,
-            description: &entry.details.description,
-            category: &entry.details.category,
-            city: &entry.details.city,
-            performers: &entry.details.performers,
-        }
-    }
+    pub title: String,
+    pub description: String,
+    pub category: String,
+    pub city: String,
+    pub performers: Vec<String>,
 }
 
 /// The response to `GET /events`.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-pub struct EventList<'a> {
-    pub items: Vec<EventBody<'a>>,
+pub struct EventList {
+    pub items: Vec<EventBody>,
     pub next_cursor: Option<String>,
 }
 
 /// An event with its showtimes.
-#[derive(Debug, Serialize, ToSchema)]
-pub struct EventWithShowtimes<'a> {
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+pub struct EventWithShowtimes {
     #[serde(flatten)]
-    pub event: EventBody<'a>,
+    pub event: EventBody,
     pub showtimes: Vec<ShowtimeOfEvent>,
 }
 
 /// A showtime of an event.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct ShowtimeOfEvent {
-    pub showtime_id: String,
-    pub venue_id: String,
+    pub showtime_id: ShowtimeId,
+    pub venue_id: VenueId,
     pub starts_at: Time,
     /// When the queue opens.
     pub opens_at: Option<Time>,
-    #[schema(value_type = ShowtimeStates)]
-    pub state: &'static str,
+    pub state: ShowtimeState,
 }
-
-impl From<EventInput> for EventDetails {
-    fn from(EventInput { title, description, category, city, performers }: EventInput) -> Self {
-        Self { title, description, category, city, performers }
-    }
-}
-
-/// The maximum length of the pages' search fields, in characters. The API accepts longer queries.
-pub const SEARCH_LEN_MAX: usize = 200;

@@ -1,36 +1,43 @@
 //! Check-in: scans, arrivals, the list for offline scanners, and paired scanners.
 
+use super::runs::OfflineWindowBody;
+use crate::ids::{PassId, ScannerId, ShowtimeId};
 use crate::time::Time;
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
 use utoipa::ToSchema;
-use vestibule_engine::ScanVerdict;
 
 /// The body of `POST /showtimes/{id}/checkins`. Give either `code` or `passId`.
-#[derive(Debug, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct ScanInput {
     /// The door's name. A showtime can have 200 doors.
     #[schema(min_length = 1, max_length = 60)]
     pub door: String,
     /// The text of the QR code, unchanged. It may contain spaces.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub code: Option<String>,
     /// The id of a pass that was found by name. This needs the scope `door`.
-    pub pass_id: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub pass_id: Option<PassId>,
     /// The default is `in`.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub action: Option<ScanActionName>,
     /// A random text that identifies this scan at this door. Send the same nonce when you retry or sync the scan.
     #[schema(min_length = 1, max_length = 64)]
     pub nonce: String,
     /// For `undo`, the nonce of this door's check-in. Without it, the current check-in of any door is undone.
+    #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(min_length = 1, max_length = 64)]
     pub undo_nonce: Option<String>,
     /// The device's time, if it was offline and has already let the holder pass. If the check-in is refused, it is
     /// recorded as a conflict.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub offline_at: Option<Time>,
 }
 
 /// The body of `POST /showtimes/{id}/checkins/batch`.
-#[derive(Debug, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct ScanBatchInput {
     /// The scans of one door, oldest first.
@@ -39,7 +46,7 @@ pub struct ScanBatchInput {
 }
 
 /// What a scan records: the holder enters, the holder leaves, or a mistaken check-in is cancelled.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub enum ScanActionName {
     In,
@@ -52,7 +59,7 @@ pub enum ScanActionName {
 /// `void`: refunded or returned. `replaced`: the old code of a transferred pass. `canceled`: the
 /// showtime is cancelled. `notFound`: the order is unknown, as after a restore. `invalidSignature`: the text is not a
 /// code of this site.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, ToSchema)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub enum ScanVerdictName {
     Valid,
@@ -67,27 +74,13 @@ pub enum ScanVerdictName {
     InvalidSignature,
     /// The pass's category is not valid at this time: see the showtime's entry windows.
     WrongTime,
-}
-
-impl From<ScanVerdict> for ScanVerdictName {
-    fn from(verdict: ScanVerdict) -> Self {
-        match verdict {
-            ScanVerdict::Valid => Self::Valid,
-            ScanVerdict::AlreadyUsed => Self::AlreadyUsed,
-            ScanVerdict::NotInside => Self::NotInside,
-            ScanVerdict::Void => Self::Void,
-            ScanVerdict::Unpaid => Self::Unpaid,
-            ScanVerdict::Replaced => Self::Replaced,
-            ScanVerdict::Cancelled => Self::Canceled,
-            ScanVerdict::WrongTime => Self::WrongTime,
-            ScanVerdict::WrongShowtime => Self::WrongShowtime,
-            _ => Self::NotFound,
-        }
-    }
+    /// A value that this version does not know.
+    #[serde(other, skip_serializing)]
+    Unknown,
 }
 
 /// The result of a scan. It contains no personal data.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(as = ScanDecision)]
 pub struct ScanResultBody {
@@ -101,10 +94,10 @@ pub struct ScanResultBody {
 }
 
 /// The place that a pass admits to.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct ScannedPassBody {
-    pub pass_id: String,
+    pub pass_id: PassId,
     /// The seat's label, or the name of the standing area.
     pub seat: String,
     /// The price category.
@@ -115,15 +108,8 @@ pub struct ScannedPassBody {
     pub condition: Option<String>,
 }
 
-/// The response to `POST /showtimes/{id}/checkins/batch`.
-#[derive(Debug, Serialize, ToSchema)]
-pub struct ScanResultList {
-    /// One result for each scan, in order.
-    pub items: Vec<ScanResultBody>,
-}
-
 /// The response to `GET /showtimes/{id}/arrivals`.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct ArrivalsBody {
     /// Seats and standing places that are sold now.
     pub sold: u64,
@@ -138,7 +124,7 @@ pub struct ArrivalsBody {
 }
 
 /// The counts of one door.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct DoorBody {
     pub door: String,
@@ -150,7 +136,7 @@ pub struct DoorBody {
 }
 
 /// An offline check-in that would have been refused online, such as a double entry.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct ScanConflictBody {
     /// The offline door.
@@ -162,17 +148,21 @@ pub struct ScanConflictBody {
     pub result: ScanResultBody,
 }
 
-/// The response to `GET /showtimes/{id}/door`. It contains no personal data.
-#[derive(Debug, Serialize, ToSchema)]
+/// Everything that a door needs to decide scans offline.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
 pub struct OfflineListBody {
-    /// The keys that verify entry codes.
     pub keys: Vec<OfflineKeyBody>,
-    /// This showtime and any that it has replaced, whose passes stay valid.
+    // This showtime and any that it has replaced, whose passes stay valid.
     pub showtimes: Vec<OfflineShowtimeBody>,
+    pub windows: Vec<OfflineWindowBody>,
+    /// Present only if the doors check the lead booker's name.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub lead_bookers: Vec<OfflineNamesBody>,
 }
 
 /// A public pass key.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct OfflineKeyBody {
     /// The second byte of the codes that this key verifies.
@@ -182,10 +172,10 @@ pub struct OfflineKeyBody {
 }
 
 /// The passes of one showtime.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct OfflineShowtimeBody {
-    pub showtime_id: String,
+    pub showtime_id: ShowtimeId,
     /// If true, no pass is valid.
     pub canceled: bool,
     /// Base64 of three unsigned LEB128 numbers per pass. The first is the low 48 bits of the order, minus those of the
@@ -197,7 +187,7 @@ pub struct OfflineShowtimeBody {
 }
 
 /// A ticket type, as door staff see it.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct OfflineTicketTypeBody {
     pub name: String,
     /// What the holder must show at the door. It may be empty.
@@ -205,13 +195,13 @@ pub struct OfflineTicketTypeBody {
 }
 
 /// The response to `GET /showtimes/{id}/passes`.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct FoundPassList {
     pub items: Vec<FoundPassBody>,
 }
 
 /// A valid pass that was found by its buyer's name or email address, or by its recipient's whole address.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct FoundPassBody {
     pub pass: ScannedPassBody,
@@ -226,7 +216,7 @@ pub struct FoundPassBody {
 }
 
 /// The body of `POST /showtimes/{id}/scanners`.
-#[derive(Debug, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct ScannerInput {
     /// The name of the device's door.
@@ -235,17 +225,17 @@ pub struct ScannerInput {
 }
 
 /// A paired device. Its API key has only the scope `scan`, for one showtime.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct ScannerBody {
     /// The id of the device's API key.
-    pub scanner_id: String,
+    pub scanner_id: ScannerId,
     pub door: String,
     pub expires_at: Time,
 }
 
 /// A newly paired device. The key and the link are shown only once.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct PairingBody {
     pub scanner: ScannerBody,
     /// The API key.
@@ -255,7 +245,16 @@ pub struct PairingBody {
 }
 
 /// The response to `GET /showtimes/{id}/scanners`.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct ScannerList {
     pub items: Vec<ScannerBody>,
+}
+
+/// The names that a showtime's doors check. Send a guest whose pass is not in the list to the box office.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+pub struct OfflineNamesBody {
+    pub showtime_id: ShowtimeId,
+    /// By the low 48 bits of the order, in decimal. A box office sale may have no name.
+    pub names: BTreeMap<String, String>,
 }

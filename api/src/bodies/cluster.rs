@@ -5,10 +5,9 @@ use crate::words::NodeState;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use utoipa::ToSchema;
-use vestibule_engine::NodeRecord;
 
 /// The response to `GET /admin/cluster`.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct ClusterBody {
     pub at: Time,
@@ -23,19 +22,18 @@ pub struct ClusterBody {
 }
 
 /// A node. Its status report is omitted while it is unreachable.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct NodeBody {
     pub id: u64,
     pub address: String,
     /// The state recorded in the metadata group: `active`, `draining` or `leaving`.
-    #[schema(value_type = NodeState)]
-    pub state: String,
+    pub state: NodeState,
     #[serde(flatten)]
     pub report: Option<ReportBody>,
 }
 
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct ReportBody {
     /// The number of groups with a replica on this node. `leads` counts those that the node leads.
@@ -59,7 +57,7 @@ pub struct ReportBody {
 }
 
 /// A Raft group. The leader's report is omitted while there is no leader.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct GroupBody {
     pub id: u32,
@@ -70,7 +68,7 @@ pub struct GroupBody {
     pub led: Option<LedBody>,
 }
 
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct LedBody {
     pub term: u64,
@@ -84,7 +82,7 @@ pub struct LedBody {
     pub followers: Vec<FollowerBody>,
 }
 
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct FollowerBody {
     pub node: u64,
@@ -93,22 +91,15 @@ pub struct FollowerBody {
 }
 
 /// The state of a node as recorded in the metadata group.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct WantedNode {
     pub id: u64,
     pub address: String,
-    #[schema(value_type = NodeState)]
-    pub state: &'static str,
-}
-
-impl From<NodeRecord> for WantedNode {
-    fn from(record: NodeRecord) -> Self {
-        Self { id: record.node.0, state: record.state.as_str(), address: record.address }
-    }
+    pub state: NodeState,
 }
 
 /// The body of `POST /admin/nodes`.
-#[derive(Debug, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct NodeInput {
     /// Node ids start at 1 and are never reused.
@@ -119,7 +110,7 @@ pub struct NodeInput {
 }
 
 /// The response to `POST /admin/rebalance`.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct RebalancedBody {
     /// The groups that will move to other nodes.
@@ -129,7 +120,7 @@ pub struct RebalancedBody {
 }
 
 /// A group that will move to other nodes.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct MovedGroup {
     pub id: u32,
     /// The target nodes.
@@ -137,7 +128,7 @@ pub struct MovedGroup {
 }
 
 /// The body of `POST /admin/groups/{id}/transfer`.
-#[derive(Debug, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct TransferInput {
     /// The node to transfer leadership to.
@@ -145,7 +136,7 @@ pub struct TransferInput {
 }
 
 /// The result of a leadership transfer.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct TransferredBody {
     pub id: u32,
     /// The new leader.

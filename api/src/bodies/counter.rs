@@ -1,50 +1,54 @@
 //! Counter sales and seat exchanges.
 
 use crate::bodies::quotes::{QuoteBody, TicketChoice};
-use crate::bodies::seating::Seating;
+use crate::ids::{HoldId, PassId};
 use crate::money::{MoneyBody, MoneyInput};
 use crate::time::Time;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use vestibule_engine::{ExchangeQuote, Settlement, Tender};
 
 /// A counter hold with its ticket types and promo code.
-#[derive(Debug, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct CounterQuoteInput {
-    pub hold_id: String,
+    pub hold_id: HoldId,
     /// The ticket types. Other places get the current tier, or else the full price.
     #[serde(default)]
     #[schema(max_items = 100)]
     pub tickets: Vec<TicketChoice>,
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub promo_code: Option<String>,
 }
 
 /// A sale at the counter.
-#[derive(Debug, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct CounterSaleInput {
     /// A counter hold.
-    pub hold_id: String,
+    pub hold_id: HoldId,
     /// The ticket types. Other places get the current tier, or else the full price.
     #[serde(default)]
     #[schema(max_items = 100)]
     pub tickets: Vec<TicketChoice>,
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub promo_code: Option<String>,
     /// The quoted total.
     pub expected_total: MoneyInput,
     pub method: CounterSaleMethod,
     /// With `invoice`: the payment deadline. By default that of a bank transfer, or else 14 days, but no later than the
     /// start of the showtime.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub pay_by: Option<Time>,
     /// The address that the tickets are sent to.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub email: Option<String>,
     /// The customer's name.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
 }
 
 /// How a counter sale is paid. An invoiced order has no valid passes until its bank transfer is recorded.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub enum CounterSaleMethod {
     Cash,
@@ -52,23 +56,12 @@ pub enum CounterSaleMethod {
     Invoice,
 }
 
-impl CounterSaleMethod {
-    /// How the money changes hands. `None` for an invoice.
-    pub const fn tender(self) -> Option<Tender> {
-        match self {
-            Self::Cash => Some(Tender::Cash),
-            Self::Terminal => Some(Tender::Terminal),
-            Self::Invoice => None,
-        }
-    }
-}
-
 /// Complimentary tickets.
-#[derive(Debug, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct ComplimentarySaleInput {
     /// A counter hold.
-    pub hold_id: String,
+    pub hold_id: HoldId,
     /// The ticket types. Other places get the current tier, or else the full price.
     #[serde(default)]
     #[schema(max_items = 100)]
@@ -79,20 +72,22 @@ pub struct ComplimentarySaleInput {
     #[schema(min_length = 1, max_length = 200)]
     pub reason: String,
     /// The address that the tickets are sent to.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub email: Option<String>,
     /// The guest's name.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
 }
 
 /// Passes of an order, and the counter hold whose places would replace them.
-#[derive(Debug, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct ExchangeQuoteInput {
     /// 1 to 100 unused passes that the buyer has.
     #[schema(min_items = 1, max_items = 100)]
-    pub pass_ids: Vec<String>,
+    pub pass_ids: Vec<PassId>,
     /// A counter hold in the order's showtime.
-    pub hold_id: String,
+    pub hold_id: HoldId,
     /// The types of the new tickets. Other places keep the type of the ticket that they replace, if it is on sale.
     #[serde(default)]
     #[schema(max_items = 100)]
@@ -100,14 +95,14 @@ pub struct ExchangeQuoteInput {
 }
 
 /// An exchange of seats.
-#[derive(Debug, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct ExchangeInput {
     /// 1 to 100 unused passes that the buyer has.
     #[schema(min_items = 1, max_items = 100)]
-    pub pass_ids: Vec<String>,
+    pub pass_ids: Vec<PassId>,
     /// A counter hold in the order's showtime.
-    pub hold_id: String,
+    pub hold_id: HoldId,
     /// The types of the new tickets. Other places keep the type of the ticket that they replace, if it is on sale.
     #[serde(default)]
     #[schema(max_items = 100)]
@@ -116,13 +111,14 @@ pub struct ExchangeInput {
     pub expected_difference: MoneyInput,
     pub settlement: ExchangeSettlement,
     /// Why money is waived or paid out, for the audit log.
+    #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 200)]
     pub reason: Option<String>,
 }
 
 /// What happens to the difference: `cash` and `terminal` take it or pay it out at the counter, `refund` makes a negative
 /// one due like any refund, and `waive` moves no money.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub enum ExchangeSettlement {
     Cash,
@@ -131,19 +127,8 @@ pub enum ExchangeSettlement {
     Waive,
 }
 
-impl From<ExchangeSettlement> for Settlement {
-    fn from(settlement: ExchangeSettlement) -> Self {
-        match settlement {
-            ExchangeSettlement::Cash => Self::Now(Tender::Cash),
-            ExchangeSettlement::Terminal => Self::Now(Tender::Terminal),
-            ExchangeSettlement::Refund => Self::Refund,
-            ExchangeSettlement::Waive => Self::Waive,
-        }
-    }
-}
-
 /// The price of an exchange.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct ExchangeQuoteBody {
     /// The new tickets. The order's promo code applies again, but an earlier waiver does not.
@@ -156,13 +141,4 @@ pub struct ExchangeQuoteBody {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub cash_difference: Option<MoneyBody>,
-}
-
-impl ExchangeQuoteBody {
-    /// Describes a quote. The prices of `seating` are not used.
-    pub fn new(quote: &ExchangeQuote, seating: Seating<'_>) -> Self {
-        let old_total = quote.old.into();
-        let difference = quote.difference.into();
-        Self { quote: QuoteBody::new(&quote.new, seating), old_total, difference, cash_difference: None }
-    }
 }

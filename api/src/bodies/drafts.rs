@@ -2,63 +2,56 @@
 
 use crate::bodies::catalogue::EventInput;
 use crate::bodies::sale::{SaleBody, SaleInput};
+use crate::ids::{EventId, OrganisationId, ShowtimeId, VenueId};
 use crate::money::{MoneyBody, MoneyInput, Prices};
-use crate::serde_helpers::each_once;
+use crate::serde_helpers::some_each_once;
 use crate::time::Time;
-use serde::{Deserialize, Deserializer, Serialize};
+use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use vestibule_engine::{EventDetails, Timestamp};
 
 /// A single time or a list of times.
-#[derive(Debug, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(untagged)]
 pub enum Times {
     One(Time),
     Several(Vec<Time>),
 }
 
-impl Times {
-    pub fn into_list(self) -> Vec<Timestamp> {
-        match self {
-            Self::One(time) => vec![time.0],
-            Self::Several(times) => times.into_iter().map(|time| time.0).collect(),
-        }
-    }
-}
-
 /// The fields of a draft, all optional.
-#[derive(Debug, Default, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct DraftInput {
     /// Must be `true` on `POST /showtimes`; otherwise the showtime is published immediately.
     #[serde(default)]
     pub draft: bool,
     /// An existing event to add the showtime to.
-    pub event_id: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub event_id: Option<EventId>,
     /// A new event, added to the catalogue when the draft is published.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub event: Option<EventInput>,
-    pub venue_id: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub venue_id: Option<VenueId>,
     /// One or more start times. Publishing creates one showtime for each.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub starts_at: Option<Times>,
     /// Prices, keyed by category name.
-    #[serde(default, deserialize_with = "prices")]
+    #[serde(default, deserialize_with = "some_each_once", skip_serializing_if = "Option::is_none")]
     #[schema(value_type = BTreeMap<String, MoneyInput>)]
     pub prices: Option<Prices<MoneyInput>>,
     #[serde(default)]
     pub sale: SaleInput,
     /// The number of buyers expected at the opening. At 10,000 or more, the showtime gets a dedicated Raft group.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub expected_buyers: Option<u64>,
     /// Whether the showtime gets a dedicated Raft group, overriding `expectedBuyers`. At most half of all groups can be
     /// dedicated.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub own_group: Option<bool>,
 }
 
-fn prices<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Prices<MoneyInput>>, D::Error> {
-    each_once(deserializer).map(Some)
-}
-
 /// The optional body of `POST /showtimes/{id}/publish`.
-#[derive(Debug, Default, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(default, rename_all = "camelCase", deny_unknown_fields)]
 pub struct PublishInput {
     /// Opens the sale at once, if the planned opening has passed since the draft was last changed.
@@ -66,22 +59,23 @@ pub struct PublishInput {
     /// Acknowledges overlapping showtimes, which start within an hour of this one at the same venue. If this field is
     /// present, even as an empty list, every overlapping showtime must be named. If it is omitted, the request is
     /// refused only when the same event already has a showtime at the same time.
+    #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(max_items = 100)]
-    pub alongside: Option<Vec<String>>,
+    pub alongside: Option<Vec<ShowtimeId>>,
     /// Showtimes that this one replaces. Their sales end. Seats sold for them stay valid and are not sold again.
     #[schema(max_items = 100)]
-    pub replaces: Vec<String>,
+    pub replaces: Vec<ShowtimeId>,
 }
 
 /// The body of `POST /showtimes/{id}/copy`.
-#[derive(Debug, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct CopyInput {
     pub starts_at: Times,
 }
 
 /// The response to `GET /drafts`.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct DraftList {
     pub items: Vec<DraftBody>,
@@ -89,19 +83,18 @@ pub struct DraftList {
 }
 
 /// An unpublished showtime.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct DraftBody {
-    pub showtime_id: String,
+    pub showtime_id: ShowtimeId,
     /// Always `true`.
     pub draft: bool,
     /// The existing event that the showtime belongs to.
-    pub event_id: Option<String>,
+    pub event_id: Option<EventId>,
     /// The new event, if it is not in the catalogue yet.
-    #[schema(value_type = Option<EventDetailsBody>)]
-    pub event: Option<EventDetails>,
-    pub venue_id: Option<String>,
-    pub organisation_id: String,
+    pub event: Option<EventDetailsBody>,
+    pub venue_id: Option<VenueId>,
+    pub organisation_id: OrganisationId,
     /// The first of `dates`.
     pub starts_at: Option<Time>,
     pub dates: Vec<Time>,
@@ -125,9 +118,8 @@ pub struct DraftBody {
 }
 
 /// The public details of an event.
-#[derive(ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[schema(as = EventDetails)]
-// The OpenAPI schema for the engine's type.
 pub struct EventDetailsBody {
     pub title: String,
     pub description: String,
@@ -137,7 +129,7 @@ pub struct EventDetailsBody {
 }
 
 /// A required field that a draft lacks.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct MissingBody {
     pub field: String,
     pub detail: String,

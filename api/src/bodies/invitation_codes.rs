@@ -1,13 +1,12 @@
 //! The invitation codes of a sale, and its shared code.
 
-use super::teams::CodesBody;
+use crate::ids::{InvitationCodeId, OrderId, TicketId};
+use crate::serde_helpers::clearable;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use vestibule_engine::{AccessCodeView, SharedCodeView, TicketId};
 
 /// The invitation codes of a sale.
-// The released `CodesBody` cannot gain fields, so this type takes its place in the OpenAPI document.
-#[derive(Serialize, ToSchema)]
+#[derive(Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(as = CodesBody)]
 pub struct InvitationCodesBody {
@@ -19,25 +18,23 @@ pub struct InvitationCodesBody {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub items: Option<Vec<InvitationCodeBody>>,
-}
-
-impl InvitationCodesBody {
-    pub fn new(CodesBody { codes, total, used }: CodesBody, items: Option<Vec<InvitationCodeBody>>) -> Self {
-        Self { codes, total, used, items }
-    }
+    /// Present if the request has `limit`, and `null` on the last page.
+    #[serde(default, deserialize_with = "clearable", skip_serializing_if = "Option::is_none")]
+    #[schema(ignore)]
+    pub next_cursor: Option<Option<String>>,
 }
 
 /// An invitation code.
-#[derive(Serialize, ToSchema)]
+#[derive(Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct InvitationCodeBody {
-    pub code_id: String,
+    pub code_id: InvitationCodeId,
     /// The code. It is `null` in lists, because only its hash is stored.
     pub code: Option<String>,
 }
 
 /// The invitation codes to withdraw, at most 10,000.
-#[derive(Deserialize, ToSchema)]
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct WithdrawCodesInput {
     /// 1 to 10,000, together with `codeIds`.
@@ -46,11 +43,11 @@ pub struct WithdrawCodesInput {
     pub codes: Vec<String>,
     #[serde(default)]
     #[schema(max_items = 10_000)]
-    pub code_ids: Vec<String>,
+    pub code_ids: Vec<InvitationCodeId>,
 }
 
 /// One invitation code, as a buyer would type it.
-#[derive(Deserialize, ToSchema)]
+#[derive(Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct InvitationCodeInput {
     #[schema(max_length = 200)]
@@ -58,69 +55,37 @@ pub struct InvitationCodeInput {
 }
 
 /// What the holder of an invitation code has in the sale.
-#[derive(Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct InvitationCodeUseBody {
-    code_id: String,
+    pub code_id: InvitationCodeId,
     /// `unused`, `entered` (it moves to the next buyer who enters it) or `inUse`.
-    state: &'static str,
+    pub state: String,
     /// The holder's queue ticket, while it has a place.
-    ticket_id: Option<String>,
+    pub ticket_id: Option<TicketId>,
     /// That ticket's position, from 1. `null` before the queue opens.
-    position: Option<u64>,
+    pub position: Option<u64>,
     /// Whether the holder has a hold without an order.
-    has_hold: bool,
-    is_on_waitlist: bool,
+    pub has_hold: bool,
+    pub is_on_waitlist: bool,
     /// The holder's orders that were not cancelled.
-    order_ids: Vec<String>,
-}
-
-impl InvitationCodeUseBody {
-    pub fn new(code_id: String, view: &AccessCodeView) -> Self {
-        Self {
-            code_id,
-            state: code_state(view),
-            ticket_id: view.ticket.as_ref().map(|it| TicketId { showtime: it.showtime, number: it.number }.to_string()),
-            position: view.ticket.as_ref().and_then(|it| it.place),
-            has_hold: view.has_hold,
-            is_on_waitlist: view.is_on_waitlist,
-            order_ids: view.orders.iter().map(ToString::to_string).collect(),
-        }
-    }
-}
-
-/// A code's state, as named in the API and in translation keys.
-pub fn code_state(view: &AccessCodeView) -> &'static str {
-    if view.is_in_use() {
-        "inUse"
-    } else if view.is_entered {
-        "entered"
-    } else {
-        "unused"
-    }
+    pub order_ids: Vec<OrderId>,
 }
 
 /// The access code that admits any number of buyers.
-#[derive(Serialize, ToSchema)]
+#[derive(Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct SharedCodeBody {
     /// `null` if the sale has none.
-    code: Option<String>,
-    max_orders: Option<u32>,
+    pub code: Option<String>,
+    pub max_orders: Option<u32>,
     /// The orders that count against the limit, including those of earlier shared codes. An order that ends unpaid does
     /// not count.
-    orders: u32,
-}
-
-impl From<SharedCodeView> for SharedCodeBody {
-    fn from(view: SharedCodeView) -> Self {
-        let max_orders = view.code.as_ref().and_then(|it| it.orders_max);
-        Self { code: view.code.map(|it| it.text), max_orders, orders: view.orders }
-    }
+    pub orders: u32,
 }
 
 /// The shared code and its limit.
-#[derive(Deserialize, ToSchema)]
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct SharedCodeInput {
     /// At least four letters or digits. `null` removes the code, and its buyers can no longer order.
@@ -128,6 +93,16 @@ pub struct SharedCodeInput {
     #[schema(required, max_length = 40)]
     pub code: Option<String>,
     /// Without this, there is no limit.
+    #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(minimum = 1)]
     pub max_orders: Option<u32>,
 }
+
+redacted_debug!(
+    InvitationCodesBody,
+    InvitationCodeBody,
+    WithdrawCodesInput,
+    InvitationCodeInput,
+    SharedCodeBody,
+    SharedCodeInput
+);

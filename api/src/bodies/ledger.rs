@@ -1,13 +1,16 @@
 //! The ledger and payout lists.
 
+use super::accounting::OrderBalanceBody;
+use super::receipts::TaxSumBody;
+use crate::ids::{OrderId, PaymentId, ShowtimeId};
 use crate::money::MoneyBody;
+use crate::serde_helpers::clearable;
 use crate::time::Time;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use vestibule_engine::UnmatchedPayment;
 
 /// The response to `GET /ledger`.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct LedgerBody {
     /// The first day.
@@ -18,10 +21,16 @@ pub struct LedgerBody {
     /// The ledger entries, oldest first.
     pub items: Vec<LedgerLineBody>,
     pub sums: Vec<LedgerSums>,
+    /// The sums of the receipts and credit notes that were issued in the date range, whatever `way` is.
+    pub taxes: Vec<TaxSumBody>,
+    /// Present if the request has `limit`, and `null` on the last page.
+    #[serde(default, deserialize_with = "clearable", skip_serializing_if = "Option::is_none")]
+    #[schema(ignore)]
+    pub next_cursor: Option<Option<String>>,
 }
 
 /// A ledger entry.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct LedgerLineBody {
     pub at: Time,
@@ -29,19 +38,19 @@ pub struct LedgerLineBody {
     /// counter-entry for a transfer or a manual refund), `offset` (balances a refund that moves no money, because a
     /// dispute or an external refund already returned it), `writeOff` (the loss of a shortfall) or `shortfall` (balances
     /// a write-off, which moves no money).
-    pub kind: &'static str,
+    pub kind: String,
     pub way: String,
     /// The amount, which is positive if the organisation received the money.
     pub amount: MoneyBody,
-    pub order_id: String,
-    pub showtime_id: String,
-    pub payment_id: String,
+    pub order_id: OrderId,
+    pub showtime_id: ShowtimeId,
+    pub payment_id: PaymentId,
     /// The provider's reference, or one entered by staff. May be empty.
     pub reference: String,
 }
 
 /// Totals for one currency.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct LedgerSums {
     /// The payment method or account. `null` for the overall total.
     pub way: Option<String>,
@@ -58,7 +67,7 @@ pub struct LedgerSums {
 }
 
 /// The response to `GET /ledger/balance`.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct BalanceBody {
     /// The organisation's time zone.
@@ -74,11 +83,15 @@ pub struct BalanceBody {
     /// Up to 200 unresolved payments whose records were lost in a restore from a backup.
     pub unmatched_payments: Vec<UnmatchedPaymentBody>,
     /// The orders with a shortfall, whether it is owed or written off.
-    pub shortfalls: Vec<super::accounting::OrderBalanceBody>,
+    pub shortfalls: Vec<OrderBalanceBody>,
+    /// Present if the request has `limit`, and `null` on the last page.
+    #[serde(default, deserialize_with = "clearable", skip_serializing_if = "Option::is_none")]
+    #[schema(ignore)]
+    pub next_cursor: Option<Option<String>>,
 }
 
 /// Money that a provider took, although no order has a record of it. Refund it in the provider's dashboard.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct UnmatchedPaymentBody {
     pub id: String,
@@ -92,52 +105,29 @@ pub struct UnmatchedPaymentBody {
     pub begun_at: Time,
 }
 
-impl UnmatchedPaymentBody {
-    /// Describes a payment.
-    pub fn new(id: String, order_number: String, payment: UnmatchedPayment) -> Self {
-        let UnmatchedPayment { account, reference, amount, begun_at, .. } = payment;
-        Self { id, order_number, account, reference, amount: amount.into(), begun_at: Time(begun_at) }
-    }
-}
-
 /// The body of `POST /ledger/unmatched-payments/resolve`.
-#[derive(Debug, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct ResolutionInput {
     /// The `id` of the unmatched payment.
     pub id: String,
 }
 
-impl BalanceBody {
-    /// Creates a balance without debts.
-    pub fn new(time_zone: String, currency: Option<String>) -> Self {
-        Self {
-            shortfalls: Vec::new(),
-            time_zone,
-            currency,
-            debts: Default::default(),
-            refund_due: Default::default(),
-            unallocated: Default::default(),
-            unmatched_payments: Default::default(),
-        }
-    }
-}
-
 /// What one order is owed in one currency.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct DebtBody {
-    pub order_id: String,
+    pub order_id: OrderId,
     /// The number on the order's tickets, such as `4-0267`.
     pub order_number: String,
     pub amount: MoneyBody,
     /// `manual` (you must pay it), `automatic` (the provider sends it), `disputed` (do not pay it) or `unallocated`
     /// (a part payment of an order that awaits the rest).
-    pub status: &'static str,
+    pub status: String,
 }
 
 /// The response to `POST /payouts`.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct PayoutBody {
     /// The lines of the payout list, in file order.
     pub items: Vec<PayoutLineBody>,
@@ -148,7 +138,7 @@ pub struct PayoutBody {
 }
 
 /// A line of a payout list.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct PayoutLineBody {
     /// The line number in the file.
     pub line: u64,
@@ -157,13 +147,13 @@ pub struct PayoutLineBody {
     pub fee: MoneyBody,
     /// The result of the comparison with the ledger: `same`, `differs` or `unknown`. Fees and payouts have the result
     /// `account`.
-    pub result: &'static str,
+    pub result: String,
     /// The matching ledger entry.
     pub ours: Option<LedgerLineBody>,
 }
 
 /// The sums of a payout list in one currency.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct PayoutSums {
     pub gross: MoneyBody,
     pub fees: MoneyBody,

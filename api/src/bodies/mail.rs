@@ -5,21 +5,24 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 /// Where to notify a queuing buyer of their turn. Each channel works only if the operator has configured it.
-#[derive(Debug, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct ContactInput {
+    #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 254)]
     pub email: Option<String>,
     /// The phone number for SMS, including the country code: `+447700900123`.
+    #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 40)]
     pub phone: Option<String>,
     /// The device token for the operator's push notification service.
+    #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 500)]
     pub push: Option<String>,
 }
 
 /// The stored contact details for notifying a queuing buyer of their turn.
-#[derive(Debug, Default, Serialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct ContactBody {
     pub email: Option<String>,
     pub phone: Option<String>,
@@ -27,7 +30,7 @@ pub struct ContactBody {
 }
 
 /// An organisation's email settings and templates.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct MailsBody {
     /// Whether email delivery is enabled.
     pub sent: bool,
@@ -38,10 +41,10 @@ pub struct MailsBody {
 }
 
 /// An email template: the subject and the opening text.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct WordingBody {
-    pub kind: &'static str,
-    pub language: &'static str,
+    pub kind: String,
+    pub language: String,
     pub subject: String,
     pub text: String,
     /// Whether the organisation has customised the template.
@@ -49,7 +52,7 @@ pub struct WordingBody {
 }
 
 /// The body of `PATCH /mails`.
-#[derive(Debug, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct ColourInput {
     /// The brand colour, as `#rrggbb`.
@@ -59,7 +62,7 @@ pub struct ColourInput {
 
 /// A plain-text email template. The placeholders are `{name}`, `{show}`, `{date}`, `{venue}`, `{house}` (the
 /// organisation) and `{order}`.
-#[derive(Debug, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct WordingInput {
     /// The subject, up to 150 characters.
@@ -72,7 +75,7 @@ pub struct WordingInput {
 }
 
 /// The body of `POST /mails/{kind}/{language}/test`.
-#[derive(Debug, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct TrialMailInput {
     #[schema(min_length = 3, max_length = 254)]
@@ -80,13 +83,13 @@ pub struct TrialMailInput {
 }
 
 /// The messages to the ticket holders of a showtime, the oldest first.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct HolderMessageList {
     pub items: Vec<HolderMessageBody>,
 }
 
 /// A message to ticket holders.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct HolderMessageBody {
     pub at: Time,
     pub subject: String,
@@ -94,13 +97,13 @@ pub struct HolderMessageBody {
 }
 
 /// An order's bounced emails, oldest first.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct BounceList {
     pub items: Vec<BounceBody>,
 }
 
 /// A bounced email.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct BounceBody {
     pub at: Time,
     pub email: String,

@@ -4,6 +4,17 @@
 
 #![allow(missing_docs, reason = "self-explanatory fields need no OpenAPI description")]
 
+/// Implements `Debug` without the fields, for bodies that contain passwords or codes.
+macro_rules! redacted_debug {
+    ($($body:ident),+ $(,)?) => {$(
+        impl std::fmt::Debug for $body {
+            fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+                f.debug_struct(stringify!($body)).finish_non_exhaustive()
+            }
+        }
+    )+};
+}
+
 pub mod about;
 pub mod accounting;
 pub mod accounts;
@@ -20,6 +31,7 @@ pub mod compact_seat_map;
 pub mod counter;
 pub mod drafts;
 pub mod draw;
+pub mod free_form;
 pub mod health;
 pub mod holds;
 pub mod invitation_codes;
@@ -33,7 +45,6 @@ pub mod passes;
 pub mod preview;
 pub mod pricing;
 pub mod queue;
-pub mod queue_pace;
 pub mod queue_status;
 pub mod quotes;
 pub mod readiness;
@@ -42,14 +53,12 @@ pub mod reports;
 pub mod rooms;
 pub mod runs;
 pub mod sale;
-mod sale_status;
 pub mod sales_breakdown;
 pub mod seat_map;
 pub mod seating;
-mod seating_plan;
+pub mod seating_plan;
 pub mod seats;
 pub mod settings;
-pub mod shop_orders;
 pub mod showtimes;
 pub mod statements;
 pub mod teams;

@@ -1,21 +1,32 @@
 //! Asynchronous payments, bank transfers and the payment sandbox.
 
-use crate::bodies::orders::OrderBody;
+use crate::bodies::orders::{OrderBody, PaidBody};
+use crate::ids::{OrderId, PaymentId};
 use crate::money::{MoneyBody, MoneyInput};
 use crate::time::Time;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use vestibule_engine::{Transaction, TransactionKind, TransactionState};
+
+/// The result of starting a payment.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[serde(untagged)]
+pub enum PaymentResult {
+    // This variant must be tried first, because its JSON can also be read as a `PaidBody` with an unknown status.
+    UnderWay(PaymentUnderWayBody),
+    Paid(PaidBody),
+}
 
 /// The response to `POST /orders/{id}/payments` while the payment is in progress.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct PaymentUnderWayBody {
     /// The payment id. `null` for a bank transfer, which gets an id only when the money arrives.
-    pub payment_id: Option<String>,
-    pub order_id: String,
+    pub payment_id: Option<PaymentId>,
+    pub order_id: OrderId,
     pub status: PaymentProgress,
     /// The URL of the provider's payment page, if the status is `requiresAction`.
+    // It is never omitted, which tells this body from a `PaidBody`.
+    #[serde(deserialize_with = "Option::deserialize")]
     pub redirect_url: Option<String>,
     /// The bank transfer instructions, if the status is `awaitingTransfer`.
     pub transfer: Option<TransferBody>,
@@ -25,16 +36,19 @@ pub struct PaymentUnderWayBody {
 
 /// The step that a payment is waiting for: the buyer's action on the provider's page, a bank's confirmation, or an
 /// incoming transfer.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub enum PaymentProgress {
     RequiresAction,
     Pending,
     AwaitingTransfer,
+    /// A value that this version does not know.
+    #[serde(other, skip_serializing)]
+    Unknown,
 }
 
 /// Instructions for a bank transfer, due by the order's `payBy`.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct TransferBody {
     pub account_holder: String,
@@ -49,7 +63,7 @@ pub struct TransferBody {
 }
 
 /// The response to `GET /orders/{id}/transactions`.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct TransactionList {
     /// The transactions, oldest first.
     pub items: Vec<TransactionBody>,
@@ -58,10 +72,10 @@ pub struct TransactionList {
 }
 
 /// A payment, a refund or a dispute.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct TransactionBody {
-    pub payment_id: String,
+    pub payment_id: PaymentId,
     pub kind: Kind,
     pub state: State,
     /// The payment method: a provider account's name, `transfer`, `cash` or `offset`. An `offset` is a refund of money
@@ -76,7 +90,7 @@ pub struct TransactionBody {
 }
 
 /// The type of a transaction. An `outsideRefund` was issued in the provider's dashboard.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(as = TransactionKind)]
 pub enum Kind {
@@ -84,10 +98,13 @@ pub enum Kind {
     Refund,
     Dispute,
     OutsideRefund,
+    /// A value that this version does not know.
+    #[serde(other, skip_serializing)]
+    Unknown,
 }
 
 /// The state of a transaction. `ended` means abandoned, expired, reversed or, for a dispute, won.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(as = TransactionState)]
 pub enum State {
@@ -96,36 +113,13 @@ pub enum State {
     Done,
     Failed,
     Ended,
-}
-
-impl TransactionBody {
-    pub fn new(transaction: &Transaction, include_reference: bool) -> Self {
-        Self {
-            payment_id: transaction.id.to_string(),
-            kind: match transaction.kind {
-                TransactionKind::Payment => Kind::Payment,
-                TransactionKind::Refund => Kind::Refund,
-                TransactionKind::Dispute => Kind::Dispute,
-                TransactionKind::OutsideRefund => Kind::OutsideRefund,
-            },
-            state: match transaction.state {
-                TransactionState::Open => State::Open,
-                TransactionState::Pending => State::Pending,
-                TransactionState::Done => State::Done,
-                TransactionState::Failed => State::Failed,
-                TransactionState::Ended => State::Ended,
-            },
-            way: transaction.payment_method.clone(),
-            amount: transaction.amount.into(),
-            begun_at: Time(transaction.begun_at),
-            moved_at: transaction.moved_at.map(Time),
-            reference: Some(transaction.reference.clone()).filter(|it| include_reference && !it.is_empty()),
-        }
-    }
+    /// A value that this version does not know.
+    #[serde(other, skip_serializing)]
+    Unknown,
 }
 
 /// The payment deadlines for a sale's bank transfers.
-#[derive(Debug, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct TransferTermsInput {
     #[schema(minimum = 1, maximum = 90)]
@@ -135,45 +129,51 @@ pub struct TransferTermsInput {
 }
 
 /// A sale's bank transfer terms. Both fields are `null` if transfers are not accepted.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct TransferTermsBody {
     pub days: Option<u32>,
     pub until: Option<Time>,
 }
 
 /// The body of `POST /orders/{id}/transfers`.
-#[derive(Debug, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct ArrivedInput {
     pub amount: MoneyInput,
     /// The bank's booking date, such as `2027-01-31`. Default: today.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub day: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 200)]
     pub note: Option<String>,
     /// The id of the matching bank statement line. Prevents that line from being booked again. To book only a part
     /// of the line, send its `splitId`.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub line_id: Option<String>,
 }
 
 /// The body of `POST /orders/{id}/own-refunds`.
-#[derive(Debug, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct OwnRefundInput {
     pub amount: MoneyInput,
     pub way: OwnWay,
     /// The date of the refund, such as `2027-01-31`. Default: today.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub day: Option<String>,
     /// The organisation's own reference.
+    #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 200)]
     pub reference: Option<String>,
 }
 
 /// The body of `POST /orders/{id}/reversals`.
-#[derive(Debug, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct ReversalInput {
     /// The bank transfer or manual refund, as listed in the order's transactions.
-    pub payment_id: String,
+    pub payment_id: PaymentId,
+    #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 100)]
     pub reason: Option<String>,
     /// Whether the bank has recalled the transfer. The part that was already paid back then becomes a shortfall, which the
@@ -183,7 +183,7 @@ pub struct ReversalInput {
 }
 
 /// The payment method of a manual refund.
-#[derive(Debug, Clone, Copy, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub enum OwnWay {
     Transfer,
@@ -191,25 +191,27 @@ pub enum OwnWay {
 }
 
 /// The options chosen on the sandbox's payment page.
-#[derive(Debug, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct SandboxInput {
     /// `pay`, `decline`, `later` (the bank answers after 20 seconds) or `cancel`.
     pub action: String,
     /// How provider webhooks are sent: `atOnce` (default), `late`, `twice`, `outOfOrder` or `never`.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub notices: Option<String>,
     /// The outcome of the payment's first refund: `arrive` (default), `hang`, `fail` or `bounce`. After the last two,
     /// the refund is left to staff.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub refunds: Option<String>,
 }
 
 /// A sandbox payment.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct SandboxBody {
     /// `pending`, `paid`, `failed` or `expired`. Only the first action submitted for a payment takes effect, and a
     /// finished payment cannot be reopened.
-    pub status: &'static str,
+    pub status: String,
     /// The URL that the buyer's browser would be redirected to.
     pub return_url: String,
 }

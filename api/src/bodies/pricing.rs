@@ -7,16 +7,21 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 use std::fmt;
 use std::str::FromStr;
 use utoipa::ToSchema;
-use vestibule_engine::{Currency, Money, PromoCodeView, PromoEffect, SeatMap, TaxRate, TicketAudience, TicketType};
 
 /// A tax rate in percent, from 0 to 100 with up to three decimals, such as `19` or `8.875`.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, ToSchema)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, ToSchema)]
 #[schema(value_type = String)]
-pub struct TaxPercent(pub TaxRate);
+// The number is in thousandths of a percent.
+pub struct TaxPercent(pub u32);
+
+impl TaxPercent {
+    /// 100 %.
+    pub const MAX: Self = Self(100_000);
+}
 
 impl fmt::Display for TaxPercent {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let TaxRate(rate) = self.0;
+        let rate = self.0;
         f.write_str(format!("{}.{:03}", rate / 1_000, rate % 1_000).trim_end_matches('0').trim_end_matches('.'))
     }
 }
@@ -29,9 +34,8 @@ impl FromStr for TaxPercent {
         let text = text.trim();
         let (whole, decimals) = text.split_once(['.', ',']).unwrap_or((text, "0"));
         let is_number = |part: &str| (1..=3).contains(&part.len()) && part.bytes().all(|digit| digit.is_ascii_digit());
-        let rate = format!("{whole}{decimals:0<3}").parse().ok().map(TaxRate);
-        rate.filter(|rate| is_number(whole) && is_number(decimals) && *rate <= TaxRate::MAX)
-            .map(Self)
+        let rate = format!("{whole}{decimals:0<3}").parse().ok().map(Self);
+        rate.filter(|rate| is_number(whole) && is_number(decimals) && *rate <= Self::MAX)
             .ok_or("expected a percentage from 0 to 100 with up to three decimals, such as 19 or 8.875")
     }
 }
@@ -60,30 +64,20 @@ pub enum TicketAudienceName {
     Companion,
 }
 
-impl From<TicketAudience> for TicketAudienceName {
-    fn from(audience: TicketAudience) -> Self {
-        match audience {
-            TicketAudience::Anybody => Self::Anybody,
-            TicketAudience::PromoCode => Self::PromoCode,
-            TicketAudience::Counter => Self::Counter,
-            TicketAudience::Companion => Self::Companion,
-        }
-    }
-}
-
-impl From<TicketAudienceName> for TicketAudience {
-    fn from(name: TicketAudienceName) -> Self {
-        match name {
-            TicketAudienceName::Anybody => Self::Anybody,
-            TicketAudienceName::PromoCode => Self::PromoCode,
-            TicketAudienceName::Counter => Self::Counter,
-            TicketAudienceName::Companion => Self::Companion,
+impl TicketAudienceName {
+    /// The name in JSON.
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Anybody => "anybody",
+            Self::PromoCode => "promoCode",
+            Self::Counter => "counter",
+            Self::Companion => "companion",
         }
     }
 }
 
 /// An alternative to the full price, such as a concession.
-#[derive(Debug, Clone, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct TicketTypeBody {
     /// The type's number within its showtime, from 1. The full price is 0.
@@ -96,7 +90,8 @@ pub struct TicketTypeBody {
     pub prices: Prices<MoneyBody>,
     /// How many tickets of this type an online order may have.
     pub max_per_order: Option<u32>,
-    pub audience: TicketAudienceName,
+    #[schema(value_type = TicketAudienceName)]
+    pub audience: String,
     /// `null` if the organisation's rate applies.
     pub tax_rate: Option<TaxPercent>,
     /// Whether the type is no longer sold.
@@ -113,47 +108,16 @@ pub struct TicketTypeBody {
     pub remaining: Option<u32>,
 }
 
-impl TicketTypeBody {
-    /// All of a showtime's types, including retired ones and those that buyers cannot choose.
-    pub fn list(types: &[TicketType], map: &SeatMap, currency: Currency) -> Vec<Self> {
-        let body = |(it, ticket_type): (&TicketType, u8)| Self {
-            ticket_type,
-            name: it.name.clone(),
-            condition: it.condition.clone(),
-            prices: (map.categories.iter().zip(&it.prices))
-                .filter_map(|(category, &amount)| {
-                    Some((category.name.clone(), Money { amount: amount?, currency }.into()))
-                })
-                .collect(),
-            max_per_order: it.per_order_max,
-            audience: it.audience.into(),
-            tax_rate: it.tax_rate.map(TaxPercent),
-            retired: it.is_retired,
-            quota: None,
-            ends_at: None,
-            tier: None,
-            remaining: None,
-        };
-        types.iter().zip(1..=u8::MAX).map(body).collect()
-    }
-}
-
 /// A showtime's ticket types.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct TicketTypeList {
     /// Incremented on each change.
     pub version: u64,
     pub items: Vec<TicketTypeBody>,
 }
 
-impl TicketTypeList {
-    pub fn new(version: u64, items: Vec<TicketTypeBody>) -> Self {
-        Self { version, items }
-    }
-}
-
 /// A ticket type in a request.
-#[derive(Debug, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct TicketTypeInput {
     #[schema(min_length = 1, max_length = 60)]
@@ -167,26 +131,31 @@ pub struct TicketTypeInput {
     #[schema(value_type = BTreeMap<String, MoneyInput>)]
     pub prices: Prices<MoneyInput>,
     /// How many tickets of this type an online order may have.
+    #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(minimum = 1)]
     pub max_per_order: Option<u32>,
     #[serde(default)]
     pub audience: TicketAudienceName,
     /// The rate, if it differs from the organisation's.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub tax_rate: Option<TaxPercent>,
     /// Stops selling the type.
     #[serde(default)]
     pub retired: bool,
     /// How many tickets of this type paid and pending orders may have together.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub quota: Option<u32>,
     /// When its sale ends.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub ends_at: Option<Time>,
     /// Whether the shop gives every buyer this price while it lasts. If omitted, that is so for a type that has a quota
     /// or an end, and no condition.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub tier: Option<bool>,
 }
 
 /// The body of `POST /showtimes/{showtime}/ticket-types`.
-#[derive(Debug, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct TicketTypesInput {
     /// The version that was read with the list that this one replaces.
@@ -199,23 +168,29 @@ pub struct TicketTypesInput {
 
 /// The body of `POST /showtimes/{showtime}/promo-codes`. It has exactly one of `percentOff`, `amountOff` and
 /// `unlocksTicketType`.
-#[derive(Debug, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct PromoCodeInput {
     /// Letters from A to Z, digits and dashes. Case and white space are ignored.
     #[schema(min_length = 3, max_length = 32)]
     pub code: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(minimum = 1, maximum = 100)]
     pub percent_off: Option<u8>,
     /// The discount for the whole order.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub amount_off: Option<MoneyInput>,
     /// The number of a ticket type that buyers with this code may choose.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub unlocks_ticket_type: Option<u8>,
     /// How many orders may use the code.
+    #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(minimum = 1)]
     pub max_uses: Option<u32>,
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub ends_at: Option<Time>,
     /// How many tickets of an order get the discount or the unlocked type. A discount goes to the dearest ones.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub max_tickets: Option<u32>,
     /// The ticket types that get no discount. 0 is the full price.
     #[schema(value_type = Vec<u32>, max_items = 31)]
@@ -224,7 +199,7 @@ pub struct PromoCodeInput {
 }
 
 /// A promo code of one showtime.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct PromoCodeBody {
     pub code: String,
@@ -242,40 +217,10 @@ pub struct PromoCodeBody {
     pub excluded_ticket_types: Vec<u8>,
 }
 
-impl PromoCodeBody {
-    pub fn new(view: &PromoCodeView, currency: Currency) -> Self {
-        let (percent_off, amount_off, unlocks_ticket_type) = match view.promo.effect {
-            PromoEffect::Percent(percent) => (Some(percent), None, None),
-            PromoEffect::Amount(amount) => (None, Some(Money { amount, currency }.into()), None),
-            PromoEffect::Unlock(ticket_type) => (None, None, Some(ticket_type.0)),
-        };
-        let code = view.promo.code.clone();
-        let max_uses = view.promo.uses_max;
-        let ends_at = view.promo.until.map(Time);
-        Self {
-            code,
-            percent_off,
-            amount_off,
-            unlocks_ticket_type,
-            max_uses,
-            ends_at,
-            uses: view.uses,
-            max_tickets: None,
-            excluded_ticket_types: Vec::new(),
-        }
-    }
-}
-
 /// A showtime's promo codes, in alphabetical order.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct PromoCodeList {
     pub items: Vec<PromoCodeBody>,
-}
-
-impl PromoCodeList {
-    pub fn new(codes: &[PromoCodeView], currency: Currency) -> Self {
-        Self { items: codes.iter().map(|view| PromoCodeBody::new(view, currency)).collect() }
-    }
 }
 
 #[cfg(test)]
@@ -285,10 +230,10 @@ mod tests {
     #[test]
     fn tax_rates_are_exact_decimals() {
         for (text, rate) in [("0", 0), ("10", 10_000), ("8.875", 8_875), ("5.5", 5_500), ("100", 100_000)] {
-            assert_eq!(text.parse(), Ok(TaxPercent(TaxRate(rate))));
-            assert_eq!(TaxPercent(TaxRate(rate)).to_string(), text);
+            assert_eq!(text.parse(), Ok(TaxPercent(rate)));
+            assert_eq!(TaxPercent(rate).to_string(), text);
         }
-        assert_eq!(" 7,70 ".parse(), Ok(TaxPercent(TaxRate(7_700))));
+        assert_eq!(" 7,70 ".parse(), Ok(TaxPercent(7_700)));
         for text in ["", ".5", "5.", "-1", "+1", "1e1", "100.001", "1.2345", "1.2.3", "19 %"] {
             assert!(text.parse::<TaxPercent>().is_err(), "{text}");
         }

@@ -6,7 +6,7 @@
 use super::limits::FixedLimit;
 use std::fmt::Display;
 use vestibule_api::Code;
-use vestibule_api::time::time_text;
+use vestibule_api::convert::time::time_text;
 use vestibule_cluster::admin::AdminError;
 use vestibule_cluster::{CallError, ProposeError};
 use vestibule_engine::{GroupId, Outcome, Refusal, SeatIndex, ShowtimeId, Timestamp};

@@ -3,82 +3,76 @@
 use super::orders::order_response;
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::{Body, Id};
-use crate::http::problem::Problem;
-use crate::http::responses::{json, replayed};
+use crate::http::responses::{ApiResult, json, replayed};
 use crate::services::{AppState, COUNTER_LIMIT_FIELD, REDUCTION_LIMIT_FIELD};
 use crate::tokens::Caller;
 use axum::extract::State;
-use axum::response::Response;
 use http::StatusCode;
 use std::sync::Arc;
 use vestibule_api::bodies::accounting::{
-    CancellationTasksBody, CounterPaymentInput, CounterSettings, CounterSettingsInput, OrderBalanceBody,
-    RefundSettings, ShowtimeTax, WriteOffInput,
+    CancellationTasksBody, CounterPaymentInput, CounterSettings, OrderBalanceBody, RefundSettings, ShowtimeTax,
+    WriteOffInput,
 };
+use vestibule_api::bodies::orders::OrderBody;
 use vestibule_api::bodies::pricing::TaxPercent;
 use vestibule_engine::{OrderId, ShowtimeId};
 
-/// `GET /orders/{order}/balance`
 pub(super) async fn show_balance(
     State(app): State<Arc<AppState>>,
     Id(id): Id<OrderId>,
     caller: Caller,
-) -> Result<Response, Problem> {
+) -> ApiResult<OrderBalanceBody> {
     json(StatusCode::OK, &OrderBalanceBody::from(app.counter.get_account(caller, id).await?))
 }
 
-/// `POST /orders/{order}/counter-payments`
 pub(super) async fn take_payment(
     State(app): State<Arc<AppState>>,
     Id(id): Id<OrderId>,
     caller: Caller,
     key: IdempotencyKey,
     Body(input): Body<CounterPaymentInput>,
-) -> Result<Response, Problem> {
+) -> ApiResult<OrderBody> {
     let written = app.counter.take_payment(caller, id, (input.method.into(), input.amount.into()), &key).await?;
     order_response(&app, &written.value, written.replayed).await
 }
 
-/// `POST /orders/{order}/write-offs`
 pub(super) async fn write_off(
     State(app): State<Arc<AppState>>,
     Id(id): Id<OrderId>,
     caller: Caller,
     key: IdempotencyKey,
     Body(input): Body<WriteOffInput>,
-) -> Result<Response, Problem> {
+) -> ApiResult<OrderBody> {
     let written = app.counter.write_off(caller, id, (input.amount.into(), &input.reason), &key).await?;
     order_response(&app, &written.value, written.replayed).await
 }
 
-/// `GET /refund-settings`
-pub(super) async fn show_refund_settings() -> Result<Response, Problem> {
+pub(super) async fn show_refund_settings() -> ApiResult<RefundSettings> {
     json(StatusCode::OK, &RefundSettings { require_idempotency_key: true })
 }
 
-/// `PATCH /refund-settings`. The rule is the same for all organisations, so nothing is stored.
-pub(super) async fn change_refund_settings(_: Body<RefundSettings>) -> Result<Response, Problem> {
+/// The rule is the same for all organisations, so nothing is stored.
+pub(super) async fn change_refund_settings(_: Body<RefundSettings>) -> ApiResult<RefundSettings> {
     show_refund_settings().await
 }
 
-/// `GET /counter-settings`
 pub(super) async fn show_counter_settings(
     State(app): State<Arc<AppState>>,
     caller: Caller,
-) -> Result<Response, Problem> {
+) -> ApiResult<CounterSettings> {
     let profile = app.catalogue.get_seller_profile(caller).await?;
     let limit = |field| profile.get(field).and_then(|it| it.parse().ok());
-    let body = CounterSettings { limit: limit(COUNTER_LIMIT_FIELD), reduction_limit: limit(REDUCTION_LIMIT_FIELD) };
+    let body =
+        CounterSettings { limit: limit(COUNTER_LIMIT_FIELD), reduction_limit: Some(limit(REDUCTION_LIMIT_FIELD)) };
     json(StatusCode::OK, &body)
 }
 
-/// `PATCH /counter-settings`
 pub(super) async fn change_counter_settings(
     State(app): State<Arc<AppState>>,
     caller: Caller,
     key: IdempotencyKey,
-    Body(input): Body<CounterSettingsInput>,
-) -> Result<Response, Problem> {
+    Body(input): Body<CounterSettings>,
+) -> ApiResult<CounterSettings> {
     let text = |limit: Option<u32>| limit.map(|it| it.to_string()).unwrap_or_default();
     let mut texts = vestibule_engine::Profile::from([(COUNTER_LIMIT_FIELD.to_owned(), text(input.limit))]);
     texts.extend(input.reduction_limit.map(|limit| (REDUCTION_LIMIT_FIELD.to_owned(), text(limit))));
@@ -87,39 +81,36 @@ pub(super) async fn change_counter_settings(
     Ok(replayed(show_counter_settings(State(app), caller).await?, written.replayed))
 }
 
-/// `GET /showtimes/{showtime}/cancellation-tasks`
 pub(super) async fn show_cancellation_tasks(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
-) -> Result<Response, Problem> {
+) -> ApiResult<CancellationTasksBody> {
     let (tasks, currency) = app.counter.get_cancellation_tasks(caller, id).await?;
     json(StatusCode::OK, &CancellationTasksBody::new(&tasks, currency))
 }
 
-/// `GET /showtimes/{showtime}/tax`
 pub(super) async fn show_rate(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
-) -> Result<Response, Problem> {
+) -> ApiResult<ShowtimeTax> {
     let mut body = ShowtimeTax::default();
     if let Some((rate, note)) = app.receipts.get_own_rate(caller, id).await? {
-        body.rate = Some(TaxPercent(rate));
+        body.rate = Some(TaxPercent::from(rate));
         body.exemption_note = note;
     }
     json(StatusCode::OK, &body)
 }
 
-/// `PATCH /showtimes/{showtime}/tax`
 pub(super) async fn change_rate(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     key: IdempotencyKey,
     Body(input): Body<ShowtimeTax>,
-) -> Result<Response, Problem> {
+) -> ApiResult<ShowtimeTax> {
     let written =
-        app.receipts.set_own_rate(caller, id, (input.rate.map(|it| it.0), &input.exemption_note), &key).await?;
+        app.receipts.set_own_rate(caller, id, (input.rate.map(Into::into), &input.exemption_note), &key).await?;
     Ok(replayed(show_rate(State(app), Id(id), caller).await?, written.replayed))
 }

@@ -9,29 +9,28 @@ use crate::http::extract::{Body, Id, NoBody, Query};
 use crate::http::language;
 use crate::http::links::short_link;
 use crate::http::problem::Problem;
-use crate::http::responses::json;
+use crate::http::responses::{ApiResult, accepted, json, no_content};
 use crate::services::{AppState, SecondFactorId, SignedIn};
 use crate::tokens::Caller;
 use axum::extract::Path;
 use axum::extract::State;
-use axum::response::{IntoResponse, Response};
 use http::StatusCode;
 use http::{HeaderMap, HeaderValue, header};
 use std::sync::Arc;
 use vestibule_api::Code;
-use vestibule_api::bodies::accounts::*;
-use vestibule_api::bodies::address_records::AccountExportBody;
+use vestibule_api::bodies::accounts::{
+    AccountPatch, AddressInput, AuthenticatorInput, MembershipBody, MembershipList, OwnOrderBody, OwnOrderList,
+    PasskeyBody, PasswordInput, ProofInput, RecoveryBody, SessionBody, SessionList, TokenInput, UserBody,
+};
+use vestibule_api::bodies::address_records::{AccountExportBody, AddressRecordsBody};
 use vestibule_api::bodies::receipts::BillingAddressBody;
-use vestibule_api::bodies::shop_orders::{OwnShopOrderBody, OwnShopOrderList};
 use vestibule_api::time::Time;
 use vestibule_engine::{Account, AuthLevel, OrganisationId, Session, UserId};
 use vestibule_web::Language;
 
-type HandlerResult = Result<Response, Problem>;
-
 pub(super) fn user_body(user: UserId, account: &Account) -> UserBody {
     UserBody {
-        user_id: user.to_string(),
+        user_id: user.into(),
         email: account.email.clone(),
         email_confirmed: account.is_confirmed,
         new_email: account.new_email.clone(),
@@ -44,21 +43,21 @@ pub(super) fn user_body(user: UserId, account: &Account) -> UserBody {
         passkeys: account
             .passkeys
             .iter()
-            .map(|it| PasskeyBody { device: it.device.clone(), added_at: Time(it.added_at) })
+            .map(|it| PasskeyBody { device: it.device.clone(), added_at: Time::from(it.added_at) })
             .collect(),
         providers: account.logins.iter().map(|login| login.provider.clone()).collect(),
-        created_at: Time(account.created_at),
+        created_at: Time::from(account.created_at),
     }
 }
 
 fn session_bodies(account: &Account, own: u64) -> Vec<SessionBody> {
     let body = |session: &Session| SessionBody {
-        session_id: format!("{:016x}", session.id),
+        session_id: format!("{:016x}", session.id).into(),
         device: session.device.clone(),
         current: session.id == own,
         two_factors: session.strength == AuthLevel::Double,
-        began_at: Time(session.began_at),
-        used_at: Time(session.used_at),
+        began_at: Time::from(session.began_at),
+        used_at: Time::from(session.used_at),
     };
     account.sessions.iter().map(body).collect()
 }
@@ -67,9 +66,9 @@ async fn membership_bodies(app: &AppState, user: UserId) -> Result<Vec<Membershi
     let organisations = app.organisations.list_memberships(user).await?.into_iter();
     Ok(organisations
         .map(|membership| MembershipBody {
-            organisation_id: membership.organisation.to_string(),
+            organisation_id: membership.organisation.into(),
             name: membership.organisation_name,
-            role: membership.role.as_str(),
+            role: membership.role.as_str().to_owned(),
         })
         .collect())
 }
@@ -79,7 +78,7 @@ async fn order_list(
     caller: Caller,
     is_summary: bool,
     page: &mut Page,
-) -> Result<OwnShopOrderList, ServiceError> {
+) -> Result<OwnOrderList, ServiceError> {
     let (mut orders, complete) = app.accounts.list_own_orders(caller).await?;
     page.select(&mut orders, |own| own.order.order.to_string());
     let mut loaded = Vec::new();
@@ -98,28 +97,23 @@ async fn order_list(
         false => shop_order_bodies(app, &loaded).await?,
     };
     let items = bodies.into_iter().zip(links);
-    Ok(OwnShopOrderList {
-        items: items.map(|(order, link)| OwnShopOrderBody { order, tickets_url: link }).collect(),
+    Ok(OwnOrderList {
+        items: items.map(|(order, link)| OwnOrderBody { order, tickets_url: link }).collect(),
         complete,
+        next_cursor: None,
     })
 }
 
-fn no_content() -> Response {
-    StatusCode::NO_CONTENT.into_response()
-}
-
-/// `GET /account`
-pub(super) async fn show(State(app): State<Arc<AppState>>, caller: Caller) -> HandlerResult {
+pub(super) async fn show(State(app): State<Arc<AppState>>, caller: Caller) -> ApiResult<UserBody> {
     let SignedIn { user, account, .. } = app.sessions.get_own_account(caller).await?;
     json(StatusCode::OK, &user_body(user, &account))
 }
 
-/// `PATCH /account`
 pub(super) async fn change(
     State(app): State<Arc<AppState>>,
     caller: Caller,
     Body(input): Body<AccountPatch>,
-) -> HandlerResult {
+) -> ApiResult<UserBody> {
     let named = |code: String| {
         Language::OFFERED
             .into_iter()
@@ -137,32 +131,28 @@ pub(super) async fn change(
     show(State(app), caller).await
 }
 
-/// `DELETE /account`
-pub(super) async fn close(State(app): State<Arc<AppState>>, caller: Caller, _: NoBody) -> HandlerResult {
+pub(super) async fn close(State(app): State<Arc<AppState>>, caller: Caller, _: NoBody) -> ApiResult<()> {
     Ok(app.accounts.close_account(caller).await.map(|_| no_content())?)
 }
 
-/// `GET /account/orders`
-pub(super) async fn orders(State(app): State<Arc<AppState>>, caller: Caller, query: Query) -> HandlerResult {
+pub(super) async fn orders(State(app): State<Arc<AppState>>, caller: Caller, query: Query) -> ApiResult<OwnOrderList> {
     let is_summary = query.text("view") == Some("summary");
     let mut page = Page::of(&query);
     let list = order_list(&app, caller, is_summary, &mut page).await?;
     page.respond(&list)
 }
 
-/// `POST /ticket-links`
 pub(super) async fn find_tickets(
     State(app): State<Arc<AppState>>,
     headers: HeaderMap,
     Body(input): Body<AddressInput>,
-) -> HandlerResult {
+) -> ApiResult<()> {
     let language = language::negotiate("", &headers, &app.ctx.site());
     app.accounts.email_ticket_links(&input.email, language).await?;
-    Ok(StatusCode::ACCEPTED.into_response())
+    Ok(accepted())
 }
 
-/// `GET /account/export`
-pub(super) async fn export(State(app): State<Arc<AppState>>, caller: Caller) -> HandlerResult {
+pub(super) async fn export(State(app): State<Arc<AppState>>, caller: Caller) -> ApiResult<AccountExportBody> {
     let SignedIn { user, session: own, account } = app.sessions.get_own_account(caller).await?;
     let orders = order_list(&app, caller, false, &mut Page::default()).await?;
     if !orders.complete {
@@ -177,15 +167,17 @@ pub(super) async fn export(State(app): State<Arc<AppState>>, caller: Caller) -> 
     }
     let ids = app.accounts.list_own_orders(caller).await?.0.iter().map(|own| own.order.order).collect();
     let addresses = app.receipts.list_billing_addresses(ids).await?;
-    let mut body = AccountExportBody::new(
-        user_body(user, &account),
-        session_bodies(&account, own),
-        membership_bodies(&app, user).await?,
-        orders.items,
-        app.ctx.get_buyer_holdings(caller).await?.0.places.iter().map(ToString::to_string).collect(),
-        records_body(&records),
-    );
-    body.billing_addresses.extend(addresses.into_iter().map(|(order, it)| BillingAddressBody::new(order, it)));
+    let AddressRecordsBody { waitlist_entries, received_transfers } = records_body(&records);
+    let body = AccountExportBody {
+        user: user_body(user, &account),
+        sessions: session_bodies(&account, own),
+        memberships: membership_bodies(&app, user).await?,
+        orders: orders.items,
+        queues: app.ctx.get_buyer_holdings(caller).await?.0.places.iter().map(Into::into).collect(),
+        waitlist_entries,
+        received_transfers,
+        billing_addresses: addresses.into_iter().map(|(order, it)| BillingAddressBody::new(order, it)).collect(),
+    };
     let mut response = json(StatusCode::OK, &body)?;
     response
         .headers_mut()
@@ -193,19 +185,17 @@ pub(super) async fn export(State(app): State<Arc<AppState>>, caller: Caller) -> 
     Ok(response)
 }
 
-/// `GET /account/sessions`
-pub(super) async fn sessions(State(app): State<Arc<AppState>>, caller: Caller) -> HandlerResult {
+pub(super) async fn sessions(State(app): State<Arc<AppState>>, caller: Caller) -> ApiResult<SessionList> {
     let SignedIn { session: own, account, .. } = app.sessions.get_own_account(caller).await?;
     json(StatusCode::OK, &SessionList { items: session_bodies(&account, own) })
 }
 
-/// `DELETE /account/sessions/{id}`
 pub(super) async fn end_session(
     State(app): State<Arc<AppState>>,
     Path(name): Path<String>,
     caller: Caller,
     _: NoBody,
-) -> HandlerResult {
+) -> ApiResult<()> {
     match u64::from_str_radix(&name, 16) {
         Ok(id) => app.sessions.end_session(caller, Some(id)).await?,
         Err(_) if name == "others" => app.sessions.end_other_sessions(caller).await?,
@@ -214,55 +204,49 @@ pub(super) async fn end_session(
     Ok(no_content())
 }
 
-/// `POST /account/confirmation`
-pub(super) async fn request_confirmation(State(app): State<Arc<AppState>>, caller: Caller, _: NoBody) -> HandlerResult {
-    Ok(app.accounts.resend_confirmation_email(caller).await.map(|()| StatusCode::ACCEPTED.into_response())?)
+pub(super) async fn request_confirmation(State(app): State<Arc<AppState>>, caller: Caller, _: NoBody) -> ApiResult<()> {
+    Ok(app.accounts.resend_confirmation_email(caller).await.map(|()| accepted())?)
 }
 
-/// `POST /account/password`
 pub(super) async fn set_password(
     State(app): State<Arc<AppState>>,
     caller: Caller,
     Body(input): Body<PasswordInput>,
-) -> HandlerResult {
+) -> ApiResult<()> {
     Ok(app.accounts.set_password(caller, &input.password).await.map(|()| no_content())?)
 }
 
-/// `POST /account/email`
 pub(super) async fn request_email_change(
     State(app): State<Arc<AppState>>,
     caller: Caller,
     Body(input): Body<AddressInput>,
-) -> HandlerResult {
-    Ok(app.accounts.request_email_change(caller, &input.email).await.map(|()| StatusCode::ACCEPTED.into_response())?)
+) -> ApiResult<()> {
+    Ok(app.accounts.request_email_change(caller, &input.email).await.map(|()| accepted())?)
 }
 
-/// `POST /account/email/confirm`
 pub(super) async fn confirm_email_change(
     State(app): State<Arc<AppState>>,
     caller: Caller,
     Body(input): Body<TokenInput>,
-) -> HandlerResult {
+) -> ApiResult<UserBody> {
     app.accounts.confirm_email_change(caller, &input.token).await?;
     show(State(app), caller).await
 }
 
-/// `POST /account/proof`
 pub(super) async fn reauthenticate(
     State(app): State<Arc<AppState>>,
     caller: Caller,
     Body(input): Body<ProofInput>,
-) -> HandlerResult {
+) -> ApiResult<()> {
     Ok(app.accounts.reauthenticate(caller, &input.secret).await.map(|()| no_content())?)
 }
 
-/// `POST /account/authenticator`
 pub(super) async fn set_authenticator(
     State(app): State<Arc<AppState>>,
     caller: Caller,
     key: IdempotencyKey,
     Body(input): Body<AuthenticatorInput>,
-) -> HandlerResult {
+) -> ApiResult<RecoveryBody> {
     json(
         StatusCode::OK,
         &RecoveryBody {
@@ -271,34 +255,30 @@ pub(super) async fn set_authenticator(
     )
 }
 
-/// `DELETE /account/authenticator`
-pub(super) async fn remove_authenticator(State(app): State<Arc<AppState>>, caller: Caller, _: NoBody) -> HandlerResult {
+pub(super) async fn remove_authenticator(State(app): State<Arc<AppState>>, caller: Caller, _: NoBody) -> ApiResult<()> {
     Ok(app.accounts.remove_factor(caller, SecondFactorId::Authenticator).await.map(|()| no_content())?)
 }
 
-/// `GET /account/memberships`
-pub(super) async fn memberships(State(app): State<Arc<AppState>>, caller: Caller) -> HandlerResult {
+pub(super) async fn memberships(State(app): State<Arc<AppState>>, caller: Caller) -> ApiResult<MembershipList> {
     json(StatusCode::OK, &MembershipList { items: membership_bodies(&app, caller.session()?.0).await? })
 }
 
-/// `POST /account/memberships`
 pub(super) async fn accept_invitation(
     State(app): State<Arc<AppState>>,
     caller: Caller,
     Body(input): Body<TokenInput>,
-) -> HandlerResult {
+) -> ApiResult<MembershipBody> {
     let invited = app.organisations.accept_invitation(caller, &input.token).await?;
-    let organisation_id = invited.organisation.to_string();
-    let role = invited.invitation.rank.as_str();
+    let organisation_id = invited.organisation.into();
+    let role = invited.invitation.rank.as_str().to_owned();
     json(StatusCode::CREATED, &MembershipBody { organisation_id, name: invited.organisation_name, role })
 }
 
-/// `DELETE /account/memberships/{id}`
 pub(super) async fn leave_organisation(
     State(app): State<Arc<AppState>>,
     Id(organisation): Id<OrganisationId>,
     caller: Caller,
     _: NoBody,
-) -> HandlerResult {
+) -> ApiResult<()> {
     Ok(app.organisations.leave_organisation(caller, organisation).await.map(|()| no_content())?)
 }

@@ -4,11 +4,11 @@ use super::orders::shop_order_bodies;
 use crate::common::time_zones;
 use crate::http::extract::{Body, Query};
 use crate::http::problem::Problem;
-use crate::http::responses::json;
+use crate::http::responses::{ApiResult, Reply, json};
 use crate::services::{AppState, PersonalRecords};
 use crate::tokens::Caller;
 use axum::extract::State;
-use axum::response::Response;
+use axum::response::{IntoResponse, Response};
 use http::{HeaderValue, StatusCode, header};
 use std::sync::Arc;
 use vestibule_api::Code;
@@ -19,19 +19,22 @@ use vestibule_api::bodies::receipts::BillingAddressBody;
 use vestibule_api::bodies::waitlist::WaitlistEntryBody;
 use vestibule_notifications::links::order_number;
 
-/// `GET /address-records?email=`
-pub(super) async fn find(State(app): State<Arc<AppState>>, caller: Caller, query: Query) -> Result<Response, Problem> {
+pub(super) async fn find(
+    State(app): State<Arc<AppState>>,
+    caller: Caller,
+    query: Query,
+) -> ApiResult<AddressRecordsBody> {
     let records = app.accounts.find_personal_records(caller, query.text("email").unwrap_or_default()).await?;
     json(StatusCode::OK, &records_body(&records))
 }
 
-/// `POST /address-records/export`. The address is in the body, so that no access log records it.
+/// The address is in the body, so that no access log records it.
 pub(super) async fn export(
     State(app): State<Arc<AppState>>,
     caller: Caller,
     Body(input): Body<AddressInput>,
-) -> Result<Response, Problem> {
-    export_person(&app, caller, &input.email).await
+) -> ApiResult<PersonExportBody> {
+    export_person(&app, caller, &input.email).await.map(Reply::encoded)
 }
 
 pub(super) fn too_many_records() -> Problem {
@@ -54,21 +57,21 @@ pub(crate) async fn export_person(app: &AppState, caller: Caller, email: &str) -
         let day = time_zones::day(it.showtime.starts_at(), &time_zones::named(event.zone(it.showtime.info.venue)));
         summary.push(format!("{}: {}, {day}", order_number(it.order.order), event.event.details.title));
     }
-    let body = PersonExportBody::new(
-        email.trim().to_owned(),
+    let body = PersonExportBody {
+        email: email.trim().to_owned(),
         summary,
-        shop_order_bodies(app, &orders).await?,
-        addresses.map(|(order, it)| BillingAddressBody::new(order, it)).collect(),
-        app.ctx.order_accounts(ids).await?.into_values().filter_map(ConsentBody::of).collect(),
-        records_body(&records),
-    );
+        orders: shop_order_bodies(app, &orders).await?,
+        billing_addresses: addresses.map(|(order, it)| BillingAddressBody::new(order, it)).collect(),
+        marketing_consents: app.ctx.order_accounts(ids).await?.into_values().filter_map(ConsentBody::of).collect(),
+        records: records_body(&records),
+    };
     // People read this file, so it is indented.
     let text = serde_json::to_string_pretty(&body).and_then(serde_json::value::RawValue::from_string);
     let mut response = json(StatusCode::OK, &text.map_err(Problem::internal)?)?;
     response
         .headers_mut()
         .insert(header::CONTENT_DISPOSITION, HeaderValue::from_static("attachment; filename=\"personal-data.json\""));
-    Ok(response)
+    Ok(response.into_response())
 }
 
 pub(super) fn records_body(records: &PersonalRecords) -> AddressRecordsBody {

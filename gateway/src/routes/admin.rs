@@ -4,15 +4,14 @@
 use crate::http::cluster_overview::cluster_body;
 use crate::http::extract::{Body, NoBody, Query};
 use crate::http::problem::Problem;
-use crate::http::responses::json;
+use crate::http::responses::{ApiResult, json};
 use crate::services::AppState;
 use axum::extract::{Path, State};
-use axum::response::Response;
 use http::StatusCode;
 use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_api::bodies::cluster::{
-    MovedGroup, NodeInput, RebalancedBody, TransferInput, TransferredBody, WantedNode,
+    ClusterBody, MovedGroup, NodeInput, RebalancedBody, TransferInput, TransferredBody, WantedNode,
 };
 use vestibule_cluster::admin::voters;
 use vestibule_engine::GroupId;
@@ -26,55 +25,48 @@ fn force(query: &Query) -> Result<bool, Problem> {
     Ok(query.parsed("force")?.unwrap_or(false))
 }
 
-/// `GET /admin/cluster`
-pub(super) async fn cluster(State(app): State<Arc<AppState>>) -> Result<Response, Problem> {
+pub(super) async fn cluster(State(app): State<Arc<AppState>>) -> ApiResult<ClusterBody> {
     let seen = app.operations.get_cluster_overview().await?;
     json(StatusCode::OK, &cluster_body(&seen, app.operations.may_change_cluster()))
 }
 
-/// `POST /admin/nodes`
-pub(super) async fn add(State(app): State<Arc<AppState>>, Body(input): Body<NodeInput>) -> Result<Response, Problem> {
+pub(super) async fn add(State(app): State<Arc<AppState>>, Body(input): Body<NodeInput>) -> ApiResult<WantedNode> {
     json(StatusCode::CREATED, &WantedNode::from(app.operations.add_node(input.id, &input.address).await?))
 }
 
-/// `DELETE /admin/nodes/{id}`
 pub(super) async fn remove(
     State(app): State<Arc<AppState>>,
     Path(id): Path<String>,
     query: Query,
-) -> Result<Response, Problem> {
+) -> ApiResult<WantedNode> {
     json(StatusCode::OK, &WantedNode::from(app.operations.remove_node(parse_node_id(&id)?, force(&query)?).await?))
 }
 
-/// `POST /admin/nodes/{id}/drain`
 pub(super) async fn drain(
     State(app): State<Arc<AppState>>,
     Path(id): Path<String>,
     query: Query,
     _: NoBody,
-) -> Result<Response, Problem> {
+) -> ApiResult<WantedNode> {
     json(StatusCode::OK, &WantedNode::from(app.operations.drain_node(parse_node_id(&id)?, force(&query)?).await?))
 }
 
-/// `DELETE /admin/nodes/{id}/drain`
-pub(super) async fn activate(State(app): State<Arc<AppState>>, Path(id): Path<String>) -> Result<Response, Problem> {
+pub(super) async fn activate(State(app): State<Arc<AppState>>, Path(id): Path<String>) -> ApiResult<WantedNode> {
     json(StatusCode::OK, &WantedNode::from(app.operations.activate_node(parse_node_id(&id)?).await?))
 }
 
-/// `POST /admin/rebalance`
-pub(super) async fn rebalance(State(app): State<Arc<AppState>>, _: NoBody) -> Result<Response, Problem> {
+pub(super) async fn rebalance(State(app): State<Arc<AppState>>, _: NoBody) -> ApiResult<RebalancedBody> {
     let written = app.operations.rebalance().await?;
     let groups =
         written.changed.iter().map(|record| MovedGroup { id: record.group.0, wanted: voters(record) }).collect();
     json(StatusCode::OK, &RebalancedBody { groups, left_out: written.left_out })
 }
 
-/// `POST /admin/groups/{id}/transfer`
 pub(super) async fn transfer(
     State(app): State<Arc<AppState>>,
     Path(id): Path<String>,
     Body(input): Body<TransferInput>,
-) -> Result<Response, Problem> {
+) -> ApiResult<TransferredBody> {
     let number = id.strip_prefix('g').unwrap_or(&id).parse();
     let group =
         number.map_err(|_| Problem::new(Code::NoSuchGroup, "invalid group id: expected a number such as 3 or g3"))?;

@@ -3,41 +3,37 @@
 use super::showtimes::{precondition, versioned_response, with_timetable_warnings};
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::{Body, Id};
-use crate::http::problem::Problem;
-use crate::http::responses::{json, replayed};
+use crate::http::responses::{ApiResult, json, replayed};
 use crate::services::{AppState, RescheduleRequest};
 use crate::tokens::Caller;
 use axum::extract::State;
-use axum::response::Response;
 use http::{HeaderMap, StatusCode};
 use std::sync::Arc;
 use vestibule_api::bodies::amend::{CancelInput, JobList, PricesInput, RepaymentBody, RescheduleInput};
-use vestibule_api::money::amounts;
+use vestibule_api::bodies::showtimes::ShowtimeBody;
+use vestibule_api::convert::money::amounts;
 use vestibule_engine::ShowtimeId;
 
-/// `POST /showtimes/{id}/cancel`
 pub(super) async fn cancel(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     key: IdempotencyKey,
     Body(input): Body<CancelInput>,
-) -> Result<Response, Problem> {
+) -> ApiResult<RepaymentBody> {
     let written = app.sales.cancel_showtime(caller, id, &key, input.reason.trim()).await?;
     let body = RepaymentBody::new(&*app.sales.get_refund_progress(caller, id).await?);
     Ok(replayed(json(StatusCode::ACCEPTED, &body)?, written.replayed))
 }
 
-/// `GET /showtimes/{id}/repayment`
 pub(super) async fn repayment(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
-) -> Result<Response, Problem> {
+) -> ApiResult<RepaymentBody> {
     json(StatusCode::OK, &RepaymentBody::new(&*app.sales.get_refund_progress(caller, id).await?))
 }
 
-/// `POST /showtimes/{id}/move`
 pub(super) async fn reschedule(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
@@ -45,10 +41,10 @@ pub(super) async fn reschedule(
     key: IdempotencyKey,
     headers: HeaderMap,
     Body(RescheduleInput { starts_at, reason, alongside, reset_check_ins, .. }): Body<RescheduleInput>,
-) -> Result<Response, Problem> {
+) -> ApiResult<ShowtimeBody> {
     let precondition = precondition(&app, caller, id, &headers).await?;
     let start = RescheduleRequest {
-        starts_at: starts_at.0,
+        starts_at: starts_at.into(),
         reason: reason.trim().to_owned(),
         alongside,
         resets_check_ins: reset_check_ins,
@@ -59,7 +55,6 @@ pub(super) async fn reschedule(
     Ok(with_timetable_warnings(&app, id, response).await)
 }
 
-/// `PATCH /showtimes/{id}/prices`
 pub(super) async fn change_prices(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
@@ -67,14 +62,13 @@ pub(super) async fn change_prices(
     key: IdempotencyKey,
     headers: HeaderMap,
     Body(input): Body<PricesInput>,
-) -> Result<Response, Problem> {
+) -> ApiResult<ShowtimeBody> {
     let precondition = precondition(&app, caller, id, &headers).await?;
     let written = app.sales.update_prices(caller, id, &key, amounts(input.prices), precondition).await?;
     Ok(replayed(versioned_response(&app, caller, id).await?, written.replayed))
 }
 
-/// `GET /jobs`
-pub(super) async fn list_jobs(State(app): State<Arc<AppState>>, caller: Caller) -> Result<Response, Problem> {
+pub(super) async fn list_jobs(State(app): State<Arc<AppState>>, caller: Caller) -> ApiResult<JobList> {
     let mut body = JobList::default();
     for job in app.jobs.list_jobs(caller).await? {
         body.add(job.kind, job.begun_at, &job.showtimes);

@@ -2,23 +2,20 @@
 
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::{Body, Id};
-use crate::http::problem::Problem;
-use crate::http::responses::{json, replayed};
+use crate::http::responses::{ApiResult, json, replayed};
 use crate::services::{AppState, StandingAreaStatus};
 use crate::tokens::Caller;
 use axum::extract::State;
-use axum::response::Response;
 use http::StatusCode;
 use std::sync::Arc;
 use vestibule_api::bodies::blocked::{AreaChange, AreaFigures, AreaList};
 use vestibule_engine::ShowtimeId;
 
-/// `GET /showtimes/{id}/areas`
 pub(super) async fn list(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
-) -> Result<Response, Problem> {
+) -> ApiResult<AreaList> {
     let items =
         app.inventory.list_areas(caller, id).await?.into_iter().map(|StandingAreaStatus { name, size, counts }| {
             AreaFigures {
@@ -33,14 +30,13 @@ pub(super) async fn list(
     json(StatusCode::OK, &AreaList { items: items.collect() })
 }
 
-/// `PATCH /showtimes/{id}/areas`
 pub(super) async fn change(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     key: IdempotencyKey,
     Body(input): Body<AreaChange>,
-) -> Result<Response, Problem> {
+) -> ApiResult<AreaList> {
     let written = app.inventory.size_area(caller, id, &input.area, [input.capacity, input.kept_back], &key).await?;
     Ok(replayed(list(State(app), Id(id), caller).await?, written.replayed))
 }

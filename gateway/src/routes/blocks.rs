@@ -3,45 +3,41 @@
 use super::pagination::Page;
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::{Body, Id, Query};
-use crate::http::problem::Problem;
-use crate::http::responses::{json, replayed};
+use crate::http::responses::{ApiResult, json, replayed};
 use crate::services::{AppState, seat_ids};
 use crate::tokens::Caller;
 use axum::extract::State;
-use axum::response::Response;
 use http::StatusCode;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use vestibule_api::bodies::blocked::{BlockBody, BlockInput, BlockList, SeatsNamed, UnblockInput};
 use vestibule_engine::{SeatId, ShowtimeId};
 
-/// `GET /showtimes/{id}/blocks`
 pub(super) async fn list(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     query: Query,
-) -> Result<Response, Problem> {
+) -> ApiResult<BlockList> {
     let (showtime, blocks) = app.inventory.list_seat_blocks(caller, id).await?;
     let items = blocks.iter().map(|block| BlockBody {
-        reason: &block.reason,
-        channel: block.channel.as_deref(),
-        seats: showtime.layout.labels(&block.seats),
+        reason: block.reason.clone(),
+        channel: block.channel.clone(),
+        seats: showtime.layout.labels(&block.seats).into_iter().map(str::to_owned).collect(),
     });
     let mut page = Page::of(&query);
-    let mut body = BlockList { items: items.collect() };
+    let mut body = BlockList { items: items.collect(), next_cursor: None };
     page.select(&mut body.items, |block| format!("{:?} {:?}", block.reason, block.channel));
     page.respond(&body)
 }
 
-/// `POST /showtimes/{id}/blocks`
 pub(super) async fn block(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     key: IdempotencyKey,
     Body(input): Body<BlockInput>,
-) -> Result<Response, Problem> {
+) -> ApiResult<SeatsNamed> {
     let (_, showtime) = app.ctx.get_own_showtime(caller, id).await?;
     let seats = seat_ids(&input.seats, &showtime.layout)?;
     let others =
@@ -68,7 +64,7 @@ pub(super) async fn unblock(
     caller: Caller,
     key: IdempotencyKey,
     Body(input): Body<UnblockInput>,
-) -> Result<Response, Problem> {
+) -> ApiResult<SeatsNamed> {
     let (_, showtime) = app.ctx.get_own_showtime(caller, id).await?;
     let seats = seat_ids(&input.seats, &showtime.layout)?;
     let written = app.inventory.unblock_seats(caller, id, seats, &key).await?;

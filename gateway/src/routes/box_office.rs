@@ -5,18 +5,17 @@ use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::{Body, Id, NoBody, Query};
 use crate::http::links::short_link;
 use crate::http::problem::Problem;
-use crate::http::responses::{json, replayed};
+use crate::http::responses::{ApiResult, json, replayed};
 use crate::services::{AppState, BuyerChange, OrderSearch};
 use crate::tokens::Caller;
 use axum::extract::State;
-use axum::response::Response;
 use http::StatusCode;
 use std::sync::Arc;
-use vestibule_api::bodies::orders::OrderChange;
+use vestibule_api::bodies::orders::{OrderBody, OrderChange, OrderChangeList, OrderList};
 use vestibule_api::bodies::queue::LinkBody;
-use vestibule_api::bodies::shop_orders::{OrderChangeList, ShopOrderList};
-use vestibule_api::time::{Time, parse_time};
-use vestibule_api::words::order_state;
+use vestibule_api::convert::time::parse_time;
+use vestibule_api::convert::words::order_state;
+use vestibule_api::time::Time;
 use vestibule_engine::{Millis, OrderId, OrderKey};
 
 /// The default page size.
@@ -24,8 +23,8 @@ const DEFAULT_PAGE_SIZE: u32 = 100;
 /// A ticket link does not expire, so its `expiresAt` promises only this time after the start.
 const LINK_PROMISED_FOR: Millis = Millis::from_secs(24 * 60 * 60);
 
-/// `GET /orders`: the orders of the caller's organisation, newest first.
-pub(super) async fn list(State(app): State<Arc<AppState>>, caller: Caller, query: Query) -> Result<Response, Problem> {
+/// The orders of the caller's organisation, newest first.
+pub(super) async fn list(State(app): State<Arc<AppState>>, caller: Caller, query: Query) -> ApiResult<OrderList> {
     let state = query.text("state").map(|text| {
         let error = || Problem::malformed(format!("state: unknown order state {text:?}")).with("field", "state");
         order_state(text).ok_or_else(error)
@@ -44,18 +43,14 @@ pub(super) async fn list(State(app): State<Arc<AppState>>, caller: Caller, query
         cursor: query.text("cursor").map(str::to_owned),
     };
     let found = app.back_office.search_orders(caller, &search).await?;
-    json(
-        StatusCode::OK,
-        &ShopOrderList { items: shop_order_bodies(&app, &found.orders).await?, next_cursor: found.next },
-    )
+    json(StatusCode::OK, &OrderList { items: shop_order_bodies(&app, &found.orders).await?, next_cursor: found.next })
 }
 
-/// `GET /order-changes`
 pub(super) async fn list_changes(
     State(app): State<Arc<AppState>>,
     caller: Caller,
     query: Query,
-) -> Result<Response, Problem> {
+) -> ApiResult<OrderChangeList> {
     let error = || Problem::malformed("since: expected an RFC 3339 time").with("field", "since");
     let since = query.text("since").map(|text| parse_time(text).ok_or_else(error)).transpose()?;
     let cursor = query.text("cursor");
@@ -65,29 +60,29 @@ pub(super) async fn list_changes(
     json(StatusCode::OK, &OrderChangeList { items, cursor: page.cursor, has_more: page.has_more })
 }
 
-/// `PATCH /orders/{id}`: changes the buyer's email address or name.
+/// Changes the buyer's email address or name.
 pub(super) async fn update_buyer(
     State(app): State<Arc<AppState>>,
     Id(id): Id<OrderId>,
     caller: Caller,
     key: IdempotencyKey,
     Body(input): Body<OrderChange>,
-) -> Result<Response, Problem> {
+) -> ApiResult<OrderBody> {
     let change =
         BuyerChange { email: input.email.as_deref(), name: input.name.as_deref(), keeps_codes: input.keep_codes };
     let written = app.back_office.update_order_buyer(caller, id, change, &key).await?;
     Ok(replayed(json(StatusCode::OK, &order_body(&app, &written.value).await?)?, written.replayed))
 }
 
-/// `POST /orders/{id}/link`: returns the link that opens the order's tickets on any device.
+/// Returns the link that opens the order's tickets on any device.
 pub(super) async fn link(
     State(app): State<Arc<AppState>>,
     Id(id): Id<OrderId>,
     caller: Caller,
     _: NoBody,
-) -> Result<Response, Problem> {
+) -> ApiResult<LinkBody> {
     let (order, _) = app.ctx.get_organisation_order(caller, id).await?;
     let url = app.ctx.site().url(&short_link(&app.checkout.ticket_link_code_for_order(&order).await?));
     let expires_at = order.showtime.starts_at().max(app.ctx.clock.now()) + LINK_PROMISED_FOR;
-    json(StatusCode::OK, &LinkBody { url, expires_at: Time(expires_at) })
+    json(StatusCode::OK, &LinkBody { url, expires_at: Time::from(expires_at) })
 }

@@ -3,12 +3,10 @@
 use crate::common::error::{no_such_order, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::Body;
-use crate::http::problem::Problem;
-use crate::http::responses::json;
+use crate::http::responses::{ApiResult, json};
 use crate::services::{AppState, RefundSelection};
 use crate::tokens::Caller;
 use axum::extract::State;
-use axum::response::Response;
 use http::StatusCode;
 use std::sync::Arc;
 use vestibule_api::bodies::bulk_refunds::{BulkRefundBody, BulkRefundInput, BulkRefundResultBody};
@@ -16,13 +14,13 @@ use vestibule_engine::OrderId;
 
 const ORDERS_MAX: usize = 100;
 
-/// `POST /refunds`. Each order has its own request id, so a retry refunds only those that are left.
+/// Each order has its own request id, so a retry refunds only those that are left.
 pub(super) async fn create(
     State(app): State<Arc<AppState>>,
     caller: Caller,
     key: IdempotencyKey,
     Body(BulkRefundInput { order_ids, reason, .. }): Body<BulkRefundInput>,
-) -> Result<Response, Problem> {
+) -> ApiResult<BulkRefundBody> {
     key.required()?;
     if !(1..=ORDERS_MAX).contains(&order_ids.len()) {
         return Err(out_of_bounds("orderIds", format!("expected 1 to {ORDERS_MAX} orders")).into());
@@ -40,7 +38,7 @@ pub(super) async fn create(
         match refused {
             Some(error) if error.is_server_error() => return Err(error.into()),
             Some(error) => {
-                item.code = Some(error.code().as_str());
+                item.code = Some(error.code().to_string());
                 item.detail = Some(error.to_string());
             }
             None => {}

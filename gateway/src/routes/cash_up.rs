@@ -5,28 +5,26 @@ use super::reports::{export_response, parse_format, slug};
 use crate::common::spreadsheet::export_text;
 use crate::http::extract::Query;
 use crate::http::language::ReaderLanguage;
-use crate::http::problem::Problem;
+use crate::http::responses::{ApiResult, Reply};
 use crate::services::AppState;
 use crate::tokens::Caller;
 use axum::extract::State;
-use axum::response::Response;
 use std::sync::Arc;
 use vestibule_api::bodies::cash_up::{CashUpBody, CashUpEntryBody, CashUpSumBody};
 use vestibule_engine::Money;
 
-/// `GET /cash-up`
 pub(super) async fn show(
     State(app): State<Arc<AppState>>,
     caller: Caller,
     ReaderLanguage(language): ReaderLanguage,
     query: Query,
-) -> Result<Response, Problem> {
+) -> ApiResult<CashUpBody> {
     let format = parse_format(&query)?;
     let cash_up =
         app.back_office.get_cash_up(caller, query.day("day")?, query.parsed("startHour")?.unwrap_or(0)).await?;
     if let Some(format) = format {
         let name = slug(&format!("{} {}", export_text("cash-up", "file", language), cash_up.day));
-        return export_response(&app, move || cash_up.table(language), format, &name).await;
+        return export_response(&app, move || cash_up.table(language), format, &name).await.map(Reply::encoded);
     }
     let render = move || {
         let mut page = Page::of(&query);

@@ -7,75 +7,71 @@ use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::{Body, Id, NoBody};
 use crate::http::language::ReaderLanguage;
 use crate::http::problem::Problem;
-use crate::http::responses::{json, replayed};
+use crate::http::responses::{ApiResult, json, no_content, replayed};
 use crate::services::{
     AppState, CounterHoldChange, CounterSale, ExchangeRequest, OrderWithShowtime, parse_pass_ids, rounded_for_cash,
     rounded_for_cash_after, ticket_types_by_line,
 };
 use crate::tokens::Caller;
 use axum::extract::State;
-use axum::response::{IntoResponse, Response};
 use http::StatusCode;
 use std::sync::Arc;
 use vestibule_api::bodies::counter::{
     ComplimentarySaleInput, CounterQuoteInput, CounterSaleInput, ExchangeInput, ExchangeQuoteBody, ExchangeQuoteInput,
 };
-use vestibule_api::bodies::holds::{ChangeInput, HoldInput};
+use vestibule_api::bodies::holds::{ChangeInput, HoldBody, HoldInput};
+use vestibule_api::bodies::orders::OrderBody;
 use vestibule_api::bodies::quotes::{QuoteBody, TicketChoice};
+use vestibule_api::ids::PassId;
 use vestibule_engine::{CounterPayment, HoldId, OrderId, ShowtimeId, TicketSelection};
 
-/// `POST /showtimes/{id}/counter-holds`
 pub(super) async fn create_hold(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     key: IdempotencyKey,
     Body(input): Body<HoldInput>,
-) -> Result<Response, Problem> {
+) -> ApiResult<HoldBody> {
     let written = app.counter.create_hold(caller, id, parse_change(Some(input), None)?, &key).await?;
     hold_response(StatusCode::CREATED, &written)
 }
 
-/// `GET /counter-holds/{id}`
 pub(super) async fn show_hold(
     State(app): State<Arc<AppState>>,
     Id(id): Id<HoldId>,
     caller: Caller,
-) -> Result<Response, Problem> {
+) -> ApiResult<HoldBody> {
     json(StatusCode::OK, &hold_body(&app.counter.get_hold(caller, id).await?))
 }
 
-/// `PATCH /counter-holds/{id}`
 pub(super) async fn change_hold(
     State(app): State<Arc<AppState>>,
     Id(id): Id<HoldId>,
     caller: Caller,
     key: IdempotencyKey,
     Body(input): Body<ChangeInput>,
-) -> Result<Response, Problem> {
+) -> ApiResult<HoldBody> {
     let written = app.counter.change_hold(caller, id, parse_change(input.add, input.remove)?, &key).await?;
     hold_response(StatusCode::OK, &written)
 }
 
-/// `DELETE /counter-holds/{id}`
 pub(super) async fn release_hold(
     State(app): State<Arc<AppState>>,
     Id(id): Id<HoldId>,
     caller: Caller,
     key: IdempotencyKey,
     _: NoBody,
-) -> Result<Response, Problem> {
+) -> ApiResult<()> {
     let written = app.counter.release_hold(caller, id, &key).await?;
-    Ok(replayed(StatusCode::NO_CONTENT.into_response(), written.replayed))
+    Ok(replayed(no_content(), written.replayed))
 }
 
-/// `POST /showtimes/{id}/counter-quotes`
 pub(super) async fn quote(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     Body(input): Body<CounterQuoteInput>,
-) -> Result<Response, Problem> {
+) -> ApiResult<QuoteBody> {
     let (_, showtime) = app.ctx.get_own_showtime(caller, id).await?;
     let types = ticket_types_by_line(&input.tickets, &showtime.layout)?;
     let selection = TicketSelection { types, promo_code: input.promo_code };
@@ -85,7 +81,6 @@ pub(super) async fn quote(
     json(StatusCode::OK, &body)
 }
 
-/// `POST /showtimes/{id}/counter-sales`
 pub(super) async fn sell(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
@@ -93,12 +88,12 @@ pub(super) async fn sell(
     key: IdempotencyKey,
     ReaderLanguage(language): ReaderLanguage,
     Body(input): Body<CounterSaleInput>,
-) -> Result<Response, Problem> {
+) -> ApiResult<OrderBody> {
     let (_, showtime) = app.ctx.get_own_showtime(caller, id).await?;
     let payment = match (input.method.tender(), input.pay_by) {
         (Some(tender), None) => CounterPayment::Now(tender),
         (Some(_), Some(_)) => return Err(Problem::malformed("payBy needs the method invoice").with("field", "payBy")),
-        (None, Some(pay_by)) => CounterPayment::Invoice { pay_by: pay_by.0 },
+        (None, Some(pay_by)) => CounterPayment::Invoice { pay_by: pay_by.into() },
         (None, None) => CounterPayment::Invoice { pay_by: app.counter.invoice_deadline(&showtime).await? },
     };
     let types = ticket_types_by_line(&input.tickets, &showtime.layout)?;
@@ -115,7 +110,7 @@ pub(super) async fn sell(
     Ok(replayed(json(StatusCode::CREATED, &order_body(&app, &written.value).await?)?, written.replayed))
 }
 
-/// `POST /showtimes/{id}/complimentary-sales`. It is a route of its own because only these sales are audited.
+/// It is a route of its own because only these sales are audited.
 pub(super) async fn give_complimentary(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
@@ -123,7 +118,7 @@ pub(super) async fn give_complimentary(
     key: IdempotencyKey,
     ReaderLanguage(language): ReaderLanguage,
     Body(input): Body<ComplimentarySaleInput>,
-) -> Result<Response, Problem> {
+) -> ApiResult<OrderBody> {
     let (_, showtime) = app.ctx.get_own_showtime(caller, id).await?;
     let sale = CounterSale {
         hold: parse_hold_id(&input.hold_id)?,
@@ -138,25 +133,23 @@ pub(super) async fn give_complimentary(
     Ok(replayed(json(StatusCode::CREATED, &order_body(&app, &written.value).await?)?, written.replayed))
 }
 
-/// `POST /orders/{id}/void`
 pub(super) async fn void_sale(
     State(app): State<Arc<AppState>>,
     Id(id): Id<OrderId>,
     caller: Caller,
     key: IdempotencyKey,
     _: NoBody,
-) -> Result<Response, Problem> {
+) -> ApiResult<OrderBody> {
     let written = app.counter.void_sale(caller, id, &key).await?;
     order_response(&app, &written.value, written.replayed).await
 }
 
-/// `POST /orders/{id}/exchange-quotes`
 pub(super) async fn quote_exchange(
     State(app): State<Arc<AppState>>,
     Id(id): Id<OrderId>,
     caller: Caller,
     Body(input): Body<ExchangeQuoteInput>,
-) -> Result<Response, Problem> {
+) -> ApiResult<ExchangeQuoteBody> {
     let (order, _) = app.ctx.get_organisation_order(caller, id).await?;
     let wanted = parse_exchange(&order, &input.pass_ids, &input.hold_id, &input.tickets)?;
     let quote = app.counter.quote_exchange(caller, &order, wanted).await?;
@@ -166,14 +159,13 @@ pub(super) async fn quote_exchange(
     json(StatusCode::OK, &body)
 }
 
-/// `POST /orders/{id}/exchanges`
 pub(super) async fn exchange_seats(
     State(app): State<Arc<AppState>>,
     Id(id): Id<OrderId>,
     caller: Caller,
     key: IdempotencyKey,
     Body(input): Body<ExchangeInput>,
-) -> Result<Response, Problem> {
+) -> ApiResult<OrderBody> {
     let (order, _) = app.ctx.get_organisation_order(caller, id).await?;
     let wanted = parse_exchange(&order, &input.pass_ids, &input.hold_id, &input.tickets)?;
     let terms =
@@ -198,7 +190,7 @@ fn parse_change(mut add: Option<HoldInput>, remove: Option<HoldInput>) -> Result
 
 fn parse_exchange(
     order: &OrderWithShowtime,
-    pass_ids: &[String],
+    pass_ids: &[PassId],
     hold: &str,
     tickets: &[TicketChoice],
 ) -> Result<ExchangeRequest, Problem> {

@@ -6,14 +6,13 @@ use crate::common::idempotency::IdempotencyKey;
 use crate::http::etag::{expected_version, with_version};
 use crate::http::extract::{Body, Id, NoBody, Query};
 use crate::http::problem::Problem;
-use crate::http::responses::{json, replayed};
+use crate::http::responses::{ApiResult, json, no_content, replayed};
 use crate::services::{
     AppState, Draft, DraftChange, ExpectedDemand, Outline, OverlapResolution, PublishBlocker, SaleChange, WeeklyRule,
     WriteResult,
 };
 use crate::tokens::Caller;
 use axum::extract::State;
-use axum::response::{IntoResponse, Response};
 use http::{HeaderMap, StatusCode};
 use jiff::civil::Weekday;
 use serde::Deserialize;
@@ -25,7 +24,8 @@ use vestibule_api::bodies::drafts::{CopyInput, DraftBody, DraftInput, DraftList,
 use vestibule_api::bodies::runs::RepeatInput;
 use vestibule_api::bodies::sale::SaleBody;
 use vestibule_api::bodies::showtimes::MadeShowtime;
-use vestibule_api::money::amounts;
+use vestibule_api::convert::money::amounts;
+use vestibule_api::ids;
 use vestibule_api::time::Time;
 use vestibule_engine::{EventId, ShowtimeId, Timestamp};
 
@@ -60,7 +60,7 @@ pub(super) async fn create(
     caller: Caller,
     key: IdempotencyKey,
     input: DraftInput,
-) -> Result<Response, Problem> {
+) -> ApiResult<MadeShowtime> {
     let (change, event) = parse_input(input)?;
     let mut outline = Outline { has_pace: true, ..Outline::default() };
     app.sales.apply_draft_change(caller, &mut outline, change).await?;
@@ -68,7 +68,7 @@ pub(super) async fn create(
     Ok(replayed(json(StatusCode::CREATED, &MadeShowtime::new(written.value, Some(true)))?, written.replayed))
 }
 
-/// `PATCH /showtimes/{id}`; `If-Match` guards against a change since the draft was read.
+/// `If-Match` guards against a change since the draft was read.
 pub(super) async fn change(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
@@ -76,7 +76,7 @@ pub(super) async fn change(
     key: IdempotencyKey,
     headers: HeaderMap,
     Body(input): Body<DraftInput>,
-) -> Result<Response, Problem> {
+) -> ApiResult<DraftBody> {
     let (change, event) = parse_input(input)?;
     let mut draft = app.sales.get_unpublished_draft(caller, id).await?;
     app.sales.apply_draft_change(caller, &mut draft.outline, change).await?;
@@ -85,14 +85,13 @@ pub(super) async fn change(
     Ok(replayed(draft_response(&app, &app.sales.get_own_draft(caller, id).await?).await?, written.replayed))
 }
 
-/// `POST /showtimes/{id}/repeat`
 pub(super) async fn repeat(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     key: IdempotencyKey,
     Body(input): Body<RepeatInput>,
-) -> Result<Response, Problem> {
+) -> ApiResult<DraftBody> {
     let last_day =
         input.last_day.parse().map_err(|_| out_of_bounds("lastDay", "expected a date such as 2027-04-03"))?;
     let mut rule = WeeklyRule { by_time: BTreeMap::new(), otherwise: None, last_day };
@@ -140,7 +139,7 @@ pub(super) async fn update_sale(
     headers: &HeaderMap,
     mut draft: Draft,
     change: SaleChange,
-) -> Result<Response, Problem> {
+) -> ApiResult<SaleBody> {
     draft.outline.change_sale(change)?;
     let body = json(StatusCode::OK, &sale_body(&draft.outline))?;
     let written = save(app, caller, &key, headers, draft).await?;
@@ -149,46 +148,45 @@ pub(super) async fn update_sale(
 
 /// Parses the ids of the overlapping showtimes listed in `alongside` and `replaces`.
 pub(super) fn parse_overlaps(
-    alongside: Option<&[String]>,
-    replaces: &[String],
+    alongside: Option<&[ids::ShowtimeId]>,
+    replaces: &[ids::ShowtimeId],
 ) -> Result<Option<OverlapResolution>, Problem> {
     if alongside.is_none() && replaces.is_empty() {
         return Ok(None);
     }
-    let read = |field: &str, ids: &[String]| {
+    let read = |field: &str, texts: &[ids::ShowtimeId]| {
         let absent = || Problem::new(Code::NoSuchShowtime, "there is no such showtime").with("field", field);
-        ids.iter().map(|id| id.parse().map_err(|_| absent())).collect::<Result<Vec<_>, _>>()
+        texts.iter().map(|id| id.parse().map_err(|_| absent())).collect::<Result<Vec<_>, _>>()
     };
     let alongside = read("alongside", alongside.unwrap_or_default())?;
     Ok(Some(OverlapResolution { alongside, replaces: read("replaces", replaces)? }))
 }
 
-/// `DELETE /showtimes/{id}`
 pub(super) async fn discard(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     key: IdempotencyKey,
     _: NoBody,
-) -> Result<Response, Problem> {
+) -> ApiResult<()> {
     let written = app.sales.delete_draft(caller, &key, id).await?;
-    Ok(replayed(StatusCode::NO_CONTENT.into_response(), written.replayed))
+    Ok(replayed(no_content(), written.replayed))
 }
 
-/// `POST /showtimes/{id}/copy`: makes a draft from a draft or a showtime, for other times.
+/// Makes a draft from a draft or a showtime, for other times.
 pub(super) async fn copy(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     key: IdempotencyKey,
     Body(input): Body<CopyInput>,
-) -> Result<Response, Problem> {
+) -> ApiResult<MadeShowtime> {
     let written = app.sales.copy_sale(caller, &key, id, input.starts_at.into_list()).await?;
     Ok(replayed(json(StatusCode::CREATED, &MadeShowtime::new(written.value, Some(true)))?, written.replayed))
 }
 
-/// `GET /drafts`: the drafts of the caller's organisation, most recently changed first.
-pub(super) async fn list(State(app): State<Arc<AppState>>, caller: Caller, query: Query) -> Result<Response, Problem> {
+/// The drafts of the caller's organisation, most recently changed first.
+pub(super) async fn list(State(app): State<Arc<AppState>>, caller: Caller, query: Query) -> ApiResult<DraftList> {
     let drafts = app.sales.list_drafts(caller.organiser()?.organisation()?).await?;
     let read = |text: &str| {
         let (changed_at, id) = text.split_once('.')?;
@@ -204,7 +202,7 @@ pub(super) async fn list(State(app): State<Arc<AppState>>, caller: Caller, query
 }
 
 /// Responds with a draft and its `ETag`.
-pub(super) async fn draft_response(app: &AppState, draft: &Draft) -> Result<Response, Problem> {
+async fn draft_response(app: &AppState, draft: &Draft) -> ApiResult<DraftBody> {
     Ok(with_version(json(StatusCode::OK, &draft_body(app, draft).await?)?, draft.version))
 }
 
@@ -213,26 +211,26 @@ pub(super) fn sale_body(outline: &Outline) -> SaleBody {
         .limited_by_address(!outline.ignores_addresses)
 }
 
-async fn draft_body(app: &AppState, draft: &Draft) -> Result<DraftBody, Problem> {
+pub(super) async fn draft_body(app: &AppState, draft: &Draft) -> Result<DraftBody, Problem> {
     let outline = &draft.outline;
     let layout = app.sales.draft_layout(outline).await?;
     let gaps = outline.publish_blockers(draft.event.is_none(), layout.as_deref(), app.ctx.clock.now());
     let missing = gaps.iter().map(|gap: &PublishBlocker| MissingBody { field: gap.field(), detail: gap.detail() });
-    let dates: Vec<Time> = outline.dates.iter().map(|&date| Time(date)).collect();
+    let dates: Vec<Time> = outline.dates.iter().map(|&date| Time::from(date)).collect();
     Ok(DraftBody {
-        showtime_id: draft.id.to_string(),
+        showtime_id: draft.id.into(),
         draft: true,
-        event_id: draft.event.map(|event| event.to_string()),
-        event: draft.event.is_none().then(|| outline.event.clone()),
-        venue_id: outline.venue.map(|venue| venue.to_string()),
-        organisation_id: draft.organisation.to_string(),
+        event_id: draft.event.map(Into::into),
+        event: draft.event.is_none().then(|| outline.event.clone().into()),
+        venue_id: outline.venue.map(Into::into),
+        organisation_id: draft.organisation.into(),
         starts_at: dates.first().copied(),
         dates,
         prices: outline.prices.iter().map(|(name, &price)| (name.clone(), price.into())).collect(),
         sale: sale_body(outline),
         seats: layout.map(|layout| layout.seat_count()),
         missing: missing.collect(),
-        changed_at: Time(draft.changed_at),
+        changed_at: Time::from(draft.changed_at),
         version: draft.version,
         expected_buyers: outline.crowd.expected_buyers,
         own_group: outline.crowd.is_hot(),

@@ -5,36 +5,32 @@ use crate::common::error::out_of_bounds;
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::{AccessCodesThrottled, Body, Id, OptionalBody, Query};
 use crate::http::problem::Problem;
-use crate::http::responses::json;
+use crate::http::responses::{ApiResult, any_object, json, no_content};
 use crate::services::{AppState, GateProofs, invitation_code_id};
 use crate::tokens::Caller;
 use axum::Extension;
 use axum::extract::State;
-use axum::response::{IntoResponse, Response};
 use http::StatusCode;
 use std::sync::Arc;
+use vestibule_api::bodies::free_form::AnyObject;
 use vestibule_api::bodies::invitation_codes::{
     InvitationCodeBody, InvitationCodeInput, InvitationCodeUseBody, InvitationCodesBody, SharedCodeBody,
     SharedCodeInput, WithdrawCodesInput,
 };
-use vestibule_api::bodies::teams::{AdmitsName, CodesBody, CodesInput, EntryBody, EntryInput, PassInput};
+use vestibule_api::bodies::teams::{AdmitsName, CodesInput, EntryBody, EntryInput, PassInput};
 use vestibule_engine::{Fingerprint, Gate, SaleAudience, ShowtimeId};
 
-type HandlerResult = Result<Response, Problem>;
-
-/// `GET /showtimes/{id}/entry`
-pub(super) async fn show(State(app): State<Arc<AppState>>, Id(id): Id<ShowtimeId>) -> HandlerResult {
+pub(super) async fn show(State(app): State<Arc<AppState>>, Id(id): Id<ShowtimeId>) -> ApiResult<EntryBody> {
     app.ctx.cache.showtime_or_round(id).await?;
     json(StatusCode::OK, &EntryBody::from(app.queue.get_gate(id, false).await?.gate))
 }
 
-/// `PATCH /showtimes/{id}/entry`
 pub(super) async fn change(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     Body(input): Body<EntryInput>,
-) -> HandlerResult {
+) -> ApiResult<EntryBody> {
     let gate = parse_gate(input, app.queue.get_gate(id, true).await?.gate)?;
     json(StatusCode::OK, &EntryBody::from(app.queue.set_gate(caller, id, gate).await?.gate))
 }
@@ -54,77 +50,76 @@ pub(super) fn parse_gate(input: EntryInput, before: Gate) -> Result<Gate, Proble
     Ok(Gate { admits, needs_work: input.proof_of_work.unwrap_or(before.needs_work) })
 }
 
-/// `POST /showtimes/{id}/entry`
 pub(super) async fn request_entry(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     throttled: Option<Extension<AccessCodesThrottled>>,
     OptionalBody(input): OptionalBody<PassInput>,
-) -> HandlerResult {
+) -> ApiResult<()> {
     let proofs = GateProofs {
         code: input.code.as_deref(),
         altcha: input.altcha.as_deref(),
         is_address_throttled: throttled.is_some(),
     };
     app.queue.pass_gate(caller, id, proofs).await?;
-    Ok(StatusCode::NO_CONTENT.into_response())
+    Ok(no_content())
 }
 
-/// `GET /showtimes/{id}/challenge`
 pub(super) async fn challenge(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
-) -> HandlerResult {
+) -> ApiResult<AnyObject> {
     app.ctx.cache.showtime_or_round(id).await?;
-    json(StatusCode::OK, &app.queue.create_proof_of_work_challenge(id, caller.buyer()?).await?)
+    any_object(StatusCode::OK, &app.queue.create_proof_of_work_challenge(id, caller.buyer()?).await?)
 }
 
-/// `POST /showtimes/{id}/invitation-codes`
 pub(super) async fn add_codes(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     key: IdempotencyKey,
     Body(input): Body<CodesInput>,
-) -> HandlerResult {
+) -> ApiResult<InvitationCodesBody> {
     let own: Vec<&str> = input.codes.iter().map(String::as_str).collect();
     let codes = app.queue.add_invitation_codes(caller, id, &own, input.count as usize, &key).await?;
     let salt = app.queue.code_salt(id).await?;
     let items = input.codes.iter().chain(&codes);
-    let items = items
-        .map(|code| InvitationCodeBody { code_id: id_text(invitation_code_id(salt, code)), code: Some(code.clone()) });
+    let items = items.map(|code| InvitationCodeBody {
+        code_id: id_text(invitation_code_id(salt, code)).into(),
+        code: Some(code.clone()),
+    });
     let items = Some(items.collect());
     json(StatusCode::CREATED, &codes_body(&app, id, codes, items).await?)
 }
 
-/// `GET /showtimes/{id}/invitation-codes`
 pub(super) async fn list_codes(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     query: Query,
-) -> HandlerResult {
+) -> ApiResult<InvitationCodesBody> {
     app.queue.get_own_gated(caller, id).await?;
     let mut page = Page::of(&query);
     let mut items = None;
     if let Some(limit) = page.limit {
         let from = page.take_cursor(parse_id).unwrap_or(0);
         let (codes, next) = app.queue.list_unused_codes(caller, id, from, limit).await?;
-        items = Some(codes.into_iter().map(|code| InvitationCodeBody { code_id: id_text(code), code: None }).collect());
+        items = Some(
+            codes.into_iter().map(|code| InvitationCodeBody { code_id: id_text(code).into(), code: None }).collect(),
+        );
         page.next_cursor = next.map(id_text);
     }
     page.respond(&codes_body(&app, id, Vec::new(), items).await?)
 }
 
-/// `POST /showtimes/{id}/invitation-codes/withdraw`
 pub(super) async fn withdraw_codes(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     Body(input): Body<WithdrawCodesInput>,
-) -> HandlerResult {
+) -> ApiResult<InvitationCodesBody> {
     app.queue.get_own_gated(caller, id).await?;
     let salt = app.queue.code_salt(id).await?;
     let mut codes: Vec<_> =
@@ -136,55 +131,50 @@ pub(super) async fn withdraw_codes(
     json(StatusCode::OK, &codes_body(&app, id, Vec::new(), None).await?)
 }
 
-/// `GET /showtimes/{id}/invitation-codes/lookup`
 pub(super) async fn look_up_code(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     query: Query,
-) -> HandlerResult {
+) -> ApiResult<InvitationCodeUseBody> {
     let found = app.access_codes.get_access_code(caller, id, query.text("code").unwrap_or_default()).await?;
-    json(StatusCode::OK, &InvitationCodeUseBody::new(id_text(found.id), &found.view))
+    json(StatusCode::OK, &InvitationCodeUseBody::new(id_text(found.id).into(), &found.view))
 }
 
-/// `POST /showtimes/{id}/invitation-codes/release`
 pub(super) async fn release_code(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     Body(input): Body<InvitationCodeInput>,
-) -> HandlerResult {
+) -> ApiResult<()> {
     app.access_codes.release_access_code(caller, id, &input.code).await?;
-    Ok(StatusCode::NO_CONTENT.into_response())
+    Ok(no_content())
 }
 
-/// `POST /showtimes/{id}/invitation-codes/revoke`
 pub(super) async fn revoke_code(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     Body(input): Body<InvitationCodeInput>,
-) -> HandlerResult {
+) -> ApiResult<()> {
     app.access_codes.revoke_access_code(caller, id, &input.code).await?;
-    Ok(StatusCode::NO_CONTENT.into_response())
+    Ok(no_content())
 }
 
-/// `GET /showtimes/{id}/shared-code`
 pub(super) async fn show_shared_code(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
-) -> HandlerResult {
+) -> ApiResult<SharedCodeBody> {
     json(StatusCode::OK, &SharedCodeBody::from(app.access_codes.get_shared_code(caller, id).await?))
 }
 
-/// `PATCH /showtimes/{id}/shared-code`
 pub(super) async fn set_shared_code(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     Body(input): Body<SharedCodeInput>,
-) -> HandlerResult {
+) -> ApiResult<SharedCodeBody> {
     let view = app.access_codes.set_shared_code(caller, id, input.code.as_deref(), input.max_orders).await?;
     json(StatusCode::OK, &SharedCodeBody::from(view))
 }
@@ -204,5 +194,5 @@ async fn codes_body(
     items: Option<Vec<InvitationCodeBody>>,
 ) -> Result<InvitationCodesBody, Problem> {
     let gate = app.queue.get_gate(id, true).await?;
-    Ok(InvitationCodesBody::new(CodesBody { codes, total: gate.codes, used: gate.codes_used }, items))
+    Ok(InvitationCodesBody { codes, total: gate.codes, used: gate.codes_used, items, next_cursor: None })
 }

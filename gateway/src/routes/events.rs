@@ -7,35 +7,34 @@ use crate::http::cache_control;
 use crate::http::etag::{expected_version, with_version};
 use crate::http::extract::{Body, Id, NoBody, Query};
 use crate::http::problem::Problem;
-use crate::http::responses::{json, replayed};
+use crate::http::responses::{ApiResult, Reply, json, no_content, replayed};
 use crate::http::session::OptionalOrganiser;
 use crate::services::{AppState, EventChange};
 use crate::tokens::Caller;
 use axum::extract::State;
-use axum::response::{IntoResponse, Response};
 use http::{HeaderMap, HeaderValue, StatusCode, header};
 use std::sync::Arc;
 use vestibule_api::bodies::catalogue::{
     EventBody, EventInput, EventList, EventPatch, EventWithShowtimes, MadeEvent, ShowtimeOfEvent,
 };
+use vestibule_api::convert::time::{day_begins, day_ends};
 use vestibule_api::media::Media;
-use vestibule_api::time::{Time, day_begins, day_ends};
+use vestibule_api::time::Time;
 use vestibule_engine::{EventFilter, EventId, OrganisationId, ShowtimeRecord};
 
-/// `POST /events`
 pub(super) async fn create(
     State(app): State<Arc<AppState>>,
     caller: Caller,
     key: IdempotencyKey,
     Body(input): Body<EventInput>,
-) -> Result<Response, Problem> {
+) -> ApiResult<MadeEvent> {
     let written = app.catalogue.create_event(caller, &key, input.into()).await?;
     let (event, version) = written.value;
-    let body = MadeEvent { event_id: event.to_string(), version };
+    let body = MadeEvent { event_id: event.into(), version };
     Ok(replayed(with_version(json(StatusCode::CREATED, &body)?, version), written.replayed))
 }
 
-/// `PATCH /events/{id}`; `If-Match` guards against a change since the event was read.
+/// `If-Match` guards against a change since the event was read.
 pub(super) async fn update(
     State(app): State<Arc<AppState>>,
     Id(id): Id<EventId>,
@@ -43,7 +42,7 @@ pub(super) async fn update(
     key: IdempotencyKey,
     headers: HeaderMap,
     Body(patch): Body<EventPatch>,
-) -> Result<Response, Problem> {
+) -> ApiResult<EventBody> {
     let event = app.catalogue.get_own_event(caller, id).await?;
     let expected = expected_version(&headers, event.version)?;
     let EventPatch { title, description, category, city, performers } = patch;
@@ -55,7 +54,6 @@ pub(super) async fn update(
     Ok(replayed(with_version(response, written.value.version), written.replayed))
 }
 
-/// `DELETE /events/{id}`
 pub(super) async fn delete(
     State(app): State<Arc<AppState>>,
     Id(id): Id<EventId>,
@@ -63,29 +61,23 @@ pub(super) async fn delete(
     key: IdempotencyKey,
     headers: HeaderMap,
     _: NoBody,
-) -> Result<Response, Problem> {
+) -> ApiResult<()> {
     let event = app.catalogue.get_own_event(caller, id).await?;
     let expected = expected_version(&headers, event.version)?;
     let written = app.catalogue.delete_event(event, &key, expected).await?;
-    Ok(replayed(StatusCode::NO_CONTENT.into_response(), written.replayed))
+    Ok(replayed(no_content(), written.replayed))
 }
 
-/// `GET /events`
-pub(super) async fn list(
-    State(app): State<Arc<AppState>>,
-    query: Query,
-    headers: HeaderMap,
-) -> Result<Response, Problem> {
+pub(super) async fn list(State(app): State<Arc<AppState>>, query: Query, headers: HeaderMap) -> ApiResult<EventList> {
     search(&app, None, query, headers).await
 }
 
-/// `GET /seller/events`
 pub(super) async fn list_own(
     State(app): State<Arc<AppState>>,
     caller: Caller,
     query: Query,
     headers: HeaderMap,
-) -> Result<Response, Problem> {
+) -> ApiResult<EventList> {
     search(&app, Some(caller.organiser()?.organisation()?), query, headers).await
 }
 
@@ -94,7 +86,7 @@ async fn search(
     organisation: Option<OrganisationId>,
     query: Query,
     headers: HeaderMap,
-) -> Result<Response, Problem> {
+) -> ApiResult<EventList> {
     let limit = query.parsed("limit")?.unwrap_or(50);
     let text = |name: &str| query.text(name).filter(|text| !text.trim().is_empty()).map(str::to_owned);
     let filter = EventFilter {
@@ -127,15 +119,15 @@ async fn search(
     if age.as_secs() > 0 {
         response.headers_mut().insert(header::AGE, HeaderValue::from(age.as_secs()));
     }
-    Ok(response)
+    Ok(Reply::encoded(response))
 }
 
-/// `GET /events/{id}`, with its showtimes.
+/// An event with its showtimes.
 pub(super) async fn show(
     State(app): State<Arc<AppState>>,
     Id(id): Id<EventId>,
     OptionalOrganiser(asked_by): OptionalOrganiser,
-) -> Result<Response, Problem> {
+) -> ApiResult<EventWithShowtimes> {
     let (event, showtimes) = app.catalogue.get_event(id, asked_by).await?;
     let showtimes = showtimes.iter().map(showtime_of_event);
     let body = EventWithShowtimes { event: EventBody::new(&event), showtimes: showtimes.collect() };
@@ -144,10 +136,10 @@ pub(super) async fn show(
 
 pub(super) fn showtime_of_event(showtime: &ShowtimeRecord) -> ShowtimeOfEvent {
     ShowtimeOfEvent {
-        showtime_id: showtime.showtime.to_string(),
-        venue_id: showtime.venue.to_string(),
-        starts_at: Time(showtime.starts_at),
-        opens_at: showtime.sale.opens_at.map(Time),
-        state: showtime.state.as_str(),
+        showtime_id: showtime.showtime.into(),
+        venue_id: showtime.venue.into(),
+        starts_at: Time::from(showtime.starts_at),
+        opens_at: showtime.sale.opens_at.map(Time::from),
+        state: showtime.state.into(),
     }
 }

@@ -1,32 +1,34 @@
 //! Health checks and metrics.
 
+use crate::http::extract::DeferredBody;
 use crate::http::forwarded::{has_proxy_header, is_private};
 use crate::http::problem::Problem;
-use crate::http::responses::json;
+use crate::http::responses::{ApiResult, Reply, json};
 use crate::services::AppState;
 use axum::extract::{ConnectInfo, Request, State};
-use axum::response::{IntoResponse, Response};
+use axum::response::IntoResponse;
 use http::{StatusCode, Version, header};
 use std::net::SocketAddr;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use vestibule_api::Code;
 use vestibule_api::bodies::health::{HealthBody, HealthStatus};
+use vestibule_api::endpoint::Raw;
 
-/// `GET /health/live`: the liveness probe.
-pub(super) async fn live() -> Result<Response, Problem> {
+/// The liveness probe.
+pub(super) async fn live() -> ApiResult<HealthBody> {
     json(StatusCode::OK, &HealthBody { status: HealthStatus::Live, unreached_nodes: Vec::new() })
 }
 
-/// `GET /health/ready`: the readiness probe. The token keys are loaded, and the directory has a leader with a quorum.
-pub(super) async fn ready(State(app): State<Arc<AppState>>) -> Result<Response, Problem> {
+/// The readiness probe. The token keys are loaded, and the directory has a leader with a quorum.
+pub(super) async fn ready(State(app): State<Arc<AppState>>) -> ApiResult<HealthBody> {
     let unreached_nodes =
         app.operations.readiness().await.map_err(|why| Problem::new(Code::NotReady, format!("not ready: {why}")))?;
     json(StatusCode::OK, &HealthBody { status: HealthStatus::Ready, unreached_nodes })
 }
 
-/// `GET /health/serving`: checks only for failures local to this gateway.
-pub(super) async fn serving(State(app): State<Arc<AppState>>) -> Result<Response, Problem> {
+/// Checks only for failures local to this gateway.
+pub(super) async fn serving(State(app): State<Arc<AppState>>) -> ApiResult<HealthBody> {
     let unreached_nodes = app
         .operations
         .gateway_health()
@@ -35,21 +37,21 @@ pub(super) async fn serving(State(app): State<Arc<AppState>>) -> Result<Response
     json(StatusCode::OK, &HealthBody { status: HealthStatus::Serving, unreached_nodes })
 }
 
-/// `GET /health/accepting`: like `serving`, but it passes while no node answers.
-pub(super) async fn accepting(State(app): State<Arc<AppState>>) -> Result<Response, Problem> {
+/// Like `serving`, but it passes while no node answers.
+pub(super) async fn accepting(State(app): State<Arc<AppState>>) -> ApiResult<HealthBody> {
     let checked = app.operations.require_accepting().await;
     let unreached_nodes =
         checked.map_err(|why| Problem::new(Code::NotReady, format!("not accepting requests: {why}")))?;
     json(StatusCode::OK, &HealthBody { status: HealthStatus::Serving, unreached_nodes })
 }
 
-/// `GET /metrics`, in the text format of Prometheus.
-pub(super) async fn metrics(State(app): State<Arc<AppState>>, request: Request) -> Response {
-    if app.operations.hides_metrics.load(Ordering::Relaxed) || may_be_public(&app, &request) {
-        return Problem::new(Code::NotFound, "no route matches this path").into_response();
+/// The metrics, in the text format of Prometheus.
+pub(super) async fn metrics(State(app): State<Arc<AppState>>, whole: DeferredBody<()>) -> ApiResult<Raw> {
+    if app.operations.hides_metrics.load(Ordering::Relaxed) || may_be_public(&app, &whole.request) {
+        return Err(Problem::new(Code::NotFound, "no route matches this path"));
     }
     let kind = "application/openmetrics-text; version=1.0.0; charset=utf-8";
-    ([(header::CONTENT_TYPE, kind)], app.operations.render_metrics()).into_response()
+    Ok(Reply::encoded(([(header::CONTENT_TYPE, kind)], app.operations.render_metrics()).into_response()))
 }
 
 /// Whether a request comes from a public address, or shows a sign of a proxy.

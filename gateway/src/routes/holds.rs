@@ -3,18 +3,16 @@
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::{Body, Id, NoBody};
 use crate::http::problem::Problem;
-use crate::http::responses::{json, replayed};
+use crate::http::responses::{ApiResult, Reply, json, no_content, replayed};
 use crate::http::session::{CodeCookies, seen_cookie};
 use crate::services::{AppState, HoldWithShowtime, SeatRequest, WriteResult};
 use crate::tokens::Caller;
 use axum::extract::State;
-use axum::response::{IntoResponse, Response};
 use http::{StatusCode, header};
 use std::sync::Arc;
 use vestibule_api::bodies::holds::{ChangeInput, HoldBody, HoldInput};
 use vestibule_engine::{BestSeats, GroupId, HoldId, ShowtimeId};
 
-/// `POST /showtimes/{id}/holds`
 pub(super) async fn create(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
@@ -22,7 +20,7 @@ pub(super) async fn create(
     key: IdempotencyKey,
     CodeCookies(codes): CodeCookies,
     Body(mut input): Body<HoldInput>,
-) -> Result<Response, Problem> {
+) -> ApiResult<HoldBody> {
     let channel = match (input.channel.take(), input.code.take()) {
         // Page scripts send neither field, because the browser has the code in a cookie.
         (None, None) if caller.by_cookie => app.inventory.channel_from_cookie(id, codes.get(&id)).await?,
@@ -34,23 +32,17 @@ pub(super) async fn create(
     with_seen_cookie(&app, caller, (id.group(), written.index), response)
 }
 
-/// `GET /holds/{id}`
-pub(super) async fn show(
-    State(app): State<Arc<AppState>>,
-    Id(id): Id<HoldId>,
-    caller: Caller,
-) -> Result<Response, Problem> {
+pub(super) async fn show(State(app): State<Arc<AppState>>, Id(id): Id<HoldId>, caller: Caller) -> ApiResult<HoldBody> {
     json(StatusCode::OK, &hold_body(&app.checkout.get_hold(caller, id).await?))
 }
 
-/// `PATCH /holds/{id}`
 pub(super) async fn change(
     State(app): State<Arc<AppState>>,
     Id(id): Id<HoldId>,
     caller: Caller,
     key: IdempotencyKey,
     Body(input): Body<ChangeInput>,
-) -> Result<Response, Problem> {
+) -> ApiResult<HoldBody> {
     let read = |field: &str, part: Option<HoldInput>| {
         let wanted = part.map(|part| match part.channel.as_ref().or(part.code.as_ref()) {
             Some(_) => {
@@ -67,33 +59,31 @@ pub(super) async fn change(
     with_seen_cookie(&app, caller, (id.group(), written.index), response)
 }
 
-/// `POST /holds/{id}/extend`
 pub(super) async fn extend(
     State(app): State<Arc<AppState>>,
     Id(id): Id<HoldId>,
     caller: Caller,
     key: IdempotencyKey,
     _: NoBody,
-) -> Result<Response, Problem> {
+) -> ApiResult<HoldBody> {
     let written = app.checkout.extend_hold(caller, id, &key).await?;
     let response = hold_response(StatusCode::OK, &written)?;
     with_seen_cookie(&app, caller, (id.group(), written.index), response)
 }
 
-/// `DELETE /holds/{id}`
 pub(super) async fn release(
     State(app): State<Arc<AppState>>,
     Id(id): Id<HoldId>,
     caller: Caller,
     key: IdempotencyKey,
     _: NoBody,
-) -> Result<Response, Problem> {
+) -> ApiResult<()> {
     let written = app.checkout.release_hold(caller, id, &key).await?;
-    let response = replayed(StatusCode::NO_CONTENT.into_response(), written.replayed);
+    let response = replayed(no_content(), written.replayed);
     with_seen_cookie(&app, caller, (id.group(), written.index), response)
 }
 
-pub(super) fn hold_response(status: StatusCode, written: &WriteResult<HoldWithShowtime>) -> Result<Response, Problem> {
+pub(super) fn hold_response(status: StatusCode, written: &WriteResult<HoldWithShowtime>) -> ApiResult<HoldBody> {
     Ok(replayed(json(status, &hold_body(&written.value))?, written.replayed))
 }
 
@@ -102,12 +92,12 @@ pub(super) fn hold_body(HoldWithShowtime { hold, showtime }: &HoldWithShowtime) 
 }
 
 /// Sets the read-your-writes cookie, so that the browser's next page reflects this change.
-fn with_seen_cookie(
+fn with_seen_cookie<T>(
     app: &AppState,
     caller: Caller,
     (group, index): (GroupId, u64),
-    mut response: Response,
-) -> Result<Response, Problem> {
+    mut response: Reply<T>,
+) -> ApiResult<T> {
     if caller.by_cookie {
         response.headers_mut().append(header::SET_COOKIE, seen_cookie(group, index, &app.ctx.site())?);
     }

@@ -8,34 +8,30 @@ use crate::common::validation::order_number;
 use crate::http::body::read_body;
 use crate::http::extract::{Body, Query};
 use crate::http::language::ReaderLanguage;
-use crate::http::problem::Problem;
-use crate::http::responses::json;
-use crate::http::responses::warn;
+use crate::http::responses::{ApiResult, Reply, json, no_content, warn};
 use crate::services::{
     AppState, Ledger, LedgerSelection, NextRefundStatus, PayoutMatch, PayoutReconciliation, debt_totals,
     ledger_line_kind, ledger_line_method, ledger_line_reference,
 };
 use crate::tokens::Caller;
 use axum::extract::{Request, State};
-use axum::response::Response;
 use http::StatusCode;
 use std::sync::Arc;
 use vestibule_api::bodies::ledger::{
     BalanceBody, DebtBody, LedgerBody, LedgerLineBody, LedgerSums, PayoutBody, PayoutLineBody, PayoutSums,
     ResolutionInput, UnmatchedPaymentBody,
 };
-use vestibule_api::bodies::receipts::LedgerWithTaxBody;
+use vestibule_api::bodies::receipts::TaxSumBody;
 use vestibule_api::money::MoneyBody;
 use vestibule_api::time::Time;
 use vestibule_engine::LedgerLine;
 
-/// `GET /ledger`
 pub(super) async fn show(
     State(app): State<Arc<AppState>>,
     caller: Caller,
     ReaderLanguage(language): ReaderLanguage,
     query: Query,
-) -> Result<Response, Problem> {
+) -> ApiResult<LedgerBody> {
     let [zone, payment_method] = ["timeZone", "way"].map(|name| query.text(name).map(str::to_owned));
     let kind = parse_format(&query)?;
     let span = LedgerSelection { from: query.day("from")?, to: query.day("to")?, zone, method: payment_method };
@@ -43,13 +39,15 @@ pub(super) async fn show(
     let is_method_unknown = query.text("way").is_some() && ledger.lines.is_empty();
     let mut response = if let Some(kind) = kind {
         let name = slug(&format!("{} {} {}", export_text("ledger", "file", language), ledger.from, ledger.to));
-        export_response(&app, move || ledger.table(language), kind, &name).await?
+        Reply::encoded(export_response(&app, move || ledger.table(language), kind, &name).await?)
     } else {
         let journal = app.receipts.get_journal(caller, &ledger.selection()).await?;
         let render = move || {
             let mut page = Page::of(&query);
-            let mut body = LedgerWithTaxBody::new(body(&ledger), tax_sums(&journal));
-            page.select(&mut body.items, |it| format!("{} {} {} {}", it.order_id, it.payment_id, it.kind, it.at.0.0));
+            let mut body = body(&ledger, tax_sums(&journal));
+            page.select(&mut body.items, |it| {
+                format!("{} {} {} {}", it.order_id, it.payment_id, it.kind, it.at.unix_millis())
+            });
             page.respond(&body)
         };
         app.ctx.file_pool.run(render).await??
@@ -60,18 +58,13 @@ pub(super) async fn show(
     Ok(response)
 }
 
-/// `GET /ledger/balance`
-pub(super) async fn balance(
-    State(app): State<Arc<AppState>>,
-    caller: Caller,
-    query: Query,
-) -> Result<Response, Problem> {
+pub(super) async fn balance(State(app): State<Arc<AppState>>, caller: Caller, query: Query) -> ApiResult<BalanceBody> {
     let organisation = caller.organiser()?.organisation()?;
     let zone = app.ctx.organisation_time_zone(organisation).await?.unwrap_or_else(|| "UTC".to_owned());
     let currency = app.ctx.organisation_currency(organisation).await?.map(|currency| currency.to_string());
     let debts = app.back_office.list_debts(caller).await?;
-    let mut body = BalanceBody::new(zone, currency);
-    body.shortfalls = app.counter.list_shortfalls(caller).await?.into_iter().map(Into::into).collect();
+    let shortfalls = app.counter.list_shortfalls(caller).await?.into_iter().map(Into::into).collect();
+    let mut body = BalanceBody { time_zone: zone, currency, shortfalls, ..BalanceBody::default() };
     for (id, payment) in app.back_office.list_unmatched_payments(caller).await? {
         body.unmatched_payments.push(UnmatchedPaymentBody::new(id, order_number(payment.order), payment));
     }
@@ -88,10 +81,10 @@ pub(super) async fn balance(
                 _ => "automatic",
             };
             DebtBody {
-                order_id: debt.order.to_string(),
+                order_id: debt.order.into(),
                 order_number: order_number(debt.order),
                 amount: debt.amount.into(),
-                status,
+                status: status.to_owned(),
             }
         }));
         let mut page = Page::of(&query);
@@ -101,17 +94,16 @@ pub(super) async fn balance(
     app.ctx.file_pool.run(render).await?
 }
 
-/// `POST /ledger/unmatched-payments/resolve`
 pub(super) async fn resolve_unmatched(
     State(app): State<Arc<AppState>>,
     caller: Caller,
     Body(input): Body<ResolutionInput>,
-) -> Result<StatusCode, Problem> {
+) -> ApiResult<()> {
     app.back_office.resolve_unmatched_payment(caller, &input.id).await?;
-    Ok(StatusCode::NO_CONTENT)
+    Ok(no_content())
 }
 
-fn body(ledger: &Ledger) -> LedgerBody {
+fn body(ledger: &Ledger, taxes: Vec<TaxSumBody>) -> LedgerBody {
     let sums = ledger.sums().into_iter().map(|((_, payment_method), sums)| {
         let [paid, refunded, withdrawn, net] = sums.map(MoneyBody::from);
         LedgerSums { way: payment_method.map(str::to_owned), paid, refunded, withdrawn, net }
@@ -122,28 +114,30 @@ fn body(ledger: &Ledger) -> LedgerBody {
         time_zone: ledger.zone.clone(),
         items: ledger.lines.iter().map(line_body).collect(),
         sums: sums.collect(),
+        taxes,
+        next_cursor: None,
     }
 }
 
 fn line_body(line: &LedgerLine) -> LedgerLineBody {
     LedgerLineBody {
-        at: Time(line.at),
-        kind: ledger_line_kind(line),
+        at: Time::from(line.at),
+        kind: ledger_line_kind(line).to_owned(),
         way: ledger_line_method(line).to_owned(),
         amount: line.amount.into(),
-        order_id: line.order.to_string(),
-        showtime_id: line.showtime.to_string(),
-        payment_id: line.id.to_string(),
+        order_id: line.order.into(),
+        showtime_id: line.showtime.into(),
+        payment_id: line.id.into(),
         reference: ledger_line_reference(line),
     }
 }
 
-/// `POST /payouts`: the file is the body.
+/// The file is the body.
 pub(super) async fn compare_payout(
     State(app): State<Arc<AppState>>,
     caller: Caller,
     request: Request,
-) -> Result<Response, Problem> {
+) -> ApiResult<PayoutBody> {
     let file = read_body(request, &app, app.ctx.config.plan_len_max).await?;
     let payout: PayoutReconciliation = app.back_office.compare_payout(caller, file).await?;
     let items = payout.compared().map(|PayoutMatch { row, result, line: ours }| PayoutLineBody {
@@ -151,7 +145,7 @@ pub(super) async fn compare_payout(
         label: row.label.clone(),
         gross: row.gross.into(),
         fee: row.fee.into(),
-        result,
+        result: result.to_owned(),
         ours: ours.map(line_body),
     });
     let sums = payout.sums().into_iter().map(|sums| {

@@ -2,17 +2,20 @@
 
 use crate::common::error::ServiceError;
 use crate::http::body::read_body;
+use crate::http::extract::DeferredBody;
 use crate::http::problem::Problem;
-use crate::http::responses::json;
+use crate::http::responses::{ApiResult, Reply, any_object};
 use crate::http::session::bearer;
 use crate::services::AppState;
 use axum::extract::{Request, State};
-use axum::response::{IntoResponse, Redirect, Response};
+use axum::response::{IntoResponse, Redirect};
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use http::{HeaderMap, Method, StatusCode, header};
 use serde_json::json;
 use std::sync::Arc;
+use vestibule_api::bodies::free_form::AnyObject;
+use vestibule_api::endpoint::Raw;
 use vestibule_api::rights::Scope;
 
 /// The maximum size of a form body, in bytes.
@@ -37,13 +40,12 @@ impl Parameters {
     }
 }
 
-/// `GET /.well-known/openid-configuration`
-pub(super) async fn configuration(State(app): State<Arc<AppState>>) -> Result<Response, Problem> {
+pub(super) async fn configuration(State(app): State<Arc<AppState>>) -> ApiResult<AnyObject> {
     // The issuer depends on the key set, so load the keys first.
     app.ctx.tokens.ring().await?;
     let site = app.ctx.site();
     let scopes = Scope::all().filter(|scope| *scope != Scope::Team).map(Scope::as_str);
-    json(
+    any_object(
         StatusCode::OK,
         &json!({
             "issuer": app.ctx.tokens.issuer(),
@@ -66,8 +68,12 @@ pub(super) async fn configuration(State(app): State<Arc<AppState>>) -> Result<Re
     )
 }
 
-/// `GET` and `POST /auth/authorize`
-pub(super) async fn authorize(State(app): State<Arc<AppState>>, request: Request) -> Result<Response, Problem> {
+pub(super) async fn authorize(app: State<Arc<AppState>>, whole: DeferredBody<()>) -> ApiResult<Raw> {
+    authorize_request(app, whole.request).await
+}
+
+/// Reads the parameters from the form of a `POST`, and otherwise from the query.
+pub(super) async fn authorize_request(State(app): State<Arc<AppState>>, request: Request) -> ApiResult<Raw> {
     let parameters = Parameters::of(request, &app).await?;
     let asked = app.organisations.parse_authorization_request(|name| parameters.text(name)).await?;
     let next = match asked.error {
@@ -77,11 +83,10 @@ pub(super) async fn authorize(State(app): State<Arc<AppState>>, request: Request
             form_urlencoded::Serializer::new(String::new()).extend_pairs(&parameters.0).finish()
         ),
     };
-    Ok(Redirect::to(&next).into_response())
+    Ok(Reply::encoded(Redirect::to(&next).into_response()))
 }
 
-/// `POST /auth/token`
-pub(super) async fn token(State(app): State<Arc<AppState>>, request: Request) -> Result<Response, Problem> {
+pub(super) async fn token(State(app): State<Arc<AppState>>, request: Request) -> ApiResult<AnyObject> {
     let basic = request.headers().get(header::AUTHORIZATION).and_then(|value| {
         let (_, encoded) =
             value.to_str().ok()?.split_once(' ').filter(|(scheme, _)| scheme.eq_ignore_ascii_case("basic"))?;
@@ -97,11 +102,10 @@ pub(super) async fn token(State(app): State<Arc<AppState>>, request: Request) ->
         Err(ServiceError::OAuth(code, _)) if is_json => {
             Err(ServiceError::OAuth(code, "send a form (application/x-www-form-urlencoded), not JSON").into())
         }
-        issued => json(StatusCode::OK, &issued?),
+        issued => any_object(StatusCode::OK, &issued?),
     }
 }
 
-/// `GET /auth/userinfo`
-pub(super) async fn user_info(State(app): State<Arc<AppState>>, headers: HeaderMap) -> Result<Response, Problem> {
-    json(StatusCode::OK, &app.organisations.get_oidc_user_info(bearer(&headers)?.unwrap_or_default()).await?)
+pub(super) async fn user_info(State(app): State<Arc<AppState>>, headers: HeaderMap) -> ApiResult<AnyObject> {
+    any_object(StatusCode::OK, &app.organisations.get_oidc_user_info(bearer(&headers)?.unwrap_or_default()).await?)
 }

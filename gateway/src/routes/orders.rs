@@ -5,35 +5,32 @@ use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::{Body, Id, NoBody};
 use crate::http::language::ReaderLanguage;
 use crate::http::problem::Problem;
-use crate::http::responses::{json, replayed};
+use crate::http::responses::{ApiResult, json, replayed};
 use crate::services::{
     AppState, NewOrder, NextRefundStatus, OrderWithShowtime, RefundSelection, WriteResult, current_lines,
 };
 use crate::tokens::Caller;
 use axum::extract::State;
-use axum::response::Response;
 use http::StatusCode;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use vestibule_api::Code;
-use vestibule_api::bodies::order_lines::{OrderPassBody, OrderPassList};
-use vestibule_api::bodies::orders::{OrderBody, Payer, PlacesInput, RefundInput, RefundedBody, contact_email};
-use vestibule_api::bodies::passes::{PassBody, PassState};
+use vestibule_api::bodies::orders::{OrderBody, OrderInput, Payer, PlacesInput, RefundInput, RefundedBody};
+use vestibule_api::bodies::passes::{PassBody, PassList, PassState};
 use vestibule_api::bodies::quotes::{QuoteBody, QuoteInput};
 use vestibule_api::bodies::seating::{PlacesBody, SeatBody};
-use vestibule_api::bodies::shop_orders::{NewOrderInput, ShopOrderBody};
+use vestibule_api::convert::orders::contact_email;
 use vestibule_api::time::Time;
 use vestibule_engine::{CategoryId, HoldId, OrderId, OrderLines, PassTransfer, ShopData};
 use vestibule_notifications::passes::{OrderPass, PassPlace};
 
-/// `POST /orders`
 pub(super) async fn create(
     State(app): State<Arc<AppState>>,
     caller: Caller,
     key: IdempotencyKey,
     ReaderLanguage(language): ReaderLanguage,
-    Body(input): Body<NewOrderInput>,
-) -> Result<Response, Problem> {
+    Body(input): Body<OrderInput>,
+) -> ApiResult<OrderBody> {
     key.required()?;
     let hold = input.hold_id.parse().map_err(|_| no_such_hold())?;
     let tickets = input.tickets.unwrap_or_default();
@@ -59,17 +56,16 @@ pub(super) async fn create(
     };
     let written = app.checkout.place_order(caller, hold, order, &key).await?;
     let data = ShopData { reference: input.external_reference, ..ShopData::default() };
-    let body = ShopOrderBody::new(order_body(&app, &written.value).await?, written.value.order.user, data);
+    let body = order_body(&app, &written.value).await?.with_shop_data(written.value.order.user, data);
     Ok(replayed(json(StatusCode::CREATED, &body)?, written.replayed))
 }
 
-/// `POST /holds/{id}/quote`
 pub(super) async fn quote(
     State(app): State<Arc<AppState>>,
     Id(id): Id<HoldId>,
     caller: Caller,
     Body(input): Body<QuoteInput>,
-) -> Result<Response, Problem> {
+) -> ApiResult<QuoteBody> {
     let (mut selection, showtime) =
         app.checkout.resolve_selection(caller, id, &input.tickets, input.promo_code).await?;
     // From level 7 the engine applies the tiers itself.
@@ -82,38 +78,35 @@ pub(super) async fn quote(
     json(StatusCode::OK, &QuoteBody::new(&quote, showtime.seating(&[])))
 }
 
-/// `GET /orders/{id}`
 pub(super) async fn show(
     State(app): State<Arc<AppState>>,
     Id(id): Id<OrderId>,
     caller: Caller,
-) -> Result<Response, Problem> {
+) -> ApiResult<OrderBody> {
     let value = app.checkout.get_order(caller, id).await?;
     let data = app.ctx.get_shop_data(vec![id]).await?.remove(&id).unwrap_or_default();
     let lines = app.ctx.priced_lines_of(&value).await?;
-    json(StatusCode::OK, &ShopOrderBody::new(priced_order_body(&value, lines.as_ref()), value.order.user, data))
+    json(StatusCode::OK, &priced_order_body(&value, lines.as_ref()).with_shop_data(value.order.user, data))
 }
 
-/// `GET /orders/{id}/passes`
 pub(super) async fn passes(
     State(app): State<Arc<AppState>>,
     Id(id): Id<OrderId>,
     caller: Caller,
-) -> Result<Response, Problem> {
+) -> ApiResult<PassList> {
     let (here, passes) = app.checkout.get_order_passes(caller, id).await?;
-    let returns_until = passes.returns_until(&here).map(Time);
+    let returns_until = passes.returns_until(&here).map(Time::from);
     let items = passes.passes.into_iter().map(|pass| pass_body(pass, &here, None)).collect();
-    json(StatusCode::OK, &OrderPassList { items, returns_until })
+    json(StatusCode::OK, &PassList { items, returns_until })
 }
 
-/// `POST /orders/{id}/cancel`
 pub(super) async fn cancel(
     State(app): State<Arc<AppState>>,
     Id(id): Id<OrderId>,
     caller: Caller,
     key: IdempotencyKey,
     _: NoBody,
-) -> Result<Response, Problem> {
+) -> ApiResult<OrderBody> {
     if caller.organiser().is_ok() && app.checkout.get_order(caller, id).await?.order.user != caller.user {
         let written = app.checkout.cancel_order_as_organiser(caller, id, &key).await?;
         return order_response(&app, &app.checkout.get_order(caller, id).await?, written.replayed).await;
@@ -122,14 +115,14 @@ pub(super) async fn cancel(
     order_response(&app, &written.value, written.replayed).await
 }
 
-/// `POST /orders/{id}/refunds`, by the organiser.
+/// A refund by the organiser.
 pub(super) async fn refund(
     State(app): State<Arc<AppState>>,
     Id(id): Id<OrderId>,
     caller: Caller,
     key: IdempotencyKey,
     Body(input): Body<RefundInput>,
-) -> Result<Response, Problem> {
+) -> ApiResult<RefundedBody> {
     let RefundRequest { part, keeps_places, reason } = parse_refund(input)?;
     let written = app.payments.refund_order(caller, id, part, keeps_places, reason, &key).await?;
     refund_response(&app, written).await
@@ -138,7 +131,7 @@ pub(super) async fn refund(
 pub(super) async fn refund_response(
     app: &AppState,
     written: WriteResult<OrderWithShowtime>,
-) -> Result<Response, Problem> {
+) -> ApiResult<RefundedBody> {
     let order = order_body(app, &written.value).await?;
     // The refund has succeeded, so a failed read must not fail the request.
     let by_hand = match app
@@ -159,7 +152,7 @@ pub(super) async fn order_response(
     app: &AppState,
     order: &OrderWithShowtime,
     was_replayed: bool,
-) -> Result<Response, Problem> {
+) -> ApiResult<OrderBody> {
     Ok(replayed(json(StatusCode::OK, &order_body(app, order).await?)?, was_replayed))
 }
 
@@ -168,7 +161,7 @@ pub(super) fn pass_body(
     pass: OrderPass,
     OrderWithShowtime { order, name, showtime }: &OrderWithShowtime,
     received: Option<&PassTransfer>,
-) -> OrderPassBody {
+) -> PassBody {
     let state = if pass.is_held() { PassState::Valid } else { PassState::Void };
     let OrderPass { pass, line, sent, code_available_at, .. } = pass;
     let layout = &showtime.layout;
@@ -186,10 +179,11 @@ pub(super) fn pass_body(
         }
         PassPlace::InArea(id, _) => (None, layout.map.area(id).map(|area| named(&area.name, area.category))),
     };
-    let body = PassBody {
-        pass_id: pass.id,
-        showtime_id: order.showtime.to_string(),
-        order_id: order.order.to_string(),
+    PassBody {
+        pass_id: pass.id.into(),
+        price: seat.as_ref().or(area.as_ref()).and_then(|place| place.price.clone()),
+        showtime_id: order.showtime.into(),
+        order_id: order.order.into(),
         state,
         code: pass.code,
         seat,
@@ -200,10 +194,16 @@ pub(super) fn pass_body(
             .map_or(contact_email(order), String::as_str)
             .to_owned(),
         generation: pass.generation,
-    };
-    let mut body = OrderPassBody::new(body, &line, sent.as_ref());
-    body.code_available_at = code_available_at.map(Time);
-    body
+        code_available_at: code_available_at.map(Time::from),
+        line_state: line.state.into(),
+        ticket_type: line.ticket_type.0,
+        ticket_type_name: Some(line.type_name).filter(|name| !name.is_empty()),
+        condition: Some(line.condition).filter(|condition| !condition.is_empty()),
+        used: line.is_used,
+        transferred: sent.is_some(),
+        transfer: sent.map(Into::into),
+        return_refusal: line.return_refusal.map(|refusal| Code::of(&refusal.into()).to_string()),
+    }
 }
 
 struct RefundRequest {
@@ -261,7 +261,7 @@ fn priced_order_body(
 pub(super) async fn shop_order_bodies(
     app: &AppState,
     orders: &[OrderWithShowtime],
-) -> Result<Vec<ShopOrderBody>, ServiceError> {
+) -> Result<Vec<OrderBody>, ServiceError> {
     let ids = orders.iter().map(|loaded| loaded.order.order).collect();
     order_bodies_with(app, orders, app.ctx.get_shop_data(ids).await?).await
 }
@@ -271,12 +271,12 @@ pub(super) async fn order_bodies_with(
     app: &AppState,
     orders: &[OrderWithShowtime],
     mut data: BTreeMap<OrderId, ShopData>,
-) -> Result<Vec<ShopOrderBody>, ServiceError> {
+) -> Result<Vec<OrderBody>, ServiceError> {
     let lines = app.ctx.get_priced_lines(orders).await?;
     let body = |loaded: &OrderWithShowtime| {
         let id = loaded.order.order;
         let user = loaded.order.user;
-        ShopOrderBody::new(priced_order_body(loaded, lines.get(&id)), user, data.remove(&id).unwrap_or_default())
+        priced_order_body(loaded, lines.get(&id)).with_shop_data(user, data.remove(&id).unwrap_or_default())
     };
     Ok(orders.iter().map(body).collect())
 }

@@ -13,8 +13,9 @@ use parking_lot::Mutex;
 use std::num::NonZeroUsize;
 use std::sync::Arc;
 use std::time::Duration;
-use vestibule_api::events::{Audience, EventEnvelope, TRIAL_TYPE, published_event_types};
-use vestibule_api::time::time_text;
+use vestibule_api::convert::time::time_text;
+use vestibule_api::event_types::{TRIAL_TYPE, published_event_types};
+use vestibule_api::events::{Audience, EventEnvelope};
 use vestibule_cluster::CallError;
 use vestibule_engine::{Event, EventRecord, GroupId, Lane, Millis, OrganisationId, RelayJob, RequestJob, ShardCommand};
 use vestibule_notifications::{

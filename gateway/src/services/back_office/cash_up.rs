@@ -13,7 +13,7 @@ use crate::tokens::Caller;
 use futures::stream::{self, StreamExt, TryStreamExt};
 use jiff::civil::Date;
 use std::collections::BTreeMap;
-use vestibule_api::bodies::cash_up::{kind_name, method_name};
+use vestibule_api::convert::cash_up::{kind_name, method_name};
 use vestibule_engine::{
     CounterAccount, CounterEntry, CounterEntryKind, CounterFilter, CounterMethod, Currency, GroupId, Money,
     OrderAccount, OrderId, OrganisationId, ShowtimeId, UserId,

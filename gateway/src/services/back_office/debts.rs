@@ -7,7 +7,7 @@ use crate::services::payments::refund_routing::NextRefundStatus;
 use crate::tokens::Caller;
 use futures::stream::{self, StreamExt, TryStreamExt};
 use std::collections::BTreeMap;
-use vestibule_api::bodies::orders::contact_email;
+use vestibule_api::convert::orders::contact_email;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{DueRefund, GroupId, Money, MoneyFilter, MoneyView, OrderId, OrganisationId, PaymentId};
 

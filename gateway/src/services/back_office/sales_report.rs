@@ -15,7 +15,7 @@ use jiff::tz::TimeZone;
 use jiff::{Span, Timestamp as Instant};
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use vestibule_api::bodies::orders::contact_email;
+use vestibule_api::convert::orders::contact_email;
 use vestibule_cluster::Consistency;
 use vestibule_cluster::succession::SOLD_BEFORE;
 use vestibule_engine::{

@@ -14,8 +14,8 @@ use crate::services::payments::refund_routing::{NextRefundStatus, counter_payout
 use crate::services::payments::transfer_terms::payee_from_profile;
 use crate::tokens::Caller;
 use jiff::civil::Date;
+use vestibule_api::convert::time::time_text;
 use vestibule_api::rights::Scope;
-use vestibule_api::time::time_text;
 use vestibule_cluster::{Applied, Consistency};
 use vestibule_engine::{
     AwaitTransferUntil, BoughtView, Money, MoneyView, OfferTransfer, OrderId, OrderState, OrganisationId, PaymentId,

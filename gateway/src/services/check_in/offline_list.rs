@@ -7,9 +7,10 @@ use crate::tokens::Caller;
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use std::sync::Arc;
-use vestibule_api::bodies::check_in::{OfflineKeyBody, OfflineShowtimeBody, OfflineTicketTypeBody};
-use vestibule_api::bodies::pass_terms::OfflineNamesBody;
-use vestibule_api::bodies::runs::{DoorListBody, OfflineWindowBody};
+use vestibule_api::bodies::check_in::{
+    OfflineKeyBody, OfflineListBody, OfflineNamesBody, OfflineShowtimeBody, OfflineTicketTypeBody,
+};
+use vestibule_api::bodies::runs::OfflineWindowBody;
 use vestibule_engine::{LineState, ListedPass, ShowtimeId, TicketTypeId};
 
 /// The maximum number of queries per showtime. Each query reads a bounded number of orders.
@@ -45,7 +46,7 @@ impl CheckInService {
                 names.push(self.read_lead_bookers(id).await?);
             }
         }
-        let list = DoorListBody::new(keys, showtimes, windows).with_lead_bookers(names);
+        let list = OfflineListBody { keys, showtimes, windows, lead_bookers: names };
         let encode = move || serde_json::to_vec(&list).map(TaggedBody::new);
         self.ctx.blocking_pool.run(encode).await?.map(Arc::new).map_err(ServiceError::internal)
     }
@@ -71,7 +72,7 @@ impl CheckInService {
                 encoder.push(order.counter(), line_id.0, status(ticket_type, generation, state, is_inside))?;
             }
             let Some(next) = page.next else {
-                let showtime_id = id.to_string();
+                let showtime_id = id.into();
                 let canceled = page.is_cancelled;
                 // The types are read last, so that they include the type of every pass.
                 let types = self.ctx.cluster.pricing_options(id).await?.types.into_iter();
@@ -133,7 +134,6 @@ impl PassEncoder {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use vestibule_api::bodies::check_in::OfflineListBody;
     use vestibule_engine::{AreaId, LineId};
 
     #[test]
@@ -154,14 +154,16 @@ mod tests {
             encoder.push(number * 1_000_000, line_id.0, status(TicketTypeId(30), 21, LineState::Valid, true)).unwrap();
         }
         let key = |number| OfflineKeyBody { number, public_key: BASE64_STANDARD.encode([0; 32]) };
-        let showtime_id = ShowtimeId(u64::MAX).to_string();
+        let showtime_id = ShowtimeId(u64::MAX).into();
         let showtimes = vec![OfflineShowtimeBody {
             showtime_id,
             canceled: false,
             passes: encoder.finish(),
             ticket_types: Vec::new(),
         }];
-        let len = serde_json::to_vec(&OfflineListBody { keys: (1..=16).map(key).collect(), showtimes }).unwrap().len();
+        let keys = (1..=16).map(key).collect();
+        let list = OfflineListBody { keys, showtimes, windows: Vec::new(), lead_bookers: Vec::new() };
+        let len = serde_json::to_vec(&list).unwrap().len();
         assert!((800_000..=1_000_000).contains(&len), "{len} bytes");
     }
 }

@@ -175,7 +175,7 @@ fn verify_scan(verifier: &PassVerifier, input: &ScanInput) -> Result<Option<Veri
         Some(ScanActionName::Out) => ScanAction::Out,
         _ => ScanAction::In,
     };
-    let offline_at = input.offline_at.map(|time| time.0);
+    let offline_at = input.offline_at.map(Into::into);
     let scan = |order, line_id, generation| Scan { order, line_id, generation, action, nonce, offline_at };
     match (&input.code, &input.pass_id) {
         (Some(code), None) => Ok(verifier.verify(code).map(|code| VerifiedScan {

@@ -7,7 +7,7 @@ use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::validation::normalise_search;
 use crate::services::inventory::seat_notation;
 use crate::tokens::Caller;
-use vestibule_api::bodies::orders::contact_email;
+use vestibule_api::convert::orders::contact_email;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{BoughtView, ExactAddress, OrderFilter, OrderId, OrderState, PassHolder, SeatId, ShowtimeId};
 use vestibule_notifications::links::parse_order_number;

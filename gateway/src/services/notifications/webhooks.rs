@@ -10,7 +10,7 @@ use futures::future::try_join_all;
 use std::cmp::Reverse;
 use std::time::Duration;
 use tokio::time::{Instant, sleep};
-use vestibule_api::events::{TRIAL_TYPE, published_event_types};
+use vestibule_api::event_types::{TRIAL_TYPE, published_event_types};
 use vestibule_api::since::Since;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{

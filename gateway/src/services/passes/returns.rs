@@ -10,6 +10,7 @@ use crate::services::context::orders::{OrderWithShowtime, extract_order};
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::tokens::Caller;
 use std::collections::BTreeSet;
+use std::ops::Deref;
 use vestibule_api::pass_id::PassId;
 use vestibule_cluster::Applied;
 use vestibule_engine::{
@@ -36,12 +37,12 @@ pub(crate) struct ReturnTermsChange {
 }
 
 /// Parses the ids of an order's passes. Returns their lines in order and without repetitions.
-pub(crate) fn parse_pass_ids(order: OrderId, ids: &[String]) -> Result<Vec<LineId>, ServiceError> {
+pub(crate) fn parse_pass_ids(order: OrderId, ids: &[impl Deref<Target = str>]) -> Result<Vec<LineId>, ServiceError> {
     if !(1..=PASSES_MAX).contains(&ids.len()) {
         return Err(out_of_bounds("passIds", format!("{} is not between 1 and {PASSES_MAX}", ids.len())));
     }
-    let line_id = |id: &String| id.parse::<PassId>().ok().filter(|id| id.order == order).map(|id| id.line_id);
-    let line_ids: Option<BTreeSet<_>> = ids.iter().map(line_id).collect();
+    let line_id = |id: &str| id.parse::<PassId>().ok().filter(|id| id.order == order).map(|id| id.line_id);
+    let line_ids: Option<BTreeSet<_>> = ids.iter().map(|id| line_id(id)).collect();
     Ok(line_ids.ok_or_else(|| refused(PassRefusal::NotFound).for_field("passIds"))?.into_iter().collect())
 }
 
@@ -113,7 +114,7 @@ impl PassService {
         &self,
         caller: Caller,
         id: OrderId,
-        (pass_ids, reason): (&[String], String),
+        (pass_ids, reason): (&[vestibule_api::ids::PassId], String),
         key: &IdempotencyKey,
     ) -> Result<WriteResult<OrderWithShowtime>, ServiceError> {
         let OrderWithShowtime { showtime, name, order: before } = self.ctx.get_organisation_order(caller, id).await?.0;

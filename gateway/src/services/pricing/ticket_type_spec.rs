@@ -5,7 +5,7 @@ use crate::common::validation::{check_line, check_name};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_api::bodies::pricing::{TicketAudienceName, TicketTypeInput};
-use vestibule_api::money::amounts;
+use vestibule_api::convert::money::amounts;
 use vestibule_engine::{
     Currency, Money, PRICE_MAX, SeatMap, TICKET_TYPE_CONDITION_LEN_MAX, TICKET_TYPE_NAME_LEN_MAX, TICKET_TYPES_MAX,
     TaxRate, TicketAudience, TicketType, Timestamp, TypeLimits, TypeSettings,
@@ -36,10 +36,10 @@ impl From<TicketTypeInput> for TicketTypeSpec {
             prices: amounts(input.prices),
             per_order_max: input.max_per_order,
             audience: input.audience,
-            tax_rate: input.tax_rate.map(|percent| percent.0),
+            tax_rate: input.tax_rate.map(Into::into),
             is_retired: input.retired,
             quota: input.quota,
-            until: input.ends_at.map(|it| it.0),
+            until: input.ends_at.map(Into::into),
             is_tier: input.tier,
         }
     }

@@ -6,7 +6,7 @@ use crate::common::error::{ServiceError, no_such_showtime};
 use crate::drand::Chain;
 use crate::tokens::Caller;
 use std::sync::Arc;
-use vestibule_api::bodies::draw::PublicDraw;
+use vestibule_api::convert::draw::PublicDraw;
 use vestibule_engine::{DrawView, Entrants, Inclusion, ShardAnswer, ShardQuery, ShowtimeId, TicketId};
 
 /// The proof that a queue ticket is included in a draw.

@@ -130,7 +130,7 @@ impl Warning {
         let mut item = ReadinessItem::default();
         self.risk.code().clone_into(&mut item.code);
         self.risk.actor().clone_into(&mut item.actor);
-        item.showtime_id = self.showtime.to_string();
+        item.showtime_id = self.showtime.into();
         item.detail = self.risk.detail();
         item.url = site.url(&self.path());
         item

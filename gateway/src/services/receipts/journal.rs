@@ -31,7 +31,7 @@ pub(crate) fn tax_columns(currency: Currency, total: &TaxTotal) -> [Money; 3] {
 
 /// A rate in percent, with the language's decimal separator and without the sign.
 pub(crate) fn rate_text(rate: TaxRate, language: Language) -> String {
-    TaxPercent(rate).to_string().replace('.', if language == Language::German { "," } else { "." })
+    TaxPercent::from(rate).to_string().replace('.', if language == Language::German { "," } else { "." })
 }
 
 impl ReceiptJournal {

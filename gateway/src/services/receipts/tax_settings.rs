@@ -186,7 +186,7 @@ impl ReceiptService {
         }
         self.ctx.freeze_documents(showtime.info.organisation, DocumentScope::Event(showtime.info.event)).await?;
         let [before, after] = [self.get_own_rate(caller, id).await?.map(|it| it.0), rate]
-            .map(|it| it.map(|it| TaxPercent(it).to_string()).unwrap_or_default());
+            .map(|it| it.map(|it| TaxPercent::from(it).to_string()).unwrap_or_default());
         audit_notes::change("tax-rate", before, after);
         self.ctx
             .change_showtime(

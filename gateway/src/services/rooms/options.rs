@@ -4,7 +4,8 @@ use super::service::RoomService;
 use crate::common::error::ServiceError;
 use std::collections::BTreeMap;
 use vestibule_api::Code;
-use vestibule_api::bodies::rooms::{RoomInput, RoomOptions};
+use vestibule_api::bodies::rooms::RoomInput;
+use vestibule_api::convert::rooms::RoomOptions;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{DirectoryQuery, OrganisationId, RequestId, RoomId, RoomRecord};
 

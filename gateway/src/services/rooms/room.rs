@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 use url::Url;
-use vestibule_api::bodies::rooms::RoomOptions;
+use vestibule_api::convert::rooms::RoomOptions;
 use vestibule_api::hex::hex;
 use vestibule_engine::{Millis, QueueState, RoomRecord, RoomSecret, Sale, Timestamp};
 

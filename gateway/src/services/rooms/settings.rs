@@ -5,7 +5,7 @@ use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::validation::check_name;
 use url::Url;
 use vestibule_api::bodies::rooms::{RoomInput, RoomMethod, RoomRunInput};
-use vestibule_api::time::time_text;
+use vestibule_api::convert::time::time_text;
 use vestibule_engine::{Method, Millis, RoomSettings, Sale, SalePatch, Timestamp};
 
 const DAY_SECS: u64 = 24 * 60 * 60;
@@ -45,16 +45,16 @@ pub(super) fn new_room(input: &RoomInput, now: Timestamp) -> Result<(RoomSetting
 /// The queue of a new run, with the limits of `before`.
 pub(super) fn new_run(before: &Sale, input: &RoomRunInput, now: Timestamp) -> Result<Sale, ServiceError> {
     let method = input.method.map_or(Method::Fifo, method_of);
-    let opens_at = input.opens_at.map_or(Timestamp(now.0 - now.0 % 1_000), |at| at.0);
+    let opens_at = input.opens_at.map_or(Timestamp(now.0 - now.0 % 1_000), Timestamp::from);
     if method == Method::Draw && opens_at <= now {
         return Err(out_of_bounds("opensAt", "a draw needs an opening in the future"));
     }
-    let closes_at = input.closes_at.map_or(opens_at.max(now) + RUN_LEN_DEFAULT, |at| at.0);
+    let closes_at = input.closes_at.map_or(opens_at.max(now) + RUN_LEN_DEFAULT, Timestamp::from);
     if input.closes_at.is_none() && closes_at > now + RUN_LEN_MAX {
         return Err(out_of_bounds("opensAt", format!("{} is more than eleven months ahead", time_text(opens_at))));
     }
     check_end(closes_at, now)?;
-    let prequeue_at = input.prequeue_at.map(|at| at.0);
+    let prequeue_at = input.prequeue_at.map(Timestamp::from);
     let sale = Sale { method, prequeue_at, opens_at: Some(opens_at), closes_at: Some(closes_at), ..before.clone() };
     sale.validate_for_room()?;
     Ok(sale)
@@ -79,9 +79,9 @@ pub(super) fn queue_patch(room: &Room, input: &RoomInput, now: Timestamp) -> Res
     let before = &room.sale;
     let mut patch = SalePatch {
         method: input.method.map(method_of),
-        prequeue_at: input.prequeue_at.map(|at| at.map(|at| at.0)),
-        opens_at: input.opens_at.map(|at| Some(at.0)),
-        closes_at: input.closes_at.flatten().map(|at| Some(at.0)),
+        prequeue_at: input.prequeue_at.map(|at| at.map(Timestamp::from)),
+        opens_at: input.opens_at.map(|at| Some(at.into())),
+        closes_at: input.closes_at.flatten().map(|at| Some(at.into())),
         ..limits_patch(before, input)?
     };
     let loses_end = input.closes_at == Some(None);

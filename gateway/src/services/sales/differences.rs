@@ -94,7 +94,7 @@ fn type_facts(it: &TicketTypeSpec) -> Facts {
         ("quota", it.quota.map(Fact::Number)),
         ("until", it.until.map(Fact::Time)),
         ("", it.is_tier.map(|is_tier| Fact::Word(if is_tier { "pricing-tier-yes" } else { "pricing-tier-no" }))),
-        ("tax", it.tax_rate.map(|it| Fact::Text(TaxPercent(it).to_string()))),
+        ("tax", it.tax_rate.map(|it| Fact::Text(TaxPercent::from(it).to_string()))),
         ("", it.is_retired.then_some(Fact::Word("pricing-retired"))),
     ]));
     facts
@@ -464,7 +464,9 @@ impl<'a> Comparison<'a> {
             it.details
                 .own_tax
                 .iter()
-                .flat_map(|(rate, note)| present([("tax", text(&TaxPercent(*rate).to_string())), ("", text(note))]))
+                .flat_map(|(rate, note)| {
+                    present([("tax", text(&TaxPercent::from(*rate).to_string())), ("", text(note))])
+                })
                 .collect()
         };
         self.add_plain(Setting::Tax, facts, just(ShowtimeChange::OwnTaxRate(from.details.own_tax.clone())));

@@ -12,7 +12,7 @@ use jiff::civil::{Date, Time, Weekday};
 use jiff::tz::TimeZone;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
-use vestibule_api::time::time_text;
+use vestibule_api::convert::time::time_text;
 use vestibule_engine::{
     Currency, EventDetails, Method, Money, Sale, ShowtimeId, TicketType, Timestamp, VenueDetails, VenueId,
 };
@@ -301,7 +301,7 @@ mod tests {
 
     #[test]
     fn closing_time_keeps_local_time_across_dst() {
-        let at = |text| vestibule_api::time::parse_time(text).unwrap();
+        let at = |text| vestibule_api::convert::time::parse_time(text).unwrap();
         let sale = Sale { closes_at: Some(at("2027-03-20T12:00:00+01:00")), ..Sale::default() };
         let dates = vec![at("2027-03-21T19:30:00+01:00")];
         let zone = Some("Europe/Vienna".to_owned());

@@ -7,7 +7,7 @@ use crate::common::audit_notes;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::validation::check_name;
 use crate::tokens::Caller;
-use vestibule_api::time::time_text;
+use vestibule_api::convert::time::time_text;
 use vestibule_engine::{CategoryCounts, EntryWindow, Money, RequestId, SalePhase, ShowtimeChange, ShowtimeId};
 
 /// A change of one full price at the start of a phase.

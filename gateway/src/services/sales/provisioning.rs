@@ -15,7 +15,7 @@ use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::tokens::Caller;
 use std::collections::BTreeMap;
 use std::time::Duration;
-use vestibule_api::time::time_text;
+use vestibule_api::convert::time::time_text;
 use vestibule_cluster::{Applied, Consistency};
 use vestibule_engine::{
     EventId, FirstCommand, Money, Outcome, Planned, Refusal, RequestId, Sale, ScheduleAccessible, ScheduleInTour,

@@ -10,7 +10,7 @@ use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation::check_lines;
 use crate::services::context::write_result::WriteResult;
 use crate::tokens::Caller;
-use vestibule_api::time::time_text;
+use vestibule_api::convert::time::time_text;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
     AmendSale, AwaitOpening, CloseQueue, KeepGroup, Method, OpenQueue, Outcome, PauseQueue, QueueState, RecordBeacon,

@@ -19,7 +19,7 @@ use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::services::sessions::api_key_auth::{SCANNER_KEY_GRACE, scanner_key_expiry};
 use crate::tokens::Caller;
 use std::sync::Arc;
-use vestibule_api::time::time_text;
+use vestibule_api::convert::time::time_text;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
     ChangeProfile, DirectoryCommand, FirstCommand, JobOption, Millis, MoveShowtime, MoveShowtimeFrom, OrganisationId,

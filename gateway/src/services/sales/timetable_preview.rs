@@ -10,7 +10,7 @@ use crate::common::time_zones;
 use crate::services::context::Context;
 use crate::services::pricing::ticket_type_spec::TicketTypeSpec;
 use crate::tokens::Caller;
-use vestibule_api::time::time_text;
+use vestibule_api::convert::time::time_text;
 use vestibule_engine::{QueueState, SaleAudience, SalePatch, SalePhase, ShowtimeId, Timestamp};
 
 /// A time that changes, or that does not fit.
