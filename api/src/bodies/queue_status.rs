@@ -1,95 +1,146 @@
-//! The whole public status of a queue: the released [`StatusBody`], which cannot grow, and the fields that let a client
-//! wait without asking about its own ticket.
+//! The public status of a queue, which lets a client wait without asking about its own ticket.
 
-use super::queue::StatusBody;
-use super::queue_pace::QueuePace;
-use super::sale_status::SaleFields;
+use super::pass_terms::PassTermsBody;
+use super::sale::SaleMethod;
+use super::teams::EntryBody;
 use super::tours::TourBody;
-use crate::hex::hex;
-use crate::words::Hex;
-use serde::Serialize;
-use std::borrow::Cow;
-use utoipa::openapi::{RefOr, Schema};
-use utoipa::{PartialSchema, ToSchema};
-use vestibule_engine::{SaleStatus, ShowtimeView};
+use crate::ids::ShowtimeId;
+use crate::money::MoneyBody;
+use crate::time::Time;
+use crate::words::{Hex, QueueState};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
 
-/// The body of `GET /showtimes/{id}/queue`.
-#[derive(Debug, Serialize)]
-pub struct QueueStatusBody<'a> {
-    #[serde(flatten)]
-    status: StatusBody<'a>,
-    #[serde(flatten)]
-    waiting: WaitingFields,
-    #[serde(flatten)]
-    sale: Option<SaleFields>,
-}
-
-#[derive(Debug, Serialize, ToSchema)]
+/// The public status of a queue. Identical for all callers, and on all gateways that have the same data.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-struct WaitingFields {
+#[schema(as = LineStatus)]
+pub struct QueueStatusBody {
+    pub showtime_id: ShowtimeId,
+    pub state: QueueState,
+    #[schema(value_type = SaleMethod)]
+    pub method: String,
+    /// When buyers can start joining.
+    pub prequeue_at: Option<Time>,
+    pub opens_at: Option<Time>,
+    pub closes_at: Option<Time>,
+    /// The number of tickets issued before the opening, which are the entrants of a draw. 0 until the queue opens.
+    pub entrants: u64,
+    /// All tickets issued, including abandoned ones.
+    pub joined: u64,
+    /// The last queue position called. Positions are called in order from 1.
+    pub cursor: u64,
+    /// The number of buyers who have been called or are choosing seats.
+    pub active: u64,
+    /// Whether the queue is stalled because no seats are available. It resumes from the front when seats are released.
+    pub waits_for_seats: bool,
+    /// The maximum number of buyers called per minute.
+    pub rate_per_minute: u32,
+    /// The recently measured number of buyers called per minute.
+    pub rate_achieved: u32,
+    /// The organiser's message to everyone in the queue.
+    pub message: Option<String>,
+    pub availability: Vec<AvailabilityBody>,
+    /// SHA-256 of the draw's secret, published before anybody joins.
+    #[schema(value_type = Hex)]
+    pub commitment: String,
+    /// Identifies the event history that `sequence` refers to. Changes when a cluster is restored from a backup.
+    #[schema(value_type = Hex)]
+    pub history: String,
+    /// The last event that this status includes.
+    pub sequence: u64,
+    pub last_updated: Time,
+    /// How long to wait before polling again. Grows with the length of the queue.
+    pub refresh_interval_seconds: u64,
     /// The seed of the draw, once it has taken place. With `entrants`, it gives the position of every ticket number.
     #[schema(value_type = Option<Hex>)]
-    draw_seed: Option<String>,
+    pub draw_seed: Option<String>,
     /// `null` unless the queue is open.
-    pace: Option<QueuePace>,
+    pub pace: Option<QueuePace>,
     /// An opaque value that changes with the showtime's other details, such as its date, and when it sells out.
     /// Prices, phases and entry rules do not change it.
-    details_version: String,
+    pub details_version: String,
     /// Present for the rounds and dates of a tour.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
-    tour: Option<TourBody>,
+    pub tour: Option<TourBody>,
+    /// The people who wait to be called, without those who have left.
+    pub waiting: u64,
+    /// Those of them who missed their call and have rejoined. They are called before everybody else.
+    pub returned: u64,
+    /// At most 70 pairs of a position and the exact number of people between it and `cursor`. Empty unless people have
+    /// left. For any other position, count on from the previous pair, but stay below the next one.
+    #[schema(value_type = Vec<Vec<u64>>)]
+    pub ahead_at: Vec<[u64; 2]>,
+    /// Who may join now.
+    pub entry: EntryBody,
+    /// The name of the current phase.
+    pub phase: Option<String>,
+    /// Earliest first.
+    pub upcoming_phases: Vec<StatusPhase>,
+    /// The prices below the full one that every buyer gets while they last, cheapest first.
+    pub tiers: Vec<StatusTier>,
+    /// The most places that one hold can have.
+    pub max_seats_per_hold: u32,
+    /// Present if transfers are limited, codes are withheld or the door checks names.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub pass_terms: Option<PassTermsBody>,
+    /// An opaque value that changes with prices, phases, tiers and the entry rule.
+    pub terms_version: String,
 }
 
-impl<'a> QueueStatusBody<'a> {
-    pub fn new(view: &'a ShowtimeView, history: u64, draw_seed: Option<[u8; 32]>, details_version: u32) -> Self {
-        let draw_seed = draw_seed.map(|seed| hex(&seed));
-        let details_version = details_version.to_string();
-        Self {
-            status: StatusBody::new(view, history),
-            waiting: WaitingFields { draw_seed, pace: QueuePace::of(view), details_version, tour: None },
-            sale: None,
-        }
-    }
-
-    /// Adds the count of people who wait, and the terms of the sale. `terms_version` must change with the terms.
-    #[must_use]
-    pub fn with_sale(mut self, view: &ShowtimeView, sale: &SaleStatus, terms_version: u32) -> Self {
-        self.waiting.pace = QueuePace::after_calls(view, sale.queue.called, sale.queue.claimed);
-        self.sale = Some(SaleFields::new(view, sale, terms_version));
-        self
-    }
-
-    /// Adds the tour of a round or a date.
-    #[must_use]
-    pub fn with_tour(mut self, tour: Option<TourBody>) -> Self {
-        self.waiting.tour = tour;
-        self
-    }
+/// The availability of a price category.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+pub struct AvailabilityBody {
+    pub category: String,
+    pub available: u32,
+    pub price: MoneyBody,
 }
 
-/// One object under the released name. A derived schema would be an `allOf`, which changes generated clients.
-impl PartialSchema for QueueStatusBody<'_> {
-    fn schema() -> RefOr<Schema> {
-        let mut schema = StatusBody::schema();
-        for more in [WaitingFields::schema(), SaleFields::schema()] {
-            if let (RefOr::T(Schema::Object(all)), RefOr::T(Schema::Object(more))) = (&mut schema, more) {
-                all.properties.extend(more.properties);
-                all.required.extend(more.required);
-            }
-        }
-        schema
-    }
+/// The expected speed of an open queue. Calling `n` more people takes
+/// `max(n / ratePerMinute, (n - freeCapacity) / perMinute)` minutes.
+#[derive(Debug, Clone, Copy, PartialEq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+pub struct QueuePace {
+    /// The people who are expected to be called per minute.
+    pub per_minute: f64,
+    /// At the start of a sale, the buyers who need not wait for anyone to leave.
+    pub free_capacity: u64,
+    /// The limit on concurrent buyers.
+    pub max_active: u32,
+    /// Whether that limit makes the queue slow.
+    pub slow: bool,
+    /// Whether the sale is at capacity, and nobody was called recently.
+    pub stalled: bool,
 }
 
-impl ToSchema for QueueStatusBody<'_> {
-    fn name() -> Cow<'static, str> {
-        StatusBody::name()
-    }
+/// A scheduled change of a sale.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+pub struct StatusPhase {
+    pub name: String,
+    pub starts_at: Time,
+    /// `null` if the rule stays as it is.
+    pub entry: Option<EntryBody>,
+    /// The full prices that change.
+    pub prices: Vec<StatusPrice>,
+}
 
-    fn schemas(schemas: &mut Vec<(String, RefOr<Schema>)>) {
-        StatusBody::schemas(schemas);
-        WaitingFields::schemas(schemas);
-        SaleFields::schemas(schemas);
-    }
+/// A price that every buyer gets until its quota is used or its time is up.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+pub struct StatusTier {
+    pub name: String,
+    /// `on_sale`, `sold_out` or `ended`.
+    pub state: String,
+    pub ends_at: Option<Time>,
+    pub prices: Vec<StatusPrice>,
+}
+
+/// The price of a category.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+pub struct StatusPrice {
+    pub category: String,
+    pub price: MoneyBody,
 }

@@ -1,5 +1,6 @@
 //! What would stop a sale.
 
+use crate::ids::ShowtimeId;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -7,14 +8,14 @@ use utoipa::ToSchema;
 pub const READINESS_SETTING: &str = "readiness";
 
 /// The result of the readiness check. No item stops a sale from being published.
-#[derive(Debug, Default, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct ReadinessBody {
     /// Empty if the sale is ready.
     pub items: Vec<ReadinessItem>,
 }
 
 /// Something that would stop or harm a sale.
-#[derive(Debug, Default, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct ReadinessItem {
     /// `no_payment_method`, `no_access_codes`, `no_general_sale`, `beacon_unreachable`, `draw_overdue`,
@@ -24,7 +25,7 @@ pub struct ReadinessItem {
     /// Who must act: `organiser` or `operator`.
     pub actor: String,
     /// The draft, date or round that it concerns.
-    pub showtime_id: String,
+    pub showtime_id: ShowtimeId,
     /// What is wrong and what to do, in English.
     pub detail: String,
     /// The back office page on which it is resolved or shown.

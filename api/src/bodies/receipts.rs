@@ -1,16 +1,16 @@
 //! Tax terms, receipts, credit notes and billing addresses.
 
 use super::accounting::PostalAddressBody;
-use super::ledger::{LedgerBody, LedgerLineBody, LedgerSums};
 use super::pricing::TaxPercent;
+use crate::ids::{OrderId, ShowtimeId};
 use crate::money::MoneyBody;
+use crate::serde_helpers::clearable;
 use crate::time::Time;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use vestibule_engine::{BillingAddress, Currency, Money, OrderId, ReceiptKind, TaxReceipt, TaxTerms, TaxTotal};
 
 /// The body of `POST /tax`.
-#[derive(Debug, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct TaxTermsInput {
     /// Your legal name.
@@ -20,8 +20,10 @@ pub struct TaxTermsInput {
     #[serde(default)]
     #[schema(max_length = 500)]
     pub address: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub postal_address: Option<PostalAddressBody>,
     /// Your VAT or tax number.
+    #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 50)]
     pub tax_id: Option<String>,
     /// The start of every receipt number: letters from A to Z and digits.
@@ -30,18 +32,13 @@ pub struct TaxTermsInput {
     /// The rate of full-price tickets, and of ticket types without their own.
     pub rate: TaxPercent,
     /// Why tickets at rate 0 are exempt from VAT. Their documents show it.
+    #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 200)]
     pub exemption_note: Option<String>,
 }
 
-impl From<TaxTermsInput> for TaxTerms {
-    fn from(TaxTermsInput { seller, address, tax_id, prefix, rate, .. }: TaxTermsInput) -> Self {
-        Self { seller, address, tax_id: tax_id.unwrap_or_default(), prefix, rate: rate.0 }
-    }
-}
-
 /// The seller and the rate that receipts show.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct TaxTermsBody {
     pub seller: String,
@@ -60,34 +57,19 @@ pub struct TaxTermsBody {
 }
 
 /// An organisation's tax settings.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct TaxSettingsBody {
     /// `null` until terms are saved. No receipts are issued without them.
     pub terms: Option<TaxTermsBody>,
     /// The ids of the current showtimes that are not known to have these terms. Save the terms again to update them.
-    pub showtimes_behind: Vec<String>,
+    pub showtimes_behind: Vec<ShowtimeId>,
     /// The fields that a valid invoice needs and the terms lack: `taxId` and `exemptionNote`. Sales continue without them.
-    pub missing: Vec<&'static str>,
-}
-
-impl TaxSettingsBody {
-    pub fn new(terms: Option<TaxTerms>, showtimes_behind: Vec<String>) -> Self {
-        let terms = terms.map(|TaxTerms { seller, address, tax_id, prefix, rate }| TaxTermsBody {
-            seller,
-            address,
-            tax_id,
-            prefix,
-            rate: TaxPercent(rate),
-            postal_address: None,
-            exemption_note: None,
-        });
-        Self { terms, showtimes_behind, missing: Vec::new() }
-    }
+    pub missing: Vec<String>,
 }
 
 /// The sums at one tax rate in one currency. Credit notes count as negative.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct TaxSumBody {
     pub rate: TaxPercent,
     pub net: MoneyBody,
@@ -95,25 +77,17 @@ pub struct TaxSumBody {
     pub gross: MoneyBody,
 }
 
-impl TaxSumBody {
-    pub fn new(currency: Currency, total: &TaxTotal) -> Self {
-        let [net, tax, gross] = [total.gross.saturating_sub(total.tax), total.tax, total.gross]
-            .map(|amount| Money { amount, currency }.into());
-        Self { rate: TaxPercent(total.rate), net, tax, gross }
-    }
-}
-
 /// A receipt or credit note. It never changes.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct TaxReceiptBody {
     /// The printed number. Each showtime has its own series without gaps, which credit notes share.
     pub number: String,
     /// `receipt` or `creditNote`.
-    pub kind: &'static str,
+    pub kind: String,
     pub issued_at: Time,
-    pub order_id: String,
-    pub showtime_id: String,
+    pub order_id: OrderId,
+    pub showtime_id: ShowtimeId,
     /// The amount including tax. Negative for a credit note.
     pub gross: MoneyBody,
     pub taxes: Vec<TaxSumBody>,
@@ -121,23 +95,8 @@ pub struct TaxReceiptBody {
     pub corrects: Vec<String>,
 }
 
-impl From<&TaxReceipt> for TaxReceiptBody {
-    fn from(receipt: &TaxReceipt) -> Self {
-        Self {
-            number: receipt.number.clone(),
-            kind: if receipt.kind == ReceiptKind::Sale { "receipt" } else { "creditNote" },
-            issued_at: Time(receipt.at),
-            order_id: receipt.order.to_string(),
-            showtime_id: receipt.showtime.to_string(),
-            gross: Money { amount: receipt.gross(), currency: receipt.currency }.into(),
-            taxes: receipt.taxes.iter().map(|total| TaxSumBody::new(receipt.currency, total)).collect(),
-            corrects: receipt.corrects.clone(),
-        }
-    }
-}
-
 /// An order's receipts and credit notes.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct OrderReceiptsBody {
     /// The oldest first.
@@ -147,7 +106,7 @@ pub struct OrderReceiptsBody {
 }
 
 /// The response to `GET /receipts`.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct TaxReceiptList {
     /// The first day.
@@ -159,16 +118,14 @@ pub struct TaxReceiptList {
     pub items: Vec<TaxReceiptBody>,
     /// The sums of the whole date range.
     pub taxes: Vec<TaxSumBody>,
-}
-
-impl TaxReceiptList {
-    pub fn new([from, to]: [String; 2], time_zone: String, items: Vec<TaxReceiptBody>, taxes: Vec<TaxSumBody>) -> Self {
-        Self { from, to, time_zone, items, taxes }
-    }
+    /// Present if the request has `limit`, and `null` on the last page.
+    #[serde(default, deserialize_with = "clearable", skip_serializing_if = "Option::is_none")]
+    #[schema(ignore)]
+    pub next_cursor: Option<Option<String>>,
 }
 
 /// The body of `POST /orders/{id}/billing-address`.
-#[derive(Debug, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct BillingAddressInput {
     /// The person or company.
@@ -178,23 +135,19 @@ pub struct BillingAddressInput {
     #[serde(default)]
     #[schema(max_length = 500)]
     pub address: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub postal_address: Option<PostalAddressBody>,
     /// The buyer's VAT number.
+    #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 50)]
     pub tax_id: Option<String>,
 }
 
-impl From<BillingAddressInput> for BillingAddress {
-    fn from(BillingAddressInput { name, address, tax_id, .. }: BillingAddressInput) -> Self {
-        Self { name, address, tax_id: tax_id.unwrap_or_default() }
-    }
-}
-
 /// The buyer as an order's invoices name them.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct BillingAddressBody {
-    pub order_id: String,
+    pub order_id: OrderId,
     pub name: String,
     pub address: String,
     /// May be empty.
@@ -203,34 +156,4 @@ pub struct BillingAddressBody {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub postal_address: Option<PostalAddressBody>,
-}
-
-impl BillingAddressBody {
-    pub fn new(order: OrderId, BillingAddress { name, address, tax_id }: BillingAddress) -> Self {
-        Self { order_id: order.to_string(), name, address, tax_id, postal_address: None }
-    }
-}
-
-/// The response to `GET /ledger`.
-// The released `LedgerBody` cannot gain fields, so this type takes its place in the OpenAPI document.
-#[derive(Debug, Serialize, ToSchema)]
-#[serde(rename_all = "camelCase")]
-#[schema(as = LedgerBody)]
-pub struct LedgerWithTaxBody {
-    /// The first day.
-    pub from: String,
-    /// The last day.
-    pub to: String,
-    pub time_zone: String,
-    /// The ledger entries, oldest first.
-    pub items: Vec<LedgerLineBody>,
-    pub sums: Vec<LedgerSums>,
-    /// The sums of the receipts and credit notes that were issued in the date range, whatever `way` is.
-    pub taxes: Vec<TaxSumBody>,
-}
-
-impl LedgerWithTaxBody {
-    pub fn new(LedgerBody { from, to, time_zone, items, sums }: LedgerBody, taxes: Vec<TaxSumBody>) -> Self {
-        Self { from, to, time_zone, items, sums, taxes }
-    }
 }

@@ -1,44 +1,21 @@
 //! Sales reports, statistics and guest lists.
 
+use crate::ids::{OrderId, ShowtimeId};
 use crate::money::MoneyBody;
+use crate::serde_helpers::clearable;
 use crate::time::Time;
-use crate::words::OrderStates;
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use utoipa::ToSchema;
 
-/// A [`ShowtimeReport`] without its totals.
-#[derive(Debug, Serialize, ToSchema)]
-#[serde(rename_all = "camelCase")]
-pub struct SaleReport<'a> {
-    pub showtime_id: String,
-    pub categories: Vec<CategoryReport<'a>>,
-    /// How many orders are in each state.
-    #[schema(value_type = BTreeMap<OrderStates, u64>)]
-    pub orders: BTreeMap<&'a str, u64>,
-    /// The amount captured, before refunds.
-    pub captured: MoneyBody,
-    /// The amount still to be refunded.
-    pub refund_due: MoneyBody,
-    /// The amount refunded.
-    pub refunded: MoneyBody,
-    /// How many holds there are now.
-    pub holds: u64,
-    /// Admissions over time. `null` until the first buyer is called.
-    pub let_in: Option<LetInReport>,
-    pub queue: LineReport,
-}
-
 /// The response to `GET /showtimes/{id}/report`.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(as = SaleReport)]
-pub struct ShowtimeReport<'a> {
-    pub showtime_id: String,
-    pub categories: Vec<CategoryReport<'a>>,
+pub struct SaleReport {
+    pub showtime_id: ShowtimeId,
+    pub categories: Vec<CategoryReport>,
     /// How many orders are in each state.
-    #[schema(value_type = BTreeMap<OrderStates, u64>)]
-    pub orders: BTreeMap<&'a str, u64>,
+    pub orders: BTreeMap<String, u64>,
     /// The amount captured, before refunds.
     pub captured: MoneyBody,
     /// The amount still to be refunded, plus part payments. `totals` tells the two apart.
@@ -53,17 +30,8 @@ pub struct ShowtimeReport<'a> {
     pub queue: LineReport,
 }
 
-impl<'a> ShowtimeReport<'a> {
-    /// Adds the totals to a report.
-    pub fn new(report: SaleReport<'a>, totals: TotalsBody) -> Self {
-        let SaleReport { showtime_id, categories, orders, captured, refund_due, refunded, holds, let_in, queue } =
-            report;
-        Self { showtime_id, categories, orders, captured, refund_due, refunded, totals, holds, let_in, queue }
-    }
-}
-
 /// A showtime's money, as the dashboard, the sales report and the exports show it.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct TotalsBody {
     /// All money received. It is the sum of the other five amounts.
@@ -78,17 +46,10 @@ pub struct TotalsBody {
     pub net: MoneyBody,
 }
 
-impl From<[MoneyBody; 5]> for TotalsBody {
-    fn from([gross, refunded, refund_due, unallocated, net]: [MoneyBody; 5]) -> Self {
-        let written_off = MoneyBody { amount: 0, currency: gross.currency.clone() };
-        Self { gross, refunded, refund_due, unallocated, written_off, net }
-    }
-}
-
 /// The inventory and revenue of one price category.
-#[derive(Debug, Serialize, ToSchema)]
-pub struct CategoryReport<'a> {
-    pub category: &'a str,
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+pub struct CategoryReport {
+    pub category: String,
     pub price: MoneyBody,
     pub available: u32,
     pub held: u32,
@@ -98,7 +59,7 @@ pub struct CategoryReport<'a> {
 }
 
 /// How many buyers were called, and when.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct LetInReport {
     pub last_minute: u64,
@@ -111,7 +72,7 @@ pub struct LetInReport {
 }
 
 /// Queue statistics.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct LineReport {
     /// Tickets issued.
     pub joined: u64,
@@ -128,18 +89,23 @@ pub struct LineReport {
 }
 
 /// The response to `GET /showtimes/{id}/sales`.
-#[derive(Debug, Serialize, ToSchema)]
-pub struct SalesBody<'a> {
-    pub items: Vec<SoldBody<'a>>,
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+pub struct SalesBody {
+    pub items: Vec<SoldBody>,
     /// Completed and pending refunds.
-    pub returned: Vec<ReturnedBody<'a>>,
+    pub returned: Vec<ReturnedBody>,
     /// Daily totals for accounting: each payment and refund counts on its own day. Use these for sums, because `items`
     /// and `returned` both deduct the price of returned seats.
     pub days: Vec<MoneyOfDay>,
+    /// Present if the request has `limit`, and `null` on the last page.
+    #[serde(default, deserialize_with = "clearable", skip_serializing_if = "Option::is_none")]
+    #[schema(ignore)]
+    pub next_cursor: Option<Option<String>>,
 }
 
 /// The payments and refunds of one day. Pending refunds count towards today.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct MoneyOfDay {
     #[schema(format = Date)]
     pub day: String,
@@ -150,65 +116,70 @@ pub struct MoneyOfDay {
 }
 
 /// Sales for one day, channel and category.
-#[derive(Debug, Serialize, ToSchema)]
-pub struct SoldBody<'a> {
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+pub struct SoldBody {
     /// In the venue's time zone.
     #[schema(format = Date)]
     pub day: String,
-    pub channel: Option<&'a str>,
-    pub category: Option<&'a str>,
+    pub channel: Option<String>,
+    pub category: Option<String>,
     /// The quantity sold, excluding returns.
     pub quantity: u64,
     pub revenue: MoneyBody,
 }
 
 /// Refunds, by the day and channel of the order.
-#[derive(Debug, Serialize, ToSchema)]
-pub struct ReturnedBody<'a> {
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+pub struct ReturnedBody {
     #[schema(format = Date)]
     pub day: String,
-    pub channel: Option<&'a str>,
+    pub channel: Option<String>,
     pub amount: MoneyBody,
 }
 
 /// The response to `GET /showtimes/{id}/guests`.
-#[derive(Debug, Serialize, ToSchema)]
-pub struct GuestList<'a> {
-    pub items: Vec<GuestOfShow<'a>>,
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+pub struct GuestList {
+    pub items: Vec<GuestOfShow>,
     /// Always `true`: a list of more than 200,000 orders is refused.
     pub complete: bool,
+    /// Present if the request has `limit`, and `null` on the last page.
+    #[serde(default, deserialize_with = "clearable", skip_serializing_if = "Option::is_none")]
+    #[schema(ignore)]
+    pub next_cursor: Option<Option<String>>,
 }
 
 /// A guest list entry: the seats and standing places of one order.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-pub struct GuestOfShow<'a> {
-    pub order_id: String,
-    pub name: Option<&'a str>,
-    pub email: &'a str,
-    pub seats: Vec<&'a str>,
-    pub areas: Vec<PlacesInArea<'a>>,
+pub struct GuestOfShow {
+    pub order_id: OrderId,
+    pub name: Option<String>,
+    pub email: String,
+    pub seats: Vec<String>,
+    pub areas: Vec<PlacesInArea>,
 }
 
 /// Standing places in an area.
-#[derive(Debug, Serialize, ToSchema)]
-pub struct PlacesInArea<'a> {
-    pub area: &'a str,
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+pub struct PlacesInArea {
+    pub area: String,
     pub quantity: u32,
 }
 
 /// The response to `GET /figures`.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct FiguresList {
     /// The statistics of each showtime, in the order requested.
     pub items: Vec<FiguresBody>,
 }
 
 /// The response to `GET /showtimes/{id}/figures`: the conversion funnel and sales speed.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct FiguresBody {
-    pub showtime_id: String,
+    pub showtime_id: ShowtimeId,
     pub title: String,
     pub starts_at: Time,
     /// The funnel steps, in order. With a queue they count queue tickets, so a buyer who rejoins counts again. Without
@@ -234,11 +205,11 @@ pub struct FiguresBody {
 }
 
 /// A funnel step. `reached` is `still` plus `gaveUp` plus the `reached` of the next step.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct FiguresStep {
     /// `queued`, `called`, `entered`, `chose`, `ordered` or `paid`.
-    pub step: &'static str,
+    pub step: String,
     pub reached: u64,
     /// Buyers currently at this step.
     pub still: u64,
@@ -247,14 +218,14 @@ pub struct FiguresStep {
 }
 
 /// The number of seats and standing places ordered within a given time after the opening.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct SoldWithin {
     pub seconds: u64,
     pub quantity: u64,
 }
 
 /// The time from the opening until a given percentage was sold.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct SoldAfter {
     pub percent: u64,
     /// The elapsed time. `null` if the percentage has not been reached.

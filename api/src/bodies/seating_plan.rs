@@ -1,11 +1,22 @@
-//! The OpenAPI schema of a seating plan. It is as lenient as the importer in `vestibule_engine::plan`, which reads
-//! numbers as text and text as numbers, and treats `null` as absent.
+//! A seating plan and its OpenAPI schema. The schema is as lenient as the server's importer, which reads numbers as
+//! text and text as numbers, and treats `null` as absent.
 
+use serde::{Deserialize, Serialize};
+use serde_json::value::RawValue;
 use utoipa::openapi::schema::{ArrayBuilder, ObjectBuilder, SchemaType, Type};
 use utoipa::openapi::{RefOr, Schema};
 use utoipa::{PartialSchema, ToSchema};
 
-pub(super) enum SeatingPlan {}
+/// A seating plan in the format of pretix, as unparsed JSON.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+#[serde(transparent)]
+pub struct SeatingPlan(pub Box<RawValue>);
+
+impl PartialEq for SeatingPlan {
+    fn eq(&self, other: &Self) -> bool {
+        self.0.get() == other.0.get()
+    }
+}
 
 impl ToSchema for SeatingPlan {}
 

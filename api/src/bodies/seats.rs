@@ -1,17 +1,17 @@
 //! Seat availability for a showtime.
 
-use crate::words::{Hex, SeatStates};
-use serde::Serialize;
+use crate::ids::ShowtimeId;
+use crate::words::{Hex, SeatState};
+use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use utoipa::ToSchema;
-use vestibule_engine::{AreaCounts, SeatState, Sequence};
 
 /// Seat availability by seat label. This type is only the schema: the body is serialised by hand, because it is large
 /// and changes often.
-#[derive(ToSchema)]
-#[schema(rename_all = "camelCase")]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
 pub struct SeatsBody {
-    pub showtime_id: String,
+    pub showtime_id: ShowtimeId,
     /// Identifies the event history that `sequence` refers to.
     #[schema(value_type = Hex)]
     pub history: String,
@@ -21,28 +21,25 @@ pub struct SeatsBody {
     pub since: Option<u64>,
     pub counts: SeatCounts,
     /// Seat states, keyed by seat label. If `since` is set, only changed seats are listed.
-    #[schema(value_type = BTreeMap<String, SeatStates>)]
     pub states: BTreeMap<String, SeatState>,
     /// Availability, keyed by area name. If `since` is set, only changed areas are listed.
     pub areas: BTreeMap<String, AreaStates>,
 }
 
 /// Seat availability by numeric seat id, as a full snapshot or a delta.
-#[derive(Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-pub struct CompactSeats<'a> {
-    pub showtime_id: String,
+pub struct CompactSeats {
+    pub showtime_id: ShowtimeId,
     /// The seat map version that the seat ids refer to.
     pub seat_map_version: u32,
     /// Identifies the event history that `sequence` refers to.
     #[schema(value_type = Hex)]
     pub history: String,
     /// The sequence number of the last event included.
-    #[schema(value_type = u64)]
-    pub sequence: Sequence,
+    pub sequence: u64,
     /// If set, the body contains only changes after this event. `null` for a full snapshot.
-    #[schema(value_type = Option<u64>)]
-    pub since: Option<Sequence>,
+    pub since: Option<u64>,
     pub counts: SeatCounts,
     /// The states of all seats, two bits per seat, in base64.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -50,15 +47,14 @@ pub struct CompactSeats<'a> {
     pub states: Option<String>,
     /// In a delta: the ids of the changed seats, by their new state.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(value_type = BTreeMap<SeatStates, Vec<u32>>, nullable = false)]
-    pub changes: Option<BTreeMap<&'static str, Vec<u32>>>,
+    #[schema(nullable = false)]
+    pub changes: Option<BTreeMap<String, Vec<u32>>>,
     /// Availability, keyed by area name. If `since` is set, only changed areas are listed.
-    #[schema(value_type = BTreeMap<String, AreaStates>)]
-    pub areas: BTreeMap<&'a str, AreaStates>,
+    pub areas: BTreeMap<String, AreaStates>,
 }
 
 /// How many seats are in each state.
-#[derive(Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct SeatCounts {
     pub available: u32,
     pub held: u32,
@@ -67,18 +63,11 @@ pub struct SeatCounts {
 }
 
 /// How many places of an area are in each state.
-#[derive(Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[schema(as = AreaCounts)]
 pub struct AreaStates {
     pub capacity: u32,
     pub available: u32,
     pub held: u32,
     pub sold: u32,
-}
-
-impl From<&AreaCounts> for AreaStates {
-    fn from(counts: &AreaCounts) -> Self {
-        let AreaCounts { capacity, held, sold } = *counts;
-        Self { capacity, available: counts.available(), held, sold }
-    }
 }

@@ -1,12 +1,14 @@
 //! Organisations, with their members, API keys, audit log, data retention and sale entry rules.
 
+use crate::ids::{ApiKeyId, InvitationId, OrganisationId, ShowtimeId, UserId};
+use crate::serde_helpers::clearable;
 use crate::time::Time;
+use crate::token::Token;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use vestibule_engine::{Gate, SaleAudience};
 
 /// The body of `POST /invitations`.
-#[derive(Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct InvitationInput {
     pub email: String,
@@ -14,43 +16,47 @@ pub struct InvitationInput {
 }
 
 /// The body of `PATCH /members/{member}`.
-#[derive(Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct MemberPatch {
     pub role: RoleName,
 }
 
 /// A member of an organisation.
-#[derive(Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct MemberBody {
-    pub member_id: String,
+    pub member_id: UserId,
     pub name: String,
     pub email: String,
-    pub role: &'static str,
+    pub role: String,
     pub since: Time,
 }
 
 /// A pending invitation.
-#[derive(Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct InvitationBody {
-    pub invitation_id: String,
+    pub invitation_id: InvitationId,
     pub email: String,
-    pub role: &'static str,
+    pub role: String,
     pub expires_at: Time,
 }
 
 /// An organisation's members and pending invitations.
-#[derive(Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct TeamBody {
     pub items: Vec<MemberBody>,
     pub invitations: Vec<InvitationBody>,
+    /// Present if the request has `limit`, and `null` on the last page.
+    #[serde(default, deserialize_with = "clearable", skip_serializing_if = "Option::is_none")]
+    #[schema(ignore)]
+    pub next_cursor: Option<Option<String>>,
 }
 
 /// The body of `POST /api-keys`.
-#[derive(Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct ApiKeyInput {
     pub name: String,
@@ -62,7 +68,7 @@ pub struct ApiKeyInput {
     /// If not empty, restricts the key to requests whose path names one of these showtimes or one of their orders.
     #[serde(default)]
     #[schema(max_items = 100)]
-    pub showtime_ids: Vec<String>,
+    pub showtime_ids: Vec<ShowtimeId>,
     /// The allowed `returnUrl`s of payments and, for a key with the `openid` scope, the allowed OAuth redirect URIs.
     #[serde(default)]
     #[schema(max_items = 10)]
@@ -70,14 +76,14 @@ pub struct ApiKeyInput {
 }
 
 /// An API key.
-#[derive(Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct ApiKeyBody {
     /// The key's id, which is also the OAuth `client_id`.
-    pub key_id: String,
+    pub key_id: ApiKeyId,
     pub name: String,
-    pub scopes: Vec<&'static str>,
-    pub showtime_ids: Vec<String>,
+    pub scopes: Vec<String>,
+    pub showtime_ids: Vec<ShowtimeId>,
     pub redirect_uris: Vec<String>,
     pub expires_at: Time,
     /// When the key was last used, accurate to ten minutes.
@@ -85,46 +91,47 @@ pub struct ApiKeyBody {
     /// The secret key, returned only on creation. Use it as a bearer token or as the OAuth `client_secret`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
-    pub key: Option<String>,
+    pub key: Option<Token>,
 }
 
 /// An organisation's API keys.
-#[derive(Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct ApiKeyList {
     pub items: Vec<ApiKeyBody>,
 }
 
 /// The body of `POST /buyers`.
-#[derive(Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct VouchInput {
     /// The buyer's id in your shop, 1 to 255 bytes. Not stored.
     pub subject: String,
     /// The showtime that the returned `url` leads to.
-    pub showtime_id: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub showtime_id: Option<ShowtimeId>,
 }
 
 /// A buyer authenticated by an external shop.
-#[derive(Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct VouchedBody {
     /// The buyer's user id, which is always the same for a given `subject`.
-    pub user_id: String,
-    pub access_token: String,
+    pub user_id: UserId,
+    pub access_token: Token,
     pub expires_in: u64,
     /// A link that signs a browser in as this buyer. Valid for ten minutes.
     pub url: String,
 }
 
 /// An entry of the audit log.
-#[derive(Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(as = DeedBody)]
 pub struct AuditEntryBody {
     pub at: Time,
     /// `member`, `key`, or `operator` for a token or link from `vestibule ctl`.
-    pub actor_type: &'static str,
+    pub actor_type: String,
     pub actor_id: Option<String>,
     pub actor_name: Option<String>,
     /// The action, such as `refund`, `block`, `prices`, `role` or `add-key`.
@@ -137,7 +144,7 @@ pub struct AuditEntryBody {
 }
 
 /// A page of the audit log, the newest first.
-#[derive(Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(as = DeedList)]
 pub struct AuditEntryList {
@@ -146,54 +153,48 @@ pub struct AuditEntryList {
 }
 
 /// The body of `POST /retention`.
-#[derive(Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct RetentionInput {
     /// The retention period, in months after the showtime. If omitted, personal data is kept indefinitely.
+    #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(minimum = 1, maximum = 120)]
     pub months: Option<u16>,
 }
 
 /// The retention period for names and email addresses in past orders.
-#[derive(Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct RetentionBody {
     /// The retention period, in months after the showtime. Unpaid orders are anonymised after four weeks.
     pub months: Option<u16>,
 }
 
-/// The result of a personal data erasure.
-#[derive(Serialize, ToSchema)]
-#[serde(rename_all = "camelCase")]
-pub struct ErasedBody {
-    /// The number of orders, waitlist entries and ticket transfers from which the address was erased.
-    pub orders: u64,
-    /// Whether the erasure has finished. If not, the remaining orders are erased automatically once their transactions
-    /// complete or their Raft group is reachable.
-    pub complete: bool,
-}
-
 /// The body of `PATCH /showtimes/{showtime}/entry`. Omitted fields are unchanged.
-#[derive(Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct EntryInput {
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub admits: Option<AdmitsName>,
     /// The identity provider's name in the gateway configuration, for the `provider` entry rule.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub provider: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub proof_of_work: Option<bool>,
 }
 
 /// The entry rules of a sale.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct EntryBody {
-    pub admits: AdmitsName,
+    #[schema(value_type = AdmitsName)]
+    pub admits: String,
     pub provider: Option<String>,
     pub proof_of_work: bool,
 }
 
 /// The body of `POST /showtimes/{showtime}/invitation-codes`. One request can add at most 10,000 codes.
-#[derive(Deserialize, ToSchema)]
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct CodesInput {
     /// The number of codes to generate.
@@ -205,61 +206,59 @@ pub struct CodesInput {
     pub codes: Vec<String>,
 }
 
-/// The invitation codes of a sale.
-#[derive(Serialize, ToSchema)]
-#[serde(rename_all = "camelCase")]
-pub struct CodesBody {
-    /// The codes generated by this request. They cannot be retrieved again.
-    pub codes: Vec<String>,
-    pub total: u64,
-    pub used: u64,
-}
-
 /// The body of `POST /showtimes/{showtime}/entry`.
-#[derive(Default, Deserialize, ToSchema)]
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct PassInput {
     /// An invitation code.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub code: Option<String>,
     /// The solved challenge in base64, as produced by ALTCHA's widget and libraries.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub altcha: Option<String>,
 }
 
 /// The body of `POST /admin/organisations`.
-#[derive(Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct OrganisationInput {
     pub name: String,
 }
 
 /// A partial update of an organisation. Omitted fields are unchanged.
-#[derive(Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct OrganisationPatch {
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
     /// Closing removes the organisation's members and API keys. Past orders are kept.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub closed: Option<bool>,
 }
 
 /// An organisation.
-#[derive(Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct OrganisationBody {
-    pub organisation_id: String,
+    pub organisation_id: OrganisationId,
     pub name: String,
     pub members: u64,
     pub closed: bool,
 }
 
 /// All organisations, the oldest first.
-#[derive(Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct OrganisationList {
     pub items: Vec<OrganisationBody>,
+    /// Present if the request has `limit`, and `null` on the last page.
+    #[serde(default, deserialize_with = "clearable", skip_serializing_if = "Option::is_none")]
+    #[schema(ignore)]
+    pub next_cursor: Option<Option<String>>,
 }
 
 /// The role of a member.
-#[derive(Debug, Clone, Copy, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Copy, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub enum RoleName {
     Door,
@@ -269,15 +268,9 @@ pub enum RoleName {
     Admin,
 }
 
-impl From<RoleName> for vestibule_engine::MemberRole {
-    fn from(role: RoleName) -> Self {
-        Self::ALL[role as usize]
-    }
-}
-
 /// The buyers who may enter a sale: anybody, accounts with a confirmed email address, holders of an invitation code,
 /// accounts of one identity provider, or buyers authenticated by the organisation's shop.
-#[derive(Debug, Clone, Copy, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Copy, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub enum AdmitsName {
     Anybody,
@@ -287,15 +280,4 @@ pub enum AdmitsName {
     Shop,
 }
 
-impl From<Gate> for EntryBody {
-    fn from(Gate { admits, needs_work }: Gate) -> Self {
-        let (admits, provider) = match admits {
-            SaleAudience::Anybody => (AdmitsName::Anybody, None),
-            SaleAudience::Confirmed => (AdmitsName::Confirmed, None),
-            SaleAudience::Invited => (AdmitsName::Invited, None),
-            SaleAudience::Provider(name) => (AdmitsName::Provider, Some(name)),
-            SaleAudience::Shop => (AdmitsName::Shop, None),
-        };
-        Self { admits, provider, proof_of_work: needs_work }
-    }
-}
+redacted_debug!(CodesInput, PassInput);

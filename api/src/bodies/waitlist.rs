@@ -1,48 +1,55 @@
 //! The waitlist: a buyer's entry, and the organiser's settings and demand.
 
+use crate::ids::{EntryId, HoldId, ShowtimeId};
 use crate::serde_helpers::some;
 use crate::time::Time;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use vestibule_engine::{CategoryId, SeatMap, WaitlistDemand, WaitlistEntry, WaitlistStatus, WaitlistTerms};
 
 /// The seats that a buyer waits for, and where to send the offer. Each channel works only if the operator has
 /// configured it. A buyer without contact details must poll the entry.
-#[derive(Debug, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct WaitlistInput {
     /// The number of seats or standing places. An offer is always for all of them.
     #[schema(minimum = 1, maximum = 100)]
     pub quantity: u32,
     /// Accepts only this price category.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub category: Option<String>,
     /// Accepts only adjacent seats.
     #[serde(default)]
     pub together: bool,
+    #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 254)]
     pub email: Option<String>,
     /// The phone number for SMS, including the country code: `+447700900123`.
+    #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 40)]
     pub phone: Option<String>,
     /// The device token for the operator's push notification service.
+    #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 500)]
     pub push: Option<String>,
 }
 
 /// Whether an entry waits or has an offer.
-#[derive(Debug, Clone, Copy, Serialize, ToSchema)]
+#[derive(Debug, Clone, Copy, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub enum WaitlistEntryState {
     Waiting,
     Offered,
+    /// A value that this version does not know.
+    #[serde(other, skip_serializing)]
+    Unknown,
 }
 
 /// A buyer's entry on a waitlist.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct WaitlistEntryBody {
-    pub entry_id: String,
-    pub showtime_id: String,
+    pub entry_id: EntryId,
+    pub showtime_id: ShowtimeId,
     pub state: WaitlistEntryState,
     /// The position among the waiting entries, from 1. Seats go to the first entry that they satisfy, so a later entry
     /// can be served sooner. `null` once seats are offered.
@@ -51,7 +58,7 @@ pub struct WaitlistEntryBody {
     pub category: Option<String>,
     pub together: bool,
     /// The hold with the offered seats. Order it to accept the offer.
-    pub hold_id: Option<String>,
+    pub hold_id: Option<HoldId>,
     /// When the offer passes to the next entry.
     pub offer_expires_at: Option<Time>,
     pub email: Option<String>,
@@ -59,48 +66,23 @@ pub struct WaitlistEntryBody {
     pub push: Option<String>,
 }
 
-fn category_name(category: Option<CategoryId>, map: &SeatMap) -> Option<String> {
-    Some(map.categories.get(usize::from(category?.0))?.name.clone())
-}
-
-impl WaitlistEntryBody {
-    pub fn new(entry: &WaitlistEntry, map: &SeatMap) -> Self {
-        let view = &entry.view;
-        let contact = entry.contact.as_ref();
-        Self {
-            entry_id: view.entry.to_string(),
-            showtime_id: view.showtime.to_string(),
-            state: if view.hold.is_some() { WaitlistEntryState::Offered } else { WaitlistEntryState::Waiting },
-            position: view.ahead.map(|ahead| ahead + 1),
-            quantity: view.quantity,
-            category: category_name(view.category, map),
-            together: view.together,
-            hold_id: view.hold.map(|hold| hold.to_string()),
-            offer_expires_at: entry.offer_expires_at.map(Time),
-            email: contact.and_then(|contact| contact.email.clone()),
-            phone: contact.and_then(|contact| contact.phone.clone()),
-            push: contact.and_then(|contact| contact.push.clone()),
-        }
-    }
-}
-
 /// The body of `PATCH /showtimes/{showtime}/waitlist`. Omitted fields are unchanged.
-#[derive(Debug, Deserialize, ToSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct WaitlistChange {
     /// How long a new offer stands. Default 12 hours. An offer ends when the sale closes, but always lasts as long as
     /// an ordinary hold.
-    #[serde(default, deserialize_with = "some")]
+    #[serde(default, deserialize_with = "some", skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, minimum = 1, maximum = 604800)]
     pub offer_seconds: Option<u64>,
     /// Accepts entries before the showtime has sold out, although they overtake the queue. Default `false`.
-    #[serde(default, deserialize_with = "some")]
+    #[serde(default, deserialize_with = "some", skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub open_early: Option<bool>,
 }
 
 /// A waitlist's settings and demand.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct WaitlistBody {
     /// The sale's `waitlist` setting.
@@ -118,7 +100,7 @@ pub struct WaitlistBody {
 }
 
 /// The waiting entries that have the same request.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct WaitlistDemandBody {
     /// `null` for any category.
     pub category: Option<String>,
@@ -126,25 +108,4 @@ pub struct WaitlistDemandBody {
     pub quantity: u32,
     pub together: bool,
     pub entries: u64,
-}
-
-impl WaitlistBody {
-    /// `terms` are the settings in force, which are the defaults if `status` has none.
-    pub fn new(enabled: bool, terms: WaitlistTerms, status: &WaitlistStatus, map: &SeatMap) -> Self {
-        let demand = |demand: &WaitlistDemand| WaitlistDemandBody {
-            category: category_name(demand.category, map),
-            quantity: demand.quantity,
-            together: demand.together,
-            entries: demand.entries,
-        };
-        Self {
-            enabled,
-            accepting: status.is_accepting,
-            offer_seconds: terms.offer_ttl.0 / 1_000,
-            open_early: terms.is_open,
-            waiting: status.waiting,
-            offered: status.offered,
-            demand: status.demand.iter().map(demand).collect(),
-        }
-    }
 }

@@ -26,10 +26,10 @@ use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 use tokio::sync::{Notify, watch};
 use tokio::time::Instant;
-use vestibule_api::bodies::queue_pace::QueuePace;
+use vestibule_api::bodies::queue_status::QueuePace;
 use vestibule_api::bodies::queue_status::QueueStatusBody;
-use vestibule_api::bodies::seating::Seating;
 use vestibule_api::bodies::tours::TourBody;
+use vestibule_api::convert::seating::Seating;
 use vestibule_api::media::Media;
 use vestibule_api::since::Since;
 use vestibule_cluster::seams::Clock;
@@ -274,8 +274,8 @@ impl Showtime {
         let terms_version = waiting::terms_version(&view, &sale);
         let listing = self.listing_for(&sale).await;
         let tour = sale.tour.as_deref().zip(listing.as_deref()).map(|(tour, listing)| TourBody::new(tour, listing));
-        let body = QueueStatusBody::new(&view, history, draw_seed, details_version);
-        let body = body.with_sale(&view, &sale, terms_version).with_tour(tour);
+        let mut body = QueueStatusBody::new(&view, &sale, history, draw_seed, details_version, terms_version);
+        body.tour = tour;
         let body = SharedBody::new(serde_json::to_vec(&body).map_err(ServiceError::internal)?);
         let status = Status {
             view: Arc::new(view),

@@ -17,8 +17,8 @@ use axum::{Extension, Json};
 use http::{HeaderMap, HeaderValue, Method, StatusCode, header};
 use serde_json::json;
 use std::net::IpAddr;
+use vestibule_api::convert::time::time_text;
 use vestibule_api::pace::poll_after_secs;
-use vestibule_api::time::time_text;
 use vestibule_engine::{QueueState, Role, TicketId, TicketState, TicketView, UserId};
 use vestibule_room_guard::{Origin, Session, Signer, cookie_values, set_cookie, set_cross_site_cookie};
 

@@ -8,12 +8,12 @@ use crate::common::streams::{HEARTBEAT, OpenStream};
 use crate::http::cache_control;
 use crate::http::extract::Id;
 use crate::http::optional_caller::StreamCaller;
-use crate::http::problem::Problem;
+use crate::http::responses::{ApiResult, Reply};
 use crate::presence::PresenceGuard;
 use crate::services::AppState;
 use axum::body::Body;
 use axum::extract::State;
-use axum::response::{IntoResponse, Response};
+use axum::response::IntoResponse;
 use bytes::Bytes;
 use futures::stream;
 use http::{HeaderMap, HeaderName, HeaderValue, header};
@@ -23,6 +23,7 @@ use std::time::Duration;
 use tokio::sync::broadcast::error::RecvError;
 use tokio::sync::broadcast::{Receiver, Sender};
 use tokio::time::{Instant, sleep_until};
+use vestibule_api::endpoint::Raw;
 use vestibule_api::since::Since;
 use vestibule_engine::ShowtimeId;
 
@@ -45,7 +46,7 @@ pub(crate) async fn watch(
     Id(id): Id<ShowtimeId>,
     watcher: StreamCaller,
     headers: HeaderMap,
-) -> Result<Response, Problem> {
+) -> ApiResult<Raw> {
     let open = app.streams.try_open("queue")?;
     let showtime = app.ctx.cache.showtime_or_run(id).await?;
     let cohorts = &showtime.broadcasters.queue;
@@ -72,7 +73,7 @@ pub(crate) async fn watch(
         // Otherwise nginx would buffer the events.
         (HeaderName::from_static("x-accel-buffering"), HeaderValue::from_static("no")),
     ];
-    Ok((headers, body).into_response())
+    Ok(Reply::encoded((headers, body).into_response()))
 }
 
 /// The SSE `retry` field, with jitter because all clients may lose their streams at once.

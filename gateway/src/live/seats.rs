@@ -7,12 +7,12 @@ use crate::http::connection::Connection;
 use crate::http::extract::{Id, Query};
 use crate::http::optional_caller::StreamCaller;
 use crate::http::problem::Problem;
+use crate::http::responses::{ApiResult, Reply};
 use crate::services::AppState;
 use axum::Extension;
 use axum::extract::State;
 use axum::extract::ws::rejection::WebSocketUpgradeRejection;
 use axum::extract::ws::{CloseFrame, Message, Utf8Bytes, WebSocket, WebSocketUpgrade};
-use axum::response::Response;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::broadcast::error::RecvError;
@@ -48,7 +48,7 @@ pub(crate) async fn watch(
     watcher: StreamCaller,
     connection: Option<Extension<Connection>>,
     upgrade: Result<WebSocketUpgrade, WebSocketUpgradeRejection>,
-) -> Result<Response, Problem> {
+) -> ApiResult<()> {
     let since: Option<Since> = query.parsed("since")?;
     let upgrade = upgrade.map_err(|rejection| {
         let detail = format!("this route requires a WebSocket upgrade: {}", rejection.body_text());
@@ -65,11 +65,11 @@ pub(crate) async fn watch(
     let first = first.ok_or_else(|| Problem::new(Code::Unavailable, "the seats are not loaded yet"))?;
     let upgrade = upgrade.read_buffer_size(INPUT_LEN_MAX).write_buffer_size(0).max_message_size(INPUT_LEN_MAX);
     let presence = watcher.track_presence(&app, id);
-    Ok(upgrade.on_upgrade(async move |socket| {
+    Ok(Reply::encoded(upgrade.on_upgrade(async move |socket| {
         Subscriber { app, socket, showtime, open, changes }.run(first).await;
         // The connection and the client's presence count until the socket closes.
         drop((connection, presence));
-    }))
+    })))
 }
 
 /// Writes changes for all clients, while there are any.

@@ -3,8 +3,8 @@
 use crate::common::idempotency::digest;
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
-use crate::http::responses::json;
-use axum::response::Response;
+use crate::http::responses::{ApiResult, Reply, json};
+use axum::response::IntoResponse;
 use http::StatusCode;
 use serde::Serialize;
 use vestibule_api::hex::hex;
@@ -55,8 +55,8 @@ impl Page {
         items.drain(..start);
     }
 
-    /// Responds with a list, and adds `nextCursor` to it.
-    pub(super) fn respond(self, list: &impl Serialize) -> Result<Response, Problem> {
+    /// Responds with a list, and adds `nextCursor` to it. The `next_cursor` of `list` must be `None`.
+    pub(super) fn respond<T: Serialize>(self, list: &T) -> ApiResult<T> {
         #[derive(Serialize)]
         struct Paged<'a, T> {
             #[serde(flatten)]
@@ -65,7 +65,8 @@ impl Page {
             next_cursor: Option<Option<String>>,
         }
         self.check_cursor()?;
-        json(StatusCode::OK, &Paged { list, next_cursor: self.limit.map(|_| self.next_cursor) })
+        let paged = Paged { list, next_cursor: self.limit.map(|_| self.next_cursor) };
+        Ok(Reply::encoded(json(StatusCode::OK, &paged)?.into_response()))
     }
 }
 

@@ -3,34 +3,30 @@
 use crate::common::error::ServiceError;
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::{Body, Id};
-use crate::http::problem::Problem;
-use crate::http::responses::{json, replayed};
+use crate::http::responses::{ApiResult, json, replayed};
 use crate::services::AppState;
 use crate::tokens::Caller;
 use axum::extract::State;
-use axum::response::Response;
 use http::StatusCode;
 use std::sync::Arc;
 use vestibule_api::bodies::pass_terms::{PassTermsBody, PassTermsPatch};
 use vestibule_engine::ShowtimeId;
 
-/// `GET /showtimes/{id}/pass-terms`
 pub(super) async fn show(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
-) -> Result<Response, Problem> {
+) -> ApiResult<PassTermsBody> {
     json(StatusCode::OK, &PassTermsBody::from(app.passes.get_pass_rules(caller, id).await?))
 }
 
-/// `PATCH /showtimes/{id}/pass-terms`
 pub(super) async fn change(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     key: IdempotencyKey,
     Body(input): Body<PassTermsPatch>,
-) -> Result<Response, Problem> {
+) -> ApiResult<PassTermsBody> {
     let terms = input.apply(app.passes.get_pass_rules(caller, id).await?).map_err(ServiceError::from)?;
     let written = app.passes.set_pass_terms(caller, id, terms, &key).await?;
     Ok(replayed(show(State(app), Id(id), caller).await?, written.replayed))

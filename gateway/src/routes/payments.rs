@@ -6,26 +6,23 @@ use crate::common::idempotency::IdempotencyKey;
 use crate::http::body::read_body;
 use crate::http::extract::{Body, Id, NoBody, day};
 use crate::http::problem::Problem;
-use crate::http::responses::{json, replayed};
+use crate::http::responses::{ApiResult, json, no_content, replayed};
 use crate::services::{
     AppState, BankTransferDetails, CardPaymentResult, HostedPayment, ManualTransaction, OrderWithShowtime,
-    PaymentStage, WriteResult, return_path,
+    PaymentStage, return_path,
 };
 use crate::tokens::Caller;
 use axum::extract::{Path, Request, State};
-use axum::response::{IntoResponse, Response};
 use http::StatusCode;
 use std::sync::Arc;
 use vestibule_api::bodies::cash_up::CounterRefundInput;
 use vestibule_api::bodies::money::{
-    ArrivedInput, OwnRefundInput, OwnWay, PaymentProgress, PaymentUnderWayBody, ReversalInput, SandboxBody,
-    SandboxInput, TransactionBody, TransactionList, TransferBody, TransferTermsBody, TransferTermsInput,
+    ArrivedInput, OwnRefundInput, OwnWay, PaymentProgress, PaymentResult, PaymentUnderWayBody, ReversalInput,
+    SandboxBody, SandboxInput, TransactionBody, TransactionList, TransferBody, TransferTermsBody, TransferTermsInput,
 };
-use vestibule_api::bodies::orders::{PaidBody, PaymentMethod};
+use vestibule_api::bodies::orders::{OrderBody, PaidBody, PaymentInput, PaymentMethod};
 use vestibule_api::bodies::settings::TransferTermsPatch;
-use vestibule_api::bodies::shop_orders::NewPaymentInput;
 use vestibule_api::time::Time;
-use vestibule_api::words::payment_status;
 use vestibule_engine::{BY_CASH, BY_TRANSFER, OrderId, PaymentId, ShowtimeId, Tender, TransferTerms};
 use vestibule_payments::Status;
 use vestibule_payments::sandbox::Choice;
@@ -33,14 +30,13 @@ use vestibule_payments::sandbox::Choice;
 /// The maximum size of a provider webhook, in bytes. Real ones take a few kilobytes.
 const WEBHOOK_LEN_MAX: usize = 256 << 10;
 
-/// `POST /orders/{id}/payments`
 pub(super) async fn pay(
     State(app): State<Arc<AppState>>,
     Id(id): Id<OrderId>,
     caller: Caller,
     key: IdempotencyKey,
-    Body(input): Body<NewPaymentInput>,
-) -> Result<Response, Problem> {
+    Body(input): Body<PaymentInput>,
+) -> ApiResult<PaymentResult> {
     key.required()?;
     match input.method {
         PaymentMethod::Card { token: Some(card) } => {
@@ -62,7 +58,7 @@ pub(super) async fn pay(
 }
 
 /// Tells the buyer where to pay, or how the payment has ended.
-async fn hosted_payment_response(app: &AppState, hosted: HostedPayment) -> Result<Response, Problem> {
+async fn hosted_payment_response(app: &AppState, hosted: HostedPayment) -> ApiResult<PaymentResult> {
     let HostedPayment { payment, stage, loaded: order } = hosted;
     let redirect_url = match stage {
         PaymentStage::Finished(outcome) => {
@@ -75,29 +71,29 @@ async fn hosted_payment_response(app: &AppState, hosted: HostedPayment) -> Resul
     let status = if redirect_url.is_some() { PaymentProgress::RequiresAction } else { PaymentProgress::Pending };
     let mut body = pending_body(app, &order, Some(payment), status).await?;
     body.redirect_url = redirect_url;
-    json(StatusCode::ACCEPTED, &body)
+    json(StatusCode::ACCEPTED, &PaymentResult::UnderWay(body))
 }
 
 /// Gives the buyer the bank details.
-async fn awaited_transfer_response(app: &AppState, order: &OrderWithShowtime) -> Result<Response, Problem> {
+async fn awaited_transfer_response(app: &AppState, order: &OrderWithShowtime) -> ApiResult<PaymentResult> {
     let payment_status = app.bank_transfers.get_order_payment_status(order, false).await?;
     let mut body = pending_body(app, order, None, PaymentProgress::AwaitingTransfer).await?;
     body.transfer = payment_status.transfer.and_then(transfer_body);
-    json(StatusCode::ACCEPTED, &body)
+    json(StatusCode::ACCEPTED, &PaymentResult::UnderWay(body))
 }
 
 async fn paid_response(
     app: &AppState,
     CardPaymentResult { payment, outcome, order_with_showtime: here }: &CardPaymentResult,
-) -> Result<Response, Problem> {
+) -> ApiResult<PaymentResult> {
     let body = PaidBody {
-        payment_id: payment.to_string(),
-        order_id: here.order.order.to_string(),
-        status: payment_status(*outcome),
+        payment_id: payment.into(),
+        order_id: here.order.order.into(),
+        status: (*outcome).into(),
         amount: here.order.total.into(),
         order: order_body(app, here).await?,
     };
-    json(StatusCode::OK, &body)
+    json(StatusCode::OK, &PaymentResult::Paid(body))
 }
 
 async fn pending_body(
@@ -107,8 +103,8 @@ async fn pending_body(
     status: PaymentProgress,
 ) -> Result<PaymentUnderWayBody, Problem> {
     Ok(PaymentUnderWayBody {
-        payment_id: payment.map(|payment| payment.to_string()),
-        order_id: here.order.order.to_string(),
+        payment_id: payment.map(Into::into),
+        order_id: here.order.order.into(),
         status,
         redirect_url: None,
         transfer: None,
@@ -124,12 +120,11 @@ fn transfer_body(BankTransferDetails { payee, reference, amount }: BankTransferD
     Some(TransferBody { account_holder: payee.holder, iban: payee.iban, bic, reference, amount: amount.into(), code })
 }
 
-/// `GET /orders/{id}/transactions`
 pub(super) async fn transactions(
     State(app): State<Arc<AppState>>,
     Id(id): Id<OrderId>,
     caller: Caller,
-) -> Result<Response, Problem> {
+) -> ApiResult<TransactionList> {
     let here = app.checkout.get_order(caller, id).await?;
     let money = app.bank_transfers.get_order_payment_status(&here, false).await?;
     let is_staff = caller.is_staff_of(here.showtime.info.organisation);
@@ -137,24 +132,22 @@ pub(super) async fn transactions(
     json(StatusCode::OK, &TransactionList { items, transfer: money.transfer.and_then(transfer_body) })
 }
 
-/// `POST /orders/{id}/sync`
 pub(super) async fn sync_order(
     State(app): State<Arc<AppState>>,
     Id(id): Id<OrderId>,
     caller: Caller,
     _: NoBody,
-) -> Result<Response, Problem> {
+) -> ApiResult<TransactionList> {
     Box::pin(app.payments.sync_order(caller, id)).await?;
     transactions(State(app), Id(id), caller).await
 }
 
-/// `POST /orders/{id}/reversals`
 pub(super) async fn reverse_entry(
     State(app): State<Arc<AppState>>,
     Id(id): Id<OrderId>,
     caller: Caller,
     Body(input): Body<ReversalInput>,
-) -> Result<Response, Problem> {
+) -> ApiResult<OrderBody> {
     let entry = input.payment_id.parse();
     let entry =
         entry.map_err(|_| Problem::malformed("paymentId: not a payment id".to_owned()).with("field", "paymentId"))?;
@@ -163,14 +156,13 @@ pub(super) async fn reverse_entry(
     order_response(&app, &written.value, written.replayed).await
 }
 
-/// `POST /orders/{id}/transfers`
 pub(super) async fn confirm_transfer(
     State(app): State<Arc<AppState>>,
     Id(id): Id<OrderId>,
     caller: Caller,
     key: IdempotencyKey,
     Body(input): Body<ArrivedInput>,
-) -> Result<Response, Problem> {
+) -> ApiResult<OrderBody> {
     key.required()?;
     let day = input.day.map(|text| day("day", &text)).transpose()?;
     let moved = ManualTransaction { amount: input.amount.into(), day, note: input.note.unwrap_or_default() };
@@ -178,14 +170,13 @@ pub(super) async fn confirm_transfer(
     order_response(&app, &written.value, written.replayed).await
 }
 
-/// `POST /orders/{id}/own-refunds`
 pub(super) async fn record_manual_refund(
     State(app): State<Arc<AppState>>,
     Id(id): Id<OrderId>,
     caller: Caller,
     key: IdempotencyKey,
     Body(input): Body<OwnRefundInput>,
-) -> Result<Response, Problem> {
+) -> ApiResult<OrderBody> {
     key.required()?;
     let day = input.day.map(|text| day("day", &text)).transpose()?;
     let moved = ManualTransaction { amount: input.amount.into(), day, note: input.reference.unwrap_or_default() };
@@ -197,14 +188,13 @@ pub(super) async fn record_manual_refund(
     order_response(&app, &written.value, written.replayed).await
 }
 
-/// `POST /orders/{id}/counter-refunds`
 pub(super) async fn refund_at_counter(
     State(app): State<Arc<AppState>>,
     Id(id): Id<OrderId>,
     caller: Caller,
     key: IdempotencyKey,
     Body(input): Body<CounterRefundInput>,
-) -> Result<Response, Problem> {
+) -> ApiResult<OrderBody> {
     key.required()?;
     let payment_method = Tender::from(input.method).payment_method();
     let moved = ManualTransaction { amount: input.amount.into(), day: None, note: input.reference.unwrap_or_default() };
@@ -212,81 +202,77 @@ pub(super) async fn refund_at_counter(
     order_response(&app, &written.value, written.replayed).await
 }
 
-/// `GET /showtimes/{id}/transfer`
 pub(super) async fn transfer_terms(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
-) -> Result<Response, Problem> {
+) -> ApiResult<TransferTermsBody> {
     let (terms, _) = app.bank_transfers.get_transfer_terms(caller, id).await?;
-    json(StatusCode::OK, &TransferTermsBody { days: terms.map(|it| it.days), until: terms.map(|it| Time(it.until)) })
+    json(
+        StatusCode::OK,
+        &TransferTermsBody { days: terms.map(|it| it.days), until: terms.map(|it| Time::from(it.until)) },
+    )
 }
 
-/// `POST /showtimes/{id}/transfer`
 pub(super) async fn offer_transfer(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     key: IdempotencyKey,
     Body(input): Body<TransferTermsInput>,
-) -> Result<Response, Problem> {
-    let terms = TransferTerms { days: input.days, until: input.until.0 };
-    Ok(no_content(&app.bank_transfers.offer_transfer(caller, id, &key, Some(terms)).await?))
+) -> ApiResult<()> {
+    let terms = TransferTerms { days: input.days, until: input.until.into() };
+    let written = app.bank_transfers.offer_transfer(caller, id, &key, Some(terms)).await?;
+    Ok(replayed(no_content(), written.replayed))
 }
 
-/// `PATCH /showtimes/{id}/transfer`
 pub(super) async fn change_transfer_terms(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     key: IdempotencyKey,
     Body(patch): Body<TransferTermsPatch>,
-) -> Result<Response, Problem> {
+) -> ApiResult<TransferTermsBody> {
     let (before, _) = app.bank_transfers.get_transfer_terms(caller, id).await?;
     let missing = |field| out_of_bounds(field, "required, because this sale does not offer transfers yet");
     let days = patch.days.or(before.map(|it| it.days)).ok_or_else(|| missing("days"))?;
-    let until = patch.until.map(|it| it.0).or(before.map(|it| it.until)).ok_or_else(|| missing("until"))?;
+    let until = patch.until.map(Into::into).or(before.map(|it| it.until)).ok_or_else(|| missing("until"))?;
     let written = app.bank_transfers.offer_transfer(caller, id, &key, Some(TransferTerms { days, until })).await?;
-    let body = TransferTermsBody { days: Some(days), until: Some(Time(until)) };
+    let body = TransferTermsBody { days: Some(days), until: Some(Time::from(until)) };
     Ok(replayed(json(StatusCode::OK, &body)?, written.replayed))
 }
 
-/// `DELETE /showtimes/{id}/transfer`
 pub(super) async fn stop_transfers(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     key: IdempotencyKey,
     _: NoBody,
-) -> Result<Response, Problem> {
-    Ok(no_content(&app.bank_transfers.offer_transfer(caller, id, &key, None).await?))
+) -> ApiResult<()> {
+    let written = app.bank_transfers.offer_transfer(caller, id, &key, None).await?;
+    Ok(replayed(no_content(), written.replayed))
 }
 
-fn no_content(written: &WriteResult<()>) -> Response {
-    replayed(StatusCode::NO_CONTENT.into_response(), written.replayed)
-}
-
-/// `POST /webhooks/payments/{provider}`: the signature covers the raw body.
+/// The signature covers the raw body.
 pub(super) async fn receive_webhook(
     State(app): State<Arc<AppState>>,
     Path(name): Path<String>,
     request: Request,
-) -> Result<Response, Problem> {
+) -> ApiResult<()> {
     let headers = request.headers().clone();
     let order = request.uri().query().and_then(|query| query.strip_prefix("order=")?.parse().ok());
     let body = read_body(request, &app, WEBHOOK_LEN_MAX.min(app.ctx.config.body_len_max)).await?;
     let headers: Vec<_> =
         headers.iter().filter_map(|(name, value)| Some((name.as_str(), value.to_str().ok()?))).collect();
     app.payments.handle_provider_webhook(&name, order, &headers, &body).await?;
-    Ok(StatusCode::NO_CONTENT.into_response())
+    Ok(no_content())
 }
 
-/// `POST /sandbox/payments/{reference}`
 pub(super) async fn simulate_payment(
     State(app): State<Arc<AppState>>,
     Path(reference): Path<String>,
     Body(input): Body<SandboxInput>,
-) -> Result<Response, Problem> {
+) -> ApiResult<SandboxBody> {
     let choice = Choice::named(&input.action, input.notices.as_deref(), input.refunds.as_deref());
     let choice =
         choice.map_err(|field| Problem::malformed(format!("{field}: unknown sandbox option")).with("field", field))?;
@@ -299,6 +285,9 @@ pub(super) async fn simulate_payment(
     };
     json(
         StatusCode::OK,
-        &SandboxBody { status, return_url: app.ctx.site().url(&return_path(found.order, found.payment)) },
+        &SandboxBody {
+            status: status.to_owned(),
+            return_url: app.ctx.site().url(&return_path(found.order, found.payment)),
+        },
     )
 }

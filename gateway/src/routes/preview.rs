@@ -1,35 +1,33 @@
 //! API handler that previews the import of a seating plan or seat list.
 
 use crate::http::body::read_body;
-use crate::http::cache_control;
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
-use crate::http::responses::json_bytes;
+use crate::http::responses::{ApiResult, json};
 use crate::services::{AppState, VenueFile, parse_venue_file};
 use crate::tokens::Caller;
 use axum::extract::{Request, State};
-use axum::response::Response;
-use http::{HeaderValue, StatusCode, header};
+use http::{StatusCode, header};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_api::bodies::preview::{
     Preview, PreviewCategory, PreviewPrice, PreviewRow, PreviewSection, SeatQuestion,
 };
-use vestibule_api::bodies::venues::areas_on_sale;
-use vestibule_api::bodies::venues::{Severity, remarks};
+use vestibule_api::bodies::venues::Severity;
+use vestibule_api::convert::venues::{areas_on_sale, remarks};
 use vestibule_engine::plan::{Answer, Question};
 use vestibule_engine::{SEAT_BLOCKED, SEAT_COMPANION, SEAT_WHEELCHAIR, SeatMap};
 use vestibule_seatlist::{CategoryPrice, Price};
 use vestibule_web::minor_digits;
 
-/// `POST /venues/preview`: stores nothing. `POST /venues` accepts the `plan` in the response.
+/// Stores nothing. `POST /venues` accepts the `plan` in the response.
 pub(super) async fn show(
     State(app): State<Arc<AppState>>,
     caller: Caller,
     query: Query,
     request: Request,
-) -> Result<Response, Problem> {
+) -> ApiResult<Preview> {
     caller.organiser()?;
     let media = request.headers().get(header::CONTENT_TYPE).and_then(|media| media.to_str().ok()).unwrap_or_default();
     let media = media.to_ascii_lowercase();
@@ -41,17 +39,22 @@ pub(super) async fn show(
     let answers = answers.map_err(|why| Problem::malformed(format!("answers: {why}")).with("field", "answers"))?;
     let is_csv = media.starts_with("text/csv");
     let body = read_body(request, &app, app.ctx.config.plan_len_max).await?;
-    let understood =
-        app.ctx.file_pool.run(move || render_preview(&parse_venue_file(&body, is_csv, &answers)?)).await??;
-    Ok(json_bytes(StatusCode::OK, understood.into(), HeaderValue::from_static(cache_control::PRIVATE)))
+    app.ctx.file_pool.run(move || preview_response(parse_venue_file(&body, is_csv, &answers)?)).await?
 }
 
-fn question_body((question, number): (&Question, usize)) -> SeatQuestion<'_> {
+fn question_body((question, number): (&Question, usize)) -> SeatQuestion {
     let Question { source, text, count, seats, answer, .. } = question;
-    SeatQuestion { number, source, text, count: *count, seats, answer: answer.as_str() }
+    SeatQuestion {
+        number,
+        source: source.clone(),
+        text: text.clone(),
+        count: *count,
+        seats: seats.clone(),
+        answer: answer.as_str().to_owned(),
+    }
 }
 
-fn render_preview(file: &VenueFile) -> Result<Vec<u8>, Problem> {
+fn preview_response(file: VenueFile) -> ApiResult<Preview> {
     let map = file.map.as_ref();
     // The released preview has no field for ticket types.
     let mut warnings = file.warnings.clone();
@@ -60,25 +63,25 @@ fn render_preview(file: &VenueFile) -> Result<Vec<u8>, Problem> {
         warnings.push("file".into(), "the file".into(), message);
     }
     let preview = Preview {
-        name: map.map(|map| map.name.as_str()),
+        name: map.map(|map| map.name.clone()),
         seats: map.map_or(0, SeatMap::seat_count),
         sections: map.map(sections).unwrap_or_default(),
         categories: map.map(|map| categories(map, &file.prices)).unwrap_or_default(),
         areas: map.map(areas_on_sale).unwrap_or_default(),
         problems: [remarks(&file.problems, Severity::Error), remarks(&warnings, Severity::Warning)].concat(),
         questions: file.questions.iter().zip(1..).map(question_body).collect(),
-        plan: file.plan.as_deref().filter(|_| file.problems.is_empty()),
+        plan: if file.problems.is_empty() { file.plan } else { None },
     };
-    serde_json::to_vec(&preview).map_err(Problem::internal)
+    json(StatusCode::OK, &preview)
 }
 
-fn sections(map: &SeatMap) -> Vec<PreviewSection<'_>> {
+fn sections(map: &SeatMap) -> Vec<PreviewSection> {
     let sections = map.sections.iter().map(|section| {
-        let rows = section.rows.iter().map(|row| PreviewRow { name: &row.name, seats: row.seats.len() });
+        let rows = section.rows.iter().map(|row| PreviewRow { name: row.name.clone(), seats: row.seats.len() });
         let seats = || section.rows.iter().flat_map(|row| row.seats.iter());
         let with = |flag: u8| seats().filter(|seat| seat.flags & flag != 0).count();
         PreviewSection {
-            name: &section.name,
+            name: section.name.clone(),
             seats: seats().count(),
             wheelchair: with(SEAT_WHEELCHAIR),
             companion: with(SEAT_COMPANION),
@@ -89,20 +92,20 @@ fn sections(map: &SeatMap) -> Vec<PreviewSection<'_>> {
     sections.collect()
 }
 
-fn categories<'a>(map: &'a SeatMap, prices: &'a [CategoryPrice]) -> Vec<PreviewCategory<'a>> {
+fn categories(map: &SeatMap, prices: &[CategoryPrice]) -> Vec<PreviewCategory> {
     let mut seats = vec![0; map.categories.len()];
     map.seats().for_each(|seat| seats[usize::from(seat.category.0)] += 1);
     let prices: BTreeMap<&str, &Price> =
         prices.iter().filter_map(|it| Some((it.category.as_str(), it.price.as_ref()?))).collect();
     let categories = map.categories.iter().zip(seats);
-    let category = |(category, seats): (&'a vestibule_engine::Category, usize)| {
+    let category = |(category, seats): (&vestibule_engine::Category, usize)| {
         let price = prices.get(category.name.as_str()).map(|price| price_body(price));
-        PreviewCategory { name: &category.name, seats, price }
+        PreviewCategory { name: category.name.clone(), seats, price }
     };
     categories.map(category).collect()
 }
 
-fn price_body(price: &Price) -> PreviewPrice<'_> {
+fn price_body(price: &Price) -> PreviewPrice {
     let digits = price.currency.as_deref().map_or(2, minor_digits);
-    PreviewPrice { amount: price.minor_units(digits), currency: price.currency.as_deref() }
+    PreviewPrice { amount: price.minor_units(digits), currency: price.currency.clone() }
 }

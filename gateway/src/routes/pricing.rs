@@ -6,11 +6,10 @@ use crate::common::error::out_of_bounds;
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::{Body, Id};
 use crate::http::problem::Problem;
-use crate::http::responses::{json, replayed};
+use crate::http::responses::{ApiResult, json, replayed};
 use crate::services::{AppState, TicketTypeSpec};
 use crate::tokens::Caller;
 use axum::extract::State;
-use axum::response::Response;
 use http::StatusCode;
 use std::sync::Arc;
 use vestibule_api::bodies::pricing::{
@@ -22,12 +21,12 @@ use vestibule_engine::{
     normalise_promo_code,
 };
 
-/// `GET /showtimes/{id}/ticket-types`, also of a draft.
+/// Lists the ticket types of a showtime or a draft.
 pub(super) async fn list_types(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
-) -> Result<Response, Problem> {
+) -> ApiResult<TicketTypeList> {
     if caller.organiser().is_err() {
         let showtime = app.ctx.cache.showtime(id).await?;
         let options = showtime.pricing_options().await?;
@@ -36,7 +35,8 @@ pub(super) async fn list_types(
         let public = all.filter(|(_, it)| {
             !it.is_retired && matches!(it.audience, TicketAudience::Anybody | TicketAudience::Companion)
         });
-        return json(StatusCode::OK, &TicketTypeList::new(options.version, public.map(|(body, _)| body).collect()));
+        let items = public.map(|(body, _)| body).collect();
+        return json(StatusCode::OK, &TicketTypeList { version: options.version, items });
     }
     let list = match app.pricing.get_ticket_types(caller, id).await {
         Err(error) if error.is_not_found() => {
@@ -51,13 +51,13 @@ pub(super) async fn list_types(
                     body.iter_mut().for_each(|body| {
                         body.ticket_type = number;
                         body.quota = spec.quota;
-                        body.ends_at = spec.until.map(Time);
+                        body.ends_at = spec.until.map(Time::from);
                         body.tier = spec.is_tier;
                     });
                     items.append(&mut body);
                 }
             }
-            TicketTypeList::new(draft.version, items)
+            TicketTypeList { version: draft.version, items }
         }
         found => {
             let (showtime, options) = found?;
@@ -65,20 +65,20 @@ pub(super) async fn list_types(
             for (body, settings) in items.iter_mut().zip(app.pricing.type_settings(id).await?) {
                 body.tier = settings.is_tier;
             }
-            TicketTypeList::new(options.version, items)
+            TicketTypeList { version: options.version, items }
         }
     };
     json(StatusCode::OK, &list)
 }
 
-/// `POST /showtimes/{id}/ticket-types`, also of a draft.
+/// Replaces the ticket types of a showtime or a draft.
 pub(super) async fn set_types(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     key: IdempotencyKey,
     Body(input): Body<TicketTypesInput>,
-) -> Result<Response, Problem> {
+) -> ApiResult<TicketTypeList> {
     let specs: Vec<TicketTypeSpec> = input.items.into_iter().map(TicketTypeSpec::from).collect();
     let is_replayed = match app.pricing.set_ticket_types(caller, id, &key, input.version, &specs).await {
         Err(error) if error.is_not_found() => {
@@ -95,12 +95,11 @@ pub(super) async fn set_types(
     Ok(with_timetable_warnings(&app, id, response).await)
 }
 
-/// `GET /showtimes/{id}/promo-codes`
 pub(super) async fn list_codes(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
-) -> Result<Response, Problem> {
+) -> ApiResult<PromoCodeList> {
     let (_, showtime) = app.ctx.get_own_showtime(caller, id).await?;
     let mut list = PromoCodeList::new(&app.pricing.list_promo_codes(caller, id).await?, showtime.info.currency);
     let mut limits = app.pricing.list_promo_limits(caller, id).await?;
@@ -111,14 +110,13 @@ pub(super) async fn list_codes(
     json(StatusCode::OK, &list)
 }
 
-/// `POST /showtimes/{id}/promo-codes`
 pub(super) async fn save_code(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     key: IdempotencyKey,
     Body(input): Body<PromoCodeInput>,
-) -> Result<Response, Problem> {
+) -> ApiResult<PromoCodeBody> {
     let currency = app.ctx.get_own_showtime(caller, id).await?.1.info.currency;
     let effect = match (input.percent_off, input.amount_off.map(Money::from), input.unlocks_ticket_type) {
         (Some(percent), None, None) => PromoEffect::Percent(percent),
@@ -131,7 +129,7 @@ pub(super) async fn save_code(
         }
     };
     let code = normalise_promo_code(&input.code);
-    let until = input.ends_at.map(|time| time.0);
+    let until = input.ends_at.map(Into::into);
     let promo = PromoCode { code, effect, uses_max: input.max_uses, until };
     let limits = PromoLimits {
         tickets_max: input.max_tickets,
@@ -162,7 +160,7 @@ fn type_bodies(
         let id = TicketTypeId(body.ticket_type);
         let limits = options.type_limits.get(&id).copied().unwrap_or_default();
         body.quota = limits.quota;
-        body.ends_at = limits.until.map(Time);
+        body.ends_at = limits.until.map(Time::from);
         body.remaining = options.tickets_left(id, app.ctx.clock.now());
     }
     all

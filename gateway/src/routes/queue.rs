@@ -4,30 +4,31 @@ use crate::common::error::{ServiceError, no_such_ticket};
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::{Id, NoBody};
 use crate::http::links::place_link;
-use crate::http::problem::Problem;
-use crate::http::responses::{json, json_bytes, replayed, with_age};
+use crate::http::responses::{ApiResult, Reply, json, no_content, public_json, replayed, with_age};
 use crate::services::{AppState, DrawInclusionProof, QueueJoinResult, WriteResult, ticket_id};
 use crate::tokens::Caller;
 use axum::extract::State;
-use axum::response::{IntoResponse, Response};
-use http::{HeaderMap, HeaderValue, StatusCode};
+use axum::response::Response;
+use http::{HeaderMap, StatusCode};
 use std::sync::Arc;
 use vestibule_api::bodies::draw::{DrawBody, ReceiptBody};
 use vestibule_api::bodies::queue::{AdmissionGrant, LinkBody, TicketBody};
+use vestibule_api::bodies::queue_status::QueueStatusBody;
 use vestibule_api::media::Media;
 use vestibule_api::time::Time;
 use vestibule_engine::{ShowtimeId, TicketId, Timestamp};
 
 const CACHE_ONE_SECOND: &str = "public, max-age=1";
 
-/// `GET /showtimes/{id}/queue`: the same bytes for everybody.
+/// The same bytes for everybody.
 pub(super) async fn status(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     headers: HeaderMap,
-) -> Result<Response, Problem> {
+) -> ApiResult<QueueStatusBody> {
     let status = app.ctx.cache.showtime_or_run(id).await?.status().await?;
-    Ok(with_age(status.body.respond(&headers, &app.ctx.blocking_pool, Media::Json, CACHE_ONE_SECOND).await?, &status))
+    let response = status.body.respond(&headers, &app.ctx.blocking_pool, Media::Json, CACHE_ONE_SECOND).await?;
+    Ok(with_age(Reply::encoded(response), &status))
 }
 
 /// Like [`status`], but returns `None` unless the response can be served from the cache immediately.
@@ -37,14 +38,13 @@ pub(crate) fn cached_status_response(app: &AppState, id: ShowtimeId, headers: &H
     status.try_respond(headers, Media::Json.name(), CACHE_ONE_SECOND)
 }
 
-/// `POST /showtimes/{id}/queue/entries`
 pub(super) async fn join(
     State(app): State<Arc<AppState>>,
     Id(showtime): Id<ShowtimeId>,
     caller: Caller,
     key: IdempotencyKey,
     _: NoBody,
-) -> Result<Response, Problem> {
+) -> ApiResult<TicketBody> {
     let written = app.queue.join_queue(caller, showtime, &key).await?;
     let QueueJoinResult { ticket, joined } = written.value;
 
@@ -57,18 +57,16 @@ pub(super) async fn join(
     Ok(replayed(json(status, &body)?, written.replayed))
 }
 
-/// `GET /showtimes/{id}/queue/entries/{ticketId}`
 pub(super) async fn show(
     State(app): State<Arc<AppState>>,
     Id(showtime): Id<ShowtimeId>,
     Id(ticket): Id<TicketId>,
     caller: Caller,
-) -> Result<Response, Problem> {
+) -> ApiResult<TicketBody> {
     let ticket = app.queue.get_queue_ticket(caller, require_ticket_in(showtime, ticket)?).await?;
     json(StatusCode::OK, &TicketBody::new(&ticket, app.queue.time_until_opening(&ticket).await, None))
 }
 
-/// `POST /showtimes/{id}/queue/entries/{ticketId}/claim`
 pub(super) async fn claim(
     State(app): State<Arc<AppState>>,
     Id(showtime): Id<ShowtimeId>,
@@ -76,7 +74,7 @@ pub(super) async fn claim(
     caller: Caller,
     key: IdempotencyKey,
     _: NoBody,
-) -> Result<Response, Problem> {
+) -> ApiResult<AdmissionGrant> {
     let written = app.queue.claim_admission(caller, require_ticket_in(showtime, ticket)?, &key).await?;
     admission_response(&app, caller, ticket, written).await
 }
@@ -87,13 +85,13 @@ async fn admission_response(
     caller: Caller,
     ticket: TicketId,
     written: WriteResult<Timestamp>,
-) -> Result<Response, Problem> {
+) -> ApiResult<AdmissionGrant> {
     let admission_token = app.ctx.tokens.issue_admission(caller, ticket.showtime, ticket.number, written.value).await?;
-    let body = AdmissionGrant { admission_token, expires_at: Time(written.value) };
+    let body = AdmissionGrant { admission_token: admission_token.into(), expires_at: Time::from(written.value) };
     Ok(replayed(json(StatusCode::OK, &body)?, written.replayed))
 }
 
-/// `POST /showtimes/{id}/queue/entries/{ticketId}/extend`: more time to choose seats.
+/// More time to choose seats.
 pub(super) async fn extend(
     State(app): State<Arc<AppState>>,
     Id(showtime): Id<ShowtimeId>,
@@ -101,12 +99,11 @@ pub(super) async fn extend(
     caller: Caller,
     key: IdempotencyKey,
     _: NoBody,
-) -> Result<Response, Problem> {
+) -> ApiResult<AdmissionGrant> {
     let written = app.queue.extend_session(caller, require_ticket_in(showtime, ticket)?, &key).await?;
     admission_response(&app, caller, ticket, written).await
 }
 
-/// `DELETE /showtimes/{id}/queue/entries/{ticketId}`
 pub(super) async fn leave(
     State(app): State<Arc<AppState>>,
     Id(showtime): Id<ShowtimeId>,
@@ -114,12 +111,12 @@ pub(super) async fn leave(
     caller: Caller,
     key: IdempotencyKey,
     _: NoBody,
-) -> Result<Response, Problem> {
+) -> ApiResult<()> {
     let written = app.queue.leave_queue(caller, require_ticket_in(showtime, ticket)?, &key).await?;
-    Ok(replayed(StatusCode::NO_CONTENT.into_response(), written.replayed))
+    Ok(replayed(no_content(), written.replayed))
 }
 
-/// `POST /showtimes/{id}/queue/entries/{ticketId}/link`: creates a link that opens this queue position on another
+/// Creates a link that opens this queue position on another
 /// device.
 pub(super) async fn link(
     State(app): State<Arc<AppState>>,
@@ -128,27 +125,25 @@ pub(super) async fn link(
     caller: Caller,
     _: IdempotencyKey,
     _: NoBody,
-) -> Result<Response, Problem> {
+) -> ApiResult<LinkBody> {
     let grant = app.queue.share_queue_ticket(caller, require_ticket_in(showtime, ticket)?).await?;
     let (url, expires_at) = place_link(&app, grant).await?;
-    json(StatusCode::OK, &LinkBody { url, expires_at: Time(expires_at) })
+    json(StatusCode::OK, &LinkBody { url, expires_at: Time::from(expires_at) })
 }
 
-/// `GET /showtimes/{id}/queue/draw`: the commitment, plus the entrants once they are fixed, plus the result after the
+/// The commitment, plus the entrants once they are fixed, plus the result after the
 /// draw.
-pub(super) async fn draw(State(app): State<Arc<AppState>>, Id(id): Id<ShowtimeId>) -> Result<Response, Problem> {
+pub(super) async fn draw(State(app): State<Arc<AppState>>, Id(id): Id<ShowtimeId>) -> ApiResult<DrawBody> {
     let showtime = app.ctx.cache.showtime_or_run(id).await?;
-    let body = serde_json::to_vec(&DrawBody::from(app.queue.get_draw(&showtime).await?)).map_err(Problem::internal)?;
-    Ok(json_bytes(StatusCode::OK, body.into(), HeaderValue::from_static(CACHE_ONE_SECOND)))
+    public_json(&DrawBody::from(app.queue.get_draw(&showtime).await?))
 }
 
-/// `GET /showtimes/{id}/queue/entries/{ticketId}/receipt`
 pub(super) async fn receipt(
     State(app): State<Arc<AppState>>,
     Id(showtime): Id<ShowtimeId>,
     Id(ticket): Id<TicketId>,
     caller: Caller,
-) -> Result<Response, Problem> {
+) -> ApiResult<ReceiptBody> {
     let DrawInclusionProof { inclusion, place } =
         app.queue.get_draw_proof(caller, require_ticket_in(showtime, ticket)?).await?;
     json(StatusCode::OK, &ReceiptBody::new(*inclusion, place))

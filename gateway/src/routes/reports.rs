@@ -9,7 +9,7 @@ use crate::http::cache_control;
 use crate::http::extract::{Id, Query};
 use crate::http::language::ReaderLanguage;
 use crate::http::problem::Problem;
-use crate::http::responses::json;
+use crate::http::responses::{ApiResult, Reply, json};
 use crate::services::{Amounts, AppState, COMPARED_MAX, DemandReport, Period, ShowtimeBreakdown, ShowtimeGuestList};
 use crate::tokens::Caller;
 use axum::extract::State;
@@ -18,7 +18,7 @@ use http::{HeaderValue, StatusCode, header};
 use std::sync::Arc;
 use vestibule_api::bodies::reports::{
     CategoryReport, FiguresBody, FiguresList, FiguresStep, GuestList, GuestOfShow, LetInReport, LineReport, MoneyOfDay,
-    PlacesInArea, ReturnedBody, SaleReport, SalesBody, ShowtimeReport, SoldAfter, SoldBody, SoldWithin, TotalsBody,
+    PlacesInArea, ReturnedBody, SaleReport, SalesBody, SoldAfter, SoldBody, SoldWithin, TotalsBody,
 };
 use vestibule_api::bodies::sales_breakdown::SalesBreakdownBody;
 use vestibule_api::money::MoneyBody;
@@ -29,12 +29,11 @@ use vestibule_web::Language;
 /// The maximum length of an event title in a file name, in characters.
 const TITLE_LEN_MAX: usize = 60;
 
-/// `GET /showtimes/{id}/report`
 pub(super) async fn sale_report(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
-) -> Result<Response, Problem> {
+) -> ApiResult<SaleReport> {
     // A room's run has totals for its dashboard, but no report.
     app.ctx.get_own_showtime(caller, id).await?;
     let ((report, amounts), calls) = futures::try_join!(
@@ -44,12 +43,12 @@ pub(super) async fn sale_report(
     let now = app.ctx.clock.now();
     let let_in = calls.map(|calls| LetInReport {
         last_minute: calls.in_last_minute(now),
-        since: Time(calls.since),
+        since: Time::from(calls.since),
         step_seconds: calls.step.0 / 1_000,
         counts: calls.counts,
     });
     let categories = report.categories.iter().zip(&report.revenue).map(|(counts, &revenue)| CategoryReport {
-        category: &counts.name,
+        category: counts.name.clone(),
         price: counts.price.into(),
         available: counts.available,
         held: counts.held,
@@ -59,44 +58,48 @@ pub(super) async fn sale_report(
     });
     let QueueReport { joined, called, claimed, done, left, missed, expired } = report.queue;
     let body = SaleReport {
-        showtime_id: id.to_string(),
+        showtime_id: id.into(),
         categories: categories.collect(),
-        orders: report.orders.iter().map(|(state, &count)| (state.as_str(), count)).collect(),
+        orders: report.orders.iter().map(|(state, &count)| (state.as_str().to_owned(), count)).collect(),
         captured: report.captured.into(),
         refund_due: report.refund_due.into(),
         refunded: report.refunded.into(),
+        totals: TotalsBody {
+            gross: amounts.gross.into(),
+            refunded: amounts.refunded.into(),
+            refund_due: amounts.refund_due.into(),
+            unallocated: amounts.unallocated.into(),
+            written_off: amounts.written_off.into(),
+            net: amounts.net.into(),
+        },
         holds: report.holds,
         let_in,
         queue: LineReport { joined, called, claimed, done, left, missed, expired },
     };
-    let totals = [amounts.gross, amounts.refunded, amounts.refund_due, amounts.unallocated, amounts.net];
-    let mut totals = TotalsBody::from(totals.map(MoneyBody::from));
-    totals.written_off = amounts.written_off.into();
-    json(StatusCode::OK, &ShowtimeReport::new(body, totals))
+    json(StatusCode::OK, &body)
 }
 
-/// `GET /showtimes/{id}/figures`
 pub(super) async fn demand(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     ReaderLanguage(language): ReaderLanguage,
     query: Query,
-) -> Result<Response, Problem> {
+) -> ApiResult<FiguresBody> {
     let kind = parse_format(&query)?;
     let found = app.back_office.get_demand_report(caller, id).await?;
     let Some(kind) = kind else { return json(StatusCode::OK, &stats_body(&found)) };
     let name = export_file_name(&app, "figures", language, &found.showtime).await;
-    export_response(&app, move || DemandReport::table(&[found], language), kind, &name).await
+    export_response(&app, move || DemandReport::table(&[found], language), kind, &name).await.map(Reply::encoded)
 }
 
-/// `GET /figures`: compares the statistics of several showtimes.
+/// Compares the statistics of several showtimes.
 pub(super) async fn compare(
     State(app): State<Arc<AppState>>,
     caller: Caller,
     ReaderLanguage(language): ReaderLanguage,
     query: Query,
-) -> Result<Response, Problem> {
+) -> ApiResult<FiguresList> {
     let kind = parse_format(&query)?;
     let organisation = caller.organiser()?.organisation()?;
     let mut upcoming_count = 0;
@@ -130,7 +133,7 @@ pub(super) async fn compare(
         export_text("figures", "file", language),
         time_zones::day(app.ctx.clock.now(), &time_zones::named(None))
     ));
-    export_response(&app, move || DemandReport::table(&found, language), kind, &name).await
+    export_response(&app, move || DemandReport::table(&found, language), kind, &name).await.map(Reply::encoded)
 }
 
 fn gross_returned_net(amounts: Amounts) -> [MoneyBody; 3] {
@@ -140,7 +143,7 @@ fn gross_returned_net(amounts: Amounts) -> [MoneyBody; 3] {
 fn stats_body(found: &DemandReport) -> FiguresBody {
     let demand = &found.demand;
     let steps = found.steps().into_iter().map(|step| FiguresStep {
-        step: step.name,
+        step: step.name.to_owned(),
         reached: step.reached,
         still: step.stage.still,
         gave_up: step.stage.gave_up,
@@ -149,14 +152,14 @@ fn stats_body(found: &DemandReport) -> FiguresBody {
     let after = Demand::PERCENTS.into_iter().zip(found.sold_after_secs());
     let [gross, returned, net] = gross_returned_net(found.amounts);
     FiguresBody {
-        showtime_id: found.showtime.id().to_string(),
+        showtime_id: found.showtime.id().into(),
         title: found.cached_event.event.details.title.clone(),
-        starts_at: Time(found.showtime.starts_at()),
+        starts_at: Time::from(found.showtime.starts_at()),
         steps: steps.collect(),
         paid_outside_queue: found.paid_without_queue(),
         for_sale: demand.for_sale,
         sold: demand.sold,
-        opened_at: demand.opened_at.map(Time),
+        opened_at: demand.opened_at.map(Time::from),
         sold_within: within.map(|(span, quantity)| SoldWithin { seconds: span.0 / 1_000, quantity }).collect(),
         sold_after: after.map(|(percent, seconds)| SoldAfter { percent, seconds }).collect(),
         gross,
@@ -165,19 +168,19 @@ fn stats_body(found: &DemandReport) -> FiguresBody {
     }
 }
 
-/// `GET /showtimes/{id}/sales`: by day, channel and category.
+/// By day, channel and category.
 pub(super) async fn sales(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     ReaderLanguage(language): ReaderLanguage,
     query: Query,
-) -> Result<Response, Problem> {
+) -> ApiResult<SalesBody> {
     let kind = parse_format(&query)?;
     let movements = app.back_office.get_revenue_report(caller, id).await?;
     if let Some(kind) = kind {
         let name = export_file_name(&app, "sales", language, &movements.showtime).await;
-        return export_response(&app, move || movements.table(language), kind, &name).await;
+        return export_response(&app, move || movements.table(language), kind, &name).await.map(Reply::encoded);
     }
     let days = movements.totals_by(|movement| movement.day).into_iter().map(|(day, sums)| {
         let [gross, returned, net] = gross_returned_net(movements.amounts(sums));
@@ -188,40 +191,39 @@ pub(super) async fn sales(
     let categories = &sales.showtime.layout.map.categories;
     let items = sales.sold.iter().map(|sold| SoldBody {
         day: sold.day.to_string(),
-        channel: sold.channel.as_deref(),
-        category: categories.get(sold.category).map(|category| category.name.as_str()),
+        channel: sold.channel.clone(),
+        category: categories.get(sold.category).map(|category| category.name.clone()),
         quantity: sold.quantity,
         revenue: sold.revenue.into(),
     });
     let returned = sales.returned.iter().map(|returned| ReturnedBody {
         day: returned.day.to_string(),
-        channel: returned.channel.as_deref(),
+        channel: returned.channel.clone(),
         amount: returned.amount.into(),
     });
     let mut page = Page::of(&query);
-    let mut body = SalesBody { items: items.collect(), returned: returned.collect(), days };
+    let mut body = SalesBody { items: items.collect(), returned: returned.collect(), days, next_cursor: None };
     page.select(&mut body.items, |sold| format!("{} {:?} {:?}", sold.day, sold.channel, sold.category));
     page.respond(&body)
 }
 
-/// `GET /showtimes/{id}/sales/breakdown`
 pub(super) async fn sales_breakdown(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
-) -> Result<Response, Problem> {
+) -> ApiResult<SalesBreakdownBody> {
     let ShowtimeBreakdown { showtime, sales, pricing } = app.back_office.get_sales_breakdown(caller, id).await?;
     json(StatusCode::OK, &SalesBreakdownBody::new(&sales, &pricing.types, &showtime.layout.map, showtime.info.currency))
 }
 
-/// `GET /showtimes/{id}/guests`: the guests, by last name.
+/// The guests, by last name.
 pub(super) async fn guests(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     ReaderLanguage(language): ReaderLanguage,
     query: Query,
-) -> Result<Response, Problem> {
+) -> ApiResult<GuestList> {
     let kind = parse_format(&query)?;
     let includes_blocks = query.parsed("includeBlocks")?.unwrap_or(false);
     if includes_blocks && kind.is_none() {
@@ -231,30 +233,30 @@ pub(super) async fn guests(
     if let Some(kind) = kind {
         let name = export_file_name(&app, "guests", language, &guests.showtime).await;
         let blocks = if includes_blocks { app.inventory.list_seat_blocks(caller, id).await?.1 } else { Vec::new() };
-        return export_response(&app, move || guests.table(blocks, language), kind, &name).await;
+        return export_response(&app, move || guests.table(blocks, language), kind, &name).await.map(Reply::encoded);
     }
     app.ctx.file_pool.run(move || guest_list_response(&guests, Page::of(&query))).await?
 }
 
-fn guest_list_response(guests: &ShowtimeGuestList, mut page: Page) -> Result<Response, Problem> {
+fn guest_list_response(guests: &ShowtimeGuestList, mut page: Page) -> ApiResult<GuestList> {
     let layout = &guests.showtime.layout;
-    let items = guests.list.iter().map(|guest| {
-        let areas = guest
-            .places
-            .areas
-            .iter()
-            .filter_map(|&(area, quantity)| Some(PlacesInArea { area: &layout.map.area(area)?.name, quantity }));
+    // The page is selected first, so that only its guests are copied.
+    let mut selected: Vec<_> = guests.list.iter().collect();
+    page.select(&mut selected, |guest| format!("{} {}", guest.order, guest.email));
+    let items = selected.into_iter().map(|guest| {
+        let areas =
+            guest.places.areas.iter().filter_map(|&(area, quantity)| {
+                Some(PlacesInArea { area: layout.map.area(area)?.name.clone(), quantity })
+            });
         GuestOfShow {
-            order_id: guest.order.to_string(),
-            name: guest.name.as_deref(),
-            email: &guest.email,
-            seats: layout.labels(&guest.places.seats),
+            order_id: guest.order.into(),
+            name: guest.name.clone(),
+            email: guest.email.clone(),
+            seats: layout.labels(&guest.places.seats).into_iter().map(Into::into).collect(),
             areas: areas.collect(),
         }
     });
-    let mut body = GuestList { items: items.collect(), complete: true };
-    page.select(&mut body.items, |guest| format!("{} {}", guest.order_id, guest.email));
-    page.respond(&body)
+    page.respond(&GuestList { items: items.collect(), complete: true, next_cursor: None })
 }
 
 /// Parses the requested export format, such as `?format=csv`. `None` means JSON.

@@ -7,14 +7,13 @@ use crate::cache::Layout;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::http::extract::{Body, Id, Query};
 use crate::http::problem::Problem;
-use crate::http::responses::json;
+use crate::http::responses::{ApiResult, accepted, json, no_content};
 use crate::services::{
     AppState, Completion, CopyRequest, CopyResult, Correction, DifferingSetting, Fact, Facts, PREVIEWED_MAX,
     SEAT_MARKS, Targets, VenueChange, format_seats, seat_ids,
 };
 use crate::tokens::Caller;
 use axum::extract::State;
-use axum::response::{IntoResponse, Response};
 use http::StatusCode;
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -24,12 +23,10 @@ use vestibule_api::bodies::runs::{
     CopySettingsInput, CorrectionInput, DifferenceBody, DifferenceList, EntryWindowList, EntryWindowsInput, PhasesBody,
     PhasesInput, TimeZoneInput,
 };
-use vestibule_api::money::amounts;
-use vestibule_api::time::time_text;
+use vestibule_api::convert::money::amounts;
+use vestibule_api::convert::time::time_text;
 use vestibule_engine::{CategoryId, EntryWindow, Gate, Profile, SalePhase, ShowtimeId, VenueId};
 use vestibule_web::{Language, Words};
-
-type HandlerResult = Result<Response, Problem>;
 
 fn describe(facts: &Facts, layout: &Layout) -> String {
     let parts = facts.iter().map(|(label, fact)| {
@@ -60,18 +57,22 @@ async fn difference_list(
         setting.dates.iter().map(move |(id, it)| DifferenceBody {
             setting: it.name.clone(),
             version: version.clone(),
-            showtime_id: id.to_string(),
+            showtime_id: id.into(),
             current: describe(&it.current, layout),
             new: describe(&it.new, layout),
             conflict: it.conflict.map(str::to_owned),
             possible: it.is_possible,
         })
     });
-    let mut list = DifferenceList::from_iter(bodies);
+    let items = bodies.collect();
     let status = app.runs.get_copy_status(caller, id).await?;
-    list.set_running(status.is_running);
-    list.set_omitted(status.omitted.count(), status.omitted.examples);
-    Ok(list)
+    Ok(DifferenceList {
+        items,
+        running: status.is_running,
+        omitted_count: status.omitted.count(),
+        omitted_showtime_ids: status.omitted.examples.into_iter().map(Into::into).collect(),
+        next_cursor: None,
+    })
 }
 
 /// The page of the other dates that a request previews.
@@ -104,7 +105,7 @@ pub(super) async fn list_differences(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     query: Query,
-) -> HandlerResult {
+) -> ApiResult<DifferenceList> {
     let mut page = Page::of(&query);
     let previewed = previewed_dates(&app, caller, id, &mut page).await?;
     let settings = app.runs.list_differences(caller, id, &previewed).await?;
@@ -117,7 +118,7 @@ pub(super) async fn copy_settings(
     caller: Caller,
     query: Query,
     Body(input): Body<CopySettingsInput>,
-) -> HandlerResult {
+) -> ApiResult<DifferenceList> {
     let deadline = deadline(&app);
     let dates = input.showtime_ids.iter().map(|it| it.parse()).collect::<Result<BTreeSet<_>, _>>();
     let dates = dates.map_err(|_| out_of_bounds("showtimeIds", "expected showtime ids"))?;
@@ -133,7 +134,7 @@ pub(super) async fn copy_settings(
     }
 }
 
-pub(super) async fn show_phases(State(app): State<Arc<AppState>>, Id(id): Id<ShowtimeId>) -> HandlerResult {
+pub(super) async fn show_phases(State(app): State<Arc<AppState>>, Id(id): Id<ShowtimeId>) -> ApiResult<PhasesBody> {
     let showtime = app.ctx.cache.showtime(id).await?;
     json(StatusCode::OK, &PhasesBody::new(&*showtime.options().await?, &showtime.layout.map, showtime.info.currency))
 }
@@ -143,13 +144,13 @@ pub(super) async fn set_phases(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     Body(input): Body<PhasesInput>,
-) -> HandlerResult {
+) -> ApiResult<PhasesBody> {
     let (_, showtime) = app.ctx.get_own_showtime(caller, id).await?;
     let mut phases = Vec::new();
     for it in input.upcoming {
         let mut phase = SalePhase {
             name: it.name,
-            starts_at: it.starts_at.0,
+            starts_at: it.starts_at.into(),
             seats_per_buyer_max: it.max_seats_per_buyer,
             rate_per_minute: it.rate_per_minute,
             ..SalePhase::default()
@@ -171,7 +172,10 @@ pub(super) async fn set_phases(
     Ok(with_timetable_warnings(&app, id, response).await)
 }
 
-pub(super) async fn list_windows(State(app): State<Arc<AppState>>, Id(id): Id<ShowtimeId>) -> HandlerResult {
+pub(super) async fn list_windows(
+    State(app): State<Arc<AppState>>,
+    Id(id): Id<ShowtimeId>,
+) -> ApiResult<EntryWindowList> {
     let showtime = app.ctx.cache.showtime(id).await?;
     let end = app.ctx.cached_event(showtime.info.event).await?.end_of(showtime.starts_at(), showtime.info.venue);
     let options = showtime.options().await?;
@@ -183,13 +187,13 @@ pub(super) async fn set_windows(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     Body(input): Body<EntryWindowsInput>,
-) -> HandlerResult {
+) -> ApiResult<EntryWindowList> {
     let (_, showtime) = app.ctx.get_own_showtime(caller, id).await?;
     let mut windows = Vec::new();
     for it in input.items {
         let window = EntryWindow {
-            from: it.from.0,
-            until: it.until.0,
+            from: it.from.into(),
+            until: it.until.into(),
             categories: it
                 .categories
                 .into_iter()
@@ -207,7 +211,7 @@ pub(super) async fn correct_plan(
     Id(id): Id<VenueId>,
     caller: Caller,
     Body(input): Body<CorrectionInput>,
-) -> HandlerResult {
+) -> ApiResult<()> {
     let deadline = deadline(&app);
     app.catalogue.get_own_venue(caller, id).await?;
     let layout = app.ctx.cache.latest_layout(id, Duration::ZERO).await?;
@@ -236,8 +240,8 @@ pub(super) async fn correct_plan(
     };
     let checked = app.inventory.check_correction(caller, id, correction).await?;
     Ok(match app.inventory.correct_plan(caller, checked, deadline).await? {
-        Completion::Finished => StatusCode::NO_CONTENT.into_response(),
-        Completion::Running => StatusCode::ACCEPTED.into_response(),
+        Completion::Finished => no_content(),
+        Completion::Running => accepted(),
     })
 }
 
@@ -246,7 +250,7 @@ pub(super) async fn correct_time_zone(
     Id(id): Id<VenueId>,
     caller: Caller,
     Body(input): Body<TimeZoneInput>,
-) -> HandlerResult {
+) -> ApiResult<()> {
     let change = VenueChange {
         name: None,
         city: None,
@@ -257,5 +261,5 @@ pub(super) async fn correct_time_zone(
     if let Some((former, amend)) = app.catalogue.check_zone_correction(caller, id, change).await? {
         app.runs.correct_time_zone(caller.organiser()?.organisation()?, former, amend).await?;
     }
-    Ok(StatusCode::NO_CONTENT.into_response())
+    Ok(no_content())
 }

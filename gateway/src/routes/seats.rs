@@ -5,17 +5,18 @@ use crate::http::extract::{Id, Query};
 use crate::http::negotiation::negotiate_media;
 use crate::http::optional_caller::OptionalCaller;
 use crate::http::problem::Problem;
+use crate::http::responses::{ApiResult, Reply};
 use crate::services::AppState;
 use axum::extract::State;
-use axum::response::Response;
 use http::HeaderMap;
 use std::sync::Arc;
 use vestibule_api::Code;
+use vestibule_api::bodies::seats::SeatsBody;
 use vestibule_api::media::Media;
 use vestibule_api::since::Since;
 use vestibule_engine::ShowtimeId;
 
-/// `GET /showtimes/{id}/seats`, from the cache.
+/// Responds with the seats from the cache.
 ///
 /// With `?since=` the response has only the seats that changed after that, and `since` repeats the number. If the
 /// changes are not known (too long ago, of another history, or later than the group's last event), it has all seats, as
@@ -26,7 +27,7 @@ pub(super) async fn show(
     query: Query,
     caller: OptionalCaller,
     headers: HeaderMap,
-) -> Result<Response, Problem> {
+) -> ApiResult<SeatsBody> {
     let since: Option<Since> = query.parsed("since")?;
     let showtime = app.ctx.cache.seats(id).await?;
     caller.record_presence(&app, id);
@@ -34,5 +35,9 @@ pub(super) async fn show(
     let media = negotiate_media(&headers, Media::CompactSeats);
     let rendered = showtime.render_seats(media, since);
     let rendered = rendered.ok_or_else(|| Problem::new(Code::Unavailable, "the seats are not loaded yet"))?;
-    rendered.body.respond(&headers, &app.ctx.blocking_pool, media, cache_control::PUBLIC_REVALIDATED).await
+    rendered
+        .body
+        .respond(&headers, &app.ctx.blocking_pool, media, cache_control::PUBLIC_REVALIDATED)
+        .await
+        .map(Reply::encoded)
 }

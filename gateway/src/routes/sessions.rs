@@ -5,19 +5,14 @@ use crate::common::error::ServiceError;
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::account_cookies::sign_in_context;
 use crate::http::extract::Body;
-use crate::http::problem::Problem;
-use crate::http::responses::json;
+use crate::http::responses::{ApiResult, accepted, json, no_content};
 use crate::services::{AppState, IssuedSession};
 use crate::tokens::Caller;
 use axum::extract::State;
-use axum::response::{IntoResponse, Response};
-use http::HeaderMap;
-use http::StatusCode;
+use http::{HeaderMap, StatusCode};
 use std::sync::Arc;
 use vestibule_api::bodies::accounts::*;
 use vestibule_engine::Purpose;
-
-type HandlerResult = Result<Response, Problem>;
 
 /// How long the access token of an account lives, in seconds.
 pub(super) const ACCESS_TOKEN_TTL_SECS: u64 = 15 * 60;
@@ -41,22 +36,26 @@ async fn signed_in_response(
     status: StatusCode,
     entered: IssuedSession,
     caller: Caller,
-) -> HandlerResult {
+) -> ApiResult<SignedInBody> {
     let user = user_body(entered.user, &entered.account);
     let access_token = app.ctx.tokens.issue_for_caller(caller, ACCESS_TOKEN_TTL_SECS, None).await?;
     json(
         status,
-        &SignedInBody { user, access_token, refresh_token: entered.refresh_token, expires_in: ACCESS_TOKEN_TTL_SECS },
+        &SignedInBody {
+            user,
+            access_token: access_token.into(),
+            refresh_token: entered.refresh_token.into(),
+            expires_in: ACCESS_TOKEN_TTL_SECS,
+        },
     )
 }
 
-/// `POST /auth/register`
 pub(super) async fn register(
     State(app): State<Arc<AppState>>,
     headers: HeaderMap,
     key: IdempotencyKey,
     Body(input): Body<RegisterInput>,
-) -> HandlerResult {
+) -> ApiResult<SignedInBody> {
     let entered = app
         .sessions
         .register_account(
@@ -70,13 +69,12 @@ pub(super) async fn register(
     signed_in_response(&app, StatusCode::CREATED, entered, caller).await
 }
 
-/// `POST /auth/login`
 pub(super) async fn login(
     State(app): State<Arc<AppState>>,
     headers: HeaderMap,
     key: IdempotencyKey,
     Body(input): Body<LoginInput>,
-) -> HandlerResult {
+) -> ApiResult<SignedInBody> {
     let arrival = sign_in_context(&app, &headers, key, false).await?;
     let entered =
         app.sessions.log_in_by_password(&input.email, &input.password, input.code.as_deref(), &arrival).await?;
@@ -90,13 +88,12 @@ pub(super) async fn login(
     }
 }
 
-/// `POST /auth/link`
 pub(super) async fn login_by_link(
     State(app): State<Arc<AppState>>,
     headers: HeaderMap,
     key: IdempotencyKey,
     Body(input): Body<LinkInput>,
-) -> HandlerResult {
+) -> ApiResult<SignedInBody> {
     let entered = app
         .sessions
         .log_in_by_magic_link(&input.token, input.code.as_deref(), &sign_in_context(&app, &headers, key, false).await?)
@@ -105,62 +102,57 @@ pub(super) async fn login_by_link(
     signed_in_response(&app, StatusCode::OK, entered, caller).await
 }
 
-/// `POST /auth/refresh`
 pub(super) async fn refresh(
     State(app): State<Arc<AppState>>,
     key: IdempotencyKey,
     Body(input): Body<RefreshInput>,
-) -> HandlerResult {
+) -> ApiResult<SignedInBody> {
     // Check the membership first, so that a rejection does not consume the refresh token.
     let caller = select_organisation(
         &app,
-        app.sessions.peek_refresh_token(&input.refresh_token).await?,
+        app.sessions.peek_refresh_token(input.refresh_token.as_str()).await?,
         input.organisation_id.as_deref(),
     )
     .await?;
     signed_in_response(
         &app,
         StatusCode::OK,
-        app.sessions.rotate_refresh_token(&input.refresh_token, &key).await?,
+        app.sessions.rotate_refresh_token(input.refresh_token.as_str(), &key).await?,
         caller,
     )
     .await
 }
 
-/// `POST /auth/logout`
-pub(super) async fn logout(State(app): State<Arc<AppState>>, Body(input): Body<LogoutInput>) -> HandlerResult {
-    match app.sessions.peek_refresh_token(&input.refresh_token).await {
+pub(super) async fn logout(State(app): State<Arc<AppState>>, Body(input): Body<LogoutInput>) -> ApiResult<()> {
+    match app.sessions.peek_refresh_token(input.refresh_token.as_str()).await {
         Ok(caller) => app.sessions.end_session(caller, None).await?,
         Err(error) if error.is_server_error() => return Err(error.into()),
         Err(_) => {}
     }
-    Ok(StatusCode::NO_CONTENT.into_response())
+    Ok(no_content())
 }
 
-/// `POST /auth/mail`
-pub(super) async fn request_link(State(app): State<Arc<AppState>>, Body(input): Body<MailInput>) -> HandlerResult {
+pub(super) async fn request_link(State(app): State<Arc<AppState>>, Body(input): Body<MailInput>) -> ApiResult<()> {
     app.sessions
         .request_email_link(
             &input.email,
             if matches!(input.purpose, MailPurpose::Reset) { Purpose::Reset } else { Purpose::SignIn },
         )
         .await?;
-    Ok(StatusCode::ACCEPTED.into_response())
+    Ok(accepted())
 }
 
-/// `POST /auth/confirm`
 pub(super) async fn confirm(
     State(app): State<Arc<AppState>>,
     headers: HeaderMap,
     Body(input): Body<ConfirmInput>,
-) -> HandlerResult {
+) -> ApiResult<()> {
     let caller = sign_in_context(&app, &headers, IdempotencyKey::new(None), false).await?.previous_caller;
     app.accounts.confirm_email(&input.token, caller, input.password.as_deref()).await?;
-    Ok(StatusCode::NO_CONTENT.into_response())
+    Ok(no_content())
 }
 
-/// `POST /auth/reset`
-pub(super) async fn reset(State(app): State<Arc<AppState>>, Body(input): Body<ResetInput>) -> HandlerResult {
+pub(super) async fn reset(State(app): State<Arc<AppState>>, Body(input): Body<ResetInput>) -> ApiResult<()> {
     app.accounts.reset_password(&input.token, &input.password).await?;
-    Ok(StatusCode::NO_CONTENT.into_response())
+    Ok(no_content())
 }

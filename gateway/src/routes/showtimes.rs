@@ -5,40 +5,39 @@ use super::events::showtime_of_event;
 use super::pagination::Page;
 use crate::common::error::{no_such_event, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
-use crate::http::body::read_body;
 use crate::http::etag::{expected_version, with_version};
-use crate::http::extract::{Body, Id, OptionalBody, Query, read_json};
+use crate::http::extract::{Body, DeferredBody, Id, OptionalBody, Query, read_json};
 use crate::http::problem::Problem;
-use crate::http::responses::warn;
-use crate::http::responses::{json, json_bytes, replayed, with_age};
+use crate::http::responses::{ApiResult, Reply, json, public_json, replayed, warn, with_age};
 use crate::http::session::OptionalOrganiser;
 use crate::services::{
     AppState, DedicatedGroupStatus, Draft, ExpectedDemand, FullSaleSettings, NewShowtime, Precondition, PublishOptions,
     SaleChange, SaleSnapshot, TourChoice,
 };
 use crate::tokens::Caller;
-use axum::extract::{Request, State};
-use axum::response::Response;
-use http::{HeaderMap, HeaderValue, StatusCode, header};
+use axum::extract::State;
+use http::{HeaderMap, StatusCode, header};
 use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_api::bodies::amend::{CancellationBody, MovedBody};
 use vestibule_api::bodies::drafts::PublishInput;
 use vestibule_api::bodies::sale::{SaleBody, SaleInput};
 use vestibule_api::bodies::settings::{OwnShowtimeBody, OwnShowtimeList, PriceListBody};
-use vestibule_api::bodies::showtimes::{MadeShowtime, OwnGroupBody, OwnGroupInput, ShowtimeBody, ShowtimeInput};
-use vestibule_api::money::{amounts, price_list};
+use vestibule_api::bodies::showtimes::{
+    MadeShowtime, OwnGroupBody, OwnGroupInput, ShowtimeBody, ShowtimeInput, ShowtimeOrDraft, ShowtimeOrDraftInput,
+};
+use vestibule_api::convert::money::{amounts, price_list};
 use vestibule_api::time::Time;
 use vestibule_engine::{ShowtimeId, TourId};
 
-/// `POST /showtimes`. With `draft`, the showtime is not put on sale yet, and all fields are optional.
+/// With `draft`, the showtime is not put on sale yet, and all fields are optional.
 pub(super) async fn create(
     State(app): State<Arc<AppState>>,
     caller: Caller,
     key: IdempotencyKey,
-    request: Request,
-) -> Result<Response, Problem> {
-    let body = read_body(request, &app, app.ctx.config.body_len_max).await?;
+    body: DeferredBody<ShowtimeOrDraftInput>,
+) -> ApiResult<MadeShowtime> {
+    let body = body.read(&app, app.ctx.config.body_len_max).await?.bytes;
     if drafts::is_draft(&body) {
         return drafts::create(&app, caller, key, read_json(&body)?).await;
     }
@@ -51,11 +50,11 @@ pub(super) async fn put_on_sale(
     key: &IdempotencyKey,
     input: ShowtimeInput,
     tour: Option<TourId>,
-) -> Result<Response, Problem> {
+) -> ApiResult<MadeShowtime> {
     let new = NewShowtime {
         event: input.event_id.parse().map_err(|_| no_such_event())?,
         venue: input.venue_id.parse().map_err(|_| Problem::new(Code::NoSuchVenue, "no such venue"))?,
-        starts_at: input.starts_at.0,
+        starts_at: input.starts_at.into(),
         prices: amounts(input.prices),
         sale: input.sale.into(),
         overlaps: drafts::parse_overlaps(input.alongside.as_deref(), &input.replaces)?,
@@ -69,56 +68,57 @@ pub(super) async fn put_on_sale(
     Ok(replayed(json(StatusCode::CREATED, &body)?, written.replayed))
 }
 
-/// `GET /showtimes`
-pub(super) async fn list(State(app): State<Arc<AppState>>, caller: Caller, query: Query) -> Result<Response, Problem> {
+pub(super) async fn list(State(app): State<Arc<AppState>>, caller: Caller, query: Query) -> ApiResult<OwnShowtimeList> {
     let mut page = Page::of(&query);
     let mut all = app.catalogue.list_own_showtimes(caller).await?;
     page.select(&mut all, |(record, _)| record.showtime.to_string());
     let items = all.into_iter().map(|(it, title)| OwnShowtimeBody {
-        event_id: it.event.to_string(),
+        event_id: it.event.into(),
         title,
         showtime: showtime_of_event(&it),
     });
-    page.respond(&OwnShowtimeList { items: items.collect() })
+    page.respond(&OwnShowtimeList { items: items.collect(), next_cursor: None })
 }
 
-/// `GET /showtimes/{id}`. A draft is visible only to its organisation, and only the organisation gets an `ETag`: it does
+/// A draft is visible only to its organisation, and only the organisation gets an `ETag`: it does
 /// not cover the queue's state, so shared caches must not validate with it.
 pub(super) async fn show(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     OptionalOrganiser(asked_by): OptionalOrganiser,
-) -> Result<Response, Problem> {
+) -> ApiResult<ShowtimeOrDraft> {
     if let Some(caller) = asked_by
-        && let Ok(response) = Box::pin(versioned_response(&app, caller, id)).await
+        && let Ok((snapshot, version)) = Box::pin(SaleSnapshot::current(&app.sales, caller, id)).await
     {
-        return Ok(response);
+        let body = ShowtimeOrDraft::Showtime(showtime_body(&snapshot));
+        return Ok(with_version(json(StatusCode::OK, &body)?, version));
     }
     match (showtime_response(&app, id).await, asked_by) {
         (Err(problem), Some(caller)) if problem.code().is_absence() => {
-            drafts::draft_response(&app, &app.sales.get_own_draft(caller, id).await?).await
+            let draft = app.sales.get_own_draft(caller, id).await?;
+            let body = ShowtimeOrDraft::Draft(drafts::draft_body(&app, &draft).await?);
+            Ok(with_version(json(StatusCode::OK, &body)?, draft.version))
         }
         (answer, _) => answer,
     }
 }
 
 /// Responds with a published showtime from the cache.
-async fn showtime_response(app: &AppState, id: ShowtimeId) -> Result<Response, Problem> {
+async fn showtime_response(app: &AppState, id: ShowtimeId) -> ApiResult<ShowtimeOrDraft> {
     let snapshot = SaleSnapshot::cached(&app.sales, id).await?;
-    let body = serde_json::to_vec(&showtime_body(&snapshot)).map_err(Problem::internal)?;
-    let response = json_bytes(StatusCode::OK, body.into(), HeaderValue::from_static("public, max-age=1"));
+    let response = public_json(&ShowtimeOrDraft::Showtime(showtime_body(&snapshot)))?;
     Ok(with_age(response, &snapshot.status))
 }
 
 /// Responds with a published showtime of the caller's organisation, and its `ETag`.
-pub(super) async fn versioned_response(app: &AppState, caller: Caller, id: ShowtimeId) -> Result<Response, Problem> {
+pub(super) async fn versioned_response(app: &AppState, caller: Caller, id: ShowtimeId) -> ApiResult<ShowtimeBody> {
     let (snapshot, version) = SaleSnapshot::current(&app.sales, caller, id).await?;
     Ok(with_version(json(StatusCode::OK, &showtime_body(&snapshot))?, version))
 }
 
 /// Adds a `Vestibule-Warning` header for each conflict in a published showtime's timetable. The change has been made by
 /// then, so a failed check does not fail the request.
-pub(super) async fn with_timetable_warnings(app: &AppState, id: ShowtimeId, mut response: Response) -> Response {
+pub(super) async fn with_timetable_warnings<T>(app: &AppState, id: ShowtimeId, mut response: Reply<T>) -> Reply<T> {
     match Box::pin(app.runs.timetable_warnings(id)).await {
         Ok(warnings) => warnings.iter().for_each(|warning| warn(&mut response, warning)),
         Err(error) if error.is_not_found() => {}
@@ -145,39 +145,44 @@ fn showtime_body(SaleSnapshot { showtime, status, schedule: billing, terms, sett
     let id = showtime.id();
     let info = &showtime.info;
     ShowtimeBody {
-        showtime_id: id.to_string(),
-        event_id: info.event.to_string(),
-        venue_id: info.venue.to_string(),
-        organisation_id: info.organisation.to_string(),
+        showtime_id: id.into(),
+        event_id: info.event.into(),
+        venue_id: info.venue.into(),
+        organisation_id: info.organisation.into(),
         seat_map_version: info.seat_map_version,
-        starts_at: Time(billing.starts_at),
+        starts_at: Time::from(billing.starts_at),
         prices: price_list(&showtime.layout.map, &terms.prices),
         sale: sale_body(settings),
-        state: status.view.state.as_str(),
+        state: status.view.state.into(),
         seats: showtime.layout.seat_count(),
         group: showtime.group().0,
-        moved: billing.moved.clone().map(|it| MovedBody { from: Time(it.from), at: Time(it.at), reason: it.reason }),
-        cancellation: terms.cancellation.clone().map(|it| CancellationBody { at: Time(it.at), reason: it.reason }),
+        moved: billing.moved.clone().map(|it| MovedBody {
+            from: Time::from(it.from),
+            at: Time::from(it.at),
+            reason: it.reason,
+        }),
+        cancellation: terms
+            .cancellation
+            .clone()
+            .map(|it| CancellationBody { at: Time::from(it.at), reason: it.reason }),
     }
 }
 
-/// `GET /showtimes/{id}/prices`
 pub(super) async fn show_prices(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
-) -> Result<Response, Problem> {
+) -> ApiResult<PriceListBody> {
     let (SaleSnapshot { showtime, terms, .. }, version) = SaleSnapshot::current(&app.sales, caller, id).await?;
     let body = PriceListBody { prices: price_list(&showtime.layout.map, &terms.prices) };
     Ok(with_version(json(StatusCode::OK, &body)?, version))
 }
 
-/// `GET /showtimes/{id}/sale`
 pub(super) async fn show_sale(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
-) -> Result<Response, Problem> {
+) -> ApiResult<SaleBody> {
     if id.is_round() {
         let status = app.queue.get_own_gated(caller, id).await?.status_now().await?;
         return json(StatusCode::OK, &SaleBody::new(&status.view.sale, None));
@@ -192,7 +197,6 @@ pub(super) async fn show_sale(
     Ok(with_version(json(StatusCode::OK, &body)?, version))
 }
 
-/// `PATCH /showtimes/{id}/sale`
 pub(super) async fn update_sale(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
@@ -200,7 +204,7 @@ pub(super) async fn update_sale(
     key: IdempotencyKey,
     headers: HeaderMap,
     Body(input): Body<SaleInput>,
-) -> Result<Response, Problem> {
+) -> ApiResult<SaleBody> {
     let mut change = SaleChange::from(input);
     change.check()?;
     if id.is_round() {
@@ -232,7 +236,7 @@ fn sale_body(settings: &FullSaleSettings) -> SaleBody {
     SaleBody::new(&settings.sale, settings.accessible_opens_hours).limited_by_address(settings.limit_by_address)
 }
 
-/// `POST /showtimes/{id}/publish`; `If-Match` guards against a change since the draft was read.
+/// `If-Match` guards against a change since the draft was read.
 pub(super) async fn publish(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
@@ -240,7 +244,7 @@ pub(super) async fn publish(
     key: IdempotencyKey,
     headers: HeaderMap,
     OptionalBody(input): OptionalBody<PublishInput>,
-) -> Result<Response, Problem> {
+) -> ApiResult<ShowtimeBody> {
     let named = drafts::parse_overlaps(input.alongside.as_deref(), &input.replaces)?;
     // A published showtime has no draft version to compare.
     let draft = app.sales.get_own_draft(caller, id).await.ok();
@@ -262,30 +266,31 @@ pub(super) async fn publish(
     Ok(with_timetable_warnings(&app, written.value, response).await)
 }
 
-/// `GET /showtimes/{id}/group`
 pub(super) async fn get_dedicated_group(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
-) -> Result<Response, Problem> {
+) -> ApiResult<OwnGroupBody> {
     group_response(app.sales.get_dedicated_group(caller, id).await?)
 }
 
-/// `POST /showtimes/{id}/group`
 pub(super) async fn set_dedicated_group(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     key: IdempotencyKey,
     Body(OwnGroupInput { own }): Body<OwnGroupInput>,
-) -> Result<Response, Problem> {
+) -> ApiResult<OwnGroupBody> {
     group_response(app.sales.set_dedicated_group(caller, id, &key, own).await?)
 }
 
 fn group_response(
     DedicatedGroupStatus { showtime, until, others, .. }: DedicatedGroupStatus,
-) -> Result<Response, Problem> {
-    let showtime_id = showtime.to_string();
+) -> ApiResult<OwnGroupBody> {
+    let showtime_id = showtime.into();
     let group = showtime.group().0;
-    json(StatusCode::OK, &OwnGroupBody { showtime_id, group, own: until.is_some(), until: until.map(Time), others })
+    json(
+        StatusCode::OK,
+        &OwnGroupBody { showtime_id, group, own: until.is_some(), until: until.map(Time::from), others },
+    )
 }

@@ -4,24 +4,25 @@ use crate::common::error::ServiceError;
 use crate::http::body::read_body;
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
-use crate::http::responses::json;
+use crate::http::responses::{ApiResult, json};
 use crate::services::{AppState, DebitStatus, StatementDebit, StatementLine, parse_mapping, split_id};
 use crate::tokens::Caller;
 use axum::extract::{Request, State};
-use axum::response::Response;
 use http::StatusCode;
 use std::sync::Arc;
-use vestibule_api::bodies::statements::{StatementCreditBody, StatementDebitBody, StatementImportBody};
-use vestibule_engine::Currency;
+use vestibule_api::bodies::statements::{
+    StatementCreditBody, StatementDebitBody, StatementImportBody, StatementTransferBody,
+};
+use vestibule_engine::{Currency, Money, OrderId, PaymentId};
 use vestibule_payments::bank::statement::Mapping;
 
-/// `POST /statements`: the file is the body.
+/// The file is the body.
 pub(super) async fn import(
     State(app): State<Arc<AppState>>,
     caller: Caller,
     query: Query,
     request: Request,
-) -> Result<Response, Problem> {
+) -> ApiResult<StatementImportBody> {
     if query.text("currency").is_some_and(|code| Currency::new(code).is_none()) {
         return Err(Problem::malformed("currency must be an ISO 4217 code such as EUR").with("field", "currency"));
     }
@@ -52,30 +53,35 @@ pub(super) async fn import(
 }
 
 fn credit_body(StatementLine { id, entry, status, orders, shares, earlier }: StatementLine) -> StatementCreditBody {
-    let mut body = StatementCreditBody::new(entry.day.to_string(), entry.amount.into(), status.as_str());
-    body.split_id = split_id(&id, entry.amount);
-    body.line_id = if entry.orders.len() > 1 { body.split_id.clone() } else { id };
-    body.payer = entry.payer;
-    body.payer_iban = entry.iban;
-    body.text = entry.text;
-    body.reason = status.reason();
-    body.order_ids = orders.iter().map(ToString::to_string).collect();
-    body.order_id = body.order_ids.first().filter(|_| status.as_str() != "unknown").cloned();
-    for it in earlier {
-        body.add_earlier_transfer(it.order.to_string(), it.payment.to_string(), it.amount.into());
+    let split_id = split_id(&id, entry.amount);
+    StatementCreditBody {
+        line_id: if entry.orders.len() > 1 { split_id.clone() } else { id },
+        split_id,
+        day: entry.day.to_string(),
+        amount: entry.amount.into(),
+        payer: entry.payer,
+        payer_iban: entry.iban,
+        text: entry.text,
+        result: status.as_str().to_owned(),
+        reason: status.reason().map(str::to_owned),
+        order_id: if status.as_str() == "unknown" { None } else { orders.first().map(Into::into) },
+        order_ids: orders.iter().map(Into::into).collect(),
+        transfers: shares.into_iter().map(|it| transfer_body(it.order, it.payment, it.amount)).collect(),
+        earlier_transfers: earlier.into_iter().map(|it| transfer_body(it.order, it.payment, it.amount)).collect(),
     }
-    for share in shares {
-        body.add_transfer(share.order.to_string(), share.payment.to_string(), share.amount.into());
-    }
-    body
+}
+
+fn transfer_body(order: OrderId, payment: PaymentId, amount: Money) -> StatementTransferBody {
+    StatementTransferBody { order_id: order.into(), payment_id: payment.into(), amount: amount.into() }
 }
 
 fn debit_body(StatementDebit { entry, order, status }: StatementDebit) -> StatementDebitBody {
-    let mut body = StatementDebitBody::new(entry.day.to_string(), entry.amount.into(), status.as_str());
-    body.text = entry.text;
-    body.order_id = order.to_string();
-    if let DebitStatus::Reversible(payment) = status {
-        body.payment_id = Some(payment.to_string());
+    StatementDebitBody {
+        day: entry.day.to_string(),
+        amount: entry.amount.into(),
+        text: entry.text,
+        order_id: order.into(),
+        result: status.as_str().to_owned(),
+        payment_id: if let DebitStatus::Reversible(payment) = status { Some(payment.into()) } else { None },
     }
-    body
 }

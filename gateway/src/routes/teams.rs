@@ -8,12 +8,10 @@ use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::{Body, Id, NoBody, Query};
 use crate::http::language::ReaderLanguage;
 use crate::http::problem::Problem;
-use crate::http::responses::json;
+use crate::http::responses::{ApiResult, json, no_content};
 use crate::services::{ApiKeyParams, AppState, KeyId, OrganisationRow};
 use crate::tokens::Caller;
-use axum::extract::Path;
-use axum::extract::State;
-use axum::response::{IntoResponse, Response};
+use axum::extract::{Path, State};
 use http::StatusCode;
 use std::sync::Arc;
 use vestibule_api::bodies::accounts::AddressInput;
@@ -27,58 +25,53 @@ use vestibule_engine::{
     TeamChange, UserId,
 };
 
-type HandlerResult = Result<Response, Problem>;
-
-async fn change(app: &AppState, caller: Caller, change: TeamChange) -> HandlerResult {
+async fn change(app: &AppState, caller: Caller, change: TeamChange) -> ApiResult<()> {
     app.organisations.change_team(caller, change).await?;
-    Ok(StatusCode::NO_CONTENT.into_response())
+    Ok(no_content())
 }
 
 fn member_body((user, Member { name, email, rank, since, .. }): (UserId, Member)) -> MemberBody {
-    MemberBody { member_id: user.to_string(), name, email, role: rank.as_str(), since: Time(since) }
+    MemberBody { member_id: user.into(), name, email, role: rank.as_str().to_owned(), since: Time::from(since) }
 }
 
-/// `GET /members/{id}`
 pub(super) async fn show_member(
     State(app): State<Arc<AppState>>,
     Id(user): Id<UserId>,
     caller: Caller,
-) -> HandlerResult {
+) -> ApiResult<MemberBody> {
     let member = app.organisations.get_team(caller).await?.members.into_iter().find(|(id, _)| *id == user);
     json(StatusCode::OK, &member_body(member.ok_or(ServiceError::from(Refusal::NoSuchUser))?))
 }
 
-/// `GET /members`
-pub(super) async fn members(State(app): State<Arc<AppState>>, caller: Caller, query: Query) -> HandlerResult {
+pub(super) async fn members(State(app): State<Arc<AppState>>, caller: Caller, query: Query) -> ApiResult<TeamBody> {
     let mut page = Page::of(&query);
     let team = app.organisations.get_team(caller).await?;
     let invitation = |(id, Invitation { email, rank, ends_at, .. }): (u64, Invitation)| InvitationBody {
-        invitation_id: format!("{id:016x}"),
+        invitation_id: format!("{id:016x}").into(),
         email,
-        role: rank.as_str(),
-        expires_at: Time(ends_at),
+        role: rank.as_str().to_owned(),
+        expires_at: Time::from(ends_at),
     };
     let mut body = TeamBody {
         items: team.members.into_iter().map(member_body).collect(),
         invitations: team.invitations.into_iter().map(invitation).collect(),
+        next_cursor: None,
     };
-    body.items.sort_by_key(|member| member.since.0);
-    page.select(&mut body.items, |member| member.member_id.clone());
+    body.items.sort_by_key(|member| member.since);
+    page.select(&mut body.items, |member| member.member_id.to_string());
     page.respond(&body)
 }
 
-/// `POST /invitations`
 pub(super) async fn invite(
     app: State<Arc<AppState>>,
     caller: Caller,
     key: IdempotencyKey,
     language: ReaderLanguage,
     input: Body<InvitationInput>,
-) -> HandlerResult {
+) -> ApiResult<InvitationBody> {
     invite_to(app, Id(caller.organiser()?.organisation()?), caller, key, language, input).await
 }
 
-/// `POST /admin/organisations/{id}/invitations`
 pub(super) async fn invite_to(
     State(app): State<Arc<AppState>>,
     Id(organisation): Id<OrganisationId>,
@@ -86,7 +79,7 @@ pub(super) async fn invite_to(
     key: IdempotencyKey,
     ReaderLanguage(language): ReaderLanguage,
     Body(InvitationInput { email, role }): Body<InvitationInput>,
-) -> HandlerResult {
+) -> ApiResult<InvitationBody> {
     let rank = MemberRole::from(role);
     let invitation_id = format!(
         "{:016x}",
@@ -95,21 +88,20 @@ pub(super) async fn invite_to(
     json(
         StatusCode::CREATED,
         &InvitationBody {
-            invitation_id,
+            invitation_id: invitation_id.into(),
             email,
-            role: rank.as_str(),
-            expires_at: Time(app.ctx.clock.now() + INVITATION_TTL),
+            role: rank.as_str().to_owned(),
+            expires_at: Time::from(app.ctx.clock.now() + INVITATION_TTL),
         },
     )
 }
 
-/// `DELETE /invitations/{id}`
 pub(super) async fn revoke_invitation(
     State(app): State<Arc<AppState>>,
     Path(id): Path<String>,
     caller: Caller,
     _: NoBody,
-) -> HandlerResult {
+) -> ApiResult<()> {
     change(
         &app,
         caller,
@@ -118,68 +110,63 @@ pub(super) async fn revoke_invitation(
     .await
 }
 
-/// `PATCH /members/{id}`
 pub(super) async fn set_role(
     State(app): State<Arc<AppState>>,
     Id(user): Id<UserId>,
     caller: Caller,
     Body(input): Body<MemberPatch>,
-) -> HandlerResult {
+) -> ApiResult<()> {
     change(&app, caller, TeamChange::SetRank(user, input.role.into())).await
 }
 
-/// `DELETE /members/{id}`
 pub(super) async fn remove(
     State(app): State<Arc<AppState>>,
     Id(user): Id<UserId>,
     caller: Caller,
     query: Query,
     _: NoBody,
-) -> HandlerResult {
+) -> ApiResult<()> {
     app.organisations.remove_member(caller, user, query.parsed("revokeKeys")? == Some(false)).await?;
-    Ok(StatusCode::NO_CONTENT.into_response())
+    Ok(no_content())
 }
 
-/// `DELETE /members/{id}/sessions`
 pub(super) async fn sign_out(
     State(app): State<Arc<AppState>>,
     Id(user): Id<UserId>,
     caller: Caller,
     _: NoBody,
-) -> HandlerResult {
+) -> ApiResult<()> {
     change(&app, caller, TeamChange::SignOut(user)).await
 }
 
-/// `DELETE /members/{id}/second-factors`
 pub(super) async fn reset_member_factors(
     State(app): State<Arc<AppState>>,
     Id(user): Id<UserId>,
     caller: Caller,
     _: NoBody,
-) -> HandlerResult {
-    Ok(app.accounts.reset_member_factors(caller, user).await.map(|()| StatusCode::NO_CONTENT.into_response())?)
+) -> ApiResult<()> {
+    Ok(app.accounts.reset_member_factors(caller, user).await.map(|()| no_content())?)
 }
 
 fn key_body((id, key): (KeyId, ApiKey)) -> ApiKeyBody {
     ApiKeyBody {
-        key_id: id.to_string(),
+        key_id: id.to_string().into(),
         name: key.name,
-        scopes: Scopes(key.scopes).names(),
-        showtime_ids: key.showtimes.iter().map(ToString::to_string).collect(),
+        scopes: Scopes(key.scopes).names().into_iter().map(str::to_owned).collect(),
+        showtime_ids: key.showtimes.iter().map(Into::into).collect(),
         redirect_uris: key.redirect_uris,
-        expires_at: Time(key.ends_at),
-        last_used_at: key.used_at.map(Time),
+        expires_at: Time::from(key.ends_at),
+        last_used_at: key.used_at.map(Time::from),
         key: None,
     }
 }
 
-/// `POST /api-keys`
 pub(super) async fn add_key(
     State(app): State<Arc<AppState>>,
     caller: Caller,
     key: IdempotencyKey,
     Body(input): Body<ApiKeyInput>,
-) -> HandlerResult {
+) -> ApiResult<ApiKeyBody> {
     let showtimes = input
         .showtime_ids
         .iter()
@@ -188,16 +175,22 @@ pub(super) async fn add_key(
     let ApiKeyInput { name, scopes, expires_at, redirect_uris, .. } = input;
     let (id, text) = app
         .organisations
-        .create_api_key(caller, ApiKeyParams { name, scopes, showtimes, redirect_uris, ends_at: expires_at.0 }, &key)
+        .create_api_key(
+            caller,
+            ApiKeyParams { name, scopes, showtimes, redirect_uris, ends_at: expires_at.into() },
+            &key,
+        )
         .await?;
     json(
         StatusCode::CREATED,
-        &ApiKeyBody { key: Some(text), ..key_body(app.organisations.get_api_key(caller, &id.to_string()).await?) },
+        &ApiKeyBody {
+            key: Some(text.into()),
+            ..key_body(app.organisations.get_api_key(caller, &id.to_string()).await?)
+        },
     )
 }
 
-/// `GET /api-keys`
-pub(super) async fn keys(State(app): State<Arc<AppState>>, caller: Caller, query: Query) -> HandlerResult {
+pub(super) async fn keys(State(app): State<Arc<AppState>>, caller: Caller, query: Query) -> ApiResult<ApiKeyList> {
     let organisation = caller.organiser()?.organisation()?;
     let mut keys = app.organisations.get_team(caller).await?.keys;
     let owners = app.organisations.key_owners(caller).await?;
@@ -219,52 +212,56 @@ pub(super) async fn keys(State(app): State<Arc<AppState>>, caller: Caller, query
     )
 }
 
-/// `POST /api-keys/{id}/confirm`
 pub(super) async fn confirm_key(
     State(app): State<Arc<AppState>>,
     Path(name): Path<String>,
     caller: Caller,
     _: NoBody,
-) -> HandlerResult {
-    Ok(app.organisations.confirm_api_key(caller, &name).await.map(|()| StatusCode::NO_CONTENT.into_response())?)
+) -> ApiResult<()> {
+    Ok(app.organisations.confirm_api_key(caller, &name).await.map(|()| no_content())?)
 }
 
-/// `GET /api-keys/{id}`
 pub(super) async fn show_key(
     State(app): State<Arc<AppState>>,
     Path(name): Path<String>,
     caller: Caller,
-) -> HandlerResult {
+) -> ApiResult<ApiKeyBody> {
     json(StatusCode::OK, &key_body(app.organisations.get_api_key(caller, &name).await?))
 }
 
-/// `DELETE /api-keys/{id}`
 pub(super) async fn remove_key(
     State(app): State<Arc<AppState>>,
     Path(name): Path<String>,
     caller: Caller,
     _: NoBody,
-) -> HandlerResult {
-    Ok(app.organisations.revoke_api_key(caller, &name).await.map(|()| StatusCode::NO_CONTENT.into_response())?)
+) -> ApiResult<()> {
+    Ok(app.organisations.revoke_api_key(caller, &name).await.map(|()| no_content())?)
 }
 
-/// `POST /buyers`
 pub(super) async fn create_buyer_token(
     State(app): State<Arc<AppState>>,
     caller: Caller,
     Body(input): Body<VouchInput>,
-) -> HandlerResult {
+) -> ApiResult<VouchedBody> {
     let showtime = input.showtime_id.map(|id| id.parse().map_err(|_| no_such_showtime())).transpose()?;
     let (buyer, url) = app.organisations.create_shop_handover(caller, &input.subject, showtime).await?;
     let access_token = app.ctx.tokens.issue_for_caller(buyer, ACCESS_TOKEN_TTL_SECS, None).await?;
     json(
         StatusCode::CREATED,
-        &VouchedBody { user_id: buyer.user.to_string(), access_token, expires_in: ACCESS_TOKEN_TTL_SECS, url },
+        &VouchedBody {
+            user_id: buyer.user.into(),
+            access_token: access_token.into(),
+            expires_in: ACCESS_TOKEN_TTL_SECS,
+            url,
+        },
     )
 }
 
-/// `GET /audit-log`
-pub(super) async fn list_audit_log(State(app): State<Arc<AppState>>, caller: Caller, query: Query) -> HandlerResult {
+pub(super) async fn list_audit_log(
+    State(app): State<Arc<AppState>>,
+    caller: Caller,
+    query: Query,
+) -> ApiResult<AuditEntryList> {
     let organisation = caller.organiser()?.organisation()?;
     let limit = query.parsed("limit")?.unwrap_or(50);
     if !(1..=200).contains(&limit) {
@@ -283,44 +280,49 @@ pub(super) async fn list_audit_log(State(app): State<Arc<AppState>>, caller: Cal
             Actor::Key(id, name) => ("key", Some(KeyId(organisation, id).to_string()), Some(name)),
             Actor::Operator => ("operator", None, None),
         };
-        AuditEntryBody { at: Time(at), actor_type, actor_id, actor_name, action, subjects, detail, done: is_done }
+        AuditEntryBody {
+            at: Time::from(at),
+            actor_type: actor_type.to_owned(),
+            actor_id,
+            actor_name,
+            action,
+            subjects,
+            detail,
+            done: is_done,
+        }
     };
     json(StatusCode::OK, &AuditEntryList { items: entries.into_iter().map(body).collect(), next_cursor })
 }
 
-/// `GET /retention`
-pub(super) async fn retention(State(app): State<Arc<AppState>>, caller: Caller) -> HandlerResult {
+pub(super) async fn retention(State(app): State<Arc<AppState>>, caller: Caller) -> ApiResult<RetentionBody> {
     json(StatusCode::OK, &RetentionBody { months: app.organisations.get_team(caller).await?.retention_months })
 }
 
-/// `POST /retention`
 pub(super) async fn set_retention(
     State(app): State<Arc<AppState>>,
     caller: Caller,
     Body(RetentionInput { months }): Body<RetentionInput>,
-) -> HandlerResult {
+) -> ApiResult<RetentionBody> {
     app.organisations.change_team(caller, TeamChange::SetRetention(months)).await?;
     json(StatusCode::OK, &RetentionBody { months })
 }
 
-/// `PATCH /retention`
 pub(super) async fn change_retention(
     app: State<Arc<AppState>>,
     caller: Caller,
     Body(patch): Body<RetentionPatch>,
-) -> HandlerResult {
+) -> ApiResult<RetentionBody> {
     match patch.months {
         Some(months) => set_retention(app, caller, Body(RetentionInput { months })).await,
         None => retention(app, caller).await,
     }
 }
 
-/// `POST /erasures`
 pub(super) async fn erase(
     State(app): State<Arc<AppState>>,
     caller: Caller,
     Body(input): Body<AddressInput>,
-) -> HandlerResult {
+) -> ApiResult<ErasureBody> {
     let erased = app.accounts.erase_person(caller, &input.email).await?;
     // The erasure has happened, so a failure to list these must not hide its result.
     let related = app.accounts.find_related_addresses(caller, &input.email).await.unwrap_or_default();
@@ -328,29 +330,29 @@ pub(super) async fn erase(
 }
 
 fn organisation_body(OrganisationRow { id, name, members, is_closed }: OrganisationRow) -> OrganisationBody {
-    OrganisationBody { organisation_id: id.to_string(), name, members, closed: is_closed }
+    OrganisationBody { organisation_id: id.into(), name, members, closed: is_closed }
 }
 
-/// `GET /admin/organisations`
-pub(super) async fn list_organisations(State(app): State<Arc<AppState>>, query: Query) -> HandlerResult {
+pub(super) async fn list_organisations(State(app): State<Arc<AppState>>, query: Query) -> ApiResult<OrganisationList> {
     let mut page = Page::of(&query);
     let mut rows = app.organisations.list_organisations().await?;
     page.select(&mut rows, |row| row.id.to_string());
-    page.respond(&OrganisationList { items: rows.into_iter().map(organisation_body).collect() })
+    page.respond(&OrganisationList { items: rows.into_iter().map(organisation_body).collect(), next_cursor: None })
 }
 
-/// `GET /admin/organisations/{id}`
-pub(super) async fn show_organisation(State(app): State<Arc<AppState>>, Id(id): Id<OrganisationId>) -> HandlerResult {
+pub(super) async fn show_organisation(
+    State(app): State<Arc<AppState>>,
+    Id(id): Id<OrganisationId>,
+) -> ApiResult<OrganisationBody> {
     json(StatusCode::OK, &organisation_body(app.organisations.get_organisation(id).await?))
 }
 
-/// `POST /admin/organisations`
 pub(super) async fn add_organisation(
     State(app): State<Arc<AppState>>,
     caller: Caller,
     key: IdempotencyKey,
     Body(input): Body<OrganisationInput>,
-) -> HandlerResult {
+) -> ApiResult<OrganisationBody> {
     json(
         StatusCode::CREATED,
         &organisation_body(
@@ -361,13 +363,12 @@ pub(super) async fn add_organisation(
     )
 }
 
-/// `PATCH /admin/organisations/{id}`
 pub(super) async fn change_organisation(
     State(app): State<Arc<AppState>>,
     Id(organisation): Id<OrganisationId>,
     caller: Caller,
     Body(input): Body<OrganisationPatch>,
-) -> HandlerResult {
+) -> ApiResult<OrganisationBody> {
     app.organisations.get_organisation(organisation).await?;
     if let Some(name) = &input.name {
         app.organisations.rename_organisation(caller, organisation, name).await?;
@@ -378,18 +379,16 @@ pub(super) async fn change_organisation(
     json(StatusCode::OK, &organisation_body(app.organisations.get_organisation(organisation).await?))
 }
 
-/// `POST /admin/second-factor-resets`
 pub(super) async fn reset_account_factors(
     State(app): State<Arc<AppState>>,
     Body(input): Body<AddressInput>,
-) -> HandlerResult {
-    Ok(app.accounts.reset_factors_by_email(&input.email).await.map(|()| StatusCode::NO_CONTENT.into_response())?)
+) -> ApiResult<()> {
+    Ok(app.accounts.reset_factors_by_email(&input.email).await.map(|()| no_content())?)
 }
 
-/// `POST /admin/sign-outs`
 pub(super) async fn sign_account_out(
     State(app): State<Arc<AppState>>,
     Body(input): Body<AddressInput>,
-) -> HandlerResult {
-    Ok(app.sessions.end_sessions_by_email(&input.email).await.map(|()| StatusCode::NO_CONTENT.into_response())?)
+) -> ApiResult<()> {
+    Ok(app.sessions.end_sessions_by_email(&input.email).await.map(|()| no_content())?)
 }

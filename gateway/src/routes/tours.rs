@@ -7,22 +7,19 @@ use crate::common::error::{ServiceError, no_such_event, no_such_showtime, out_of
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::{Body, Id, NoBody};
 use crate::http::problem::Problem;
-use crate::http::responses::{json, json_bytes, replayed, with_age};
+use crate::http::responses::{ApiResult, json, public_json, replayed, with_age};
 use crate::services::{AppState, BALLOT_TURN_DEFAULT, ExpectedDemand, RoundPlan, SaleChange, TourPlan};
 use crate::tokens::Caller;
 use axum::extract::State;
-use axum::response::Response;
-use http::{HeaderValue, StatusCode};
+use http::StatusCode;
 use std::sync::Arc;
 use vestibule_api::Code;
-use vestibule_api::bodies::showtimes::ShowtimeInput;
+use vestibule_api::bodies::showtimes::{MadeShowtime, ShowtimeInput};
 use vestibule_api::bodies::tours::{
     BallotBody, BallotInput, TourBody, TourInput, TourLimitInput, TourList, TourRoundBody, TourRoundInput,
     TourRoundNameInput,
 };
 use vestibule_engine::{EventId, Gate, Method, Millis, Sale, ShowtimeId, TourId, TourLimit};
-
-type HandlerResult = Result<Response, Problem>;
 
 fn as_missing_tour(error: ServiceError) -> Problem {
     if error.is_not_found() { Problem::new(Code::NotFound, "there is no such tour") } else { error.into() }
@@ -63,13 +60,12 @@ fn parse_round(input: TourRoundInput) -> Result<RoundPlan, Problem> {
     Ok(round)
 }
 
-/// `POST /tours`
 pub(super) async fn create(
     State(app): State<Arc<AppState>>,
     caller: Caller,
     key: IdempotencyKey,
     Body(input): Body<TourInput>,
-) -> HandlerResult {
+) -> ApiResult<TourBody> {
     let event = input.event_id.parse().map_err(|_| no_such_event())?;
     let plan = TourPlan {
         limit: TourLimit {
@@ -84,27 +80,28 @@ pub(super) async fn create(
     Ok(replayed(json(StatusCode::CREATED, &body)?, written.replayed))
 }
 
-/// `GET /events/{event}/tours`
-pub(super) async fn list(State(app): State<Arc<AppState>>, Id(event): Id<EventId>, caller: Caller) -> HandlerResult {
+pub(super) async fn list(
+    State(app): State<Arc<AppState>>,
+    Id(event): Id<EventId>,
+    caller: Caller,
+) -> ApiResult<TourList> {
     let tours = app.tours.list_tours(caller, event).await?;
-    json(StatusCode::OK, &tours.iter().map(tour_body).collect::<Result<TourList, _>>()?)
+    let items = tours.iter().map(tour_body).collect::<Result<_, _>>()?;
+    json(StatusCode::OK, &TourList { items })
 }
 
-/// `GET /tours/{tour}`
-pub(super) async fn show(State(app): State<Arc<AppState>>, Id(tour): Id<TourId>) -> HandlerResult {
+pub(super) async fn show(State(app): State<Arc<AppState>>, Id(tour): Id<TourId>) -> ApiResult<TourBody> {
     let status = app.tours.get_tour(tour).await.map_err(as_missing_tour)?;
-    let body = serde_json::to_vec(&tour_body(&status)?).map_err(Problem::internal)?;
-    Ok(with_age(json_bytes(StatusCode::OK, body.into(), HeaderValue::from_static("public, max-age=1")), &status))
+    Ok(with_age(public_json(&tour_body(&status)?)?, &status))
 }
 
-/// `PATCH /tours/{tour}`
 pub(super) async fn change(
     State(app): State<Arc<AppState>>,
     Id(tour): Id<TourId>,
     caller: Caller,
     key: IdempotencyKey,
     Body(input): Body<TourLimitInput>,
-) -> HandlerResult {
+) -> ApiResult<TourBody> {
     let mut limit = own_tour(&app, caller, tour).await?.tour().map(|it| it.limit).unwrap_or_default();
     limit.seats_max = input.max_seats_per_buyer.unwrap_or(limit.seats_max);
     limit.counts_addresses = input.limit_by_address.unwrap_or(limit.counts_addresses);
@@ -112,31 +109,28 @@ pub(super) async fn change(
     Ok(replayed(json(StatusCode::OK, &tour_body(&own_tour(&app, caller, tour).await?)?)?, written.replayed))
 }
 
-/// `POST /tours/{tour}/rounds`
 pub(super) async fn add_round(
     State(app): State<Arc<AppState>>,
     Id(tour): Id<TourId>,
     caller: Caller,
     key: IdempotencyKey,
     Body(input): Body<TourRoundInput>,
-) -> HandlerResult {
+) -> ApiResult<TourRoundBody> {
     own_tour(&app, caller, tour).await?;
     let written = app.tours.add_round(caller, tour, &key, &parse_round(input)?).await?;
     let body = round_body(&app, caller, tour, written.value).await?;
     Ok(replayed(json(StatusCode::CREATED, &body)?, written.replayed))
 }
 
-/// `GET /tours/{tour}/rounds/{showtime}`
 pub(super) async fn show_round(
     State(app): State<Arc<AppState>>,
     Id(tour): Id<TourId>,
     Id(round): Id<ShowtimeId>,
     caller: Caller,
-) -> HandlerResult {
+) -> ApiResult<TourRoundBody> {
     json(StatusCode::OK, &round_body(&app, caller, tour, round).await?)
 }
 
-/// `PATCH /tours/{tour}/rounds/{showtime}`
 pub(super) async fn rename_round(
     State(app): State<Arc<AppState>>,
     Id(tour): Id<TourId>,
@@ -144,24 +138,22 @@ pub(super) async fn rename_round(
     caller: Caller,
     key: IdempotencyKey,
     Body(input): Body<TourRoundNameInput>,
-) -> HandlerResult {
+) -> ApiResult<TourRoundBody> {
     own_tour(&app, caller, tour).await?;
     let written = app.tours.rename_round(caller, tour, &key, round, &input.name).await?;
     Ok(replayed(json(StatusCode::OK, &round_body(&app, caller, tour, round).await?)?, written.replayed))
 }
 
-/// `GET /tours/{tour}/rounds/{showtime}/ballot`
 pub(super) async fn show_ballot(
     State(app): State<Arc<AppState>>,
     Id(tour): Id<TourId>,
     Id(round): Id<ShowtimeId>,
     caller: Caller,
-) -> HandlerResult {
+) -> ApiResult<BallotBody> {
     let status = app.tours.get_ballot(caller, tour, round).await?;
     json(StatusCode::OK, &BallotBody::new(status.ballot().ok_or_else(no_such_showtime)?, status.entries()))
 }
 
-/// `PATCH /tours/{tour}/rounds/{showtime}/ballot`
 pub(super) async fn change_ballot(
     State(app): State<Arc<AppState>>,
     Id(tour): Id<TourId>,
@@ -169,14 +161,13 @@ pub(super) async fn change_ballot(
     caller: Caller,
     key: IdempotencyKey,
     Body(input): Body<BallotInput>,
-) -> HandlerResult {
+) -> ApiResult<BallotBody> {
     let before = app.tours.get_ballot(caller, tour, round).await?.ballot().ok_or_else(no_such_showtime)?;
     let turn = parse_turn(&input).unwrap_or(before.turn);
     let written = app.tours.set_ballot_turn(caller, tour, &key, round, turn).await?;
     Ok(replayed(show_ballot(State(app), Id(tour), Id(round), caller).await?, written.replayed))
 }
 
-/// `POST /tours/{tour}/rounds/{showtime}/ballot/stop-waiting`
 pub(super) async fn stop_waiting(
     State(app): State<Arc<AppState>>,
     Id(tour): Id<TourId>,
@@ -184,19 +175,18 @@ pub(super) async fn stop_waiting(
     caller: Caller,
     key: IdempotencyKey,
     _: NoBody,
-) -> HandlerResult {
+) -> ApiResult<BallotBody> {
     let written = app.tours.stop_waiting(caller, tour, &key, round).await?;
     Ok(replayed(show_ballot(State(app), Id(tour), Id(round), caller).await?, written.replayed))
 }
 
-/// `POST /tours/{tour}/showtimes`
 pub(super) async fn add_date(
     State(app): State<Arc<AppState>>,
     Id(tour): Id<TourId>,
     caller: Caller,
     key: IdempotencyKey,
     Body(mut input): Body<ShowtimeInput>,
-) -> HandlerResult {
+) -> ApiResult<MadeShowtime> {
     let status = own_tour(&app, caller, tour).await?;
     let limits_addresses = status.sale.tour.as_ref().map(|it| it.limit.counts_addresses);
     input.sale.limit_by_address = input.sale.limit_by_address.or(limits_addresses);

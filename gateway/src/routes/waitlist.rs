@@ -3,20 +3,17 @@
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::{Body, Id, NoBody};
 use crate::http::language::ReaderLanguage;
-use crate::http::problem::Problem;
-use crate::http::responses::{json, replayed};
+use crate::http::responses::{ApiResult, json, no_content, replayed};
 use crate::services::{
     AppState, ContactMethods, EntryWithShowtime, WaitlistOverview, WaitlistRequest, WaitlistTermsChange,
 };
 use crate::tokens::Caller;
 use axum::extract::State;
-use axum::response::{IntoResponse, Response};
 use http::StatusCode;
 use std::sync::Arc;
 use vestibule_api::bodies::waitlist::{WaitlistBody, WaitlistChange, WaitlistEntryBody, WaitlistInput};
 use vestibule_engine::{OfferId, ShowtimeId};
 
-/// `POST /showtimes/{id}/waitlist`
 pub(super) async fn join(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
@@ -24,7 +21,7 @@ pub(super) async fn join(
     key: IdempotencyKey,
     ReaderLanguage(language): ReaderLanguage,
     Body(input): Body<WaitlistInput>,
-) -> Result<Response, Problem> {
+) -> ApiResult<WaitlistEntryBody> {
     let contact =
         ContactMethods { email: input.email.as_deref(), phone: input.phone.as_deref(), push: input.push.as_deref() };
     let quantity = input.quantity;
@@ -36,45 +33,41 @@ pub(super) async fn join(
     Ok(replayed(json(StatusCode::CREATED, &entry_body(&found))?, written.replayed))
 }
 
-/// `GET /showtimes/{id}/waitlist/{entry}`
 pub(super) async fn show_entry(
     State(app): State<Arc<AppState>>,
     Id(showtime): Id<ShowtimeId>,
     Id(entry): Id<OfferId>,
     caller: Caller,
-) -> Result<Response, Problem> {
+) -> ApiResult<WaitlistEntryBody> {
     json(StatusCode::OK, &entry_body(&app.queue.get_waitlist_entry(caller, showtime, entry).await?))
 }
 
-/// `DELETE /showtimes/{id}/waitlist/{entry}`
 pub(super) async fn leave(
     State(app): State<Arc<AppState>>,
     Id(showtime): Id<ShowtimeId>,
     Id(entry): Id<OfferId>,
     caller: Caller,
     _: NoBody,
-) -> Result<Response, Problem> {
+) -> ApiResult<()> {
     app.queue.leave_waitlist(caller, showtime, entry).await?;
-    Ok(StatusCode::NO_CONTENT.into_response())
+    Ok(no_content())
 }
 
-/// `GET /showtimes/{id}/waitlist`
 pub(super) async fn show(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
-) -> Result<Response, Problem> {
+) -> ApiResult<WaitlistBody> {
     json(StatusCode::OK, &waitlist_body(&app.queue.get_waitlist(caller, id).await?))
 }
 
-/// `PATCH /showtimes/{id}/waitlist`
 pub(super) async fn change(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     key: IdempotencyKey,
     Body(input): Body<WaitlistChange>,
-) -> Result<Response, Problem> {
+) -> ApiResult<WaitlistBody> {
     let change = WaitlistTermsChange { offer_secs: input.offer_seconds, is_open_early: input.open_early };
     let written = app.queue.update_waitlist_terms(caller, id, &key, change).await?;
     let waitlist = app.queue.get_waitlist(caller, id).await?;

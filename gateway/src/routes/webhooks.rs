@@ -4,70 +4,73 @@ use crate::common::error::out_of_bounds;
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::dead_letters::dead_letters_body;
 use crate::http::extract::{Body, NoBody, OptionalBody};
-use crate::http::problem::Problem;
-use crate::http::responses::{json, replayed};
+use crate::http::responses::{ApiResult, Reply, accepted, json, no_content, replayed};
 use crate::services::{AppState, DeadLetterLaneId, EndpointChange, WebhookLogEntry};
 use crate::tokens::Caller;
-use axum::extract::Path;
-use axum::extract::State;
-use axum::response::{IntoResponse, Response};
+use axum::extract::{Path, State};
+use axum::response::IntoResponse;
 use http::StatusCode;
 use std::sync::Arc;
 use vestibule_api::bodies::webhooks::{
-    DeadLetterActionBody, DeadLetterActionInput, DeadLetterActionName, DeliveryBody, DeliveryList, EndpointBody,
-    EndpointInput, EndpointList, EndpointPatch, FlowControlBody, FlowControlInput, SecretInput, WebhookOrdering,
+    DeadLetterActionBody, DeadLetterActionInput, DeadLetterActionName, DeadLettersBody, DeliveryBody, DeliveryList,
+    EndpointBody, EndpointInput, EndpointList, EndpointPatch, FlowControlBody, FlowControlInput, SecretInput,
+    WebhookOrdering,
 };
 use vestibule_api::time::Time;
 use vestibule_engine::DeadLetterAction;
-use vestibule_notifications::{DisabledReason, Endpoint, WebhookFlow, endpoint_name};
-
-type HandlerResult = Result<Response, Problem>;
+use vestibule_notifications::{Endpoint, WebhookFlow, endpoint_name};
 
 fn body(app: &AppState, endpoint: &Endpoint) -> EndpointBody {
     EndpointBody {
-        endpoint_id: endpoint_name(endpoint.id),
+        endpoint_id: endpoint_name(endpoint.id).into(),
         url: endpoint.url.clone(),
         events: endpoint.events.clone(),
         enabled: endpoint.off.is_none(),
-        disabled_because: endpoint.off.map(DisabledReason::name),
-        created_at: Time(endpoint.created_at),
+        disabled_because: endpoint.off.map(|reason| reason.name().to_owned()),
+        created_at: Time::from(endpoint.created_at),
         secret: None,
-        former_secret_until: endpoint.former_until(app.ctx.clock.now()).map(Time),
+        former_secret_until: endpoint.former_until(app.ctx.clock.now()).map(Time::from),
     }
 }
 
 fn with_secret(app: &AppState, endpoint: &Endpoint) -> EndpointBody {
-    EndpointBody { secret: Some(endpoint.secret.0.clone()), ..body(app, endpoint) }
+    EndpointBody { secret: Some(endpoint.secret.0.clone().into()), ..body(app, endpoint) }
 }
 
 fn flow_control_body(flow: WebhookFlow) -> FlowControlBody {
     FlowControlBody {
-        ordering: if flow.is_ordered_per_order { WebhookOrdering::Order } else { WebhookOrdering::Showtime },
+        ordering: if flow.is_ordered_per_order { "order" } else { "showtime" }.to_owned(),
         per_second: flow.per_second,
         max_connections: flow.max_connections,
     }
 }
 
 fn delivery_body(WebhookLogEntry { name, event, kind, attempt: tried }: WebhookLogEntry) -> DeliveryBody {
-    let at = Time(tried.at);
+    let at = Time::from(tried.at);
     let milliseconds = tried.took;
     let delivered = tried.is_delivered;
-    DeliveryBody { delivery_id: name, event_id: event, r#type: kind, at, milliseconds, delivered, result: tried.said }
+    DeliveryBody {
+        delivery_id: name.into(),
+        event_id: event,
+        r#type: kind.to_owned(),
+        at,
+        milliseconds,
+        delivered,
+        result: tried.said,
+    }
 }
 
-/// `POST /webhook-endpoints`
 pub(super) async fn add(
     State(app): State<Arc<AppState>>,
     caller: Caller,
     key: IdempotencyKey,
     Body(input): Body<EndpointInput>,
-) -> HandlerResult {
+) -> ApiResult<EndpointBody> {
     let written = app.notifications.create_webhook_endpoint(caller, &key, &input.url, input.events).await?;
     Ok(replayed(json(StatusCode::CREATED, &with_secret(&app, &written.value))?, written.replayed))
 }
 
-/// `GET /webhook-endpoints`
-pub(super) async fn list(State(app): State<Arc<AppState>>, caller: Caller) -> HandlerResult {
+pub(super) async fn list(State(app): State<Arc<AppState>>, caller: Caller) -> ApiResult<EndpointList> {
     let items = app
         .notifications
         .get_notification_settings(caller)
@@ -79,18 +82,20 @@ pub(super) async fn list(State(app): State<Arc<AppState>>, caller: Caller) -> Ha
     json(StatusCode::OK, &EndpointList { items })
 }
 
-/// `GET /webhook-endpoints/{id}`
-pub(super) async fn show(State(app): State<Arc<AppState>>, Path(name): Path<String>, caller: Caller) -> HandlerResult {
+pub(super) async fn show(
+    State(app): State<Arc<AppState>>,
+    Path(name): Path<String>,
+    caller: Caller,
+) -> ApiResult<EndpointBody> {
     json(StatusCode::OK, &body(&app, &app.notifications.get_webhook_endpoint(caller, &name).await?))
 }
 
-/// `PATCH /webhook-endpoints/{id}`
 pub(super) async fn change(
     State(app): State<Arc<AppState>>,
     Path(name): Path<String>,
     caller: Caller,
     Body(EndpointPatch { url, events, enabled }): Body<EndpointPatch>,
-) -> HandlerResult {
+) -> ApiResult<EndpointBody> {
     let endpoint = app
         .notifications
         .update_webhook_endpoint(caller, &name, EndpointChange { url, events, is_on: enabled })
@@ -98,69 +103,66 @@ pub(super) async fn change(
     json(StatusCode::OK, &body(&app, &endpoint))
 }
 
-/// `DELETE /webhook-endpoints/{id}`
 pub(super) async fn remove(
     State(app): State<Arc<AppState>>,
     Path(name): Path<String>,
     caller: Caller,
     _: NoBody,
-) -> HandlerResult {
+) -> ApiResult<()> {
     app.notifications.delete_webhook_endpoint(caller, &name).await?;
-    Ok(StatusCode::NO_CONTENT.into_response())
+    Ok(no_content())
 }
 
-/// `GET /webhook-endpoints/{id}/flow-control`
 pub(super) async fn flow_control(
     State(app): State<Arc<AppState>>,
     Path(name): Path<String>,
     caller: Caller,
-) -> HandlerResult {
+) -> ApiResult<FlowControlBody> {
     json(StatusCode::OK, &flow_control_body(app.notifications.get_webhook_flow(caller, &name).await?))
 }
 
-/// `POST /webhook-endpoints/{id}/flow-control`
 pub(super) async fn set_flow_control(
     State(app): State<Arc<AppState>>,
     Path(name): Path<String>,
     caller: Caller,
     Body(input): Body<FlowControlInput>,
-) -> HandlerResult {
+) -> ApiResult<FlowControlBody> {
     let flow = WebhookFlow::new(input.ordering == WebhookOrdering::Order, input.per_second, input.max_connections);
     app.notifications.set_webhook_flow(caller, &name, flow).await?;
     json(StatusCode::OK, &flow_control_body(flow))
 }
 
-/// `POST /webhook-endpoints/{id}/secret`
 pub(super) async fn rotate_secret(
     State(app): State<Arc<AppState>>,
     Path(name): Path<String>,
     caller: Caller,
     key: IdempotencyKey,
     OptionalBody(input): OptionalBody<SecretInput>,
-) -> HandlerResult {
+) -> ApiResult<EndpointBody> {
     let written = app.notifications.rotate_webhook_secret(caller, &name, &key, input.end_former).await?;
     Ok(replayed(json(StatusCode::OK, &with_secret(&app, &written.value))?, written.replayed))
 }
 
-/// `POST /webhook-endpoints/{id}/test`
 pub(super) async fn test(
     State(app): State<Arc<AppState>>,
     Path(name): Path<String>,
     caller: Caller,
     key: IdempotencyKey,
     _: NoBody,
-) -> HandlerResult {
+) -> ApiResult<Option<DeliveryBody>> {
     let written = app.notifications.send_test_webhook(caller, &name, &key).await?;
-    let response = written.value.map(|logged| json(StatusCode::OK, &delivery_body(logged))).transpose()?;
-    Ok(replayed(response.unwrap_or_else(|| StatusCode::ACCEPTED.into_response()), written.replayed))
+    let response = match written.value {
+        Some(logged) => json(StatusCode::OK, &Some(delivery_body(logged)))?,
+        None => Reply::encoded(StatusCode::ACCEPTED.into_response()),
+    };
+    Ok(replayed(response, written.replayed))
 }
 
-/// `GET /webhook-endpoints/{id}/deliveries`
 pub(super) async fn deliveries(
     State(app): State<Arc<AppState>>,
     Path(name): Path<String>,
     caller: Caller,
-) -> HandlerResult {
+) -> ApiResult<DeliveryList> {
     let (log, lanes) = app
         .notifications
         .list_webhook_deliveries(&app.notifications.get_webhook_endpoint(caller, &name).await?)
@@ -169,29 +171,26 @@ pub(super) async fn deliveries(
     json(StatusCode::OK, &DeliveryList { items: log.into_iter().map(delivery_body).collect(), waiting })
 }
 
-/// `POST /webhook-endpoints/{id}/deliveries/{deliveryId}/replay`
 pub(super) async fn replay(
     State(app): State<Arc<AppState>>,
     Path((name, delivery)): Path<(String, String)>,
     caller: Caller,
     key: IdempotencyKey,
     _: NoBody,
-) -> HandlerResult {
+) -> ApiResult<()> {
     let written = app.notifications.redeliver_webhook(caller, &name, &delivery, &key).await?;
-    Ok(replayed(StatusCode::ACCEPTED.into_response(), written.replayed))
+    Ok(replayed(accepted(), written.replayed))
 }
 
-/// `GET /admin/sinks`
-pub(super) async fn sinks(State(app): State<Arc<AppState>>) -> HandlerResult {
+pub(super) async fn sinks(State(app): State<Arc<AppState>>) -> ApiResult<DeadLettersBody> {
     json(StatusCode::OK, &dead_letters_body(app.notifications.list_dead_letters().await?))
 }
 
-/// `POST /admin/sinks/{sink}/dead-letters`
 pub(super) async fn resolve_dead_letters(
     State(app): State<Arc<AppState>>,
     Path(sink): Path<String>,
     Body(input): Body<DeadLetterActionInput>,
-) -> HandlerResult {
+) -> ApiResult<DeadLetterActionBody> {
     let lane: Option<DeadLetterLaneId> = input.lane_id.as_deref().map(str::parse).transpose()?;
     let action = match input.action {
         DeadLetterActionName::Retry => DeadLetterAction::Retry,
@@ -206,12 +205,11 @@ pub(super) async fn resolve_dead_letters(
     )
 }
 
-/// `DELETE /admin/sinks/{sink}`
 pub(super) async fn remove_sink(
     State(app): State<Arc<AppState>>,
     Path(sink): Path<String>,
     _: NoBody,
-) -> HandlerResult {
+) -> ApiResult<()> {
     app.notifications.remove_sink(&sink).await?;
-    Ok(StatusCode::NO_CONTENT.into_response())
+    Ok(no_content())
 }

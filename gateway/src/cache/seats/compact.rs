@@ -21,6 +21,7 @@ impl Seats {
                 changes.entry(state.as_str()).or_default().push(seat);
             }
         }
+        let changes = changes.into_iter().map(|(state, seats)| (state.to_owned(), seats)).collect();
         self.write_compact(Some(since), None, Some(changes))
     }
 
@@ -28,13 +29,13 @@ impl Seats {
         &self,
         since: Option<Sequence>,
         states: Option<String>,
-        changes: Option<BTreeMap<&'static str, Vec<u32>>>,
+        changes: Option<BTreeMap<String, Vec<u32>>>,
     ) -> String {
         let count = |state: u8| self.counts[usize::from(state)];
         let areas = self.layout.map.areas.iter().zip(&self.areas).zip(&self.areas_changed);
         let areas = areas.filter(|&(_, &changed)| since.is_none_or(|since| changed > since));
         let body = CompactSeats {
-            showtime_id: self.showtime.to_string(),
+            showtime_id: self.showtime.into(),
             seat_map_version: self.layout.seat_map_version,
             history: history_name(self.history),
             // A client that knows a later sequence from another gateway must not get an earlier one.
@@ -48,7 +49,7 @@ impl Seats {
             },
             states,
             changes,
-            areas: areas.map(|((area, counts), _)| (area.name.as_str(), counts.into())).collect(),
+            areas: areas.map(|((area, counts), _)| (area.name.clone(), counts.into())).collect(),
         };
         serde_json::to_string(&body).expect("numbers and strings always serialise")
     }

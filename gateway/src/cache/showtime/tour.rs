@@ -4,7 +4,7 @@ use super::mutable_details::WAIT_MAX;
 use super::{Showtime, Status};
 use crate::common::error::ServiceError;
 use std::sync::Arc;
-use vestibule_api::bodies::tours::dates_on_sale;
+use vestibule_api::convert::tours::dates_on_sale;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
     BallotStatus, DateStatus, GroupId, Millis, QueueState, RoundStatus, SaleStatus, ShowtimeId, ShowtimeSchedule,

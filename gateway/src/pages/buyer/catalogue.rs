@@ -18,7 +18,7 @@ use futures::future::join_all;
 use http::{HeaderMap, StatusCode};
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
-use vestibule_api::time::{day_begins, day_ends};
+use vestibule_api::convert::time::{day_begins, day_ends};
 use vestibule_engine::{EventFilter, EventId, QueueState, ShowtimeRecord, Timestamp};
 use vestibule_web::views::{Card, EventPage, Filters, Home, KINDS, Money, ShowtimeRow, ShowtimeState, VenueAccess};
 use vestibule_web::{Language, word};

@@ -12,7 +12,7 @@ use axum::response::Response;
 use http::StatusCode;
 use std::sync::Arc;
 use vestibule_api::Code;
-use vestibule_api::bodies::draw::PublicDraw;
+use vestibule_api::convert::draw::PublicDraw;
 use vestibule_api::hex::hex;
 use vestibule_engine::{Method, ShowtimeId, TicketView};
 use vestibule_web::views::{DrawPage, DrawState, Entrants, MovedDraw, MyNumber, Randomness};

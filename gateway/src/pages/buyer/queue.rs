@@ -15,7 +15,7 @@ use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
 use std::time::Duration;
-use vestibule_api::bodies::queue_pace::is_full;
+use vestibule_api::convert::queue_pace::is_full;
 use vestibule_api::pace::poll_after_secs;
 use vestibule_api::since::history_name;
 use vestibule_engine::{Method, Millis, QueueState, ShowtimeState, ShowtimeView, TicketState, TicketView, Timestamp};

@@ -12,7 +12,7 @@ use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
 use vestibule_api::Code;
-use vestibule_api::bodies::invitation_codes::code_state;
+use vestibule_api::convert::invitation_codes::code_state;
 use vestibule_engine::{AccessCodeView, SaleAudience, ShowtimeId};
 use vestibule_web::views::{AccessCodesPage, CodeUse, Forms, OrderLink};
 

@@ -14,6 +14,7 @@ use serde_json::Value;
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 use vestibule_api::bodies::cluster::{ClusterBody, GroupBody, NodeBody, ReportBody};
+use vestibule_api::words;
 use vestibule_cluster::admin::{HealthIssue as Fault, Overview};
 use vestibule_cluster::tls::CertificateStatus;
 use vestibule_engine::GroupId;
@@ -239,8 +240,8 @@ fn node(node: &NodeBody, groups: &[GroupBody], overview: &Overview, running: &BT
     // Without a leader, it is not known whether the group could do without the node.
     let needs = |group: &&GroupBody| group.led.as_ref().is_none_or(|led| led.voters.contains(&node.id));
     let left = groups.iter().filter(needs).count() as u64;
-    let is_draining = node.state == "draining";
-    let is_leaving = node.state == "leaving";
+    let is_draining = node.state == words::NodeState::Draining;
+    let is_leaving = node.state == words::NodeState::Leaving;
     let state = match &node.report {
         None => NodeState::Silent,
         Some(_) if is_leaving => NodeState::Leaving { left },

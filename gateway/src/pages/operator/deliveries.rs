@@ -21,19 +21,23 @@ pub(crate) async fn show_page(visit: Visit, query: Query) -> Result<Response, Pr
     let now = visit.app.ctx.clock.now();
     let sink = |SinkBody { sink, waiting_since, parked, given_up }| SinkRow {
         name: sink,
-        delay: waiting_since.map_or(0, |since| now.0.saturating_sub(since.0.0) / 1_000),
+        delay: waiting_since.map_or(0, |since| now.0.saturating_sub(since.unix_millis()) / 1_000),
         parked,
         given_up,
     };
     let lane = |lane: LaneBody| LaneRow {
-        id: lane.lane_id,
+        id: lane.lane_id.0,
         sink: lane.sink,
-        about: [lane.endpoint_id, lane.showtime_id, lane.order_id].into_iter().flatten().collect(),
+        about: [lane.endpoint_id.as_deref(), lane.showtime_id.as_deref(), lane.order_id.as_deref()]
+            .into_iter()
+            .flatten()
+            .map(str::to_owned)
+            .collect(),
         kind: lane.r#type,
-        since: moment(lane.since.0, None),
+        since: moment(lane.since.into(), None),
         len: lane.parked,
         why: lane.reason,
-        next_at: lane.next_try_at.map(|at| moment(at.0, None)),
+        next_at: lane.next_try_at.map(|at| moment(at.into(), None)),
     };
     let written =
         ["retried", "dropped", "removed"].into_iter().find_map(|what| Some((what, query.parsed(what).ok()??)));

@@ -27,7 +27,7 @@ use axum::response::Response;
 use futures::future::BoxFuture;
 use http::StatusCode;
 use vestibule_api::Code;
-use vestibule_api::bodies::orders::contact_email;
+use vestibule_api::convert::orders::contact_email;
 use vestibule_engine::{
     BUYER_LEN_MAX, Money, OrderChanged, OrderId, OrderNote, OrderState, OrderView, PaymentOutcome, Places, Timestamp,
     is_same_email,

@@ -7,7 +7,7 @@ use crate::pages::shared::view_models::{line_item, moment, money};
 use crate::services::{ClerkNames, OrderPaymentStatus, count_ticket_types, counter_payout_max, format_places};
 use crate::tokens::organiser_user_id;
 use std::collections::BTreeMap;
-use vestibule_api::bodies::cash_up::method_name;
+use vestibule_api::convert::cash_up::method_name;
 use vestibule_engine::{CounterEntry, CounterEntryKind, LineState, OrderLines, PassHolder, Places};
 use vestibule_web::views::{CashUpRow, HoldItem, Money, OrderHistoryEntry, OrderHistoryEvent, OrderSale, PassRow};
 

@@ -25,8 +25,8 @@ use jiff::civil::Date;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use vestibule_api::Code;
-use vestibule_api::bodies::orders::contact_email;
-use vestibule_api::words::order_state;
+use vestibule_api::convert::orders::contact_email;
+use vestibule_api::convert::words::order_state;
 use vestibule_engine::{OrderId, OrderLines};
 use vestibule_web::views::{
     FoundOrder, FoundOrders, OrderSelection, OrderStatusView, Outcome, PerformanceChoice, PerformanceChoices, Search,

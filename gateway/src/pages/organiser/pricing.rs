@@ -148,7 +148,7 @@ pub(crate) async fn save_rate(
     let app = visit.app.clone();
     let state = PageState { submitted: Some(&form), ..PageState::default() };
     let typed = Some(form.text("own-rate").trim_end_matches(['%', ' '])).filter(|it| !it.is_empty());
-    let saved = match typed.map(|it| it.parse::<TaxPercent>().map(|it| it.0)).transpose() {
+    let saved = match typed.map(|it| it.parse::<TaxPercent>().map(Into::into)).transpose() {
         Ok(rate) => {
             with_retry(|| app.receipts.set_own_rate(caller, id, (rate, form.text("exemptionNote")), &form.key)).await
         }
@@ -203,12 +203,15 @@ async fn render(id: ShowtimeId, caller: Caller, mut visit: Visit, state: PageSta
                 .flat_map(limit_values),
         );
         if let Some((rate, note)) = with_retry(|| app.receipts.get_own_rate(caller, id)).await? {
-            forms
-                .values
-                .extend([("own-rate".to_owned(), TaxPercent(rate).to_string()), ("exemptionNote".to_owned(), note)]);
+            forms.values.extend([
+                ("own-rate".to_owned(), TaxPercent::from(rate).to_string()),
+                ("exemptionNote".to_owned(), note),
+            ]);
         }
     }
-    forms.values.extend(options.tax.as_ref().map(|it| ("usual-rate".to_owned(), TaxPercent(it.rate).to_string())));
+    forms
+        .values
+        .extend(options.tax.as_ref().map(|it| ("usual-rate".to_owned(), TaxPercent::from(it.rate).to_string())));
     forms.wrong = state.wrong;
     forms.done = state.done.map(str::to_owned);
     let price = |amount: i64| money(Money { amount, currency });
@@ -218,7 +221,7 @@ async fn render(id: ShowtimeId, caller: Caller, mut visit: Visit, state: PageSta
         prices: it.prices.iter().map(|amount| amount.map(price)).collect(),
         audience: audience_name(it.audience),
         per_order_max: it.per_order_max,
-        tax_percent: it.tax_rate.map(|rate| TaxPercent(rate).to_string()),
+        tax_percent: it.tax_rate.map(|rate| TaxPercent::from(rate).to_string()),
         is_retired: it.is_retired,
         quota: limits(number).quota,
         quota_used: limited.quota_used.get(&TicketTypeId(number)).copied().unwrap_or(0),

@@ -54,7 +54,7 @@ pub(super) fn type_values(
         ("type-tier", if settings.is_tier() { "yes" } else { "no" }.to_owned()),
         ("type-quota", text_of(limits.quota)),
         ("type-until", text_of(limits.until.map(|at| clock.format(at)))),
-        ("type-tax", text_of(it.tax_rate.map(TaxPercent))),
+        ("type-tax", text_of(it.tax_rate.map(TaxPercent::from))),
         ("type-retired", text_of(it.is_retired.then_some(1))),
     ];
     fields.into_iter().map(|(name, value)| (name.to_owned(), value)).chain(prices).collect()
@@ -80,7 +80,7 @@ pub(super) fn parse_type(
     }
     let parse_audience = |text: &str| AUDIENCES.into_iter().find(|&audience| audience_name(audience) == text);
     let audience = reader.required("type-audience", "choice", parse_audience);
-    let tax_rate = |text: &str| text.trim_end_matches('%').parse::<TaxPercent>().ok().map(|percent| percent.0);
+    let tax_rate = |text: &str| text.trim_end_matches('%').parse::<TaxPercent>().ok().map(Into::into);
     let mut spec = TicketTypeSpec {
         name: reader.required_text("type-name").to_owned(),
         condition: form.text("type-condition").to_owned(),

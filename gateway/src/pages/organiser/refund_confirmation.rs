@@ -9,7 +9,7 @@ use crate::services::{AppState, OrderWithShowtime, RefundPreview, format_places}
 use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
-use vestibule_api::bodies::orders::contact_email;
+use vestibule_api::convert::orders::contact_email;
 use vestibule_engine::{LineId, OrderLine, PassHolder, PassTransferState, Places};
 use vestibule_web::views::{Money, PendingTransfer, RefundQuestion, RefundRow};
 

@@ -111,11 +111,9 @@ fn breakdown_tables(ShowtimeBreakdown { showtime, sales, pricing }: &ShowtimeBre
         };
         tables.outlets = vec![row("online", None, &online), row("counter", None, counter)];
     }
-    tables.taxes.extend(
-        sales.taxes.iter().map(|it| {
-            (TaxPercent(it.rate).to_string(), [it.gross.saturating_sub(it.tax), it.tax, it.gross].map(amount))
-        }),
-    );
+    tables.taxes.extend(sales.taxes.iter().map(|it| {
+        (TaxPercent::from(it.rate).to_string(), [it.gross.saturating_sub(it.tax), it.tax, it.gross].map(amount))
+    }));
     tables
 }
 

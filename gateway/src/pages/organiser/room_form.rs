@@ -72,7 +72,7 @@ fn read_limit(reader: &mut FormReader<'_>, name: &str) -> Option<u32> {
 }
 
 fn read_time(reader: &mut FormReader<'_>, name: &str) -> Option<Option<Time>> {
-    reader.edited(name, "room-time", |text| VenueTimeZone::of(None).parse_earlier(text).map(Time))
+    reader.edited(name, "room-time", |text| VenueTimeZone::of(None).parse_earlier(text).map(Time::from))
 }
 
 fn read_method(reader: &FormReader<'_>) -> Option<RoomMethod> {

@@ -54,12 +54,12 @@ pub(crate) async fn save(caller: Caller, visit: Visit, form: Form) -> Result<Res
     }
     let [seller, address, tax_id, prefix, rate, exemption_note] = values.clone();
     let problem = match rate.trim_end_matches('%').parse::<TaxPercent>() {
-        Ok(TaxPercent(rate)) if rate.0 == 0 && exemption_note.is_empty() => {
+        Ok(TaxPercent(0)) if exemption_note.is_empty() => {
             Problem::malformed("rate 0 requires a note").with("field", "exemptionNote")
         }
-        Ok(TaxPercent(rate)) => {
+        Ok(rate) => {
             let terms = OrganisationTax {
-                terms: TaxTerms { seller, address, tax_id, prefix, rate },
+                terms: TaxTerms { seller, address, tax_id, prefix, rate: rate.into() },
                 exemption_note,
                 postal_address,
             };

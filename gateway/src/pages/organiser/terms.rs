@@ -286,17 +286,17 @@ fn parse_sale_patch(
         wrong.entry(if closes.is_some() { "closes" } else { "opens" }.to_owned()).or_insert(PlannerFieldError::Order);
     }
     if let Some(opens) = opens {
-        body.insert("opensAt".to_owned(), json!(opens.map(Time)));
+        body.insert("opensAt".to_owned(), json!(opens.map(Time::from)));
         // Keep the same interval between the pre-queue and the opening.
         if let (QueueState::Scheduled, Some(joins), Some(old), Some(new)) =
             (status.view.state, sale.prequeue_at, sale.opens_at, opens)
         {
             let joins = Timestamp(new.0.saturating_sub((old - joins).0));
-            body.insert("prequeueAt".to_owned(), json!(Time(joins)));
+            body.insert("prequeueAt".to_owned(), json!(Time::from(joins)));
         }
     }
     if let Some(closes) = closes {
-        body.insert("closesAt".to_owned(), json!(Time(closes)));
+        body.insert("closesAt".to_owned(), json!(Time::from(closes)));
     }
     if is_new("seats", &before.seats) {
         let seats = parse_number_field(form, "seats", SEATS_PER_HOLD_MAX, wrong);

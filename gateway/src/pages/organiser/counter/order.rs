@@ -8,7 +8,7 @@ use crate::pages::shared::pass_rows::{can_exchange, sort_passes};
 use crate::pages::shared::view_models::{moment, money, order_number};
 use crate::services::{AppState, OrderWithShowtime, handed_over};
 use crate::tokens::Caller;
-use vestibule_api::bodies::orders::contact_email;
+use vestibule_api::convert::orders::contact_email;
 use vestibule_engine::{
     CounterEntryKind, CounterMethod, LineId, Money, OrderId, OrderLine, OrderLines, OrderState, ShowtimeId, Tender,
     VOID_PERIOD,

@@ -10,7 +10,7 @@ use crate::services::{Adjustments, CashUp};
 use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
-use vestibule_api::bodies::cash_up::method_name;
+use vestibule_api::convert::cash_up::method_name;
 use vestibule_engine::Money;
 use vestibule_web::views::{CashUpPage, CashUpSumRow};
 

@@ -22,7 +22,7 @@ use http::StatusCode;
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
-use vestibule_api::bodies::orders::contact_email;
+use vestibule_api::convert::orders::contact_email;
 use vestibule_engine::{Money, OrderId, PaymentId};
 use vestibule_payments::bank::statement::{Entry, LINES_MAX};
 use vestibule_web::minor_digits;

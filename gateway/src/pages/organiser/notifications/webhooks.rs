@@ -15,7 +15,7 @@ use crate::services::{EndpointChange, WebhookLogEntry};
 use crate::tokens::Caller;
 use axum::extract::Path;
 use axum::response::Response;
-use vestibule_api::events::published_event_types;
+use vestibule_api::event_types::published_event_types;
 use vestibule_engine::DeadLetterAction;
 use vestibule_notifications::{DisabledReason, ENDPOINTS_MAX, Endpoint, endpoint_name};
 use vestibule_web::views::{DeliveryAttemptRow, EndpointListPage, EndpointPage, EndpointRow};

@@ -4,40 +4,19 @@
 //! called at the configured rate until capacity is reached; later ones are called only as others leave. The estimate
 //! therefore relies on a typical shopping time until as many buyers have left as the sale admits at once.
 
-use serde::Serialize;
-use utoipa::ToSchema;
+use crate::bodies::queue_status::QueuePace;
 use vestibule_engine::{QueueState, ShowtimeView};
 
 /// The minutes that a buyer usually takes to choose and pay.
 const TYPICAL_SHOPPING_MINUTES: f64 = 4.0;
+
 /// The measured rate is fully trusted only after this many buyers have been served.
 const SAMPLE_MIN: f64 = 8.0;
+
 /// A queue that calls fewer buyers per minute than this is slow.
 const SLOW_PER_MINUTE: f64 = 10.0;
 
-/// The expected speed of an open queue. Calling `n` more people takes
-/// `max(n / ratePerMinute, (n - freeCapacity) / perMinute)` minutes.
-#[derive(Debug, Clone, Copy, Serialize, ToSchema)]
-#[serde(rename_all = "camelCase")]
-pub struct QueuePace {
-    /// The people who are expected to be called per minute.
-    pub per_minute: f64,
-    /// At the start of a sale, the buyers who need not wait for anyone to leave.
-    pub free_capacity: u64,
-    /// The limit on concurrent buyers.
-    pub max_active: u32,
-    /// Whether that limit makes the queue slow.
-    pub slow: bool,
-    /// Whether the sale is at capacity, and nobody was called recently.
-    pub stalled: bool,
-}
-
 impl QueuePace {
-    /// `None` unless the queue is open. This takes every position up to the cursor for a person who was called.
-    pub fn of(status: &ShowtimeView) -> Option<Self> {
-        Self::after_calls(status, status.cursor, status.cursor)
-    }
-
     /// The pace after `called` people have had their turn, of whom `served` used it. `None` unless the queue is open.
     pub fn after_calls(status: &ShowtimeView, called: u64, served: u64) -> Option<Self> {
         if status.state != QueueState::Open {
