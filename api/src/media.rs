@@ -1,5 +1,9 @@
 //! The media types of bodies.
 
+pub(crate) const JSON: &str = "application/json";
+/// The media type of an Excel workbook.
+pub(crate) const XLSX: &str = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
+
 /// The media type of a body, for `Content-Type`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Media {
@@ -17,7 +21,7 @@ impl Media {
     /// The name, for `Content-Type` and `Accept`.
     pub const fn name(self) -> &'static str {
         match self {
-            Self::Json | Self::FullJson => "application/json",
+            Self::Json | Self::FullJson => JSON,
             Self::CompactSeatMap => "application/vnd.vestibule.seatmap.compact+json",
             Self::CompactSeats => "application/vnd.vestibule.seats.compact+json",
         }

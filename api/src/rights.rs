@@ -1,7 +1,5 @@
 //! Role-based access control (RBAC): the permitted callers and required scopes of routes.
 
-use vestibule_engine::MemberRole;
-
 /// The callers permitted to use a route.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Who {
@@ -64,15 +62,27 @@ pub enum Scope {
 }
 
 impl Scope {
-    /// The first twelve scopes. A release fixed the length of this array, so use [`Scope::all`].
-    pub const ALL: [Self; 12] = {
-        use Scope::*;
-        [Shows, Door, Orders, Money, Reports, Sales, Post, Audit, Privacy, Team, Buyers, SignIn]
-    };
-
     /// All scopes. Add new scopes at the end, because API keys store scopes by position.
     pub fn all() -> impl Iterator<Item = Self> + Clone {
-        Self::ALL.into_iter().chain([Self::Scan, Self::Counter, Self::RoomSessions])
+        use Scope::*;
+        [
+            Shows,
+            Door,
+            Orders,
+            Money,
+            Reports,
+            Sales,
+            Post,
+            Audit,
+            Privacy,
+            Team,
+            Buyers,
+            SignIn,
+            Scan,
+            Counter,
+            RoomSessions,
+        ]
+        .into_iter()
     }
 
     /// The scope's name in the API.
@@ -102,24 +112,11 @@ impl Scope {
     }
 }
 
-/// A set of scopes, as [`ApiKey::scopes`](vestibule_engine::ApiKey::scopes) stores it.
+/// A set of scopes, as an API key stores it.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Scopes(pub u16);
 
 impl Scopes {
-    /// The scopes that a role grants.
-    pub fn of(role: MemberRole) -> Self {
-        use Scope::*;
-        let own: &[Scope] = match role {
-            MemberRole::Door => &[Door, Scan],
-            MemberRole::Staff => &[Door, Scan, Counter, Orders],
-            MemberRole::Finance => &[Orders, Money, Reports, Audit],
-            MemberRole::Organizer => &[Door, Scan, Counter, Orders, Money, Reports, Sales, Post, Audit],
-            MemberRole::Admin => &[Door, Scan, Counter, Orders, Money, Reports, Sales, Post, Audit, Privacy, Team],
-        };
-        own.iter().copied().chain([Shows]).collect()
-    }
-
     /// Whether the set contains `scope`.
     pub const fn has(self, scope: Scope) -> bool {
         self.0 >> scope as u16 & 1 == 1
@@ -136,6 +133,9 @@ impl FromIterator<Scope> for Scopes {
         Self(scopes.into_iter().fold(0, |bits, scope| bits | 1 << scope as u16))
     }
 }
+
+/// A route's required scope and audit log action, if organisations may use it.
+pub type ScopeRequirement = Option<(Scope, Option<&'static str>)>;
 
 /// The required scope and audit log action of an organisation route.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -62,6 +62,7 @@ pub mod settings;
 pub mod showtimes;
 pub mod statements;
 pub mod teams;
+pub mod tolerant;
 pub mod tours;
 pub mod venues;
 pub mod waitlist;

@@ -48,7 +48,7 @@ pub struct TaxTermsBody {
     pub prefix: String,
     pub rate: TaxPercent,
     /// Missing if the address was given as free text.
-    #[serde(skip_serializing_if = "Option::is_none")]
+    #[serde(default, deserialize_with = "super::tolerant::optional", skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub postal_address: Option<PostalAddressBody>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -153,7 +153,7 @@ pub struct BillingAddressBody {
     /// May be empty.
     pub tax_id: String,
     /// Missing if the address was given as free text.
-    #[serde(skip_serializing_if = "Option::is_none")]
+    #[serde(default, deserialize_with = "super::tolerant::optional", skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub postal_address: Option<PostalAddressBody>,
 }

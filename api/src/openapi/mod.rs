@@ -1,43 +1,21 @@
-//! The OpenAPI 3.1 document, generated from the body types that the handlers use.
+//! The OpenAPI 3.1 document, generated from the [`endpoints`] and their bodies.
 //!
-//! Permissions are defined only in the gateway's route tables, so [`document`] takes them as input. The gateway's tests
-//! validate its routes and every response against this document.
-//!
-//! `buyers`, `waitlist`, `organisers`, `amend`, `money`, `notifications`, `identity` and `operators` list the operations. `call` is
-//! their builder, `problems` builds error responses, and `schemas` collects the component schemas.
+//! The gateway's tests validate every response against this document, and compare it with a snapshot.
 
-mod amend;
-mod buyers;
-mod call;
-mod check_in;
-mod counter;
-mod identity;
-mod money;
-mod notifications;
-mod operators;
-mod organisers;
-mod pass_transfers;
-mod pricing;
+mod operation;
+mod path_parameters;
 mod problems;
-mod receipts;
-mod rooms;
-mod runs;
-mod schemas;
-mod scopes;
-mod settings;
 #[cfg(test)]
 mod tests;
-mod tours;
-mod waitlist;
 mod webhook_events;
 
-use crate::rights::Right;
-use call::{Call, Group};
+pub use crate::schemas::{description, is_nullable, name_of};
 pub use problems::{COMMON, GENERAL};
-use schemas::Schemas;
-pub use schemas::{description, is_nullable, name_of};
-pub use scopes::add_scopes;
-use utoipa::openapi::path::Parameter;
+
+use crate::endpoint::Spec;
+use crate::endpoints;
+use crate::schemas::Schemas;
+use utoipa::openapi::path::{HttpMethod, Parameter};
 use utoipa::openapi::security::{ApiKey, ApiKeyValue, HttpAuthScheme, HttpBuilder, SecurityScheme};
 use utoipa::openapi::tag::TagBuilder;
 use utoipa::openapi::{ComponentsBuilder, InfoBuilder, License, OpenApi, OpenApiBuilder, Paths, Server};
@@ -84,59 +62,24 @@ pub const RULES: &[(&str, &str)] = &[
     ),
 ];
 
-const GROUPS: &[&[Group]] = &[
-    buyers::GROUPS,
-    waitlist::GROUPS,
-    organisers::GROUPS,
-    amend::GROUPS,
-    pricing::GROUPS,
-    runs::GROUPS,
-    tours::GROUPS,
-    settings::GROUPS,
-    rooms::GROUPS,
-    pass_transfers::GROUPS,
-    check_in::GROUPS,
-    counter::GROUPS,
-    money::GROUPS,
-    receipts::GROUPS,
-    notifications::GROUPS,
-    identity::GROUPS,
-    operators::GROUPS,
-];
-
-fn calls() -> impl Iterator<Item = Call> {
-    GROUPS.iter().copied().flatten().flat_map(|group| (group.calls)())
+/// The query parameters of an endpoint.
+pub fn query_parameters(spec: &Spec) -> Vec<Parameter> {
+    spec.parameters().filter(|parameter| !parameter.is_header).map(operation::parameter).collect()
 }
 
-/// The method and path of every documented operation.
-pub fn routes() -> Vec<(&'static str, String)> {
-    calls().map(|call| (call.method, call.path())).collect()
-}
-
-/// The method, path and query parameters of every documented operation.
-pub fn query_parameters() -> Vec<(&'static str, String, Vec<Parameter>)> {
-    calls().map(|call| (call.method, call.path(), call.query_parameters())).collect()
-}
-
-/// Builds the OpenAPI document for a gateway with these routes.
-pub fn document(rights: &[Right]) -> OpenApi {
+/// Builds the OpenAPI document.
+pub fn document() -> OpenApi {
+    let specs = endpoints::specs();
     let mut schemas = Schemas::default();
     let mut paths = Paths::new();
-    let mut tags = Vec::new();
-    for group in GROUPS.iter().copied().flatten() {
-        tags.push(TagBuilder::new().name(group.name).description(Some(group.about)).build());
-        for call in (group.calls)() {
-            // An operation without a route has no permissions and is skipped. A test catches this.
-            let right = rights.iter().find(|right| right.method == call.method && right.path == call.path());
-            if let Some(right) = right {
-                paths.add_path_operation(
-                    right.path,
-                    vec![call.http_method()],
-                    call.operation(group.name, right, &mut schemas),
-                );
-            }
-        }
+    for spec in &specs {
+        paths.add_path_operation(spec.right.path, vec![http_method(spec)], operation::operation(spec, &mut schemas));
     }
+    let mut tags: Vec<_> = specs
+        .iter()
+        .map(|spec| TagBuilder::new().name(spec.tag.name).description(Some(spec.tag.about)).build())
+        .collect();
+    tags.dedup();
     let rules = RULES.iter().map(|(name, text)| format!("## {name}\n\n{text}\n"));
     let mut license = License::new("Apache-2.0");
     license.identifier = Some("Apache-2.0".to_owned());
@@ -148,10 +91,16 @@ pub fn document(rights: &[Right]) -> OpenApi {
     let components = ComponentsBuilder::new()
         .schemas_from_iter(schemas.finish())
         .schemas_from_iter(webhook_events::schemas())
-        .security_scheme(call::TOKEN, SecurityScheme::Http(HttpBuilder::new().scheme(HttpAuthScheme::Bearer).build()))
-        .security_scheme(call::BUYER, cookie("session", "A buyer's session cookie. Prefixed with `__Host-` on HTTPS."))
         .security_scheme(
-            call::ORGANISER,
+            operation::TOKEN,
+            SecurityScheme::Http(HttpBuilder::new().scheme(HttpAuthScheme::Bearer).build()),
+        )
+        .security_scheme(
+            operation::BUYER,
+            cookie("session", "A buyer's session cookie. Prefixed with `__Host-` on HTTPS."),
+        )
+        .security_scheme(
+            operation::ORGANISER,
             cookie("organiser", "An organiser's or operator's session cookie. Prefixed with `__Host-` on HTTPS."),
         );
     let mut document = OpenApiBuilder::new()
@@ -164,6 +113,15 @@ pub fn document(rights: &[Right]) -> OpenApi {
     // utoipa has no field for this section, but writes extensions at the top level.
     document.extensions.get_or_insert_default().insert("webhooks".to_owned(), webhook_events::section());
     document
+}
+
+fn http_method(spec: &Spec) -> HttpMethod {
+    match spec.right.method {
+        "POST" => HttpMethod::Post,
+        "PATCH" => HttpMethod::Patch,
+        "DELETE" => HttpMethod::Delete,
+        _ => HttpMethod::Get,
+    }
 }
 
 fn cookie(name: &str, about: &str) -> SecurityScheme {

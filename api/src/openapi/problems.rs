@@ -1,7 +1,7 @@
 //! The error responses of an OpenAPI operation.
 
-use super::schemas::public_ref;
 use crate::code::Code;
+use crate::schemas::public_ref;
 use std::collections::BTreeMap;
 use utoipa::openapi::extensions::ExtensionsBuilder;
 use utoipa::openapi::{ContentBuilder, RefOr, Response, ResponseBuilder};

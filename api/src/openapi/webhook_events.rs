@@ -2,8 +2,9 @@
 //!
 //! The test of the events reference checks an example of every type against these schemas.
 
-use super::call::{JSON, one_of, text};
-use crate::events::TRIAL_TYPE;
+use crate::event_types::TRIAL_TYPE;
+use crate::media::JSON;
+use crate::schemas::{one_of, text};
 use serde_json::{Value, json};
 use utoipa::openapi::schema::{ArrayBuilder, KnownFormat, ObjectBuilder, Schema, SchemaFormat, SchemaType, Type};
 use utoipa::openapi::{Ref, RefOr};

@@ -3,6 +3,7 @@
 use crate::services::ClusterOverview;
 use vestibule_api::bodies::cluster::{ClusterBody, FollowerBody, GroupBody, LedBody, NodeBody, ReportBody};
 use vestibule_api::time::Time;
+use vestibule_api::words::NodeState;
 use vestibule_cluster::admin::{HealthIssue, LeaderReport, is_short_of_memory, voters};
 
 /// Builds the overview shared by the API and the cluster page.
@@ -25,7 +26,7 @@ pub(crate) fn cluster_body(seen: &ClusterOverview, may_change: bool) -> ClusterB
             memory_limit_bytes: known(report.memory_limit_bytes, report.memory_limit_bytes),
             memory_short: is_short_of_memory(report),
         });
-        NodeBody { id, address, state, report }
+        NodeBody { id, address, state: NodeState::named(&state), report }
     };
     let led = |led: &LeaderReport<'_>| LedBody {
         term: led.status.term,
@@ -51,7 +52,7 @@ pub(crate) fn cluster_body(seen: &ClusterOverview, may_change: bool) -> ClusterB
     let troubles = overview.silent().into_iter().chain(overview.faults());
     let troubles = troubles.chain(overview.filling()).chain(overview.ending());
     ClusterBody {
-        at: Time(seen.at),
+        at: Time::from(seen.at),
         may_change,
         nodes: overview.present().into_iter().map(node).collect(),
         groups: groups.collect(),

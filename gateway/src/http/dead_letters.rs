@@ -9,7 +9,7 @@ use vestibule_notifications::{endpoint_name, sinks};
 pub(crate) fn dead_letters_body(found: DeadLetters) -> DeadLettersBody {
     let sink = |SinkView { sink, waits_since, parked, given_up, .. }| SinkBody {
         sink,
-        waiting_since: waits_since.map(Time),
+        waiting_since: waits_since.map(Time::from),
         parked,
         given_up,
     };
@@ -17,16 +17,16 @@ pub(crate) fn dead_letters_body(found: DeadLetters) -> DeadLettersBody {
         let LaneView { lane, len, kind, since, delivery_failure: failure, .. } = view;
         let is_of_order = [sinks::MAIL, sinks::MAIL_NEWS].contains(&sink.as_str()) && lane.showtime.is_some();
         LaneBody {
-            lane_id: id.to_string(),
-            showtime_id: lane.showtime.map(|id| id.to_string()),
-            order_id: is_of_order.then(|| OrderId::new(id.group, lane.key).to_string()),
-            endpoint_id: (sink == sinks::WEBHOOKS).then(|| endpoint_name(lane.receiver)),
+            lane_id: id.to_string().into(),
+            showtime_id: lane.showtime.map(Into::into),
+            order_id: is_of_order.then(|| OrderId::new(id.group, lane.key).into()),
+            endpoint_id: (sink == sinks::WEBHOOKS).then(|| endpoint_name(lane.receiver).into()),
             sink,
             r#type: kind,
-            since: Time(since),
+            since: Time::from(since),
             parked: len,
             reason: failure.why,
-            next_try_at: failure.next_at.map(Time),
+            next_try_at: failure.next_at.map(Time::from),
         }
     });
     let silent_groups = found.unreachable_groups.iter().map(|group| group.0).collect();

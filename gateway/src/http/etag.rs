@@ -1,7 +1,7 @@
 //! `ETag` and `If-Match` (RFC 9110) for resources that have a version number.
 
 use super::problem::Problem;
-use axum::response::Response;
+use super::responses::Reply;
 use http::{HeaderMap, HeaderValue, header};
 
 /// The version that `If-Match` requires of a resource whose version is `current`. `None` if any version is accepted.
@@ -49,7 +49,7 @@ fn opaque_tags(mut rest: &str) -> Option<Vec<&str>> {
 }
 
 /// Sets the `ETag` of a resource with this version.
-pub(crate) fn with_version(mut response: Response, version: u64) -> Response {
+pub(crate) fn with_version<T>(mut response: Reply<T>, version: u64) -> Reply<T> {
     if let Ok(etag) = HeaderValue::from_str(&format!("\"{version}\"")) {
         response.headers_mut().insert(header::ETAG, etag);
     }

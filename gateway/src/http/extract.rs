@@ -6,13 +6,15 @@ use crate::common::idempotency::IdempotencyKey;
 use crate::services::AppState;
 use axum::extract::rejection::RawPathParamsRejection;
 use axum::extract::{FromRequest, FromRequestParts, RawPathParams, Request};
+use bytes::Bytes;
 use http::request::Parts;
 use serde::de::DeserializeOwned;
+use std::marker::PhantomData;
 use std::str::FromStr;
 use std::sync::Arc;
 use vestibule_api::Code;
-use vestibule_api::ids::PathId;
-use vestibule_api::time::parse_time;
+use vestibule_api::convert::path_ids::PathId;
+use vestibule_api::convert::time::parse_time;
 use vestibule_engine::{ShowtimeId, Timestamp};
 
 /// A request extension: the current id of the showtime that the path names by a former id.
@@ -103,6 +105,26 @@ impl<T: DeserializeOwned + Default> FromRequest<Arc<AppState>> for OptionalBody<
     async fn from_request(request: Request, app: &Arc<AppState>) -> Result<Self, Problem> {
         let body = read_body(request, app, app.ctx.config.body_len_max).await?;
         if body.is_empty() { Ok(Self(T::default())) } else { read_json(&body).map(Self) }
+    }
+}
+
+/// A JSON body that the handler reads itself, such as one that may be large.
+pub(crate) struct DeferredBody<T> {
+    pub(crate) request: Request,
+    body: PhantomData<fn() -> T>,
+}
+
+impl<T, S: Send + Sync> FromRequest<S> for DeferredBody<T> {
+    type Rejection = Problem;
+
+    async fn from_request(request: Request, _: &S) -> Result<Self, Problem> {
+        Ok(Self { request, body: PhantomData })
+    }
+}
+
+impl<T> DeferredBody<T> {
+    pub(crate) async fn read(self, app: &AppState, len_max: usize) -> Result<Bytes, Problem> {
+        read_body(self.request, app, len_max).await
     }
 }
 

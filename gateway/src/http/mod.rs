@@ -9,6 +9,7 @@ pub(crate) mod connection;
 pub(crate) mod csrf;
 pub(crate) mod dead_letters;
 pub(crate) mod email_path;
+pub(crate) mod endpoint;
 pub(crate) mod etag;
 pub(crate) mod extract;
 pub(crate) mod forwarded;

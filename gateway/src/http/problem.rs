@@ -7,8 +7,8 @@ use axum::response::{IntoResponse, Response};
 use http::{HeaderValue, StatusCode, header};
 use serde_json::{Map, Value, json};
 use vestibule_api::Code;
+use vestibule_api::convert::time::time_text;
 use vestibule_api::problem::ProblemBody;
-use vestibule_api::time::time_text;
 use vestibule_engine::{PricingRefusal, Refusal, ShowtimeId};
 
 /// `Retry-After` when the nodes are low on memory. The condition lasts until an operator acts, so earlier retries only

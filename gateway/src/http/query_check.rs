@@ -15,7 +15,8 @@ use std::sync::LazyLock;
 use utoipa::openapi::RefOr;
 use utoipa::openapi::path::Parameter;
 use utoipa::openapi::schema::{Schema, SchemaType, Type};
-use vestibule_api::rights::Who;
+use vestibule_api::rights::{Right, Who};
+use vestibule_api::{endpoints, openapi};
 use vestibule_web::Language;
 
 const MISTAKES_MAX: usize = 5;
@@ -24,8 +25,9 @@ const NAME_LEN_MAX: usize = 40;
 /// Every route takes this parameter, which overrides `Accept-Language`.
 const LANGUAGE: &str = "lang";
 
-static DOCUMENTED: LazyLock<Vec<(&str, String, Vec<Parameter>)>> =
-    LazyLock::new(vestibule_api::openapi::query_parameters);
+static DOCUMENTED: LazyLock<Vec<(Right, Vec<Parameter>)>> = LazyLock::new(|| {
+    endpoints::specs().into_iter().map(|spec| (spec.right, openapi::query_parameters(spec))).collect()
+});
 
 /// What is wrong with a parameter.
 struct Mistake {
@@ -64,7 +66,7 @@ fn find_mistakes(parts: &Parts) -> Option<Vec<Mistake>> {
     let query = parts.uri.query()?;
     let route = parts.extensions.get::<MatchedPath>()?.as_str();
     let asked = if parts.method == Method::HEAD { "GET" } else { parts.method.as_str() };
-    let (.., known) = DOCUMENTED.iter().find(|(method, path, _)| *method == asked && path == route)?;
+    let (_, known) = DOCUMENTED.iter().find(|(right, _)| right.method == asked && right.path == route)?;
     let mut seen = BTreeSet::new();
     let mistakes = form_urlencoded::parse(query.as_bytes()).filter_map(|(name, value)| {
         let parameter = known.iter().find(|parameter| parameter.name == name);

@@ -7,11 +7,71 @@ use axum::response::{IntoResponse, Response};
 use bytes::Bytes;
 use http::{HeaderValue, StatusCode, header};
 use serde::Serialize;
+use std::marker::PhantomData;
+use std::ops::{Deref, DerefMut};
+use vestibule_api::bodies::free_form::AnyObject;
+
+/// A response whose body, if it is JSON, is a `T`.
+pub(crate) struct Reply<T> {
+    response: Response,
+    body: PhantomData<fn() -> T>,
+}
+
+/// What the handler of an endpoint with the response body `T` returns.
+pub(crate) type ApiResult<T> = Result<Reply<T>, Problem>;
+
+impl<T> Reply<T> {
+    /// Wraps a response that the compiler cannot check: bytes from a cache, another media type, or no body.
+    pub(crate) const fn encoded(response: Response) -> Self {
+        Self { response, body: PhantomData }
+    }
+}
+
+impl<T> IntoResponse for Reply<T> {
+    fn into_response(self) -> Response {
+        self.response
+    }
+}
+
+impl<T> Deref for Reply<T> {
+    type Target = Response;
+
+    fn deref(&self) -> &Response {
+        &self.response
+    }
+}
+
+impl<T> DerefMut for Reply<T> {
+    fn deref_mut(&mut self) -> &mut Response {
+        &mut self.response
+    }
+}
 
 /// A JSON response that must not be cached.
-pub(crate) fn json(status: StatusCode, body: &impl Serialize) -> Result<Response, Problem> {
+pub(crate) fn json<T: Serialize>(status: StatusCode, body: &T) -> ApiResult<T> {
     let bytes = serde_json::to_vec(body).map_err(Problem::internal)?;
-    Ok(json_bytes(status, Bytes::from(bytes), HeaderValue::from_static(cache_control::PRIVATE)))
+    Ok(Reply::encoded(json_bytes(status, Bytes::from(bytes), HeaderValue::from_static(cache_control::PRIVATE))))
+}
+
+/// A JSON response that shared caches may keep for a second.
+pub(crate) fn public_json<T: Serialize>(body: &T) -> ApiResult<T> {
+    let bytes = serde_json::to_vec(body).map_err(Problem::internal)?;
+    Ok(Reply::encoded(json_bytes(StatusCode::OK, Bytes::from(bytes), HeaderValue::from_static("public, max-age=1"))))
+}
+
+/// The response 204.
+pub(crate) fn no_content() -> Reply<()> {
+    Reply::encoded(StatusCode::NO_CONTENT.into_response())
+}
+
+/// The response 202 without a body.
+pub(crate) fn accepted() -> Reply<()> {
+    Reply::encoded(StatusCode::ACCEPTED.into_response())
+}
+
+/// A JSON object in a format that an external standard defines. Its fields keep their order.
+pub(crate) fn any_object(status: StatusCode, body: &impl Serialize) -> ApiResult<AnyObject> {
+    Ok(Reply::encoded(json(status, body)?.response))
 }
 
 /// A response from already serialised JSON.
@@ -27,7 +87,7 @@ const STALE_LIFETIME_MAX_SECS: u64 = 20;
 /// Adds an `Age` header if the status is stale because its group is not responding.
 ///
 /// A cache subtracts the age from the lifetime, so that grows too. Otherwise every poll would reach a gateway.
-pub(crate) fn with_age(mut response: Response, status: &Status) -> Response {
+pub(crate) fn with_age<T>(mut response: Reply<T>, status: &Status) -> Reply<T> {
     let Some(age) = status.stale_age().map(|age| age.as_secs()) else { return response };
     let lifetime = (age + 1).min(STALE_LIFETIME_MAX_SECS);
     let policy = format!("public, max-age={lifetime}, stale-while-revalidate={}", age + 2 - lifetime);
@@ -42,7 +102,7 @@ pub(crate) fn with_age(mut response: Response, status: &Status) -> Response {
 }
 
 /// Sets `Idempotency-Replayed` if the response is a replay.
-pub(crate) fn replayed(mut response: Response, replayed: bool) -> Response {
+pub(crate) fn replayed<T>(mut response: Reply<T>, replayed: bool) -> Reply<T> {
     if replayed {
         response.headers_mut().insert("idempotency-replayed", HeaderValue::from_static("true"));
     }

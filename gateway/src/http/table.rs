@@ -15,30 +15,22 @@ use axum::routing::MethodRouter;
 use futures::future::BoxFuture;
 use http::request::Parts;
 use std::sync::Arc;
-use vestibule_api::rights::{Right, RoutePermission, Scope, Who};
+use vestibule_api::rights::{Scope, ScopeRequirement, Who};
 use vestibule_engine::ShowtimeId;
-
-/// A route's required scope and audit log action.
-pub(crate) type ScopeRequirement = Option<(Scope, Option<&'static str>)>;
-
-/// The scope and audit log action of a table's route, if it is an organisation's.
-pub(crate) fn permission(&(Right { method, path, .. }, need): &(Right, ScopeRequirement)) -> Option<RoutePermission> {
-    need.map(|(scope, action)| RoutePermission { method, path, scope, action })
-}
 
 /// Audited actions that send no command. A successful response means that they took effect.
 const STATELESS_ACTIONS: [&str; 2] = ["code", "link"];
 /// Audited actions on drafts, which have no sale to relocate.
 const DRAFT_ACTIONS: [&str; 2] = ["draft", "publish"];
 
-/// Makes a function that returns a router, and the list of its rights, from lines such as `GET "/events" Anybody =>
+/// Makes the router of some pages, and the list of their rights, from lines such as `GET "/events" Anybody =>
 /// events::list;` and `POST "/events" Organisation(Sales, "event") => events::create;`.
 macro_rules! table {
     ($(#[$about:meta])* $rights:ident, $router:ident below $base:literal:
      $($method:ident $path:literal $who:ident $(($($need:tt)+))? => $handler:expr;)+) => {
         $(#[$about])*
-        pub(crate) const $rights: &[(vestibule_api::rights::Right, $crate::http::table::ScopeRequirement)] = &[$((
-            vestibule_api::rights::Right { method: stringify!($method), path: concat!($base, $path), who: $crate::http::table::table!(@who $who) },
+        pub(crate) const $rights: &[(vestibule_api::rights::Right, vestibule_api::rights::ScopeRequirement)] = &[$((
+            vestibule_api::rights::Right { method: stringify!($method), path: concat!($base, $path), who: vestibule_api::rights::Who::$who },
             $crate::http::table::table!(@need $who $($($need)+)?),
         )),+];
 
@@ -46,7 +38,7 @@ macro_rules! table {
             axum::Router::new()$(.route(concat!($base, $path), $crate::http::table::guarded(
                 app,
                 concat!($base, $path),
-                ($crate::http::table::table!(@who $who), $crate::http::table::table!(@need $who $($($need)+)?)),
+                (vestibule_api::rights::Who::$who, $crate::http::table::table!(@need $who $($($need)+)?)),
                 axum::routing::on(
                     axum::routing::MethodFilter::$method,
                     $crate::http::table::ErasedHandler(|request, app| axum::handler::Handler::call($handler, request, app)),
@@ -54,11 +46,6 @@ macro_rules! table {
             )))+
         }
     };
-    // A release fixed the names of these two variants.
-    (@who Organisation) => { vestibule_api::rights::Who::Organisation };
-    (@who OwnerOrOrganisation) => { vestibule_api::rights::Who::OwnerOrOrganisation };
-    (@who OwnerOrOrganisation) => { compile_error!("write `OwnerOrOrganisation(scope)`") };
-    (@who $who:ident) => { vestibule_api::rights::Who::$who };
     (@need Organisation) => { compile_error!("an organisation route needs a scope") };
     (@need OwnerOrOrganisation) => { compile_error!("an organisation route needs a scope") };
     (@need $who:ident) => { None };

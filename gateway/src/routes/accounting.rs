@@ -15,6 +15,7 @@ use vestibule_api::bodies::accounting::{
 };
 use vestibule_api::bodies::orders::OrderBody;
 use vestibule_api::bodies::pricing::TaxPercent;
+use vestibule_api::bodies::tolerant::Tolerant;
 use vestibule_engine::{OrderId, ShowtimeId};
 
 pub(super) async fn show_balance(
@@ -47,24 +48,24 @@ pub(super) async fn write_off(
     order_response(&app, &written.value, written.replayed).await
 }
 
-pub(super) async fn show_refund_settings() -> ApiResult<RefundSettings> {
-    json(StatusCode::OK, &RefundSettings { require_idempotency_key: true })
+pub(super) async fn show_refund_settings() -> ApiResult<Tolerant<RefundSettings>> {
+    json(StatusCode::OK, &Tolerant(RefundSettings { require_idempotency_key: true }))
 }
 
 /// The rule is the same for all organisations, so nothing is stored.
-pub(super) async fn change_refund_settings(_: Body<RefundSettings>) -> ApiResult<RefundSettings> {
+pub(super) async fn change_refund_settings(_: Body<RefundSettings>) -> ApiResult<Tolerant<RefundSettings>> {
     show_refund_settings().await
 }
 
 pub(super) async fn show_counter_settings(
     State(app): State<Arc<AppState>>,
     caller: Caller,
-) -> ApiResult<CounterSettings> {
+) -> ApiResult<Tolerant<CounterSettings>> {
     let profile = app.catalogue.get_seller_profile(caller).await?;
     let limit = |field| profile.get(field).and_then(|it| it.parse().ok());
     let body =
         CounterSettings { limit: limit(COUNTER_LIMIT_FIELD), reduction_limit: Some(limit(REDUCTION_LIMIT_FIELD)) };
-    json(StatusCode::OK, &body)
+    json(StatusCode::OK, &Tolerant(body))
 }
 
 pub(super) async fn change_counter_settings(
@@ -72,7 +73,7 @@ pub(super) async fn change_counter_settings(
     caller: Caller,
     key: IdempotencyKey,
     Body(input): Body<CounterSettings>,
-) -> ApiResult<CounterSettings> {
+) -> ApiResult<Tolerant<CounterSettings>> {
     let text = |limit: Option<u32>| limit.map(|it| it.to_string()).unwrap_or_default();
     let mut texts = vestibule_engine::Profile::from([(COUNTER_LIMIT_FIELD.to_owned(), text(input.limit))]);
     texts.extend(input.reduction_limit.map(|limit| (REDUCTION_LIMIT_FIELD.to_owned(), text(limit))));
@@ -94,13 +95,13 @@ pub(super) async fn show_rate(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
-) -> ApiResult<ShowtimeTax> {
+) -> ApiResult<Tolerant<ShowtimeTax>> {
     let mut body = ShowtimeTax::default();
     if let Some((rate, note)) = app.receipts.get_own_rate(caller, id).await? {
         body.rate = Some(TaxPercent::from(rate));
         body.exemption_note = note;
     }
-    json(StatusCode::OK, &body)
+    json(StatusCode::OK, &Tolerant(body))
 }
 
 pub(super) async fn change_rate(
@@ -109,7 +110,7 @@ pub(super) async fn change_rate(
     caller: Caller,
     key: IdempotencyKey,
     Body(input): Body<ShowtimeTax>,
-) -> ApiResult<ShowtimeTax> {
+) -> ApiResult<Tolerant<ShowtimeTax>> {
     let written =
         app.receipts.set_own_rate(caller, id, (input.rate.map(Into::into), &input.exemption_note), &key).await?;
     Ok(replayed(show_rate(State(app), Id(id), caller).await?, written.replayed))

@@ -37,7 +37,7 @@ pub(super) async fn create(
     key: IdempotencyKey,
     body: DeferredBody<ShowtimeOrDraftInput>,
 ) -> ApiResult<MadeShowtime> {
-    let body = body.read(&app, app.ctx.config.body_len_max).await?.bytes;
+    let body = body.read(&app, app.ctx.config.body_len_max).await?;
     if drafts::is_draft(&body) {
         return drafts::create(&app, caller, key, read_json(&body)?).await;
     }

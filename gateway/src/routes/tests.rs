@@ -1,25 +1,17 @@
-//! Tests that the OpenAPI document covers every route and matches the code.
+//! Tests that every endpoint is served, and that the OpenAPI document matches the code.
 
-use super::{CALLS, DOCUMENT, FIXED};
+use super::{DOCUMENT, ROUTES};
 use crate::services::SaleChange;
 use serde_json::{Map, Value, json};
-use std::collections::BTreeSet;
 use vestibule_api::bodies::sale::SaleInput;
 use vestibule_engine::Sale;
 
 #[test]
-fn openapi_lists_exactly_the_served_routes() {
-    let routes: BTreeSet<_> =
-        CALLS.iter().chain(FIXED).map(|(right, _)| format!("{} {}", right.method, right.path)).collect();
-    let mut entries = BTreeSet::new();
-    for (method, path) in vestibule_api::openapi::routes() {
-        let entry = format!("{method} {path}");
-        assert!(entries.insert(entry.clone()), "{entry} is described twice");
+fn each_endpoint_has_one_handler() {
+    for spec in vestibule_api::endpoints::specs() {
+        let handlers = ROUTES.iter().filter(|route| route.spec.right == spec.right).count();
+        assert_eq!(handlers, 1, "{} needs one line in gateway/src/routes/mod.rs", spec.operation_id());
     }
-    let missing: Vec<_> = routes.difference(&entries).collect();
-    assert!(missing.is_empty(), "add an entry in api/src/openapi for {missing:?}");
-    let unknown: Vec<_> = entries.difference(&routes).collect();
-    assert!(unknown.is_empty(), "no route is called {unknown:?}");
 }
 
 /// Whether this sale patch passes validation.

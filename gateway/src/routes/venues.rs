@@ -42,7 +42,7 @@ pub(super) async fn create(
     body: DeferredBody<VenueInput>,
 ) -> ApiResult<MadeVenue> {
     caller.organiser()?.organisation()?;
-    let body = body.read(&app, app.ctx.config.plan_len_max).await?.bytes;
+    let body = body.read(&app, app.ctx.config.plan_len_max).await?;
     let (new, read) = app
         .ctx
         .file_pool

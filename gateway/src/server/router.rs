@@ -2,28 +2,32 @@
 
 use super::edge::{Edge, edge_middleware};
 use super::guard::identify_client;
+use crate::http::endpoint;
 use crate::http::problem::Problem;
-use crate::http::table::permission;
 use crate::{guard, pages, routes};
 use axum::Router;
 use axum::response::IntoResponse;
 use http::{HeaderMap, Method, Uri};
 use std::sync::Arc;
 use vestibule_api::Code;
-use vestibule_api::rights::{Right, RoutePermission};
+use vestibule_api::rights::{Right, RoutePermission, ScopeRequirement};
 
 /// Lists every route (pages, API and fixed paths) with its access rule.
 pub fn rights() -> Vec<Right> {
-    [pages::PAGES, pages::QUEUE_IT, guard::GUARD, routes::CALLS, routes::FIXED]
-        .concat()
-        .into_iter()
-        .map(|(right, _)| right)
-        .collect()
+    access_rules().map(|(right, _)| right).collect()
 }
 
 /// Lists the organisation routes, each with its required scope and audit log action.
 pub fn route_permissions() -> Vec<RoutePermission> {
-    pages::PAGES.iter().chain(routes::CALLS).filter_map(permission).collect()
+    let permission = |(Right { method, path, .. }, need): (Right, ScopeRequirement)| {
+        need.map(|(scope, action)| RoutePermission { method, path, scope, action })
+    };
+    access_rules().filter_map(permission).collect()
+}
+
+fn access_rules() -> impl Iterator<Item = (Right, ScopeRequirement)> {
+    let api = routes::ROUTES.iter().map(|route| (route.spec.right, route.spec.scope));
+    [pages::PAGES, pages::QUEUE_IT, guard::GUARD].concat().into_iter().chain(api)
 }
 
 pub(super) fn router(edge: Arc<Edge>) -> Router {
@@ -31,9 +35,8 @@ pub(super) fn router(edge: Arc<Edge>) -> Router {
     let with_client = axum::middleware::from_fn_with_state(Arc::clone(&edge), identify_client);
     Router::new()
         .merge(guard::routes(&app).merge(pages::queue_it_routes(&app)).route_layer(with_client))
-        .merge(routes::calls(&app))
+        .merge(endpoint::router(&app, routes::ROUTES))
         .merge(pages::pages(&app))
-        .merge(routes::fixed(&app))
         .fallback(|uri: Uri, headers: HeaderMap| async move {
             let nothing = || Problem::new(Code::NotFound, "no route matches this path").into_response();
             pages::redirect_trailing_slash(&uri, &headers).unwrap_or_else(nothing)

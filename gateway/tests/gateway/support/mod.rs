@@ -11,6 +11,7 @@ pub mod identity;
 pub mod nodes;
 pub mod notifications;
 mod one_command;
+mod declared_bodies;
 pub mod openapi_validation;
 pub mod passes;
 pub mod performance;

@@ -1,8 +1,10 @@
 //! Validates requests and responses against the OpenAPI document.
 
+use super::declared_bodies;
 use http::{HeaderMap, Method, StatusCode};
 use serde_json::Value;
 use std::collections::BTreeSet;
+use std::io::Read;
 use std::sync::LazyLock;
 
 /// The OpenAPI document.
@@ -46,6 +48,7 @@ fn check_response(
     sent: &[u8],
     (status, headers, body): (StatusCode, &HeaderMap, &[u8]),
 ) -> Result<(), String> {
+    let operation_id = call["operationId"].as_str().unwrap();
     let response = call["responses"].get(status.as_str()).ok_or("the status is not described")?;
     let media = headers.get("content-type").map_or("", |value| value.to_str().unwrap()).split(';').next().unwrap();
     match response.get("content") {
@@ -54,20 +57,30 @@ fn check_response(
         Some(content) => {
             let content = content.get(media).ok_or_else(|| format!("{media:?} is not described"))?;
             if media.ends_with("json") {
-                let body = match headers.get("content-encoding") {
-                    Some(_) => serde_json::from_reader(flate2::read::GzDecoder::new(body)),
-                    None => serde_json::from_slice(body),
-                };
-                validate(&content["schema"], &body.unwrap(), true)?;
+                let json = decoded(headers, body);
+                validate(&content["schema"], &serde_json::from_slice(&json).unwrap(), true)?;
+                if media == "application/json" {
+                    declared_bodies::check_response(operation_id, &json)?;
+                }
             }
         }
     }
     match (call["requestBody"]["content"].get("application/json"), serde_json::from_slice(sent)) {
-        (Some(content), Ok(sent)) => {
-            validate(&content["schema"], &sent, false).map_err(|fault| format!("it took {sent}: {fault}"))
+        (Some(content), Ok(value)) => {
+            validate(&content["schema"], &value, false).map_err(|fault| format!("it took {value}: {fault}"))?;
+            declared_bodies::check_request(operation_id, sent)
         }
         _ => Ok(()),
     }
+}
+
+fn decoded(headers: &HeaderMap, body: &[u8]) -> Vec<u8> {
+    if !headers.contains_key("content-encoding") {
+        return body.to_vec();
+    }
+    let mut json = Vec::new();
+    flate2::read::GzDecoder::new(body).read_to_end(&mut json).unwrap();
+    json
 }
 
 /// Finds the operation that matches a request's method and path.
