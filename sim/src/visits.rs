@@ -5,7 +5,7 @@ use crate::trace::Trace;
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
-use vestibule_client::{OrderState, PaymentStatus, SeatState, TicketState};
+use vestibule_client::{OrderState, SeatState, TicketState};
 use vestibule_engine::{
     Currency, DrawBundle, Entrants, HoldId, Inclusion, Money, OrderId, PaymentId, PaymentOutcome, SeatId, ShowtimeId,
     TicketId, Timestamp, UserId,
@@ -161,6 +161,19 @@ pub enum Said {
     Unfit(String),
     /// How the gateway handled a misbehaving client.
     Endured(Endured),
+}
+
+/// A payment's status as a client sees it, whether the payment has ended or not.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum PaymentStatus {
+    /// The amount was captured.
+    Succeeded,
+    /// The payment was declined.
+    Failed,
+    /// The buyer must act on the provider's page.
+    RequiresAction,
+    /// The result is not known yet.
+    Unknown,
 }
 
 /// A ticket as a client sees it.

@@ -4,11 +4,12 @@ use crate::cli::SaleArgs;
 use anyhow::Context;
 use serde::Serialize;
 use std::collections::BTreeMap;
-use std::time::{Duration, SystemTime, UNIX_EPOCH};
-use vestibule_client::{
-    AdmissionSettings, Client, EventId, Money, NewArea, NewEvent, NewShowtime, NewVenue, QueueOrder, Sale, Token,
-    VenueId,
-};
+use vestibule_client::bodies::catalogue::EventInput;
+use vestibule_client::bodies::sale::{AdmissionInput, SaleInput, SaleMethod};
+use vestibule_client::bodies::showtimes::{ShowtimeInput, ShowtimeOrDraftInput};
+use vestibule_client::bodies::venues::{AreaInput, VenueInput};
+use vestibule_client::{Client, EventId, MoneyInput, Time, Token, endpoints};
+use vestibule_cluster::seams::{Clock, SystemClock};
 use vestibule_engine::plan;
 
 /// Seconds in a day.
@@ -41,7 +42,7 @@ pub(crate) struct Show<'a> {
     pub(crate) in_days: u64,
     /// The first category's price in euros. Each further one costs less.
     pub(crate) top_price: i64,
-    pub(crate) sale: Sale,
+    pub(crate) sale: SaleInput,
 }
 
 /// The venue of a [`Show`].
@@ -49,7 +50,7 @@ pub(crate) struct Venue<'a> {
     /// A venue plan, as JSON. It includes the venue's name.
     pub(crate) plan: String,
     /// Areas in addition to those of the plan.
-    pub(crate) areas: &'a [NewArea],
+    pub(crate) areas: &'a [AreaInput],
     pub(crate) city: &'a str,
     /// ISO 3166.
     pub(crate) country: &'a str,
@@ -68,6 +69,7 @@ pub(crate) async fn put_on_sale(client: &Client, token: &Token, args: &SaleArgs)
         }
         None => plan::theatre(),
     };
+    let method: SaleMethod = serde_json::from_value(args.method.as_str().into()).context("invalid --method")?;
     let show = Show {
         title: "First Light",
         description: "The Early Birds bring their new album to the stage for one night, with a string section and the \
@@ -77,12 +79,12 @@ pub(crate) async fn put_on_sale(client: &Client, token: &Token, args: &SaleArgs)
         venue: Venue { plan, areas: &[], city: "Vienna", country: "AT", time_zone: "Europe/Vienna" },
         in_days: 30,
         top_price: 89,
-        sale: Sale {
-            method: Some(args.method.clone()),
-            admission: Some(AdmissionSettings {
+        sale: SaleInput {
+            method: Some(method),
+            admission: Some(AdmissionInput {
                 rate_per_minute: Some(args.rate_per_minute),
                 max_active: Some(args.max_active),
-                ..AdmissionSettings::default()
+                ..AdmissionInput::default()
             }),
             ..sale_with_hold_ttl(args.hold_seconds)
         },
@@ -94,61 +96,70 @@ pub(crate) async fn put_on_sale(client: &Client, token: &Token, args: &SaleArgs)
 }
 
 /// A sale whose holds last this long, and can be extended ten times.
-pub(crate) fn sale_with_hold_ttl(seconds: u32) -> Sale {
+pub(crate) fn sale_with_hold_ttl(seconds: u32) -> SaleInput {
     let seconds = u64::from(seconds);
     let total = (11 * seconds).clamp(HOLD_TOTAL_SECONDS, DAY).max(seconds);
-    Sale { hold_seconds: Some(seconds), hold_total_seconds: Some(total), ..Sale::default() }
+    SaleInput { hold_seconds: Some(seconds), hold_total_seconds: Some(total), ..SaleInput::default() }
 }
 
 /// 18:30 UTC, this many days from now.
-pub(crate) fn start_time(days: u64) -> anyhow::Result<SystemTime> {
-    let today = SystemTime::now().duration_since(UNIX_EPOCH)?.as_secs() / DAY;
-    Ok(UNIX_EPOCH + Duration::from_secs((today + days) * DAY + 18 * 3_600 + 1_800))
+pub(crate) fn start_time(days: u64) -> Time {
+    let today = SystemClock.now().0 / 1_000 / DAY;
+    Time::from_unix_millis(((today + days) * DAY + 18 * 3_600 + 1_800) * 1_000)
 }
 
 /// Creates a venue, an event and a showtime. The queue opens immediately, unless the sale has an opening time.
 pub(crate) async fn create_show(client: &Client, token: &Token, show: &Show<'_>) -> anyhow::Result<OnSale> {
     let venue = &show.venue;
-    let extra = |area: &NewArea| plan::ExtraArea {
+    let extra = |area: &AreaInput| plan::ExtraArea {
         name: area.name.clone(),
         capacity: area.capacity,
         category: area.category.clone(),
     };
     let map = plan::import_with_areas(venue.plan.as_bytes(), &venue.areas.iter().map(extra).collect::<Vec<_>>())?;
-    let raw: Box<serde_json::value::RawValue> = serde_json::from_str(&venue.plan)?;
     let name = map.name.as_str();
-    let new = NewVenue { name, city: venue.city, country: venue.country, plan: &raw, areas: venue.areas };
-    let made = client.create_venue_in_zone(token, &new, venue.time_zone, &client.new_key()).await;
+    let input = VenueInput {
+        name: name.to_owned(),
+        city: venue.city.to_owned(),
+        country: venue.country.to_owned(),
+        plan: Some(serde_json::from_str(&venue.plan)?),
+        areas: venue.areas.to_vec(),
+        time_zone: Some(venue.time_zone.to_owned()),
+    };
+    let made = client.call(&endpoints::CREATE_VENUE, ()).json(&input).token(token).key(&client.new_key()).await;
     let venue = made.context("the venue was refused")?;
 
-    let event = NewEvent {
+    let event = EventInput {
         title: show.title.to_owned(),
         description: show.description.to_owned(),
         category: show.category.to_owned(),
         city: show.venue.city.to_owned(),
         performers: show.performers.iter().map(|&name| name.to_owned()).collect(),
     };
-    let event_id = client.create_event(token, &event, &client.new_key()).await.context("the event was refused")?;
+    let made = client.call(&endpoints::CREATE_EVENT, ()).json(&event).token(token).key(&client.new_key()).await;
+    let event_id = made.context("the event was refused")?.event_id;
 
     let count = i64::try_from(map.categories.len().max(1))?;
-    let prices: BTreeMap<String, Money> = (0..)
+    let prices: BTreeMap<String, MoneyInput> = (0..)
         .zip(&map.categories)
         .map(|(rank, category)| {
             let euros = show.top_price - show.top_price * rank * 3 / (4 * count);
-            (category.name.clone(), Money { amount: euros * 100, currency: "EUR".to_owned() })
+            (category.name.clone(), MoneyInput { amount: euros * 100, currency: "EUR".to_owned() })
         })
         .collect();
-    let showtime = NewShowtime {
+    let showtime = ShowtimeOrDraftInput::Showtime(ShowtimeInput {
         event_id: event_id.clone(),
-        venue_id: VenueId(venue.venue_id.0.clone()),
-        starts_at: start_time(show.in_days)?.into(),
+        venue_id: venue.venue_id,
+        starts_at: start_time(show.in_days),
         prices,
         sale: show.sale.clone(),
-    };
-    let made = client.create_showtime(token, &showtime, &client.new_key()).await.context("the showtime was refused")?;
+        ..ShowtimeInput::default()
+    });
+    let made = client.call(&endpoints::CREATE_SHOWTIME, ()).json(&showtime).token(token).key(&client.new_key()).await;
+    let made = made.context("the showtime was refused")?;
     if show.sale.opens_at.is_none() {
-        let order = client.order_queue(token, &made.showtime_id, QueueOrder::Open, &client.new_key()).await;
+        let order = client.call(&endpoints::OPEN_LINE, &made.showtime_id).token(token).key(&client.new_key()).await;
         order.context("the queue could not be opened")?;
     }
-    Ok(OnSale { showtime_id: made.showtime_id.0, venue: name.to_owned(), seats: venue.seats, event_id })
+    Ok(OnSale { showtime_id: made.showtime_id.0, venue: name.to_owned(), seats: venue.seats as u64, event_id })
 }

@@ -2,14 +2,18 @@
 
 use crate::admin::sale::DAY;
 use anyhow::Context;
-use std::time::{Duration, SystemTime};
-use vestibule_client::{Client, EventId, Facts, Token, TransferOffer, VenueChange};
+use vestibule_client::bodies::about::{FactsInput, VenuePatch};
+use vestibule_client::bodies::money::TransferTermsInput;
+use vestibule_client::bodies::showtimes::{ShowtimeBody, ShowtimeOrDraft};
+use vestibule_client::{Client, EventId, ShowtimeId, Time, Token, endpoints};
+use vestibule_cluster::seams::{Clock, SystemClock};
+use vestibule_engine::Millis;
 use vestibule_picture::posters::{self, Motif};
 
 /// How many days an order waits for its transfer.
 const TRANSFER_DAYS: u32 = 7;
 /// How long before the showtime a transfer must arrive.
-const TRANSFER_MARGIN: Duration = Duration::from_secs(2 * DAY);
+const TRANSFER_MARGIN: Millis = Millis::from_secs(2 * DAY);
 
 struct ShowDetails {
     title: &'static str,
@@ -72,33 +76,50 @@ pub(crate) fn has_details(title: &str) -> bool {
 /// Adds the poster, the facts and the venue's address of the show with this title.
 pub(crate) async fn describe_show(client: &Client, token: &Token, id: &EventId, title: &str) -> anyhow::Result<()> {
     let Some(details) = SHOW_DETAILS.iter().find(|details| details.title == title) else { return Ok(()) };
-    let mut facts = Facts::default();
     let [length, interval, doors, age] = details.numbers;
-    facts.length_minutes = Some(length);
-    facts.interval_minutes = Some(interval);
-    facts.doors_minutes = Some(doors);
-    facts.age_min = Some(age);
-    facts.picture_text = Some(details.picture_text.to_owned());
-    client.set_facts(token, id, &facts, &client.new_key()).await?;
+    let facts = FactsInput {
+        length_minutes: Some(length),
+        interval_minutes: Some(interval),
+        doors_minutes: Some(doors),
+        age_min: Some(age),
+        picture_text: Some(details.picture_text.to_owned()),
+    };
+    client.call(&endpoints::SET_FACTS, id).json(&facts).token(token).key(&client.new_key()).await?;
     let file = tokio::task::spawn_blocking(details.poster).await?;
-    client.set_picture(token, id, file.into(), &client.new_key()).await?;
-    let mut change = VenueChange::default();
-    change.address = Some(details.address.to_owned());
-    change.access = Some("Step-free from the street. Wheelchair spaces have a companion seat beside them.".to_owned());
-    let about = client.about(id).await?;
+    client.call(&endpoints::SET_PICTURE, id).file(file).token(token).key(&client.new_key()).await?;
+    let change = VenuePatch {
+        address: Some(details.address.to_owned()),
+        access: Some("Step-free from the street. Wheelchair spaces have a companion seat beside them.".to_owned()),
+        ..VenuePatch::default()
+    };
+    let about = client.call(&endpoints::GET_ABOUT, id).await?;
     let venue = about.venues.first().context("a show of the demo has no venue")?;
-    client.change_venue(token, &venue.venue_id, &change, &client.new_key()).await?;
+    client.call(&endpoints::CHANGE_VENUE, &venue.venue_id).json(&change).token(token).key(&client.new_key()).await?;
     Ok(())
 }
 
 pub(crate) async fn enable_transfers(client: &Client, token: &Token, event: &EventId) -> anyhow::Result<()> {
     // In the last day before `until`, buyers are not offered a transfer.
-    let tomorrow = SystemTime::now() + Duration::from_secs(DAY);
-    for showtime in client.event_details(event).await?.showtimes {
-        let offer = TransferOffer::new(TRANSFER_DAYS, showtime.starts_at - TRANSFER_MARGIN);
+    let tomorrow = Time::from(SystemClock.now() + Millis::from_secs(DAY));
+    for showtime in client.call(&endpoints::GET_EVENT, event).await?.showtimes {
+        let until = Time::from_unix_millis(showtime.starts_at.unix_millis().saturating_sub(TRANSFER_MARGIN.0));
+        let offer = TransferTermsInput { days: TRANSFER_DAYS, until };
         if offer.until > tomorrow {
-            client.offer_transfer(token, &showtime.showtime_id, &offer, &client.new_key()).await?;
+            client
+                .call(&endpoints::OFFER_TRANSFER, &showtime.showtime_id)
+                .json(&offer)
+                .token(token)
+                .key(&client.new_key())
+                .await?;
         }
     }
     Ok(())
+}
+
+/// Reads a showtime that is not a draft.
+pub(crate) async fn get_published(client: &Client, id: &ShowtimeId) -> anyhow::Result<ShowtimeBody> {
+    match client.call(&endpoints::GET_SHOWTIME, id).await? {
+        ShowtimeOrDraft::Showtime(showtime) => Ok(showtime),
+        ShowtimeOrDraft::Draft(_) => anyhow::bail!("{id} is still a draft"),
+    }
 }

@@ -1,17 +1,19 @@
 //! The demo's two additional shows: one with a draw, and one without a queue.
 
 use crate::admin::sale::{Show, Venue, create_show, sale_with_hold_ttl};
-use std::time::{Duration, SystemTime};
-use vestibule_client::{Client, NewArea, Sale, Token};
-use vestibule_engine::plan;
+use vestibule_client::bodies::sale::{SaleInput, SaleMethod};
+use vestibule_client::bodies::venues::AreaInput;
+use vestibule_client::{Client, Token};
+use vestibule_cluster::seams::{Clock, SystemClock};
+use vestibule_engine::{Millis, plan};
 
 /// Enough time to join the draw and see it open.
-const DRAW_OPENS_IN: Duration = Duration::from_secs(180);
+const DRAW_OPENS_IN: Millis = Millis::from_secs(180);
 const STANDING_PLACES: u32 = 400;
 
 /// Puts both shows on sale.
 pub(crate) async fn create_extra_shows(client: &Client, token: &Token, hold_seconds: u32) -> anyhow::Result<()> {
-    let now = SystemTime::now();
+    let now = SystemClock.now();
     let draw = Show {
         title: "The Long Night",
         description: "Three bands and one stage, from dusk until sunrise. Everyone who is waiting when tickets go on sale \
@@ -27,14 +29,15 @@ pub(crate) async fn create_extra_shows(client: &Client, token: &Token, hold_seco
         },
         in_days: 45,
         top_price: 119,
-        sale: Sale {
-            method: Some("draw".to_owned()),
-            prequeue_at: Some(now.into()),
-            opens_at: Some((now + DRAW_OPENS_IN).into()),
+        sale: SaleInput {
+            method: Some(SaleMethod::Draw),
+            prequeue_at: Some(Some(now.into())),
+            opens_at: Some(Some((now + DRAW_OPENS_IN).into())),
             ..sale_with_hold_ttl(hold_seconds)
         },
     };
-    let standing = [NewArea { name: "Standing".to_owned(), capacity: STANDING_PLACES, category: "Balcony".to_owned() }];
+    let standing =
+        [AreaInput { name: "Standing".to_owned(), capacity: STANDING_PLACES, category: "Balcony".to_owned() }];
     let open = Show {
         title: "Small Hours",
         description: "An acoustic late set of piano, double bass and two voices. Choose a seat, or stand by the bar.",
@@ -49,7 +52,7 @@ pub(crate) async fn create_extra_shows(client: &Client, token: &Token, hold_seco
         },
         in_days: 20,
         top_price: 42,
-        sale: Sale { method: Some("passthrough".to_owned()), ..sale_with_hold_ttl(hold_seconds) },
+        sale: SaleInput { method: Some(SaleMethod::Passthrough), ..sale_with_hold_ttl(hold_seconds) },
     };
     for show in [draw, open] {
         create_show(client, token, &show).await?;

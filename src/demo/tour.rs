@@ -2,15 +2,18 @@
 
 use super::show_details::{describe_show, enable_transfers};
 use crate::admin::sale::start_time;
-use std::time::{Duration, SystemTime};
-use vestibule_client::{
-    Audience, Client, EntryRulesChange, Money, NewEvent, NewRound, NewTour, NewVenue, QueueOrder, SaleMethod,
-    ShowtimeRequest, Token,
-};
-use vestibule_engine::plan;
+use vestibule_client::bodies::catalogue::EventInput;
+use vestibule_client::bodies::sale::{SaleInput, SaleMethod};
+use vestibule_client::bodies::showtimes::ShowtimeInput;
+use vestibule_client::bodies::teams::{AdmitsName, CodesInput, EntryInput};
+use vestibule_client::bodies::tours::{TourInput, TourRoundInput};
+use vestibule_client::bodies::venues::VenueInput;
+use vestibule_client::{Client, MoneyInput, Token, endpoints};
+use vestibule_cluster::seams::{Clock, SystemClock};
+use vestibule_engine::{Millis, plan};
 
 const TITLE: &str = "Northern Lights Tour";
-const GENERAL_SALE_IN: Duration = Duration::from_secs(60 * 60);
+const GENERAL_SALE_IN: Millis = Millis::from_secs(60 * 60);
 
 struct Stop {
     venue: &'static str,
@@ -27,21 +30,24 @@ const STOPS: [Stop; 3] = [
     Stop { venue: "Riverside Hall", city: "Lisbon", country: "PT", time_zone: "Europe/Lisbon", top_price: 70 },
 ];
 
-fn rounds() -> Vec<NewRound> {
-    let mut invited = EntryRulesChange::default();
-    invited.admits = Some(Audience::Invited);
-    let mut presale = NewRound::default();
-    presale.name = "Presale".to_owned();
-    presale.sale.method = Some(SaleMethod::Fifo);
-    presale.entry = Some(invited);
-    let mut general = NewRound::default();
-    general.name = "General sale".to_owned();
-    general.sale.opens_at = Some(Some((SystemTime::now() + GENERAL_SALE_IN).into()));
+fn rounds() -> Vec<TourRoundInput> {
+    let presale = TourRoundInput {
+        name: "Presale".to_owned(),
+        sale: SaleInput { method: Some(SaleMethod::Fifo), ..SaleInput::default() },
+        entry: Some(EntryInput { admits: Some(AdmitsName::Invited), ..EntryInput::default() }),
+        ..TourRoundInput::default()
+    };
+    let opens_at = SystemClock.now() + GENERAL_SALE_IN;
+    let general = TourRoundInput {
+        name: "General sale".to_owned(),
+        sale: SaleInput { opens_at: Some(Some(opens_at.into())), ..SaleInput::default() },
+        ..TourRoundInput::default()
+    };
     vec![presale, general]
 }
 
 pub(crate) async fn create_tour(client: &Client, token: &Token) -> anyhow::Result<()> {
-    let event = NewEvent {
+    let event = EventInput {
         title: TITLE.to_owned(),
         description:
             "Three cities, one queue and four tickets per person. The access codes TOURFAN-1 to TOURFAN-9 open \
@@ -51,29 +57,46 @@ pub(crate) async fn create_tour(client: &Client, token: &Token) -> anyhow::Resul
         city: String::new(),
         performers: Vec::new(),
     };
-    let event = client.create_event(token, &event, &client.new_key()).await?;
-    let mut new = NewTour::new(event.clone(), rounds());
-    new.limit.max_seats_per_buyer = Some(Some(4));
-    new.limit.limit_by_address = Some(true);
-    let tour = client.create_tour(token, &new, &client.new_key()).await?;
+    let event = client.call(&endpoints::CREATE_EVENT, ()).json(&event).token(token).key(&client.new_key()).await?;
+    let event = event.event_id;
+    let tour = TourInput {
+        event_id: event.clone(),
+        max_seats_per_buyer: Some(4),
+        limit_by_address: Some(true),
+        rounds: rounds(),
+        ..TourInput::default()
+    };
+    let tour = client.call(&endpoints::CREATE_TOUR, ()).json(&tour).token(token).key(&client.new_key()).await?;
 
     for (days, stop) in (90..).step_by(2).zip(&STOPS) {
         let text = super::shows::rename(&plan::theatre(), stop.venue)?;
         let categories = plan::import(text.as_bytes())?.categories;
-        let raw: Box<serde_json::value::RawValue> = serde_json::from_str(&text)?;
-        let venue = NewVenue { name: stop.venue, city: stop.city, country: stop.country, plan: &raw, areas: &[] };
-        let venue = client.create_venue_in_zone(token, &venue, stop.time_zone, &client.new_key()).await?.venue_id;
-        let price = |rank: i64| Money { amount: (stop.top_price - 10 * rank) * 100, currency: "EUR".to_owned() };
+        let venue = VenueInput {
+            name: stop.venue.to_owned(),
+            city: stop.city.to_owned(),
+            country: stop.country.to_owned(),
+            plan: Some(serde_json::from_str(&text)?),
+            areas: Vec::new(),
+            time_zone: Some(stop.time_zone.to_owned()),
+        };
+        let venue = client.call(&endpoints::CREATE_VENUE, ()).json(&venue).token(token).key(&client.new_key()).await?;
+        let price = |rank: i64| MoneyInput { amount: (stop.top_price - 10 * rank) * 100, currency: "EUR".to_owned() };
         let prices = (0..).zip(categories).map(|(rank, category)| (category.name, price(rank))).collect();
-        let date = ShowtimeRequest::new(event.clone(), venue, start_time(days)?.into(), prices);
-        client.add_tour_date(token, &tour.tour_id, &date, &client.new_key()).await?;
+        let date = ShowtimeInput {
+            event_id: event.clone(),
+            venue_id: venue.venue_id,
+            starts_at: start_time(days),
+            prices,
+            ..ShowtimeInput::default()
+        };
+        client.call(&endpoints::ADD_TOUR_DATE, &tour.tour_id).json(&date).token(token).key(&client.new_key()).await?;
     }
     describe_show(client, token, &event, TITLE).await?;
     enable_transfers(client, token, &event).await?;
 
     let presale = &tour.rounds[0].round_id;
-    let codes: Vec<_> = (1..=9).map(|number| format!("TOURFAN-{number}")).collect();
-    client.add_invitation_codes(token, presale, &codes, 0, &client.new_key()).await?;
-    client.order_queue(token, presale, QueueOrder::Open, &client.new_key()).await?;
+    let codes = CodesInput { count: 0, codes: (1..=9).map(|number| format!("TOURFAN-{number}")).collect() };
+    client.call(&endpoints::ADD_INVITATION_CODES, presale).json(&codes).token(token).key(&client.new_key()).await?;
+    client.call(&endpoints::OPEN_LINE, presale).token(token).key(&client.new_key()).await?;
     Ok(())
 }

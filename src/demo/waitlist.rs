@@ -4,7 +4,9 @@
 use super::show_details::describe_show;
 use crate::admin::sale::{DAY, Show, Venue, create_show, sale_with_hold_ttl};
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
-use vestibule_client::{Client, HoldRequest, NewOrder, Sale, ShowtimeId, Token};
+use vestibule_client::bodies::orders::OrderInput;
+use vestibule_client::bodies::sale::{SaleInput, SaleMethod};
+use vestibule_client::{Client, HoldRequest, ShowtimeId, Token, endpoints};
 use vestibule_cluster::ClusterCalls;
 use vestibule_engine::plan::{self, ListedSeat};
 use vestibule_engine::{ReturnTerms, SetReturnTerms, ShardCommand, Timestamp};
@@ -47,7 +49,11 @@ pub(crate) async fn create_sold_out_show(
         },
         in_days: IN_DAYS,
         top_price: 24,
-        sale: Sale { method: Some("passthrough".to_owned()), waitlist: Some(true), ..sale_with_hold_ttl(hold_seconds) },
+        sale: SaleInput {
+            method: Some(SaleMethod::Passthrough),
+            waitlist: Some(true),
+            ..sale_with_hold_ttl(hold_seconds)
+        },
     };
     let on_sale = create_show(client, token, &show).await?;
     describe_show(client, token, &on_sale.event_id, show.title).await?;
@@ -72,9 +78,13 @@ async fn buy_row(client: &Client, showtime: &ShowtimeId, (row, name, email): (&s
     let access = client.guest().await?.access_token;
     let seats = (1..=SEATS_PER_ROW).map(|number| format!("{SECTION}-{row}-{number}")).collect();
     let hold = client.hold(&access, showtime, &HoldRequest::Seats { seats }, &client.new_key()).await?;
-    let mut order = NewOrder::new(hold.hold_id, email);
-    order.name = Some(name.to_owned());
-    let order = client.place_order(&access, &order, &client.new_key()).await?;
+    let order = OrderInput {
+        hold_id: hold.hold_id,
+        email: email.to_owned(),
+        name: Some(name.to_owned()),
+        ..OrderInput::default()
+    };
+    let order = client.call(&endpoints::PLACE_ORDER, ()).json(&order).token(&access).key(&client.new_key()).await?;
     client.pay(&access, &order.order_id, "tok_ok", &client.new_key()).await?;
     Ok(())
 }

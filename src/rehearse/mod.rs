@@ -24,7 +24,7 @@ use std::time::Duration;
 use supervisor::Supervisor;
 use verdict::Run;
 use vestibule_client::rush::{RushOptions, Timeline, progress_bar, run_ramped};
-use vestibule_client::{Client, Token, entropy_seed};
+use vestibule_client::{Client, ShowtimeId, Token, endpoints, entropy_seed};
 use vestibule_gateway::{Gateway, GatewayConfig};
 
 /// How long buyers wait for held seats to come back once no seat is free.
@@ -115,8 +115,10 @@ pub(crate) async fn run(args: RehearseArgs) -> anyhow::Result<ExitCode> {
 async fn check_readiness(issuer: &Gateway, rehearsal: &Rehearsal, args: &RehearseArgs) -> anyhow::Result<Vec<String>> {
     let token = issuer.organizer_token(&rehearsal.organisation).await.map_err(|error| anyhow!("{}", error.detail))?;
     let client = Client::new(&args.urls, Default::default(), entropy_seed())?;
-    let items = client.readiness(&Token::new(token.token), &args.showtime.to_string().as_str().into()).await?;
-    Ok(items
+    let showtime = ShowtimeId(args.showtime.to_string());
+    let readiness = client.call(&endpoints::GET_READINESS, &showtime).token(&Token::new(token.token)).await?;
+    Ok(readiness
+        .items
         .iter()
         .map(|it| format!("The real sale is not ready, for the {}: {} ({})", it.actor, it.detail, it.url))
         .collect())

@@ -6,7 +6,7 @@ use anyhow::{Context, anyhow};
 use std::time::Duration;
 use tokio::time::sleep;
 use vestibule_client::rush::Timeline;
-use vestibule_client::{Client, Settings, ShowtimeId, Token, entropy_seed};
+use vestibule_client::{Client, Settings, ShowtimeId, Token, endpoints, entropy_seed};
 use vestibule_cluster::admin::Admin;
 use vestibule_cluster::seams::{Clock, SystemClock};
 
@@ -62,7 +62,7 @@ impl<'a> Supervisor<'a> {
         for url in &self.args.urls {
             let client = Client::new([url], Settings::default(), entropy_seed())?.with_rehearsal_token(token)?;
             client.guest().await.with_context(|| format!("the gateway at {url} does not admit a guest"))?;
-            let found = client.queue_status(&copy).await;
+            let found = client.call(&endpoints::GET_LINE, &copy).await;
             found.with_context(|| {
                 format!("the gateway at {url} cannot find the copy: does it belong to this cluster?")
             })?;
@@ -106,7 +106,7 @@ impl<'a> Supervisor<'a> {
         let mut in_a_row = 0;
         loop {
             sleep(INTERVAL).await;
-            let error = canary.showtime(&showtime).await.err();
+            let error = canary.call(&endpoints::GET_SHOWTIME, &showtime).await.err();
             let error = error.filter(|error| error.problem().is_none_or(|problem| problem.status >= 500));
             in_a_row = if error.is_some() { in_a_row + 1 } else { 0 };
             if let Some(error) = error.filter(|_| in_a_row >= FAILED_IN_A_ROW_MAX) {

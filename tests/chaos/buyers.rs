@@ -7,9 +7,11 @@ use std::sync::atomic::{AtomicBool, AtomicU64, AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex};
 use std::thread::JoinHandle;
 use std::time::{Duration, Instant};
+use vestibule_client::bodies::holds::HoldBody;
+use vestibule_client::bodies::orders::OrderBody;
+use vestibule_client::bodies::seating::SeatBody;
 use vestibule_client::{
-    Client, Error, Hold, HoldRequest, IdempotencyKey, Order, OrderState, PaymentStatus, PricedSeat, SeatState,
-    Settings, Token,
+    Client, Error, HoldRequest, IdempotencyKey, OrderState, PaymentStatus, SeatState, Settings, Token, endpoints,
 };
 
 /// The number of concurrent buyers.
@@ -20,9 +22,9 @@ const PAUSE: Duration = Duration::from_millis(100);
 /// One seat that was confirmed to a buyer.
 struct Purchase {
     guest: Token,
-    hold: Hold,
+    hold: HoldBody,
     /// The order, and whether it was paid.
-    order: Option<(Order, bool)>,
+    order: Option<(OrderBody, bool)>,
 }
 
 /// State shared by all buyers.
@@ -183,7 +185,7 @@ async fn retry_until_answered<T, F: Future<Output = Result<T, Error>>>(step: &st
     }
 }
 
-fn seat_names(seats: &[PricedSeat]) -> Vec<&str> {
+fn seat_names(seats: &[SeatBody]) -> Vec<&str> {
     seats.iter().map(|seat| &*seat.id).collect()
 }
 
@@ -241,12 +243,13 @@ impl Acknowledged {
 async fn check_purchase(client: &Client, purchase: &Purchase) {
     let Purchase { guest, hold, order } = purchase;
     let Some((order, is_paid)) = order else {
-        let found = retry_until_answered("hold again", || client.get_hold(guest, &hold.hold_id)).await;
+        let get_hold = || client.call(&endpoints::GET_HOLD, &hold.hold_id).token(guest).into_future();
+        let found = retry_until_answered("hold again", get_hold).await;
         assert_eq!((&found.hold_id, &found.seats), (&hold.hold_id, &hold.seats));
         return;
     };
     let expected = if *is_paid { OrderState::Completed } else { OrderState::PendingPayment };
     let found = retry_until_answered("order again", || client.get_order(guest, &order.order_id)).await;
     assert_eq!(found.state, expected, "{order:?}");
-    assert_eq!(found.seats, hold.seats, "{order:?}");
+    assert_eq!(found.places.seats, hold.seats, "{order:?}");
 }

@@ -5,7 +5,9 @@ use crate::support::{Cluster, clean_report, eventually, refusal, vestibule};
 use serde_json::Value;
 use std::collections::BTreeMap;
 use std::path::Path;
-use vestibule_client::{Client, HoldRequest, IdempotencyKey, Order, OrderState, PaymentStatus, Settings, Token};
+use vestibule_client::bodies::orders::OrderBody;
+use vestibule_client::bodies::reports::SaleReport;
+use vestibule_client::{Client, HoldRequest, IdempotencyKey, OrderState, PaymentStatus, Settings, Token, endpoints};
 
 fn text(path: &Path) -> &str {
     path.to_str().expect("the path is UTF-8")
@@ -16,7 +18,7 @@ fn key(buyer: usize, step: &str) -> IdempotencyKey {
 }
 
 /// Eight buyers order, and all but two of them pay.
-async fn buy(client: &Client, showtime: &str) -> BTreeMap<usize, (Token, Order)> {
+async fn buy(client: &Client, showtime: &str) -> BTreeMap<usize, (Token, OrderBody)> {
     let seats: Vec<String> = client.seats(&showtime.into(), None).await.expect("seats").states.into_keys().collect();
     let mut bought = BTreeMap::new();
     for (buyer, pair) in seats.chunks(2).take(8).enumerate() {
@@ -36,7 +38,7 @@ async fn buy(client: &Client, showtime: &str) -> BTreeMap<usize, (Token, Order)>
 }
 
 /// Checks that every order is there as it was acknowledged, and that unpaid ones can still be paid.
-async fn check(client: &Client, bought: &BTreeMap<usize, (Token, Order)>) {
+async fn check(client: &Client, bought: &BTreeMap<usize, (Token, OrderBody)>) {
     for (buyer, (guest, order)) in bought {
         let found = loop {
             match client.get_order(guest, &order.order_id).await {
@@ -48,7 +50,7 @@ async fn check(client: &Client, bought: &BTreeMap<usize, (Token, Order)>) {
         };
         let expected = if *buyer >= 2 { OrderState::Completed } else { OrderState::PendingPayment };
         assert_eq!(found.state, expected, "buyer {buyer}");
-        assert_eq!(found.seats, order.seats, "buyer {buyer}");
+        assert_eq!(found.places.seats, order.places.seats, "buyer {buyer}");
         if *buyer < 2 {
             let paid = client.pay(guest, &order.order_id, "tok_ok", &key(*buyer, "late")).await.expect("an answer");
             assert_eq!(paid.status, PaymentStatus::Succeeded, "buyer {buyer}");
@@ -82,7 +84,8 @@ fn long_backup_taken_during_a_sale_can_be_restored() {
     let sold_of = |cluster: &Cluster, showtime: &str| {
         // A restore ends the old cluster's staff tokens.
         let token = Token::new(cluster.token());
-        runtime.block_on(async { client(cluster).report(&token, &showtime.into()).await.expect("a report") })
+        let report = async { client(cluster).call(&endpoints::GET_REPORT, &showtime.into()).token(&token).await };
+        runtime.block_on(report).expect("a report")
     };
     eventually("the rush is under way", || (seats_sold(&sold_of(&old, &busy)) > 10).then_some(()));
     let sold_before = seats_sold(&sold_of(&old, &busy));
@@ -162,9 +165,8 @@ fn long_backup_taken_during_a_sale_can_be_restored() {
     }
 }
 
-fn seats_sold(report: &Value) -> u64 {
-    let categories = report["categories"].as_array().unwrap_or_else(|| panic!("no categories in {report}"));
-    categories.iter().map(|category| category["sold"].as_u64().expect("a number")).sum()
+fn seats_sold(report: &SaleReport) -> u32 {
+    report.categories.iter().map(|category| category.sold).sum()
 }
 
 #[test]
@@ -201,12 +203,12 @@ fn one_node_of_three_is_enough_to_recover_every_order() {
     runtime.block_on(async {
         check(&client(&new), &bought).await;
         let again = order_next_seats(&client(&new), &showtime).await;
-        assert_eq!(again.seats, lost.seats);
+        assert_eq!(again.places.seats, lost.places.seats);
         assert_ne!(again.order_id, lost.order_id, "two people would have the same code");
     });
 }
 
-async fn order_next_seats(client: &Client, showtime: &str) -> Order {
+async fn order_next_seats(client: &Client, showtime: &str) -> OrderBody {
     let seats = client.seats(&showtime.into(), None).await.expect("seats").states.into_keys();
     let guest = client.guest().await.expect("a guest").access_token;
     let wish = HoldRequest::Seats { seats: seats.skip(16).take(2).collect() };

@@ -4,10 +4,9 @@ use crate::support::{Process, TIMEOUT, clean_report};
 use serde_json::Value;
 use std::collections::BTreeSet;
 use std::time::{Duration, Instant};
-use vestibule_client::{
-    BestSeats, CashUpFilter, Client, CounterBasket, CounterSale, CounterSaleMethod, Error, HoldChoice, HoldRequest,
-    LedgerFilter, OrderId, ReceiptFilter, Settings, ShowtimeId, Token,
-};
+use vestibule_client::bodies::counter::{CounterSaleInput, CounterSaleMethod};
+use vestibule_client::bodies::holds::HoldInput;
+use vestibule_client::{BestSeats, Client, Error, HoldRequest, OrderId, Settings, ShowtimeId, Token, endpoints};
 
 const COUNTER_ORDERS: usize = 250;
 const SEATS_PER_ORDER: u32 = 2;
@@ -58,7 +57,7 @@ fn nightly_counter_sales_during_a_rush_leave_consistent_records() {
 
 impl Staff {
     async fn sold_online(&self) -> Result<u64, Error> {
-        let sales = self.client.sales_breakdown(&self.token, &self.showtime).await?;
+        let sales = self.client.call(&endpoints::GET_SALES_BREAKDOWN, &self.showtime).token(&self.token).await?;
         Ok(sales.ticket_types.iter().map(|it| it.sales.quantity).sum::<u64>() - sales.counter.quantity)
     }
 
@@ -70,20 +69,31 @@ impl Staff {
             tokio::time::sleep(Duration::from_millis(50)).await;
         }
         let before = self.sold_online().await?;
-        let first_day = client.cash_up(token, &CashUpFilter::default()).await?.day;
+        let first_day = client.call(&endpoints::GET_CASH_UP, ()).token(token).await?.day;
         let mut tally = Tally { first_day, ..Tally::default() };
         let best = BestSeats { quantity: SEATS_PER_ORDER, ..BestSeats::default() };
-        let choice = HoldChoice::new(HoldRequest::Best { best });
+        let choice = HoldInput::from(HoldRequest::Best { best });
         for number in 0..COUNTER_ORDERS {
-            let hold = client.hold_at_counter(token, showtime, &choice, &client.new_key()).await?;
+            let call = client.call(&endpoints::HOLD_AT_COUNTER, showtime).json(&choice);
+            let hold = call.token(token).key(&client.new_key()).await?;
             let (method, sum) = match number % 2 {
                 0 => (CounterSaleMethod::Cash, &mut tally.cash),
                 _ => (CounterSaleMethod::Terminal, &mut tally.terminal),
             };
             *sum += hold.total.amount;
-            let sale = CounterSale::new(CounterBasket::new(hold.hold_id), hold.total, method);
-            let order = client.sell_at_counter(token, showtime, &sale, &client.new_key()).await?;
-            tally.seats.extend(order.seats.into_iter().map(|seat| seat.id));
+            let sale = CounterSaleInput {
+                hold_id: hold.hold_id,
+                tickets: Vec::new(),
+                promo_code: None,
+                expected_total: hold.total.into(),
+                method,
+                pay_by: None,
+                email: None,
+                name: None,
+            };
+            let call = client.call(&endpoints::SELL_AT_COUNTER, showtime).json(&sale);
+            let order = call.token(token).key(&client.new_key()).await?;
+            tally.seats.extend(order.places.seats.into_iter().map(|seat| seat.id));
             tally.orders.insert(order.order_id);
         }
         assert!(self.sold_online().await? > before, "buyers bought while the counter sold");
@@ -93,15 +103,15 @@ impl Staff {
     /// Every sold seat is in exactly one order, and the reports count each once.
     async fn check_seats(&self, tally: &Tally, online_orders: usize) -> Result<(), Error> {
         let Self { client, token, showtime } = self;
-        let guests = client.guests(token, showtime).await?.items;
+        let guests = client.call(&endpoints::LIST_GUESTS, showtime).token(token).await?.items;
         let seats: Vec<&String> = guests.iter().flat_map(|guest| &guest.seats).collect();
         let distinct: BTreeSet<&String> = seats.iter().copied().collect();
         assert_eq!((guests.len(), distinct.len()), (online_orders + COUNTER_ORDERS, seats.len()));
         assert!(tally.seats.len() == 500 && tally.seats.iter().all(|seat| distinct.contains(seat)));
 
-        let report = client.report_details(token, showtime).await?;
+        let report = client.call(&endpoints::GET_REPORT, showtime).token(token).await?;
         assert_eq!(report.categories.iter().map(|it| it.sold as usize).sum::<usize>(), seats.len());
-        let counter = client.sales_breakdown(token, showtime).await?.counter;
+        let counter = client.call(&endpoints::GET_SALES_BREAKDOWN, showtime).token(token).await?.counter;
         assert_eq!((counter.quantity, counter.revenue.amount), (500, tally.cash + tally.terminal));
         Ok(())
     }
@@ -109,18 +119,16 @@ impl Staff {
     /// The reports, the ledger, the receipts and the cash-up have the same sums.
     async fn check_money(&self, tally: &Tally) -> Result<(), Error> {
         let Self { client, token, showtime } = self;
-        let net = client.report_details(token, showtime).await?.totals.expect("the server has totals").net.amount;
-        let by_day: i64 = client.sales(token, showtime).await?.days.iter().map(|day| day.net.amount).sum();
-        let sales = client.sales_breakdown(token, showtime).await?;
+        let net = client.call(&endpoints::GET_REPORT, showtime).token(token).await?.totals.net.amount;
+        let days = client.call(&endpoints::GET_SALES, showtime).token(token).await?.days;
+        let by_day: i64 = days.iter().map(|day| day.net.amount).sum();
+        let sales = client.call(&endpoints::GET_SALES_BREAKDOWN, showtime).token(token).await?;
         let by_type: i64 = sales.ticket_types.iter().map(|it| it.sales.revenue.amount).sum();
         let by_rate: i64 = sales.taxes.iter().map(|it| it.gross.amount).sum();
         assert_eq!([by_day, by_type, by_rate], [net; 3]);
 
-        let mut ledger = LedgerFilter::default();
-        let mut receipts = ReceiptFilter::default();
-        ledger.from = Some("2020-01-01".to_owned());
-        receipts.from = Some("2020-01-01".to_owned());
-        let mut lines = client.ledger(token, &ledger).await?.items;
+        let from = "2020-01-01";
+        let mut lines = client.call(&endpoints::GET_LEDGER, ()).query("from", from).token(token).await?.items;
         lines.retain(|line| line.showtime_id == *showtime);
         let booked = |payment_method: &str| {
             lines.iter().filter(|it| it.way == payment_method).map(|it| it.amount.amount).sum::<i64>()
@@ -128,19 +136,19 @@ impl Staff {
         assert_eq!([booked("cash"), booked("card terminal")], [tally.cash, tally.terminal]);
         assert_eq!(lines.iter().map(|line| line.amount.amount).sum::<i64>(), net);
 
-        let mut receipts = client.receipts(token, &receipts).await?.items;
+        let mut receipts = client.call(&endpoints::LIST_RECEIPTS, ()).query("from", from).token(token).await?.items;
         receipts.retain(|receipt| receipt.showtime_id == *showtime);
         assert_eq!(receipts.iter().map(|receipt| receipt.gross.amount).sum::<i64>(), net);
         let sequence = |number: &str| number.rsplit('-').next()?.parse::<usize>().ok();
         let numbers: BTreeSet<usize> = receipts.iter().filter_map(|receipt| sequence(&receipt.number)).collect();
         assert!(numbers.into_iter().eq(1..=receipts.len()), "the receipt numbers have no gap");
 
-        let mut filter = CashUpFilter::default();
-        let today = client.cash_up(token, &filter).await?;
+        let today = client.call(&endpoints::GET_CASH_UP, ()).token(token).await?;
         let mut entries = today.items;
         if today.day != tally.first_day {
-            filter.day = Some(tally.first_day.clone());
-            entries.extend(client.cash_up(token, &filter).await?.items);
+            let first_day =
+                client.call(&endpoints::GET_CASH_UP, ()).query("day", &tally.first_day).token(token).await?;
+            entries.extend(first_day.items);
         }
         entries.retain(|entry| entry.showtime_id == *showtime);
         let taken =

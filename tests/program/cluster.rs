@@ -3,6 +3,8 @@
 use crate::support::{Cluster, clean_report, eventually, group_of};
 use serde_json::Value;
 use std::collections::BTreeMap;
+use vestibule_client::bodies::holds::HoldBody;
+use vestibule_client::bodies::orders::OrderBody;
 use vestibule_client::{Client, HoldRequest, IdempotencyKey, OrderState, PaymentStatus, Settings, Token};
 
 #[test]
@@ -177,8 +179,8 @@ async fn check(
     buyer: usize,
     guest: &Token,
     wish: &HoldRequest,
-    hold: &vestibule_client::Hold,
-    order: Option<&vestibule_client::Order>,
+    hold: &HoldBody,
+    order: Option<&OrderBody>,
 ) {
     // A retry gets the same response, not a second hold.
     let again = loop {
@@ -195,7 +197,7 @@ async fn check(
     let found = client.get_order(guest, &order.order_id).await.expect("the order is there");
     let expected = if buyer < 4 { OrderState::Completed } else { OrderState::PendingPayment };
     assert_eq!(found.state, expected, "buyer {buyer}");
-    assert_eq!(found.seats, order.seats, "buyer {buyer}");
+    assert_eq!(found.places.seats, order.places.seats, "buyer {buyer}");
     if buyer >= 4 {
         let paid = client.pay(guest, &order.order_id, "tok_ok", &key(buyer, "late")).await.expect("an answer");
         assert_eq!(paid.status, PaymentStatus::Succeeded, "buyer {buyer}");

@@ -179,7 +179,7 @@ fn sold(url: &str, showtime: &str) -> u64 {
     runtime.block_on(async {
         let settings = vestibule_client::Settings::default();
         let client = vestibule_client::Client::new([url], settings, 1).expect("a client");
-        client.seats(&showtime.into(), None).await.expect("the seats are shown").counts.sold
+        client.seats(&showtime.into(), None).await.expect("the seats are shown").counts.sold.into()
     })
 }
 
@@ -241,21 +241,32 @@ fn seating_plans_are_generated_and_validated() {
 #[tokio::test(flavor = "multi_thread")]
 async fn client_uses_oauth_and_live_streams_of_the_demo() {
     use futures::StreamExt;
-    use vestibule_client::{Client, NewApiKey, Settings, ShowtimeId, Token};
+    use vestibule_client::bodies::showtimes::ShowtimeOrDraft;
+    use vestibule_client::bodies::teams::ApiKeyInput;
+    use vestibule_client::{Client, Settings, ShowtimeId, Token, endpoints};
 
     let mut demo = Process::start("demo", &["demo", "--ephemeral", "--http", "127.0.0.1:0", "--json", "--nodes", "1"]);
     let (url, showtime, line) = wait_until_ready(&mut demo);
     let client = Client::new([&url], Settings::default(), 1).expect("a URL");
     let showtime = ShowtimeId(showtime);
     let organiser = Token::new(line["organizerToken"].as_str().expect("a token"));
-    assert_eq!(client.openid_configuration().await.expect("discovery")["issuer"], url);
+    assert_eq!(client.call(&endpoints::GET_ISSUER, ()).await.expect("discovery").0["issuer"], url);
 
-    let starts_at = client.showtime_details(&showtime).await.expect("the showtime").starts_at;
-    let new = NewApiKey::new("Shop", &["shows"], starts_at);
-    let key = client.add_api_key(&organiser, &new, &client.new_key()).await.expect("a key");
-    let granted = client.client_credentials_token(&key.key_id, &key.key.expect("its secret"), None).await;
-    let token = Token::new(granted.expect("a grant")["access_token"].as_str().expect("a token"));
-    let own = client.own_showtimes(&token, None, None).await.expect("the showtimes");
+    let found = client.call(&endpoints::GET_SHOWTIME, &showtime).await.expect("the showtime");
+    let ShowtimeOrDraft::Showtime(found) = found else { panic!("the showtime is published") };
+    let new = ApiKeyInput {
+        name: "Shop".to_owned(),
+        scopes: vec!["shows".to_owned()],
+        expires_at: found.starts_at,
+        ..ApiKeyInput::default()
+    };
+    let add = client.call(&endpoints::ADD_API_KEY, ()).json(&new).token(&organiser).key(&client.new_key());
+    let key = add.await.expect("a key");
+    let secret = key.key.expect("its secret");
+    let form = [("client_id", &*key.key_id), ("client_secret", secret.as_str()), ("grant_type", "client_credentials")];
+    let granted = client.call(&endpoints::EXCHANGE_CODE, ()).form(form).await;
+    let token = Token::new(granted.expect("a grant").0["access_token"].as_str().expect("a token"));
+    let own = client.call(&endpoints::LIST_SHOWTIMES, ()).token(&token).await.expect("the showtimes");
     assert!(own.items.iter().any(|it| it.showtime.showtime_id == showtime));
 
     let mut queue = client.watch_queue(&showtime, None).await.expect("a stream");

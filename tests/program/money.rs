@@ -2,10 +2,9 @@
 
 use crate::support::{Cluster, Process, clean_report, http_request};
 use serde_json::{Value, json};
-use vestibule_client::{
-    ArrivedTransfer, BestSeats, Client, EventSearch, FileFormat, HoldRequest, LedgerFilter, NewOrder, OrderState,
-    PaymentProgress, PaymentStage, Settings, Token, TransactionState,
-};
+use vestibule_client::bodies::money::{ArrivedInput, PaymentProgress, PaymentResult, State};
+use vestibule_client::bodies::orders::{PaymentInput, PaymentMethod};
+use vestibule_client::{BestSeats, Client, HoldRequest, OrderState, Settings, Token, endpoints};
 
 struct Demo {
     _process: Process,
@@ -54,35 +53,39 @@ fn long_rush_with_redirect_payments_leaves_consistent_records() {
 fn demo_accepts_bank_transfers() {
     let Demo { showtime, token, client, .. } = &demo("passthrough");
     block_on(async {
-        for event in client.search_events(&EventSearch::default()).await?.items {
+        for event in client.call(&endpoints::LIST_EVENTS, ()).await?.items {
             // The sold-out performance takes no transfers, so that a waitlist offer is paid at once.
-            let days = (event.text.title != "Eight Chairs").then_some(7);
-            for listed in client.event_details(&event.event_id).await?.showtimes {
-                assert_eq!(client.transfer_terms(token, &listed.showtime_id).await?.days, days);
+            let days = (event.title != "Eight Chairs").then_some(7);
+            for listed in client.call(&endpoints::GET_EVENT, &event.event_id).await?.showtimes {
+                let terms = client.call(&endpoints::GET_TRANSFER_TERMS, &listed.showtime_id).token(token).await?;
+                assert_eq!(terms.days, days);
             }
         }
         let access = &client.guest().await?.access_token;
         let best = HoldRequest::Best { best: BestSeats { quantity: 2, ..BestSeats::default() } };
         let hold = client.hold(access, &showtime.as_str().into(), &best, &client.new_key()).await?;
-        let order = NewOrder::new(hold.hold_id, "ann@example.org");
-        let order = &client.place_order(access, &order, &client.new_key()).await?.order_id;
+        let order = &client.order(access, &hold.hold_id, "ann@example.org", &client.new_key()).await?.order_id;
 
-        let PaymentStage::UnderWay(open) = client.pay_by_transfer(access, order, &client.new_key()).await? else {
+        let payment = PaymentInput { method: PaymentMethod::Transfer {}, return_url: None };
+        let pay = client.call(&endpoints::PAY_ORDER, order).json(&payment).token(access).key(&client.new_key());
+        let PaymentResult::UnderWay(open) = pay.await? else {
             panic!("a transfer takes its time");
         };
         assert_eq!(open.status, PaymentProgress::AwaitingTransfer);
         let transfer = open.transfer.expect("the buyer is told what to send");
         assert_eq!((&*transfer.account_holder, &*transfer.iban), ("Demo House", "DE89370400440532013000"));
 
-        let arrived = ArrivedTransfer::new(transfer.amount.clone());
-        let paid = client.confirm_transfer(token, order, &arrived, &client.new_key()).await?;
+        let arrived = ArrivedInput { amount: transfer.amount.clone().into(), ..ArrivedInput::default() };
+        let paid =
+            client.call(&endpoints::CONFIRM_TRANSFER, order).json(&arrived).token(token).key(&client.new_key()).await?;
         assert_eq!(paid.state, OrderState::Completed);
-        let transactions = client.transactions(access, order).await?.items;
-        assert_eq!(transactions.iter().map(|it| it.state).collect::<Vec<_>>(), [TransactionState::Done]);
-        let mut lines = client.ledger(token, &LedgerFilter::default()).await?.items;
+        let transactions = client.call(&endpoints::LIST_TRANSACTIONS, order).token(access).await?.items;
+        assert_eq!(transactions.iter().map(|it| it.state).collect::<Vec<_>>(), [State::Done]);
+        let mut lines = client.call(&endpoints::GET_LEDGER, ()).token(token).await?.items;
         lines.retain(|line| line.order_id == *order);
         assert_eq!(lines.iter().map(|it| (&*it.way, &it.amount)).collect::<Vec<_>>(), [("transfer", &transfer.amount)]);
-        assert!(!client.ledger_file(token, &LedgerFilter::default(), FileFormat::Csv).await?.is_empty());
+        let file = client.call(&endpoints::GET_LEDGER, ()).query("format", "csv").token(token).bytes().await?;
+        assert!(!file.is_empty());
         Ok::<_, vestibule_client::Error>(())
     })
     .expect("every call is answered");

@@ -5,7 +5,7 @@ use crate::proto;
 use prost_types::Timestamp;
 use serde_json::Value;
 use std::collections::BTreeMap;
-use vestibule_api::time::parse_time;
+use vestibule_api::time::Time;
 use vestibule_dispatch::{AreaAvailability, SeatAvailability};
 
 pub(crate) fn guest(body: &Value) -> Option<proto::Guest> {
@@ -312,7 +312,7 @@ fn count(value: &Value) -> Option<u32> {
 }
 
 fn time(value: &Value) -> Option<Timestamp> {
-    let millis = parse_time(value.as_str()?)?.0;
+    let millis = Time::parse(value.as_str()?)?.unix_millis();
     Some(Timestamp { seconds: (millis / 1_000).try_into().ok()?, nanos: (millis % 1_000 * 1_000_000).try_into().ok()? })
 }
 

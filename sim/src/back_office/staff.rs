@@ -10,7 +10,7 @@ use std::cell::{Cell, RefCell};
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::{Instant, sleep};
-use vestibule_api::time::time_text;
+use vestibule_api::convert::time::time_text;
 use vestibule_cluster::seams::Clock;
 use vestibule_cluster::{Cluster, Consistency, GrpcCluster};
 use vestibule_engine::{

@@ -3,9 +3,9 @@
 
 use super::{Checker, Observation, taken_back};
 use crate::history::Ask;
-use crate::visits::{Event, HoldSeen, HttpAction, OrderSeen, Said};
+use crate::visits::{Event, HoldSeen, HttpAction, OrderSeen, PaymentStatus, Said};
 use std::collections::{BTreeMap, BTreeSet};
-use vestibule_client::{OrderState as Seen, PaymentStatus};
+use vestibule_client::OrderState as Seen;
 use vestibule_engine::{
     Event as Fact, HoldAnswer, HoldId, OrderId, OrderState, Outcome, PaymentId, PaymentOutcome, ShardAnswer,
     ShardQuery, ShowtimeId, UserId,

@@ -170,8 +170,7 @@ impl Checker for OneHolder {
 mod tests {
     use super::super::stage::visited;
     use super::*;
-    use crate::visits::OrderSeen;
-    use vestibule_client::PaymentStatus;
+    use crate::visits::{OrderSeen, PaymentStatus};
     use vestibule_engine::{GroupId, PaymentId};
 
     const GROUP: GroupId = GroupId(1);

@@ -6,9 +6,8 @@
 use super::{Checker, Observation};
 use crate::history::{Ask, Happening};
 use crate::names::PROVIDER;
-use crate::visits::{self, Charged, Refunded, Said};
+use crate::visits::{self, Charged, PaymentStatus, Refunded, Said};
 use std::collections::{BTreeMap, BTreeSet};
-use vestibule_client::PaymentStatus;
 use vestibule_engine::{
     Currency, Event as Fact, Money, OrderId, OrderState, PaymentId, PaymentOutcome, RecordPayment, RecordTransfer,
     RequestId, ShardAnswer, ShardCommand, ShardQuery,

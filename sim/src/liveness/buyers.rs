@@ -13,7 +13,7 @@ use std::rc::Rc;
 use std::time::Duration;
 use tokio::task::JoinSet;
 use tokio::time::sleep;
-use vestibule_api::time::time_text;
+use vestibule_api::convert::time::time_text;
 use vestibule_engine::{GroupId, ShowtimeId, Timestamp};
 
 const SEATS: u64 = 160;

@@ -7,7 +7,9 @@ use crate::dice::Dice;
 use crate::names::gateway_name;
 use crate::options::Options;
 use crate::trace::Trace;
-use crate::visits::{HoldSeen, HttpAction, LineSeen, ON_PAGE, OrderSeen, Said, SeatsSeen, TicketSeen, Visit};
+use crate::visits::{
+    HoldSeen, HttpAction, LineSeen, ON_PAGE, OrderSeen, PaymentStatus, Said, SeatsSeen, TicketSeen, Visit,
+};
 use crate::web_state::Web;
 use crate::workload::{SaleCatalogue, Shop};
 use base64::Engine;
@@ -16,7 +18,15 @@ use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
-use vestibule_client::{Client, Error, IdempotencyKey, PaymentStatus, PricedSeat, SeatState, Token};
+use vestibule_client::bodies::auth::GuestToken;
+use vestibule_client::bodies::holds::HoldBody;
+use vestibule_client::bodies::money::{PaymentProgress, PaymentResult};
+use vestibule_client::bodies::orders::{OrderBody, PaidBody};
+use vestibule_client::bodies::queue::TicketBody;
+use vestibule_client::bodies::queue_status::QueueStatusBody;
+use vestibule_client::bodies::seating::SeatBody;
+use vestibule_client::bodies::seats::SeatsBody;
+use vestibule_client::{Client, Error, IdempotencyKey, SeatState, Token, endpoints};
 use vestibule_engine::{HoldId, OrderId, SeatId, ShowtimeId, TicketId, Timestamp, UserId};
 
 /// The maximum number of retries, with the same idempotency key, of a command whose outcome is unknown.
@@ -127,7 +137,7 @@ impl Browser {
         via: GatewayChoice,
         key: Option<&IdempotencyKey>,
         action: HttpAction,
-        asked: impl Future<Output = Result<T, Error>>,
+        asked: impl IntoFuture<Output = Result<T, Error>>,
         read: impl FnOnce(&T) -> ParsedResponse,
     ) -> (Said, Option<T>) {
         let visit = self.begin(via, key, action);
@@ -207,7 +217,7 @@ impl Browser {
         self.user = None;
         let client = self.client(GatewayChoice::Any);
         let subject = |token: &Token| subject(token.as_str());
-        let read = |guest: &vestibule_client::Guest| subject(&guest.access_token).map(Said::Guest);
+        let read = |guest: &GuestToken| subject(&guest.access_token).map(Said::Guest);
         let (said, guest) = self.record_call(GatewayChoice::Any, None, HttpAction::Guest, client.guest(), read).await;
         if let Said::Guest(user) = said {
             self.user = Some(user);
@@ -222,12 +232,12 @@ impl Browser {
         let mut states = known.map(|(_, states)| states).unwrap_or_default();
         let client = self.client(via);
         let id = vestibule_client::ShowtimeId(showtime.to_string());
-        let read = |seats: &vestibule_client::Seats| {
+        let read = |seats: &SeatsBody| {
             for (label, state) in &seats.states {
                 states.insert(*self.seats.get(label)?, *state);
             }
             let counts = [seats.counts.available, seats.counts.held, seats.counts.sold, seats.counts.blocked];
-            let counts = (seats.states.len() == self.seats.len()).then_some(counts);
+            let counts = (seats.states.len() == self.seats.len()).then_some(counts.map(u64::from));
             Some(Said::Seats(SeatsSeen { showtime, sequence: seats.sequence, states, counts }))
         };
         let action = HttpAction::SeeSeats(showtime, since);
@@ -242,51 +252,54 @@ impl Browser {
     pub(super) async fn get_queue(&mut self, via: GatewayChoice, showtime: ShowtimeId) -> Said {
         let client = self.client(via);
         let id = vestibule_client::ShowtimeId(showtime.to_string());
-        let read = |line: &vestibule_client::QueueStatus| {
+        let read = |line: &QueueStatusBody| {
             let sequence = line.sequence;
             let cursor = line.cursor;
             let showtime = line.showtime_id.0.parse().ok()?;
             Some(Said::Line(LineSeen { showtime, sequence, cursor, joined: line.joined, entrants: line.entrants }))
         };
-        self.record_call(via, None, HttpAction::SeeLine(showtime), client.queue_status(&id), read).await.0
+        let asked = client.call(&endpoints::GET_LINE, &id);
+        self.record_call(via, None, HttpAction::SeeLine(showtime), asked, read).await.0
     }
 
-    pub(super) fn read_ticket(&self, ticket: &vestibule_client::Ticket) -> ParsedResponse {
+    pub(super) fn read_ticket(&self, ticket: &TicketBody) -> ParsedResponse {
         let id: TicketId = ticket.ticket_id.0.parse().ok()?;
         Some(Said::Ticket(TicketSeen { ticket: id, number: ticket.number, state: ticket.state, place: ticket.place }))
     }
 
-    pub(super) fn read_hold(&self, hold: &vestibule_client::Hold) -> ParsedResponse {
+    pub(super) fn read_hold(&self, hold: &HoldBody) -> ParsedResponse {
         let id: HoldId = hold.hold_id.0.parse().ok()?;
         let seats = self.read_seats(&hold.seats)?;
-        let expires_at = Timestamp(u64::try_from(hold.expires_at.unix_timestamp_nanos() / 1_000_000).ok()?);
+        let expires_at = Timestamp::from(hold.expires_at);
         let showtime = hold.showtime_id.0.parse().ok()?;
         Some(Said::Hold(HoldSeen { hold: id, showtime, seats, total: hold.total.amount, expires_at }))
     }
 
-    pub(super) fn read_order(&self, order: &vestibule_client::Order) -> ParsedResponse {
+    pub(super) fn read_order(&self, order: &OrderBody) -> ParsedResponse {
         self.order_seen(order).map(Said::Order)
     }
 
-    fn order_seen(&self, order: &vestibule_client::Order) -> Option<OrderSeen> {
-        let text = |name: &str| order.extra.get(name).and_then(|value| value.as_str());
+    fn order_seen(&self, order: &OrderBody) -> Option<OrderSeen> {
         Some(OrderSeen {
             order: order.order_id.0.parse().ok()?,
-            hold: text("holdId")?.parse().ok()?,
-            showtime: text("showtimeId")?.parse().ok()?,
+            hold: order.hold_id.parse().ok()?,
+            showtime: order.showtime_id.parse().ok()?,
             state: order.state,
-            seats: self.read_seats(&order.seats)?,
+            seats: self.read_seats(&order.places.seats)?,
             total: order.total.amount,
         })
     }
 
-    pub(super) fn read_payment(&self, payment: &vestibule_client::Payment) -> ParsedResponse {
-        let id = payment.payment_id.as_ref()?.0.parse().ok()?;
-        let order: vestibule_client::Order = serde_json::from_value(payment.extra.get("order")?.clone()).ok()?;
-        Some(Said::Payment(id, payment.status, self.order_seen(&order)?))
+    pub(super) fn read_payment(&self, payment: &PaidBody) -> ParsedResponse {
+        let status = match payment.status {
+            vestibule_client::PaymentStatus::Succeeded => PaymentStatus::Succeeded,
+            vestibule_client::PaymentStatus::Failed => PaymentStatus::Failed,
+            vestibule_client::PaymentStatus::Unknown => PaymentStatus::Unknown,
+        };
+        Some(Said::Payment(payment.payment_id.parse().ok()?, status, self.order_seen(&payment.order)?))
     }
 
-    fn read_seats(&self, seats: &[PricedSeat]) -> Option<Vec<SeatId>> {
+    fn read_seats(&self, seats: &[SeatBody]) -> Option<Vec<SeatId>> {
         let mut seats: Vec<SeatId> =
             seats.iter().map(|seat| self.seats.get(&seat.id).copied()).collect::<Option<_>>()?;
         seats.sort_unstable();
@@ -310,13 +323,20 @@ impl Browser {
         let request = Request { method: "POST", path: format!("/orders/{order}/payments"), headers, body };
         let gateway = self.random_gateway();
         let mut page = None;
-        let read = |body: &Value| {
-            let payment: vestibule_client::Payment = serde_json::from_value(body.clone()).ok()?;
-            let Said::Payment(id, status, order) = self.read_payment(&payment)? else { return None };
-            if status == PaymentStatus::RequiresAction {
-                page = Some(page_reference(&payment.redirect_url?)?.to_owned());
+        let read = |body: &Value| match serde_json::from_value(body.clone()).ok()? {
+            PaymentResult::Paid(paid) => {
+                let Said::Payment(id, status, order) = self.read_payment(&paid)? else { return None };
+                Some(Said::Page(id, status, order))
             }
-            Some(Said::Page(id, status, order))
+            PaymentResult::UnderWay(payment) => {
+                let id = payment.payment_id?.parse().ok()?;
+                let order = self.order_seen(&payment.order)?;
+                if payment.status != PaymentProgress::RequiresAction {
+                    return Some(Said::Page(id, PaymentStatus::Unknown, order));
+                }
+                page = Some(page_reference(&payment.redirect_url?)?.to_owned());
+                Some(Said::Page(id, PaymentStatus::RequiresAction, order))
+            }
         };
         let said = self.send(gateway, Some(key), HttpAction::Pay(order, ON_PAGE.to_owned()), request, read).await;
         (said, page)

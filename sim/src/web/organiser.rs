@@ -7,7 +7,11 @@ use crate::visits::{HttpAction, Said};
 use crate::workload::{Shop, Stage};
 use std::collections::BTreeSet;
 use std::time::Duration;
-use vestibule_client::{AdmissionSettings, Client, Error, Money, QueueOrder, RefundPart, Sale, Token};
+use vestibule_client::bodies::blocked::{BlockInput, UnblockInput};
+use vestibule_client::bodies::orders::{PlacesInput, RefundInput, RefundedBody};
+use vestibule_client::bodies::queue::MessageInput;
+use vestibule_client::bodies::sale::{AdmissionInput, SaleInput};
+use vestibule_client::{Client, Error, MoneyInput, Token, endpoints};
 use vestibule_engine::{Method, OrderId, SeatId, ShowtimeId};
 use vestibule_fakes::Service;
 
@@ -66,25 +70,29 @@ impl HttpOrganiser {
                 let (rate, active_max) = pick_admission_limits(&mut self.browser.dice, has_sold);
                 let rate_per_minute = Some(rate);
                 let max_active = Some(active_max);
-                let admission = AdmissionSettings { rate_per_minute, max_active, ..AdmissionSettings::default() };
+                let admission = AdmissionInput { rate_per_minute, max_active, ..AdmissionInput::default() };
                 let hold_max = options.hold_ttl.as_secs().max(1);
                 let hold_seconds = self.browser.dice.percent(30).then(|| self.browser.dice.within(1..=hold_max));
-                let change = Sale { admission: Some(admission), hold_seconds, ..Sale::default() };
+                let change = SaleInput { admission: Some(admission), hold_seconds, ..SaleInput::default() };
                 let change = &change;
-                let request = |client: Client<_>| async move { client.update_sale(token, id, change).await };
+                let request = |client: Client<_>| async move {
+                    client.call(&endpoints::CHANGE_SALE, id).json(change).token(token).await
+                };
                 self.send_request(showtime, "change the sale", false, request).await;
             }
             30..=49 if method != Method::Passthrough => {
                 let key = self.browser.client(GatewayChoice::Any).new_key();
                 let key = &key;
-                let request =
-                    |client: Client<_>| async move { client.order_queue(token, id, QueueOrder::Pause, key).await };
+                let request = |client: Client<_>| async move {
+                    client.call(&endpoints::PAUSE_LINE, id).token(token).key(key).await
+                };
                 self.send_request(showtime, "pause", false, request).await;
                 self.browser.pause(100..=1_000).await;
                 let key = self.browser.client(GatewayChoice::Any).new_key();
                 let key = &key;
-                let request =
-                    |client: Client<_>| async move { client.order_queue(token, id, QueueOrder::Resume, key).await };
+                let request = |client: Client<_>| async move {
+                    client.call(&endpoints::RESUME_LINE, id).token(token).key(key).await
+                };
                 // A queue that stayed paused would end the sale.
                 self.send_request(showtime, "resume", true, request).await;
             }
@@ -94,12 +102,17 @@ impl HttpOrganiser {
                 let chosen: Vec<SeatId> = (0..count).map(|_| SeatId(self.browser.dice.index(all) as u32)).collect();
                 let seats: Vec<String> = chosen.into_iter().map(|seat| self.browser.label(seat)).collect();
                 let key = &self.browser.client(GatewayChoice::Any).new_key();
-                let seats = &seats;
-                let request =
-                    |client: Client<_>| async move { client.block_seats(token, id, seats, "sound desk", key).await };
+                let block =
+                    &BlockInput { seats: seats.clone(), reason: "sound desk".to_owned(), ..BlockInput::default() };
+                let unblock = &UnblockInput { seats };
+                let request = |client: Client<_>| async move {
+                    client.call(&endpoints::BLOCK_SEATS, id).json(block).token(token).key(key).await
+                };
                 self.send_request(showtime, "keep seats back", false, request).await;
                 self.browser.pause(100..=1_000).await;
-                let request = |client: Client<_>| async move { client.unblock_seats(token, id, seats).await };
+                let request = |client: Client<_>| async move {
+                    client.call(&endpoints::UNBLOCK_SEATS, id).json(unblock).token(token).await
+                };
                 self.send_request(showtime, "put seats on sale again", true, request).await;
             }
             70..=89 => {
@@ -112,30 +125,28 @@ impl HttpOrganiser {
                 let order_id = vestibule_client::OrderId(order.to_string());
                 // Refund the whole order, one standing place (which the order may not have), or a small amount as
                 // compensation.
-                let part = match self.browser.dice.within(0..=2) {
-                    0 => None,
+                let mut refund = RefundInput { reason: "the singer is ill".to_owned(), ..RefundInput::default() };
+                match self.browser.dice.within(0..=2) {
+                    0 => {}
                     1 => {
                         let area = self.browser.dice.pick(&self.browser.catalogue.seat_map.areas).name.clone();
-                        Some(RefundPart::Places { area, quantity: 1 })
+                        refund.places = Some(PlacesInput { area, quantity: 1 });
                     }
-                    _ => Some(RefundPart::Amount(Money { amount: 100, currency: "EUR".to_owned() })),
-                };
+                    _ => refund.amount = Some(MoneyInput { amount: 100, currency: "EUR".to_owned() }),
+                }
                 let client = self.browser.client(GatewayChoice::Any);
-                let reason = "the singer is ill";
                 let key = &key;
-                let asked = async {
-                    match &part {
-                        Some(part) => client.refund_part(token, &order_id, part, false, reason, key).await,
-                        None => client.refund(token, &order_id, None, reason, key).await,
-                    }
-                };
+                let asked = client.call(&endpoints::REFUND_ORDER, &order_id).json(&refund).token(token).key(key);
                 let browser = &self.browser;
-                let read = |order: &vestibule_client::Order| browser.read_order(order);
+                let read = |refunded: &RefundedBody| browser.read_order(&refunded.order);
                 browser.record_call(GatewayChoice::Any, Some(key), HttpAction::Refund(order), asked, read).await;
             }
             _ => {
                 let key = &self.browser.client(GatewayChoice::Any).new_key();
-                let request = |client: Client<_>| async move { client.queue_message(token, id, "soon", key).await };
+                let message = &MessageInput { text: Some("soon".to_owned()) };
+                let request = |client: Client<_>| async move {
+                    client.call(&endpoints::SET_MESSAGE, id).json(message).token(token).key(key).await
+                };
                 self.send_request(showtime, "say something", false, request).await;
             }
         }

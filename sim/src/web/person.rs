@@ -13,7 +13,11 @@ use std::cell::{Cell, RefCell};
 use std::collections::VecDeque;
 use std::time::Duration;
 use tokio::sync::Notify;
-use vestibule_client::{self as api, BestSeats, Client, Error, HoldRequest, IdempotencyKey, TicketState, Token};
+use vestibule_client::bodies::holds::HoldInput;
+use vestibule_client::bodies::queue::AdmissionGrant;
+use vestibule_client::{
+    self as api, BestSeats, Client, Error, HoldRequest, IdempotencyKey, TicketState, Token, endpoints,
+};
 use vestibule_engine::{HoldId, Method, OrderId, PaymentOutcome, ShowtimeId, TicketId, Timestamp, UserId};
 
 /// The interval between retries of an unanswered request, and between polls of the queue.
@@ -169,9 +173,8 @@ impl Buying<'_> {
                 TicketState::Called | TicketState::Shopping => {
                     let request =
                         async |client: &Http, _: &IdempotencyKey| client.claim(&self.access, &showtime, &id).await;
-                    let read = |_: &Browser, admission: &api::Admission| {
-                        let until = u64::try_from(admission.expires_at.unix_timestamp_nanos() / 1_000_000).ok()?;
-                        Some(Said::Admitted(Timestamp(until)))
+                    let read = |_: &Browser, admission: &AdmissionGrant| {
+                        Some(Said::Admitted(Timestamp::from(admission.expires_at)))
                     };
                     return Ok(self
                         .send_with_retries(HttpAction::Claim(ticket), false, request, read)
@@ -198,7 +201,8 @@ impl Buying<'_> {
             }
             None => HoldRequest::Seats { seats: named.map(|seat| self.browser.label(seat)).collect() },
         };
-        let action = HttpAction::Hold(self.showtime, serde_json::to_string(&wish).unwrap_or_default());
+        let action =
+            HttpAction::Hold(self.showtime, serde_json::to_string(&HoldInput::from(&wish)).unwrap_or_default());
         let request =
             async |client: &Http, key: &IdempotencyKey| client.hold(self.token(), &self.showtime(), &wish, key).await;
         self.hold = self.send_with_retries(action, true, request, Browser::read_hold).await?.1.hold_id.0.parse().ok();
@@ -208,7 +212,9 @@ impl Buying<'_> {
     async fn release(&mut self) -> Result<(), String> {
         let hold = self.hold.take().ok_or("there is no hold to give back")?;
         let id = api::HoldId(hold.to_string());
-        let request = async |client: &Http, _: &IdempotencyKey| client.release_hold(self.token(), &id).await;
+        let request = async |client: &Http, _: &IdempotencyKey| {
+            client.call(&endpoints::RELEASE_HOLD, &id).token(self.token()).await
+        };
         self.send_with_retries(HttpAction::Release(hold), false, request, |_, ()| Some(Said::Done)).await.map(drop)
     }
 
@@ -231,7 +237,9 @@ impl Buying<'_> {
     async fn cancel(&mut self) -> Result<(), String> {
         let order = self.order.ok_or("there is no order to cancel")?;
         let id = api::OrderId(order.to_string());
-        let request = async |client: &Http, key: &IdempotencyKey| client.cancel_order(&self.access, &id, key).await;
+        let request = async |client: &Http, key: &IdempotencyKey| {
+            client.call(&endpoints::CANCEL_ORDER, &id).token(&self.access).key(key).await
+        };
         self.send_with_retries(HttpAction::Cancel(order), true, request, Browser::read_order).await.map(drop)
     }
 

@@ -5,12 +5,15 @@ mod hosted_payment;
 
 use super::browser::{Browser, GatewayChoice, ParsedResponse};
 use crate::options::Options;
-use crate::visits::{HoldSeen, HttpAction, Said};
+use crate::visits::{HoldSeen, HttpAction, PaymentStatus, Said};
 use crate::workload::{Shop, Stage};
 use data_encoding::HEXLOWER_PERMISSIVE;
-use serde_json::Value;
 use std::time::Duration;
-use vestibule_client::{BestSeats, HoldRequest, TicketState, Token};
+use vestibule_client::bodies::draw::{DrawBody, ReceiptBody};
+use vestibule_client::bodies::holds::HoldInput;
+use vestibule_client::bodies::orders::OrderBody;
+use vestibule_client::bodies::queue::{AdmissionGrant, TicketBody};
+use vestibule_client::{BestSeats, HoldRequest, TicketState, Token, endpoints};
 use vestibule_engine::{
     DrawBundle, Entrants, HoldId, Inclusion, Method, OrderId, SeatId, ShowtimeId, TicketId, TicketNumber,
 };
@@ -88,7 +91,7 @@ impl Visitor<'_> {
             let showtime = id(showtime);
             let ticket_id = vestibule_client::TicketId(ticket.to_string());
             let client = self.browser.client(GatewayChoice::Any);
-            let asked = client.leave(&token, &showtime, &ticket_id);
+            let asked = client.call(&endpoints::LEAVE_LINE, (&showtime, &ticket_id)).token(&token);
             self.browser
                 .record_call(GatewayChoice::Any, None, HttpAction::Leave(ticket), asked, |()| Some(Said::Done))
                 .await;
@@ -139,7 +142,7 @@ impl Visitor<'_> {
         let ticket_id = vestibule_client::TicketId(ticket.to_string());
         let browser = &self.browser;
         let asked = client.ticket(token, &showtime, &ticket_id);
-        let read = |ticket: &vestibule_client::Ticket| browser.read_ticket(ticket);
+        let read = |ticket: &TicketBody| browser.read_ticket(ticket);
         match browser.record_call(via, None, HttpAction::SeeTicket(ticket), asked, read).await.0 {
             Said::Ticket(seen) => Some(seen.state),
             _ => None,
@@ -172,10 +175,7 @@ impl Visitor<'_> {
         let showtime = id(ticket.showtime);
         let ticket_id = vestibule_client::TicketId(ticket.to_string());
         let asked = client.claim(token, &showtime, &ticket_id);
-        let read = |admission: &vestibule_client::Admission| {
-            let until = u64::try_from(admission.expires_at.unix_timestamp_nanos() / 1_000_000).ok()?;
-            Some(Said::Admitted(vestibule_engine::Timestamp(until)))
-        };
+        let read = |admission: &AdmissionGrant| Some(Said::Admitted(admission.expires_at.into()));
         let (_, admission) = self.browser.record_call(via, None, HttpAction::Claim(ticket), asked, read).await;
         admission.map(|admission| admission.admission_token)
     }
@@ -184,11 +184,11 @@ impl Visitor<'_> {
         let client = self.browser.client(GatewayChoice::Any);
         let showtime = id(ticket.showtime);
         let ticket_id = vestibule_client::TicketId(ticket.to_string());
-        let asked = client.draw(&showtime);
+        let asked = client.call(&endpoints::GET_DRAW, &showtime);
         self.browser
             .record_call(GatewayChoice::Any, None, HttpAction::SeeDraw(ticket.showtime), asked, read_draw)
             .await;
-        let asked = client.receipt(token, &showtime, &ticket_id);
+        let asked = client.call(&endpoints::GET_RECEIPT, (&showtime, &ticket_id)).token(token);
         self.browser.record_call(GatewayChoice::Any, None, HttpAction::SeeReceipt(ticket), asked, read_receipt).await;
     }
 
@@ -215,7 +215,8 @@ impl Visitor<'_> {
         wish: &HoldRequest,
         key: &vestibule_client::IdempotencyKey,
     ) -> Said {
-        let action = HttpAction::Hold(showtime, serde_json::to_string(wish).expect("a hold request serialises"));
+        let body = serde_json::to_string(&HoldInput::from(wish)).expect("a hold request serialises");
+        let action = HttpAction::Hold(showtime, body);
         let again = self.options.web.again;
         let showtime = id(showtime);
         let request = |client: vestibule_client::Client<_>| {
@@ -259,7 +260,7 @@ impl Visitor<'_> {
         let client = self.browser.client(via);
         let hold_id = vestibule_client::HoldId(hold.to_string());
         let browser = &self.browser;
-        let asked = client.get_hold(token, &hold_id);
+        let asked = client.call(&endpoints::GET_HOLD, &hold_id).token(token);
         browser.record_call(via, None, HttpAction::SeeHold(hold), asked, |hold| browser.read_hold(hold)).await;
     }
 
@@ -270,7 +271,7 @@ impl Visitor<'_> {
         let request = |client: vestibule_client::Client<_>| {
             let hold_id = &hold_id;
             let key = &key;
-            async move { client.extend_hold(token, hold_id, key).await }
+            async move { client.call(&endpoints::EXTEND_HOLD, hold_id).token(token).key(key).await }
         };
         self.browser
             .send_with_retries(again, &key, HttpAction::Extend(hold), request, |browser, hold| browser.read_hold(hold))
@@ -281,7 +282,7 @@ impl Visitor<'_> {
         let via = self.browser.random_gateway_choice();
         let client = self.browser.client(via);
         let hold_id = vestibule_client::HoldId(hold.to_string());
-        let asked = client.release_hold(token, &hold_id);
+        let asked = client.call(&endpoints::RELEASE_HOLD, &hold_id).token(token);
         self.browser.record_call(via, None, HttpAction::Release(hold), asked, |()| Some(Said::Done)).await;
         self.browser.get_seats(via, hold_showtime(self, hold), false).await;
     }
@@ -295,7 +296,7 @@ impl Visitor<'_> {
             let key = &key;
             async move { client.order(token, hold_id, "visitor@example.org", key).await }
         };
-        let read = |browser: &Browser, order: &vestibule_client::Order| browser.read_order(order);
+        let read = |browser: &Browser, order: &OrderBody| browser.read_order(order);
         let Said::Order(order) =
             self.browser.send_with_retries(again, &key, HttpAction::Order(hold.hold), request, read).await
         else {
@@ -380,8 +381,7 @@ impl Visitor<'_> {
     /// Records a paid order for the organiser to refund. Returns whether the order was paid.
     fn record_paid(&self, said: &Said) -> bool {
         let (Said::Payment(_, status, seen) | Said::Page(_, status, seen)) = said else { return false };
-        let is_sold = *status == vestibule_client::PaymentStatus::Succeeded
-            && seen.state == vestibule_client::OrderState::Completed;
+        let is_sold = *status == PaymentStatus::Succeeded && seen.state == vestibule_client::OrderState::Completed;
         if is_sold {
             self.browser.web.record_sold(seen.order);
         }
@@ -395,7 +395,7 @@ impl Visitor<'_> {
         let request = |client: vestibule_client::Client<_>| {
             let order_id = &order_id;
             let key = &key;
-            async move { client.cancel_order(access, order_id, key).await }
+            async move { client.call(&endpoints::CANCEL_ORDER, order_id).token(access).key(key).await }
         };
         self.browser
             .send_with_retries(again, &key, HttpAction::Cancel(order), request, |browser, order| {
@@ -410,8 +410,8 @@ impl Visitor<'_> {
             let via = GatewayChoice::Gateway(gateway);
             loop {
                 let client = self.browser.client(via);
-                let asked = client.health_ready();
-                if self.browser.record_call(via, None, HttpAction::SeeHealth, asked, |()| Some(Said::Done)).await.0
+                let asked = client.call(&endpoints::IS_READY, ()).bytes();
+                if self.browser.record_call(via, None, HttpAction::SeeHealth, asked, |_| Some(Said::Done)).await.0
                     == Said::Done
                 {
                     break;
@@ -442,54 +442,45 @@ impl Visitor<'_> {
 }
 
 /// Parses the parts of a draw that are published so far.
-fn read_draw(draw: &Value) -> ParsedResponse {
-    let commitment = hash(draw.get("commitment")?)?;
-    if draw.get("entrants").is_none() {
-        return Some(Said::Draw(commitment, None, None));
-    }
-    let entrants = Entrants { count: draw.get("entrants")?.as_u64()?, merkle_root: hash(draw.get("merkleRoot")?)? };
-    if draw.get("secret").is_none() {
-        return Some(Said::Draw(commitment, Some(entrants), None));
-    }
-    let beacon = match draw.get("beacon")? {
-        Value::Null => None,
-        beacon => Some(bytes(beacon)?),
+fn read_draw(draw: &DrawBody) -> ParsedResponse {
+    let commitment = hash(&draw.commitment)?;
+    let Some(entrants) = &draw.entrants else { return Some(Said::Draw(commitment, None, None)) };
+    let entrants = Entrants { count: entrants.entrants, merkle_root: hash(&entrants.merkle_root)? };
+    let Some(drawn) = &draw.drawn else { return Some(Said::Draw(commitment, Some(entrants), None)) };
+    let beacon = match &drawn.beacon {
+        None => None,
+        Some(beacon) => Some(bytes(beacon)?),
     };
     let bundle = DrawBundle {
         entrants: entrants.count,
         commitment,
-        secret: hash(draw.get("secret")?)?,
+        secret: hash(&drawn.secret)?,
         merkle_root: entrants.merkle_root,
         beacon,
-        seed: hash(draw.get("seed")?)?,
-        rounds: u8::try_from(draw.get("rounds")?.as_u64()?).ok()?,
+        seed: hash(&drawn.seed)?,
+        rounds: drawn.rounds,
     };
     Some(Said::Draw(commitment, Some(entrants), Some(Box::new(bundle))))
 }
 
-fn read_receipt(receipt: &Value) -> ParsedResponse {
-    let proof = receipt.get("proof")?.as_array()?;
+fn read_receipt(receipt: &ReceiptBody) -> ParsedResponse {
     let inclusion = Inclusion {
-        number: TicketNumber(receipt.get("number")?.as_u64()?),
-        subject_hash: hash(receipt.get("subjectHash")?)?,
-        leaf: hash(receipt.get("leaf")?)?,
-        proof: proof.iter().map(hash).collect::<Option<_>>()?,
-        merkle_root: hash(receipt.get("merkleRoot")?)?,
+        number: TicketNumber(receipt.number),
+        subject_hash: hash(&receipt.subject_hash)?,
+        leaf: hash(&receipt.leaf)?,
+        proof: receipt.proof.iter().map(|sibling| hash(sibling)).collect::<Option<_>>()?,
+        merkle_root: hash(&receipt.merkle_root)?,
     };
-    let place = match receipt.get("place")? {
-        Value::Null => None,
-        place => Some(place.as_u64()?),
-    };
-    Some(Said::Receipt(Box::new(inclusion), place))
+    Some(Said::Receipt(Box::new(inclusion), receipt.place))
 }
 
-fn hash(value: &Value) -> Option<[u8; 32]> {
-    bytes(value)?.try_into().ok()
+fn hash(text: &str) -> Option<[u8; 32]> {
+    bytes(text)?.try_into().ok()
 }
 
 /// Decodes a hexadecimal string.
-fn bytes(value: &Value) -> Option<Vec<u8>> {
-    HEXLOWER_PERMISSIVE.decode(value.as_str()?.as_bytes()).ok()
+fn bytes(text: &str) -> Option<Vec<u8>> {
+    HEXLOWER_PERMISSIVE.decode(text.as_bytes()).ok()
 }
 
 /// Picks a showtime in the hold's group, to fetch its seats.

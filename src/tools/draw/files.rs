@@ -6,8 +6,8 @@ use serde::{Deserialize, Deserializer};
 use std::fmt::{Display, Formatter, Result as Written};
 use std::io::Read;
 use std::path::Path;
+use vestibule_api::convert::time::{parse_time, time_text};
 use vestibule_api::hex::bytes_of_hex;
-use vestibule_api::time::{parse_time, time_text};
 use vestibule_engine::Timestamp;
 
 /// The maximum file size, in bytes. A draw or receipt takes one or two kilobytes.

@@ -8,7 +8,8 @@ use files::{Draw, Receipt, read};
 use std::fmt::{Display, Formatter, Result as Written};
 use std::path::Path;
 use std::process::ExitCode;
-use vestibule_client::{Client, ShowtimeId, Token};
+use vestibule_client::bodies::draw::BeaconInput;
+use vestibule_client::{Client, ShowtimeId, Token, endpoints};
 use vestibule_engine::draw::{ROUNDS, Shuffle, commitment, seed};
 use vestibule_engine::{TicketNumber, merkle};
 use vestibule_gateway::drand::Chain;
@@ -47,7 +48,7 @@ pub(crate) async fn submit_round(
     showtime: &ShowtimeId,
     file: Option<&Path>,
 ) -> anyhow::Result<ExitCode> {
-    let draw: Draw = serde_json::from_value(client.draw(showtime).await?)?;
+    let draw = client.call(&endpoints::GET_DRAW, showtime).await?;
     let plan = draw.beacon_plan.context("this queue is not waiting for public randomness")?;
     let chain = Chain::of(&plan.source).with_context(|| {
         format!("this queue is waiting for round {} of {:?}, which is not a known drand chain", plan.round, plan.source)
@@ -59,7 +60,9 @@ pub(crate) async fn submit_round(
     };
     let proof = chain.read(plan.round, files::read_text(file)?.as_bytes());
     let proof = proof.with_context(|| format!("{} is not what drand serves under {path}", file.display()))?;
-    let status = client.record_beacon(token, showtime, plan.round, &proof, &client.new_key()).await?;
+    let beacon = BeaconInput { round: plan.round, randomness: proof };
+    let record = client.call(&endpoints::RECORD_RANDOMNESS, showtime).json(&beacon);
+    let status = record.token(token).key(&client.new_key()).await?;
     println!("{} entrants are drawn", status.entrants);
     Ok(ExitCode::SUCCESS)
 }

@@ -3,7 +3,8 @@
 use super::{Page, code_list};
 use serde_json::Value;
 use std::collections::BTreeSet;
-use vestibule_api::events::{Audience, EventEnvelope, TRIAL_TYPE, published_event_types};
+use vestibule_api::event_types::{TRIAL_TYPE, published_event_types};
+use vestibule_api::events::{Audience, EventEnvelope};
 use vestibule_engine::{
     CheckIn, Currency, DrawBundle, Event, EventRecord, GroupId, HoldId, LineId, Money, OfferId, OrderId,
     OrganisationId, PassTransferState, PaymentId, Places, ScanAction, ScanVerdict, SeatId, SeatIndex, ShowtimeId,
