@@ -10,7 +10,8 @@ use std::collections::VecDeque;
 use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
 use vestibule_client::bodies::holds::{ChangeInput, HoldBody};
-use vestibule_client::bodies::orders::{PaymentInput, PaymentMethod, PaymentResult};
+use vestibule_client::bodies::money::PaymentResult;
+use vestibule_client::bodies::orders::{PaymentInput, PaymentMethod};
 use vestibule_client::bodies::passes::PassState;
 use vestibule_client::{
     Client, Error, HoldRequest, IdempotencyKey, OrderState, Settings, Token, endpoints, sandbox_reference,
