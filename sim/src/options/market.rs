@@ -37,6 +37,8 @@ pub struct Market {
     pub best: u64,
     /// Percentage of commands sent again after they were answered.
     pub again: u64,
+    /// In a run with clerks, the chance in percent that a paid order is exchanged, and then exchanged again.
+    pub exchange_percent: u64,
     /// Whether organisers leave the queues' admission rates and concurrency limits unchanged.
     pub is_steady: bool,
     /// Whether an organiser occasionally blocks all free seats, so that the showtime appears sold out.
@@ -67,6 +69,7 @@ impl Market {
             storm: dice.percent(70),
             best: *dice.pick(&[10, 40, 90]),
             again: *dice.pick(&[0, 5, 20]),
+            exchange_percent: 35,
             is_steady: false,
             sells_out: false,
         }

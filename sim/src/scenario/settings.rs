@@ -246,6 +246,9 @@ pub(crate) const SETTINGS: &[Setting] = &[
     setting!("clerks", "0", "0 to 9 per gateway; with any, buyers also use ticket types and codes", |plan, value| {
         plan.clerks = number(value, 0..=9)? as usize
     }),
+    setting!("exchanges", "35", "0 to 95: with clerks, the percentage of orders exchanged once more", |plan, value| {
+        plan.options.market.exchange_percent = number(value, 0..=95)?
+    }),
     setting!("browsers", "0", "0 to 9 buyers who use the pages, and sign in and out", |plan, value| {
         plan.browsers = number(value, 0..=9)? as usize
     }),

@@ -40,6 +40,7 @@ pub(super) struct Buyer {
     pub(super) shop: Shop,
     pub(super) user: UserId,
     think_max: Duration,
+    exchange_percent: u64,
     pub(super) dice: Dice,
     /// The random choices of ticket types, promo codes and the counter.
     pub(super) box_office: Dice,
@@ -49,7 +50,8 @@ impl Buyer {
     pub(super) fn new(client: Client, user: UserId, options: &Options, shop: Shop, mut dice: Dice) -> Self {
         // A run without clerks draws nothing for them.
         let box_office = Dice::new(if shop.clerks > 0 { dice.number() } else { 0 }, "box office");
-        Self { client, shop, user, think_max: options.think_max, dice, box_office }
+        let exchange_percent = options.market.exchange_percent;
+        Self { client, shop, user, think_max: options.think_max, exchange_percent, dice, box_office }
     }
 
     pub(super) async fn think(&mut self) {
@@ -239,7 +241,10 @@ impl Buyer {
         if order.state == OrderState::Completed && self.dice.percent(40) {
             self.use_pass(&order).await;
         }
-        while order.state == OrderState::Completed && self.shop.has_ticket_types() && self.box_office.percent(35) {
+        while order.state == OrderState::Completed
+            && self.shop.has_ticket_types()
+            && self.box_office.percent(self.exchange_percent)
+        {
             let Some(exchanged) = self.exchange(&order).await else { break };
             order = exchanged;
             if self.box_office.percent(30) {
