@@ -77,7 +77,7 @@ fn environment_for(language: Language) -> Result<&'static Environment<'static>, 
 struct FrameValues<'a> {
     #[serde(flatten)]
     frame: &'a Frame,
-    house: Option<&'a str>,
+    organisation_name: Option<&'a str>,
     /// The page's path, or `/` if that would lead to another host.
     path: &'a str,
     /// The path, ready for one more parameter.
@@ -104,7 +104,11 @@ fn context(view: &dyn PageView, frame: &Frame) -> Value {
     let refresh = if frame.still { None } else { view.auto_refresh(frame) };
     let frame = FrameValues {
         frame,
-        house: frame.seller.as_ref().map(|seller| seller.name.as_str()).or(frame.house.as_deref()),
+        organisation_name: frame
+            .seller
+            .as_ref()
+            .map(|seller| seller.name.as_str())
+            .or(frame.organisation_name.as_deref()),
         path,
         here: format!("{path}{}", if path.contains('?') { '&' } else { '?' }),
         again: (!frame.still).then_some(path),

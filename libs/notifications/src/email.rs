@@ -166,7 +166,7 @@ fn paragraphs(text: &str) -> Vec<Vec<String>> {
 pub(crate) fn blank_view(organisation: &crate::OrganisationSettings, language: Language, subject: String) -> EmailView {
     let colour = colour_text(organisation.colour);
     let ink = colour_text(vestibule_documents::text_colour_on(organisation.colour));
-    EmailView { language, house: organisation.name.clone(), colour, ink, subject, ..EmailView::default() }
+    EmailView { language, organisation_name: organisation.name.clone(), colour, ink, subject, ..EmailView::default() }
 }
 
 impl Email {

@@ -67,7 +67,7 @@ fn add_write_off(samples: &mut Vec<Sample>) {
     let rows = variant(samples, "write-off-lines", has_rows).ledger.iter_mut().flat_map(|ledger| &mut ledger.rows);
     for (row, kind) in rows.zip(["writeOff", "shortfall"]) {
         row.kind = kind;
-        row.way = "write off".to_owned();
+        row.method = "write off".to_owned();
     }
 }
 

@@ -10,7 +10,7 @@ use vestibule_web::{
 pub(super) fn all(add: &mut dyn FnMut(&str, AnyPage, Change<'_>)) {
     let here = |frame: &mut Frame| {
         frame.path = "/api/docs".to_owned();
-        frame.house = None;
+        frame.organisation_name = None;
         frame.renew_after = None;
     };
     let member = |within: &str, name: &str, kind: &str, required| ApiMember {

@@ -52,7 +52,7 @@ fn add_cash_up(samples: &mut Vec<Sample>) {
     let ledger = samples
         .iter_mut()
         .find_map(|sample| sample.get_mut::<MoneyPage>()?.ledger.as_mut().filter(|ledger| !ledger.rows.is_empty()));
-    ledger.expect("a sample has a ledger").ways.push("card terminal".to_owned());
+    ledger.expect("a sample has a ledger").methods.push("card terminal".to_owned());
 }
 
 fn add_orders(samples: &mut Vec<Sample>) {
@@ -67,7 +67,7 @@ fn add_orders(samples: &mut Vec<Sample>) {
     order.sale.ticket_types = vec![("Concession".to_owned(), 1)];
     order.sale.exchanged = vec!["Balcony C 4".to_owned()];
     order.sale.is_payable_at_counter = true;
-    order.finances.as_mut().expect("the sample has transactions").rows[0].way = "card terminal".to_owned();
+    order.finances.as_mut().expect("the sample has transactions").rows[0].method = "card terminal".to_owned();
     let sale = &mut add_variant(samples, "office-order", "voided").view::<OrganiserOrder>().sale;
     sale.entries = vec![entry("sale", "complimentary", 2, 0), entry("void", "complimentary", -2, 0)];
     sale.reason = "Press".to_owned();

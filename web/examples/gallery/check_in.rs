@@ -8,7 +8,7 @@ use vestibule_web::{Frame, Language};
 pub(super) fn add_all(samples: &mut Vec<Sample>, language: Language) {
     let mut add = |name: &str, path: &str, page: AnyPage| {
         let mut frame = Frame::new(language, path, "key-1");
-        frame.house = Some("Theatre Royal".to_owned());
+        frame.organisation_name = Some("Theatre Royal".to_owned());
         samples.push(Sample { name: name.to_owned(), page, frame });
     };
     let path = "/organiser/showtimes/showtime_13/door";

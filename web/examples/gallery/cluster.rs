@@ -16,7 +16,7 @@ const NOW: i64 = 1_804_932_760_000;
 pub(super) fn all(add: &mut dyn FnMut(&str, AnyPage, Change<'_>)) {
     let here = |frame: &mut Frame| {
         frame.path = "/cluster".to_owned();
-        frame.house = None;
+        frame.organisation_name = None;
         frame.renew_after = Some(5);
     };
     let still = |frame: &mut Frame| {

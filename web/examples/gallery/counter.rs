@@ -16,7 +16,7 @@ pub(super) fn add_all(samples: &mut Vec<Sample>, language: Language) {
     order.address = String::new();
     let mut add = |name: &str, page: AnyPage| {
         let mut frame = Frame::new(language, "/organiser/box-office", "key-1");
-        frame.house = Some("Theatre Royal".to_owned());
+        frame.organisation_name = Some("Theatre Royal".to_owned());
         frame.channels.mail = true;
         samples.push(Sample { name: format!("counter-{name}"), page, frame });
     };
@@ -99,7 +99,7 @@ fn ticket(line_id: u32) -> CounterTicket {
     let seat = SeatName { section: "Stalls".to_owned(), row: "H".to_owned(), seat: (line_id + 1).to_string() };
     let text = |text: &str| if line_id == 1 { text.to_owned() } else { String::new() };
     CounterTicket {
-        spot: line_id,
+        line_id,
         seat: (line_id != 2).then_some(seat),
         area: (line_id == 2).then(|| "Floor".to_owned()),
         kind: [SeatKind::Wheelchair, SeatKind::Companion].get(line_id as usize).copied(),

@@ -171,7 +171,7 @@ fn add_account_pages(samples: &mut Vec<Sample>) {
     add(samples, "factor", Topic::Factor { passkey: NewPasskey::default() }, &[]);
     add(samples, "recovery", Topic::Recovery { codes: vec!["K7QM-2XPD-9RTW-4HNB".to_owned(); 10] }, &form_values);
     let organisations = vec![listed("Abbey Theatre", "admin", false), listed("The Gate", "finance", false)];
-    add(samples, "work", Topic::Work { houses: organisations.clone() }, &[]);
+    add(samples, "work", Topic::Work { organisations: organisations.clone() }, &[]);
     let full = AccountView {
         email: Some(ANN.1.to_owned()),
         new_email: Some("ann@example.net".to_owned()),
@@ -179,7 +179,7 @@ fn add_account_pages(samples: &mut Vec<Sample>) {
         has_app: true,
         recovery: 9,
         passkey: Some(NewPasskey::default()),
-        houses: organisations,
+        organisations,
         passkeys: vec![listed("Safari, iPhone", "", false)],
         providers: vec![listed("GitHub", "", true), listed("University", "", false)],
         sessions: vec![listed("Firefox, Linux", "", true), listed("Safari, iPhone", "", false), listed("", "", false)],
@@ -229,23 +229,19 @@ fn add_team_pages(samples: &mut Vec<Sample>) {
     let unlimited = AuditEntryRow { detail: vec!["0".to_owned()], ..audit_entry("retention") };
     let audit_entries = ACTIONS.split(' ').map(audit_entry).chain([unlimited]).collect();
     let older = Some("/organiser/log?before=7".to_owned());
-    let log = Topic::Log {
-        deeds: audit_entries,
-        older,
-        time_zone: "Europe/Dublin".to_owned(),
-        url: "/organiser/log?".to_owned(),
-    };
+    let log =
+        Topic::Log { audit_entries, older, time_zone: "Europe/Dublin".to_owned(), url: "/organiser/log?".to_owned() };
     add(samples, "log", log, &[]);
     add(
         samples,
         "log-no-match",
-        Topic::Log { deeds: Vec::new(), older: None, time_zone: String::new(), url: String::new() },
+        Topic::Log { audit_entries: Vec::new(), older: None, time_zone: String::new(), url: String::new() },
         &[("user", "Tom")],
     );
     add(
         samples,
         "log-none",
-        Topic::Log { deeds: Vec::new(), older: None, time_zone: String::new(), url: String::new() },
+        Topic::Log { audit_entries: Vec::new(), older: None, time_zone: String::new(), url: String::new() },
         &[],
     );
     add(
@@ -267,8 +263,8 @@ fn add_team_pages(samples: &mut Vec<Sample>) {
         is_closed: members == 0,
     };
     let organisations = vec![organisation("Abbey Theatre", 7), organisation("The Gate", 0)];
-    add(samples, "organisations", Topic::Organisations { houses: organisations }, &[("id", "org_7")]);
-    add(samples, "organisations-none", Topic::Organisations { houses: Vec::new() }, &[]);
+    add(samples, "organisations", Topic::Organisations { organisations }, &[("id", "org_7")]);
+    add(samples, "organisations-none", Topic::Organisations { organisations: Vec::new() }, &[]);
     let operator = copy_sample(samples, "home", "identity-operator");
     operator.page = Box::new(SignIn { code: None, over: false, site_url: String::new() });
     operator.frame.path = "/cluster".to_owned();

@@ -136,7 +136,7 @@ fn rows() -> Vec<MoneyRow> {
             at: moment(OPENING + HOUR),
             kind,
             state,
-            way: method,
+            method,
             amount: euros(amount),
             order: order(),
             reference: reference.to_owned(),
@@ -154,7 +154,7 @@ fn add_ledger_pages(samples: &mut Vec<Sample>) {
         zone: "Europe/Vienna".to_owned(),
         query: "from=2027-01-01&to=2027-01-31".to_owned(),
         sums: sums.map(sum).into(),
-        ways: vec!["stripe".to_owned(), "transfer".to_owned()],
+        methods: vec!["stripe".to_owned(), "transfer".to_owned()],
         rows: rows(),
         count: 812,
     };
@@ -234,7 +234,8 @@ fn add_ledger_pages(samples: &mut Vec<Sample>) {
         let order = add_variant(samples, "office-order", done).view::<OrganiserOrder>();
         let mut rows = rows();
         rows[1].state = "reversed";
-        order.corrections.reversible = rows.iter().map(|row| (row.way == "cash").then(|| "pay_1".to_owned())).collect();
+        order.corrections.reversible =
+            rows.iter().map(|row| (row.method == "cash").then(|| "pay_1".to_owned())).collect();
         order.corrections.other_debts = vec![euros(12)];
         order.corrections.failure = Some("expired_or_canceled_card".to_owned());
         order.corrections.has_provider = true;

@@ -47,7 +47,7 @@ fn showtime_stats(later: i64, stages: &[(&str, u64, u64)], paid: u64, sold: u64)
 
 pub(super) fn add_all(samples: &mut Vec<Sample>) {
     add_stats_pages(samples);
-    let area = AreaPlaces { name: "Floor".to_owned(), capacity: 3_000, kept_back: 200, taken: 1_204, free: 1_596 };
+    let area = AreaPlaces { name: "Floor".to_owned(), capacity: 3_000, blocked: 200, taken: 1_204, free: 1_596 };
     add_variant(samples, "organiser-live-early", "areas").view::<Console>().areas = vec![area.clone()];
 
     let guests = add_variant(samples, "office-guests", "marks").view::<GuestList>();

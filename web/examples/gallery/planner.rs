@@ -65,19 +65,19 @@ pub(super) fn add_all(add: &mut dyn FnMut(&str, AnyPage)) {
             venue("Studio", "venue_2", None),
             venue("Theatre Royal", "venue_3", Some(2)),
         ],
-        way: "venue_1".to_owned(),
+        source: "venue_1".to_owned(),
         city: "Cork".to_owned(),
         zone: "Europe/Dublin".to_owned(),
         zones: words(&["Europe/Berlin", "Europe/Dublin"]),
         ..VenueStep::default()
     };
-    step("venue", PlanStep::House(Box::new(choose.clone())), none());
+    step("venue", PlanStep::Venue(Box::new(choose.clone())), none());
     let seats = |from: i64| (0..200).map(|at| format!("M{} {}h0", at % 20 * 10 + 5, from + at / 20 * 10)).collect();
     let drawing =
         Drawing { width: 200, height: 200, seats: vec![seats(5), seats(105)], marks: vec![[35, 45], [45, 45]] };
     let notes = vec![PlanNote { place: "line 12".to_owned(), message: "the seat has no category".to_owned() }];
     let read = VenueStep { notes: notes.clone(), drawing: Some(drawing.clone()), ..choose.clone() };
-    step("venue-wrong", PlanStep::House(Box::new(read)), [("file".to_owned(), PlannerFieldError::File)].into());
+    step("venue-wrong", PlanStep::Venue(Box::new(read)), [("file".to_owned(), PlannerFieldError::File)].into());
     let part = |name: &str, rows, seats| VenuePart { name: name.to_owned(), rows, seats };
     let taken = ChosenVenue {
         name: "Theatre Royal".to_owned(),
@@ -86,10 +86,10 @@ pub(super) fn add_all(add: &mut dyn FnMut(&str, AnyPage)) {
         parts: vec![part("Stalls", Some(20), 580), part("Circle", Some(12), 384), part("Standing", None, 240)],
         wheelchairs: 6,
         restricted: 54,
-        kept_back: 2,
+        blocked: 2,
     };
     let venue_step = VenueStep { taken: Some(taken.clone()), notes, drawing: Some(drawing), ..choose };
-    step("venue-taken", PlanStep::House(Box::new(venue_step)), none());
+    step("venue-taken", PlanStep::Venue(Box::new(venue_step)), none());
 
     let group = |name: &str, seats: u64, price: Option<i64>| PriceField {
         name: name.to_owned(),
@@ -141,7 +141,7 @@ pub(super) fn add_all(add: &mut dyn FnMut(&str, AnyPage)) {
     let review = ReviewStep {
         title: "The Tempest".to_owned(),
         dates: vec![moment(SATURDAY), moment(SATURDAY + DAY)],
-        house: Some(taken),
+        venue: Some(taken),
         groups: vec![
             PricedGroup { name: "Stalls".to_owned(), seats: 608, price: Some(euros(95)) },
             PricedGroup { name: "Circle".to_owned(), seats: 596, price: None },

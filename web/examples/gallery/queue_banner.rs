@@ -48,7 +48,7 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         ("over", QueueViewState::Missed { rejoin: true, waiting: Some(0), left: Some(12) }),
     ] {
         let line = add_variant(samples, "queue-outside", suffix).view::<QueuePage>();
-        line.stand = state;
+        line.status = state;
     }
     add_checkout_pages(samples);
 }

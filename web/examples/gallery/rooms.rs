@@ -21,7 +21,7 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
 fn add_queue_pages(samples: &mut Vec<Sample>) {
     let applies = |sample: &&Sample| {
         let is_sold_out =
-            |queue: &QueuePage| matches!(queue.stand, QueueViewState::SoldOut { .. } | QueueViewState::Returns { .. });
+            |queue: &QueuePage| matches!(queue.status, QueueViewState::SoldOut { .. } | QueueViewState::Returns { .. });
         sample.get().is_some_and(|queue| !is_sold_out(queue))
             || sample.get().is_some_and(|console: &Console| console.figures.line.is_some())
             || sample.is::<DrawPage>()

@@ -52,7 +52,7 @@ impl Sample {
 
     #[track_caller]
     pub(crate) fn venue_step(&mut self) -> &mut VenueStep {
-        let PlanStep::House(step) = &mut self.view::<Planner>().now else { panic!("not the venue step") };
+        let PlanStep::Venue(step) = &mut self.view::<Planner>().now else { panic!("not the venue step") };
         step
     }
 

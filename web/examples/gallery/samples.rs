@@ -90,7 +90,7 @@ pub(crate) fn all(language: Language) -> Vec<Sample> {
     let mut samples = Vec::new();
     let mut add = |name: &str, page: AnyPage, change: &dyn Fn(&mut Frame)| {
         let mut frame = Frame::new(language, "/showtimes/showtime_13", "key-1");
-        frame.house = Some("Theatre Royal".to_owned());
+        frame.organisation_name = Some("Theatre Royal".to_owned());
         change(&mut frame);
         samples.push(Sample { name: name.to_owned(), page, frame });
     };
@@ -101,7 +101,7 @@ pub(crate) fn all(language: Language) -> Vec<Sample> {
     add("home-typed", Box::new(Home { cities: Vec::new(), categories: Vec::new(), next: None, ..home() }), &still);
     let filters = Filters { q: "operetta".to_owned(), ..Filters::default() };
     add("home-nothing", Box::new(Home { filters, events: Vec::new(), ..home() }), &still);
-    add("home-empty", Box::<Home>::default(), &|frame| frame.house = None);
+    add("home-empty", Box::<Home>::default(), &|frame| frame.organisation_name = None);
     add("event", Box::new(event()), &still);
     let only = event().showtimes.into_iter().take(1).collect();
     add("event-one", Box::new(EventPage { showtimes: only, ..event() }), &still);
@@ -122,7 +122,7 @@ pub(crate) fn all(language: Language) -> Vec<Sample> {
     };
     add("queue-outside-full", full(queue_states().remove(0).1), &still);
     add("queue-waiting-full", full(waiting()), &renewing);
-    add("queue-waiting-bare", Box::new(bare), &|frame| frame.house = None);
+    add("queue-waiting-bare", Box::new(bare), &|frame| frame.organisation_name = None);
 
     for (name, view) in draws() {
         add(&format!("draw-{name}"), Box::new(view), &|frame| frame.path = "/showtimes/showtime_13/draw".to_owned());
@@ -299,7 +299,7 @@ pub(crate) fn queue_page(state: QueueViewState) -> QueuePage {
     let url = format!("https://tickets.example/place/{token}");
     QueuePage {
         show: show(),
-        stand: state,
+        status: state,
         prices: prices(),
         message: Some(Message {
             text: "All eight evenings are on sale here today. If this one fills up, the Tuesday has the most room."

@@ -55,11 +55,11 @@ fn add_organiser_pages(samples: &mut Vec<Sample>) {
     add_variant(samples, "organiser-terms-open", "addresses").view::<SaleTerms>().has_email_limit = true;
     for placement in ["moves", "live", "not-selling", "other-plan", "none-left"] {
         add_variant(samples, "organiser-terms", &format!("rush-{placement}")).view::<SaleTerms>().dedicated_group =
-            Some(DedicatedGroupView { until: None, others: 3, way: placement });
+            Some(DedicatedGroupView { until: None, others: 3, placement });
     }
     let moved = add_variant(samples, "organiser-terms", "rush").view::<SaleTerms>();
     moved.dedicated_group =
-        Some(DedicatedGroupView { until: Some(moment(OPENING + 7 * DAY)), others: 2, way: "stays" });
+        Some(DedicatedGroupView { until: Some(moment(OPENING + 7 * DAY)), others: 2, placement: "stays" });
     moved.has_moved = true;
     add_variant(samples, "plan-review", "rush").view::<Planner>().wants_dedicated_group = true;
     let grown = add_variant(samples, "cluster", "grown").view::<Cluster>();
@@ -90,7 +90,7 @@ fn add_organiser_pages(samples: &mut Vec<Sample>) {
     add_variant(samples, "office-seats", "overlap").view::<BlockedSeatsPage>().overlaps = vec![sponsor, by_plan, taken];
     let areas = add_variant(samples, "office-seats", "areas").view::<BlockedSeatsPage>();
     let area =
-        |name: &str| AreaPlaces { name: name.to_owned(), capacity: 3_000, kept_back: 200, taken: 1_204, free: 1_596 };
+        |name: &str| AreaPlaces { name: name.to_owned(), capacity: 3_000, blocked: 200, taken: 1_204, free: 1_596 };
     areas.areas = vec![area("Floor"), area("Terrace")];
     areas.is_area_resized = true;
     areas.rejected_area = Some(["Terrace", "900", "200"].map(str::to_owned));

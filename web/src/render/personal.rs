@@ -16,7 +16,7 @@ const UNIT: u64 = 100_000_000_000_000;
 impl QueuePage {
     /// The personal values as they appear in the HTML, always in the same order. Those that the page lacks are empty.
     pub fn personal_values(&self, frame: &Frame) -> Result<Vec<String>, RenderError> {
-        let (place, number, eta) = match self.stand {
+        let (place, number, eta) = match self.status {
             QueueViewState::Before { number, .. } => (None, Some(number), None),
             QueueViewState::Waiting { place, eta_seconds, .. } => (Some(place), None, eta_seconds),
             QueueViewState::Paused { place } => (Some(place), None, None),
@@ -59,7 +59,7 @@ impl QueuePage {
                 u8::from(number.is_some())
             })
         };
-        let variant = match &mut self.stand {
+        let variant = match &mut self.status {
             QueueViewState::Before { number, late, .. } => {
                 *number = random(8);
                 u8::from(*late) + 2 * u8::from(self.place.is_some())

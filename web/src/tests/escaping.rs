@@ -314,7 +314,7 @@ fn staff_pages_with_texts(sample: &mut Sample, text: &str) {
         books.forms.values.values_mut().for_each(|text| *text = other());
         books.owing.iter_mut().for_each(|row| row.email = other());
         books.ledger.iter_mut().flat_map(|ledger| &mut ledger.rows).for_each(|row| {
-            row.way = other();
+            row.method = other();
             row.reference = other();
         });
     }
@@ -449,17 +449,17 @@ fn identity_with_texts(page: &mut IdentityPage, text: &str) {
             texts.extend(
                 it.email.iter_mut().chain(&mut it.new_email).chain(it.passkey.iter_mut().map(|new| &mut new.name)),
             );
-            lists.extend([&mut it.houses, &mut it.passkeys, &mut it.providers, &mut it.sessions]);
+            lists.extend([&mut it.organisations, &mut it.passkeys, &mut it.providers, &mut it.sessions]);
         }
-        Topic::Work { houses: organisations } => lists.push(organisations),
+        Topic::Work { organisations } => lists.push(organisations),
         Topic::Team { members, invitations, .. } => lists.extend([members, invitations]),
         Topic::Keys { keys, .. } => {
             texts.extend(keys.iter_mut().flat_map(|it| it.bounds.iter_mut().chain([&mut it.name])))
         }
-        Topic::Log { deeds: audit_entries, .. } => {
+        Topic::Log { audit_entries, .. } => {
             texts.extend(audit_entries.iter_mut().flat_map(|it| it.detail.iter_mut().chain([&mut it.name])))
         }
-        Topic::Organisations { houses: organisations } => {
+        Topic::Organisations { organisations } => {
             texts.extend(organisations.iter_mut().map(|organisation| &mut organisation.name))
         }
         _ => {}
@@ -478,7 +478,7 @@ fn plan_with_texts(step: &mut PlanStep, text: &str) {
             show.city = other();
             show.description = other();
         }
-        PlanStep::House(venue) => {
+        PlanStep::Venue(venue) => {
             venue.name = other();
             venue.city = other();
             venue.seats = other();
@@ -515,7 +515,7 @@ fn plan_with_texts(step: &mut PlanStep, text: &str) {
             review.title = other();
             review.overlaps.iter_mut().for_each(|row| row.show.title = other());
             review.groups.iter_mut().for_each(|group| group.name = other());
-            review.house.iter_mut().for_each(|venue| venue.name = other());
+            review.venue.iter_mut().for_each(|venue| venue.name = other());
             review.missing.iter_mut().flat_map(|gap| &mut gap.name).for_each(|name| *name = other());
         }
     }

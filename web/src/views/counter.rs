@@ -151,7 +151,7 @@ pub struct CounterLine {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct CounterTicket {
     /// The number that identifies it in forms.
-    pub spot: u32,
+    pub line_id: u32,
     pub seat: Option<SeatName>,
     pub area: Option<String>,
     /// Whether it is a wheelchair space or a companion seat.

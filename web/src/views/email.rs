@@ -10,7 +10,7 @@ pub struct EmailView {
     #[serde(skip)]
     pub language: Language,
     /// The name of the sending organisation.
-    pub house: String,
+    pub organisation_name: String,
     /// The organisation's brand colour, as `#rrggbb`.
     pub colour: String,
     /// The colour of text on the brand colour.
@@ -76,7 +76,7 @@ impl EmailView {
             .push(self.fields.iter().map(|(name, value)| format!("  {name}: {value}")).collect::<Vec<_>>().join("\n"));
         blocks.push(self.tickets.iter().map(ticket).collect::<Vec<_>>().join("\n"));
         blocks.extend(self.button.iter().map(|(words, url)| format!("{words}:\n{url}")));
-        blocks.extend([self.notes.join("\n"), self.foot.join("\n"), self.house.clone()]);
+        blocks.extend([self.notes.join("\n"), self.foot.join("\n"), self.organisation_name.clone()]);
         blocks.retain(|block| !block.is_empty());
         blocks.join("\n\n") + "\n"
     }

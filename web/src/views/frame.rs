@@ -17,7 +17,7 @@ pub struct Frame {
     pub path: String,
     /// The name of the organisation or site operator, for the header, unless there is a `seller`. Defaults to Vestibule.
     #[serde(skip)]
-    pub house: Option<String>,
+    pub organisation_name: Option<String>,
     /// The idempotency key in all forms of the page.
     pub key: String,
     /// The auto-refresh interval in seconds when scripts are disabled. `None` for static pages. Error pages use their

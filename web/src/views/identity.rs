@@ -92,7 +92,7 @@ pub enum Topic {
     /// The organisation picker, for a user who belongs to several organisations.
     Work {
         /// The organisations, with the user's role in each.
-        houses: Vec<Listed>,
+        organisations: Vec<Listed>,
     },
     Team {
         /// The members, sorted by name.
@@ -113,7 +113,7 @@ pub enum Topic {
     },
     Log {
         /// The entries, newest first.
-        deeds: Vec<AuditEntryRow>,
+        audit_entries: Vec<AuditEntryRow>,
         /// The URL of the next page.
         older: Option<String>,
         time_zone: String,
@@ -164,7 +164,7 @@ pub enum Topic {
     /// The list of all organisations, for operators.
     Organisations {
         /// The organisations, sorted by name.
-        houses: Vec<OrganisationRow>,
+        organisations: Vec<OrganisationRow>,
     },
 }
 
@@ -181,7 +181,7 @@ pub struct AccountView {
     /// How many recovery codes are left.
     pub recovery: u64,
     /// The user's organisations, with the role in each.
-    pub houses: Vec<Listed>,
+    pub organisations: Vec<Listed>,
     /// The passkeys with their creation times.
     pub passkeys: Vec<Listed>,
     /// The options for registering another passkey. `None` if the user must reauthenticate before changing sign-in

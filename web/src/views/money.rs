@@ -157,7 +157,7 @@ pub struct LedgerPart {
     /// total.
     pub sums: Vec<(Option<String>, [Money; 4])>,
     /// The payment methods to filter by.
-    pub ways: Vec<String>,
+    pub methods: Vec<String>,
     /// The newest entries.
     pub rows: Vec<MoneyRow>,
     /// The total number of entries.
@@ -173,7 +173,7 @@ pub struct MoneyRow {
     /// `open`, `pending`, `done`, `failed`, `ended` or `reversed`.
     pub state: &'static str,
     /// The payment method: a provider account's name, `transfer` or `cash`.
-    pub way: String,
+    pub method: String,
     pub amount: Money,
     /// The order's id and number.
     pub order: (String, String),

@@ -32,7 +32,7 @@ impl PageView for Planner {
     fn template(&self) -> &'static str {
         match self.now {
             PlanStep::Show(_) => "organiser/plan/show.html",
-            PlanStep::House(_) => "organiser/plan/venue.html",
+            PlanStep::Venue(_) => "organiser/plan/venue.html",
             PlanStep::Prices(_) => "organiser/plan/prices.html",
             PlanStep::Schedule(_) => "organiser/plan/schedule.html",
             PlanStep::Limits(_) => "organiser/plan/limits.html",
@@ -93,8 +93,9 @@ impl PlannerFieldError {
 pub enum PlanStep {
     /// The event and its dates.
     Show(ShowStep),
-    /// The venue.
-    House(Box<VenueStep>),
+    /// The venue. Templates build the step's URL and translation key from the serialised name.
+    #[serde(rename = "house")]
+    Venue(Box<VenueStep>),
     Prices(PricesStep),
     /// The method and times of the sale.
     Schedule(ScheduleStep),
@@ -125,7 +126,7 @@ pub struct VenueStep {
     /// Venues to choose from.
     pub venues: Vec<VenueChoice>,
     /// The selected option: the id of a venue, `file` or `made`.
-    pub way: String,
+    pub source: String,
     pub name: String,
     pub city: String,
     pub zone: String,
@@ -162,7 +163,7 @@ pub struct ChosenVenue {
     /// The number of seats with a restricted view.
     pub restricted: u64,
     /// The number of seats that are not for sale.
-    pub kept_back: u64,
+    pub blocked: u64,
 }
 
 /// A section or area of a venue.
@@ -287,7 +288,7 @@ pub struct ReviewStep {
     /// When the shows begin.
     pub dates: Vec<Moment>,
     /// The venue.
-    pub house: Option<ChosenVenue>,
+    pub venue: Option<ChosenVenue>,
     /// All price categories.
     pub groups: Vec<PricedGroup>,
     /// The lowest and the highest price.

@@ -11,7 +11,7 @@ use serde::Serialize;
 pub struct QueuePage {
     pub show: Show,
     /// The visitor's queue state.
-    pub stand: QueueViewState,
+    pub status: QueueViewState,
     /// Price categories with their availability, in seat map order, which also determines their colours.
     pub prices: Vec<PriceGroup>,
     /// The organiser's message to everyone in the queue.
@@ -76,7 +76,7 @@ impl PageView for QueuePage {
     }
 
     fn auto_refresh(&self, frame: &Frame) -> Option<AutoRefresh<'_>> {
-        match self.stand {
+        match self.status {
             QueueViewState::Lost { retry_after, .. } => Some(AutoRefresh::after(retry_after)),
             _ => frame.renew_after.map(AutoRefresh::after),
         }

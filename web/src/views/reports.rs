@@ -277,7 +277,7 @@ pub struct AreaPlaces {
     /// The total number of places.
     pub capacity: u32,
     /// Blocked places.
-    pub kept_back: u32,
+    pub blocked: u32,
     /// Held or sold places.
     pub taken: u32,
     /// Available places.

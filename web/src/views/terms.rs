@@ -92,5 +92,5 @@ pub struct DedicatedGroupView {
     pub others: u64,
     /// How the sale would get a dedicated group (`stays`, `moves`), or why it cannot (`live`, `not-selling`,
     /// `other-plan`, `none-left`).
-    pub way: &'static str,
+    pub placement: &'static str,
 }

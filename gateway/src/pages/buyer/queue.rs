@@ -91,7 +91,7 @@ pub(super) async fn view(
     let is_room = context.showtime.info.room.is_some();
     let view = QueuePage {
         show: context.show.clone(),
-        stand: state,
+        status: state,
         prices: current_prices(&context.status),
         message: status.message.clone().map(|text| Message { text, at: None }),
         link,
@@ -341,7 +341,7 @@ pub(super) async fn render_unavailable(visit: Visit, showtime: &Showtime, show: 
         let place = Place { place, ahead: positions_between(called, place), called, number: None };
         Some((place, moment(at, show.starts_at.zone.as_deref())))
     });
-    let view = QueuePage { show, stand: QueueViewState::Lost { last, retry_after }, ..QueuePage::default() };
+    let view = QueuePage { show, status: QueueViewState::Lost { last, retry_after }, ..QueuePage::default() };
     let settings = FrameSettings { refresh_secs: Some(retry_after), ..FrameSettings::default() };
     visit.render(StatusCode::SERVICE_UNAVAILABLE, view, settings).await
 }

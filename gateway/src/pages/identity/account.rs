@@ -173,7 +173,7 @@ async fn render_page(mut visit: Visit, mut forms: Forms) -> PageResult {
         has_password: account.password.is_some(),
         has_app: account.authenticator.is_some(),
         recovery: account.recovery.len() as u64,
-        houses: with_retry(|| app.organisations.list_memberships(user))
+        organisations: with_retry(|| app.organisations.list_memberships(user))
             .await?
             .into_iter()
             .map(membership_row)

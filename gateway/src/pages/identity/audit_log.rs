@@ -216,7 +216,7 @@ pub(crate) async fn show(caller: Caller, visit: Visit, query: Query) -> PageResu
     let encoded = form_urlencoded::Serializer::new(String::new()).extend_pairs(&fields).finish();
     let url = if encoded.is_empty() { "/organiser/log?".to_owned() } else { format!("/organiser/log?{encoded}&") };
     let older = next.map(|before| format!("{url}before={before}"));
-    visit.render_identity_page(Topic::Log { deeds: rows, older, time_zone: zone, url }, forms).await
+    visit.render_identity_page(Topic::Log { audit_entries: rows, older, time_zone: zone, url }, forms).await
 }
 
 /// Builds the export. Programs should read the action's identifier, because its description may be reworded.

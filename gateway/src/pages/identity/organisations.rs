@@ -69,5 +69,5 @@ async fn render_page(mut visit: Visit, forms: Forms) -> PageResult {
     let mut organisations: Vec<_> = organisations.collect();
     organisations.sort_by_cached_key(|organisation| organisation.name.to_lowercase());
     PATH.clone_into(&mut visit.path);
-    visit.render_identity_page(Topic::Organisations { houses: organisations }, forms).await
+    visit.render_identity_page(Topic::Organisations { organisations }, forms).await
 }

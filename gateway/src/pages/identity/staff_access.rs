@@ -62,7 +62,7 @@ async fn start_staff_session(mut visit: Visit, wanted: Option<OrganisationId>) -
         _ => {
             return visit
                 .render_identity_page(
-                    Topic::Work { houses: organisations.into_iter().map(membership_row).collect() },
+                    Topic::Work { organisations: organisations.into_iter().map(membership_row).collect() },
                     Forms::default(),
                 )
                 .await;

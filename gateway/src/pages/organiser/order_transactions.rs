@@ -130,7 +130,7 @@ fn row(order: OrderId, it: &Transaction, zone: Option<&str>) -> MoneyRow {
             TransactionState::Ended if it.is_reversed() => "reversed",
             TransactionState::Ended => "ended",
         },
-        way: it.payment_method.clone(),
+        method: it.payment_method.clone(),
         amount: money(Money { amount, ..it.amount }),
         order: order_id_and_number(order),
         reference: reference.clone(),

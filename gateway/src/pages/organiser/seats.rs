@@ -324,7 +324,7 @@ async fn render_result(
 pub(super) fn area_places(StandingAreaStatus { name, size, counts }: StandingAreaStatus) -> AreaPlaces {
     let taken = counts.held + counts.sold;
     let free = counts.available();
-    AreaPlaces { name, capacity: size.capacity, kept_back: size.kept_back, taken, free }
+    AreaPlaces { name, capacity: size.capacity, blocked: size.kept_back, taken, free }
 }
 
 fn redirect_to_blocks(visit: Visit, id: ShowtimeId, written: SeatsDone, index: u64) -> Result<Response, Problem> {

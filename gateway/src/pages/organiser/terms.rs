@@ -199,7 +199,7 @@ fn dedicated_group_view(group: DedicatedGroupStatus, zone: Option<&str>) -> Dedi
         Err(RelocationBlocker::PlanChanged) => "other-plan",
         Err(RelocationBlocker::NoGroupAvailable) => "none-left",
     };
-    DedicatedGroupView { until: group.until.map(|until| moment(until, zone)), others: group.others, way: placement }
+    DedicatedGroupView { until: group.until.map(|until| moment(until, zone)), others: group.others, placement }
 }
 
 /// `POST /organiser/showtimes/{id}/sale/transfers`: enables bank transfers, or disables them with `stop`.

@@ -80,7 +80,7 @@ pub(crate) async fn render_error_page(
         // Only "not found" may reload the brand, for the same reason.
         let is_missing = problem.status() == StatusCode::NOT_FOUND;
         frame.brand = if is_missing { app.catalogue.get_site_brand().await } else { app.ctx.site_brand.peek() };
-        frame.house.clone_from(&frame.brand.name);
+        frame.organisation_name.clone_from(&frame.brand.name);
     }
     match render_page(&*view, &frame) {
         Ok(text) => {

@@ -332,7 +332,7 @@ impl Visit {
             } else if frame.brand.name.is_none() && frame.room.is_none() {
                 frame.brand = self.app.catalogue.get_site_brand().await;
             }
-            frame.house = settings.heading.or_else(|| frame.brand.name.clone());
+            frame.organisation_name = settings.heading.or_else(|| frame.brand.name.clone());
             frame.renew_after = settings.refresh_secs;
             frame.notice = settings.notice.or(self.confirmation.map(Notice::from));
             frame.still = self.is_refresh_disabled;

@@ -15,7 +15,7 @@ const SUGGESTIONS_MAX: usize = 3;
 /// A place at the full price, before its type is filled in.
 pub(super) fn ticket(layout: &Layout, line_id: LineId, price: Money) -> CounterTicket {
     CounterTicket {
-        spot: line_id.0,
+        line_id: line_id.0,
         seat: line_id.as_seat().and_then(|seat| seats::name_of(&layout.map, &layout.index, seat)),
         area: line_id.as_standing().and_then(|(area, _)| layout.map.area(area)).map(|area| area.name.clone()),
         kind: line_id.as_seat().and_then(|seat| seats::kind_of(&layout.map, &layout.index, seat)),

@@ -216,7 +216,7 @@ fn ledger_view(ledger: &Ledger, method: Option<&str>, account: Option<&str>) -> 
         at: moment(line.at, Some(&ledger.zone)),
         kind: ledger_line_kind(line),
         state: "done",
-        way: ledger_line_method(line).to_owned(),
+        method: ledger_line_method(line).to_owned(),
         amount: money(line.amount),
         order: order_id_and_number(line.order),
         reference: ledger_line_reference(line),
@@ -226,7 +226,7 @@ fn ledger_view(ledger: &Ledger, method: Option<&str>, account: Option<&str>) -> 
         zone: ledger.zone.clone(),
         query: query.finish(),
         sums: sums.collect(),
-        ways: methods,
+        methods,
         rows: ledger.lines.iter().rev().take(ROWS_MAX).map(row).collect(),
         count: ledger.lines.len() as u64,
     }

@@ -55,7 +55,7 @@ fn fields(context: &PlannerContext, step: Step) -> Vec<Field> {
             Field::new("inside", &limits.inside),
             Field::new("claim", &limits.claim),
         ],
-        PlanStep::House(_) | PlanStep::Review(_) => Vec::new(),
+        PlanStep::Venue(_) | PlanStep::Review(_) => Vec::new(),
     }
 }
 

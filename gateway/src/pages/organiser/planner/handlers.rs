@@ -170,7 +170,7 @@ pub(crate) async fn save(
         }
     }
     let now = match step {
-        Step::Venue => PlanStep::House(Box::new(venue::view(&context, Some(&form), seen))),
+        Step::Venue => PlanStep::Venue(Box::new(venue::view(&context, Some(&form), seen))),
         step => context.view(step, Some(&form)),
     };
     context.render_page(visit, now, wrong, problem).await
@@ -194,7 +194,7 @@ async fn render_conflict(
     let now = match step {
         Step::Venue => {
             let upload = VenueStep { notes: Vec::new(), drawing: None, ..upload };
-            PlanStep::House(Box::new(venue::view(&context, Some(&both), upload)))
+            PlanStep::Venue(Box::new(venue::view(&context, Some(&both), upload)))
         }
         step => context.view(step, Some(&both)),
     };

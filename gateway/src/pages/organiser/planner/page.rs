@@ -24,7 +24,7 @@ impl PlannerContext {
         wrong: PlannerErrors,
         problem: Option<Problem>,
     ) -> Result<Response, Problem> {
-        if let PlanStep::House(step) = &mut step_view {
+        if let PlanStep::Venue(step) = &mut step_view {
             step.venues = venue::choices(&self.app, &self.venues).await;
             if let Some(layout) = &self.layout
                 && step.taken.is_some()
@@ -95,7 +95,7 @@ impl PlannerContext {
     pub(super) fn view(&self, step: Step, form: Option<&Form>) -> PlanStep {
         match step {
             Step::Show => PlanStep::Show(show::view(self, form)),
-            Step::Venue => PlanStep::House(Box::new(venue::view(self, form, VenueStep::default()))),
+            Step::Venue => PlanStep::Venue(Box::new(venue::view(self, form, VenueStep::default()))),
             Step::Prices => PlanStep::Prices(prices::view(self, form)),
             Step::Schedule => PlanStep::Schedule(schedule::view(self, form)),
             Step::Limits => PlanStep::Limits(limits::view(self, form)),

@@ -27,7 +27,7 @@ pub(super) fn view(context: &PlannerContext) -> ReviewStep {
     ReviewStep {
         title: context.existing_title.clone().unwrap_or_else(|| outline.event.title.clone()),
         dates: outline.dates.iter().map(|&date| moment(date, zone)).collect(),
-        house: venue::selected_venue(context),
+        venue: venue::selected_venue(context),
         prices: span.map(|(lowest, highest)| [money(lowest), money(highest)]),
         groups: groups.collect(),
         total: prices::sold_out_total(context).map(money),

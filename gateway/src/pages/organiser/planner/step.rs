@@ -39,7 +39,7 @@ impl Step {
     pub(super) fn of_view(now: &PlanStep) -> Self {
         match now {
             PlanStep::Show(_) => Self::Show,
-            PlanStep::House(_) => Self::Venue,
+            PlanStep::Venue(_) => Self::Venue,
             PlanStep::Prices(_) => Self::Prices,
             PlanStep::Schedule(_) => Self::Schedule,
             PlanStep::Limits(_) => Self::Limits,

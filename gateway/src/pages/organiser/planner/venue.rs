@@ -310,7 +310,7 @@ pub(in crate::pages::organiser) fn summarise(layout: &Layout) -> ChosenVenue {
         parts,
         wheelchairs: with(SEAT_WHEELCHAIR),
         restricted: with(SEAT_RESTRICTED_VIEW),
-        kept_back: with(SEAT_BLOCKED),
+        blocked: with(SEAT_BLOCKED),
     }
 }
 
@@ -373,7 +373,7 @@ pub(super) fn view(context: &PlannerContext, form: Option<&Form>, seen: VenueSte
         questions: seen.questions,
         encoded_file: seen.encoded_file,
         taken,
-        way: submitted_or_saved(form, "house", || {
+        source: submitted_or_saved(form, "house", || {
             context.outline.venue.map(|venue| venue.to_string()).unwrap_or_default()
         }),
         // `render_page` adds the list of venues and the drawing of the chosen one, which need further queries.
@@ -384,7 +384,7 @@ pub(super) fn view(context: &PlannerContext, form: Option<&Form>, seen: VenueSte
 /// The form for a new venue, with the submitted values or with this city and time zone.
 pub(in crate::pages::organiser) fn new_venue_fields(form: Option<&Form>, city: String, zone: String) -> VenueStep {
     VenueStep {
-        way: submitted_or_saved(form, "house", String::new),
+        source: submitted_or_saved(form, "house", String::new),
         name: submitted_or_saved(form, "name", String::new),
         city: submitted_or_saved(form, "place", || city),
         zone: submitted_or_saved(form, "zone", || zone),
