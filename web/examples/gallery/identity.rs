@@ -303,6 +303,7 @@ fn add_entry_rule_pages(samples: &mut Vec<Sample>) {
             Topic::Entry { show: show(), asks: asks(admits), lacks, challenge, terms: None, follows_entry: false };
         add(samples, &format!("entry-{name}"), topic, &[("url", "/account/with/github")]);
     }
-    add_variant(samples, "queue-outside", "gate").view::<QueuePage>().entry_requirements = Some(asks("confirmed"));
-    add_variant(samples, "queue-before", "gate").view::<QueuePage>().entry_requirements = Some(asks("confirmed"));
+    add_variant(samples, "queue-outside", "gate").view::<QueuePage>().hints.entry_requirements =
+        Some(asks("confirmed"));
+    add_variant(samples, "queue-before", "gate").view::<QueuePage>().hints.entry_requirements = Some(asks("confirmed"));
 }

@@ -87,7 +87,7 @@ pub(super) fn add_sale_terms(samples: &mut Vec<Sample>) {
     let presale = add_variant(samples, "queue-outside", "presale").view::<QueuePage>();
     presale.terms = live_terms(Some(1));
     presale.follows_entry = true;
-    presale.entry_requirements =
+    presale.hints.entry_requirements =
         Some(EntryRequirements { admits: "invited", provider: String::new(), needs_work: false });
     let entry = find_name(samples, |it: &IdentityPage| matches!(it.topic, Topic::Entry { .. }));
     if let Topic::Entry { terms, follows_entry, .. } = add_variant(samples, &entry, "presale").topic() {

@@ -199,7 +199,7 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     add_corrections(samples);
     add_timetables(samples);
     add_long_runs(samples);
-    add_variant(samples, "seats-standing", "ended").view::<Seats>().schedule =
+    add_variant(samples, "seats-standing", "ended").view::<Seats>().hints.schedule =
         Some(SaleSchedule { ended: vec!["Friday".to_owned()], ..schedule() });
     add_variant(samples, "checkout", "no-returns").view::<Checkout>().returns = Some("never");
     let checkout = add_variant(samples, "checkout-types", "returns").view::<Checkout>();
@@ -212,8 +212,8 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     order.name = None;
     order.address = "erased@invalid".to_owned();
     add_variant(samples, "event-one", "phases");
-    add_variant(samples, "queue-outside", "phases").view::<QueuePage>().schedule = Some(schedule());
-    add_variant(samples, "seats", "phases").view::<Seats>().schedule = Some(schedule());
+    add_variant(samples, "queue-outside", "phases").view::<QueuePage>().hints.schedule = Some(schedule());
+    add_variant(samples, "seats", "phases").view::<Seats>().hints.schedule = Some(schedule());
     for row in &mut add_variant(samples, "organiser-evenings", "run").view::<ShowtimeListPage>().rows {
         row.totals = Some(RunTotals { date_count: 120, summed_count: 100, furthest_date: day(90) });
     }

@@ -31,7 +31,7 @@ fn add_buyer_pages(samples: &mut Vec<Sample>) {
     add_variant(samples, "queue-closed-by-hand", "replaced").view::<QueuePage>().new_sale =
         Some("/showtimes/showtime_14".to_owned());
 
-    add_variant(samples, "queue-outside", "accessible").view::<QueuePage>().is_only_accessible_left = true;
+    add_variant(samples, "queue-outside", "accessible").view::<QueuePage>().hints.is_only_accessible_left = true;
     add_variant(samples, "event", "accessible");
 
     let moved = add_variant(samples, "draw-fixed", "moved").view::<DrawPage>();

@@ -31,12 +31,12 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     add_organiser_pages(samples);
 
     for base in ["queue-sold-out", "queue-returns", "queue-outside-full"] {
-        add_variant(samples, base, "waitlist").view::<QueuePage>().invites_to_waitlist = true;
+        add_variant(samples, base, "waitlist").view::<QueuePage>().hints.invites_to_waitlist = true;
     }
-    add_variant(samples, "queue-sold-out", "waitlisted").view::<QueuePage>().waitlist_position = Some(12);
+    add_variant(samples, "queue-sold-out", "waitlisted").view::<QueuePage>().hints.waitlist_position = Some(12);
     let seats = add_variant(samples, "seats-first", "waitlist");
     seats.frame.notice = Some(Notice::NoSeatsFit);
-    seats.view::<Seats>().invites_to_waitlist = true;
+    seats.view::<Seats>().hints.invites_to_waitlist = true;
     let event = add_variant(samples, "event-one", "waitlist");
     let view = event.view::<EventPage>();
     view.showtimes[0].state = ShowtimeState::SoldOut;

@@ -1,9 +1,6 @@
 //! The queue page, from before the sale to its end.
 
-use super::{
-    AutoRefresh, EntryRequirements, Frame, LiveTerms, Moment, PageView, PassTermsView, Place, PriceGroup, SaleSchedule,
-    Show,
-};
+use super::{AutoRefresh, Frame, LiveTerms, Moment, PageView, Place, PriceGroup, SaleHintsView, Show};
 use serde::Serialize;
 
 /// The queue page.
@@ -55,15 +52,9 @@ pub struct QueuePage {
     pub terms: Option<LiveTerms>,
     /// Whether the visitor has yet to meet the entry rule, whatever it becomes.
     pub follows_entry: bool,
-    /// The terms that limit resale, unless they restrict nothing.
-    pub pass_terms: Option<PassTermsView>,
-    pub schedule: Option<SaleSchedule>,
-    /// Shown to a visitor who has not met them yet.
-    pub entry_requirements: Option<EntryRequirements>,
-    /// Whether only wheelchair spaces and companion seats are left.
-    pub is_only_accessible_left: bool,
-    pub invites_to_waitlist: bool,
-    pub waitlist_position: Option<u64>,
+    /// Flattened, because other pages share the templates that read these fields.
+    #[serde(flatten)]
+    pub hints: SaleHintsView,
 }
 
 impl PageView for QueuePage {

@@ -1,6 +1,6 @@
 //! A sale's prices, phases and entry rules, as several pages for buyers show them.
 
-use super::{Moment, Money};
+use super::{Moment, Money, PassTermsView};
 use serde::Serialize;
 use std::collections::BTreeMap;
 
@@ -96,4 +96,18 @@ pub struct EntryRequirements {
 pub struct BandPrice {
     pub band: String,
     pub price: Money,
+}
+
+/// The facts about a sale that both the queue page and seat selection show.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+pub struct SaleHintsView {
+    /// The terms that limit resale, unless they restrict nothing.
+    pub pass_terms: Option<PassTermsView>,
+    pub schedule: Option<SaleSchedule>,
+    /// Shown to a visitor who has not met them yet.
+    pub entry_requirements: Option<EntryRequirements>,
+    /// Whether only wheelchair spaces and companion seats are left.
+    pub is_only_accessible_left: bool,
+    pub invites_to_waitlist: bool,
+    pub waitlist_position: Option<u64>,
 }

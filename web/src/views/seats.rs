@@ -2,7 +2,7 @@
 
 mod list;
 
-use super::{Compression, EntryRequirements, Money, PageView, PassTermsView, PriceGroup, SaleSchedule, SeatName, Show};
+use super::{Compression, Money, PageView, PriceGroup, SaleHintsView, SeatName, Show};
 use minijinja::Value;
 use serde::Serialize;
 use std::collections::BTreeMap;
@@ -61,15 +61,9 @@ pub struct Seats {
     pub extension_seconds: u64,
     /// The section that the seat map draws behind the stage.
     pub behind_stage: Option<String>,
-    /// The terms that limit resale, unless they restrict nothing.
-    pub pass_terms: Option<PassTermsView>,
-    pub schedule: Option<SaleSchedule>,
-    /// Shown to a visitor who has not met them yet.
-    pub entry_requirements: Option<EntryRequirements>,
-    /// Whether only wheelchair spaces and companion seats are left.
-    pub is_only_accessible_left: bool,
-    pub invites_to_waitlist: bool,
-    pub waitlist_position: Option<u64>,
+    /// Flattened, because other pages share the templates that read these fields.
+    #[serde(flatten)]
+    pub hints: SaleHintsView,
     pub has_reduced_prices: bool,
 }
 

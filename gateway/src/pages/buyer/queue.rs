@@ -113,12 +113,7 @@ pub(super) async fn view(
         is_rough_count: any_ticket.and_then(|it| people_ahead(it, &context.status)).is_some_and(is_rough_count),
         terms: (!is_room).then(|| sale_terms(&context.status, joining_at, |at| context.moment(at))),
         follows_entry: hints.has_gate_to_pass,
-        pass_terms: hints.pass_terms,
-        schedule: hints.schedule,
-        entry_requirements: hints.entry_requirements,
-        is_only_accessible_left: hints.is_only_accessible_left,
-        invites_to_waitlist: hints.invites_to_waitlist,
-        waitlist_position: hints.waitlist_position,
+        hints: hints.view,
     };
     Ok((view, renew_after))
 }

@@ -7,18 +7,13 @@ use crate::pages::shared::showtime_context::ShowtimeContext;
 use crate::pages::shared::visit::Visit;
 use futures::FutureExt;
 use vestibule_engine::{Gate, QueueState};
-use vestibule_web::views::{EntryRequirements, PassTermsView, SaleSchedule};
+use vestibule_web::views::{SaleHintsView, SaleSchedule};
 
 #[derive(Default)]
 pub(super) struct SaleHints {
-    pub(super) pass_terms: Option<PassTermsView>,
-    pub(super) schedule: Option<SaleSchedule>,
+    pub(super) view: SaleHintsView,
     /// Whether the visitor has yet to meet the entry rule, even if there is none now.
     pub(super) has_gate_to_pass: bool,
-    pub(super) entry_requirements: Option<EntryRequirements>,
-    pub(super) is_only_accessible_left: bool,
-    pub(super) invites_to_waitlist: bool,
-    pub(super) waitlist_position: Option<u64>,
 }
 
 impl SaleHints {
@@ -31,17 +26,18 @@ impl SaleHints {
             gate = visit.gate_to_pass(id).boxed().await;
         }
         let has_hold = !id.is_round() && context.current_hold().is_some();
-        Self {
+        let has_gate_to_pass = gate.is_some();
+        let view = SaleHintsView {
             pass_terms: terms_of_sale(status),
             schedule: load_schedule(visit, context, is_choosing).await,
-            has_gate_to_pass: gate.is_some(),
             entry_requirements: gate
                 .filter(|gate| *gate != Gate::default())
                 .map(|gate| requirements_view(&visit.app, &gate)),
             is_only_accessible_left: visit.app.sales.is_only_accessible_left(&context.showtime, status).await,
             invites_to_waitlist: !has_hold && visit.invites_to_waitlist(id, &status.view, is_choosing).await,
             waitlist_position: context.standing.entry.as_ref().and_then(|it| Some(it.view.ahead? + 1)),
-        }
+        };
+        Self { view, has_gate_to_pass }
     }
 }
 

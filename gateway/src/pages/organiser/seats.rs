@@ -413,11 +413,8 @@ async fn render_page(id: ShowtimeId, caller: Caller, mut visit: Visit, extras: E
         None if view.lacks_name || view.list_error.is_some() => StatusCode::UNPROCESSABLE_ENTITY,
         None => StatusCode::OK,
     };
-    let notice = extras
-        .refused
-        .as_ref()
-        .filter(|_| view.taken.is_empty() && view.rejected_area.is_none())
-        .and_then(error_notice);
+    let is_explained = !view.taken.is_empty() || view.rejected_area.is_some();
+    let notice = if is_explained { None } else { extras.refused.as_ref().and_then(error_notice) };
     let settings = FrameSettings {
         heading: app.ctx.organisation_name(showtime.info.organisation).await,
         notice,

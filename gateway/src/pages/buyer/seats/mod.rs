@@ -147,12 +147,7 @@ pub(super) async fn view(
         round: queue.is_round().then(|| queue.to_string()),
         extension_seconds: status.sale.admission.session_ttl.0 / 1_000,
         behind_stage: section_behind_stage(&context.showtime, context.cached_event.as_deref()),
-        pass_terms: hints.pass_terms,
-        schedule: hints.schedule,
-        entry_requirements: hints.entry_requirements,
-        is_only_accessible_left: hints.is_only_accessible_left,
-        invites_to_waitlist: hints.invites_to_waitlist,
-        waitlist_position: hints.waitlist_position,
+        hints: hints.view,
         has_reduced_prices,
     })
 }
