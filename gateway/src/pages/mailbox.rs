@@ -15,7 +15,7 @@ use http::request::Parts;
 use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_notifications::{Email, Mailbox};
-use vestibule_web::views::{MailRow, MailboxPage};
+use vestibule_web::views::{MailRow, MailboxPage, OpenMail};
 
 /// Extracts the mailbox only if the request names a loopback host and has no proxy headers.
 pub(super) struct LocalMailbox(Arc<Mailbox>);
@@ -75,7 +75,11 @@ async fn render_page(mailbox: &Mailbox, visit: Visit, open: Option<(String, Arc<
         subject: letter.subject.clone(),
         at: moment(letter.written_at, None),
     };
-    let open = open.map(|open| (row(&open), open.1.text.clone(), open.1.attachment_names()));
+    let open = open.map(|open| OpenMail {
+        mail: row(&open),
+        text: open.1.text.clone(),
+        attachment_names: open.1.attachment_names(),
+    });
     let page = MailboxPage { mails: mailbox.all().iter().map(row).collect(), open };
     visit.render(StatusCode::OK, page, FrameSettings::default()).await
 }

@@ -10,7 +10,7 @@ use vestibule_engine::{
     AccountNotice, ERASED_ADDRESS, OrderState, SecurityChange, ShowtimeId, TicketRef, UserId, canonical_email,
     is_same_email,
 };
-use vestibule_web::views::Moment;
+use vestibule_web::views::{EmailButton, Moment};
 use vestibule_web::{Language, Words};
 
 /// The link of an order or of a transferred ticket.
@@ -110,7 +110,8 @@ impl Composer {
             let mut lines = vec![show.title.clone(), words.date(&start)];
             lines.extend(link.is_unpaid.then(|| words.word("email-account-unpaid")));
             let url = self.url(&format!("{}?lang={}", link.path, language.code()));
-            view.button = (links.len() == 1).then(|| (words.word("email-open-tickets"), url.clone()));
+            view.button =
+                (links.len() == 1).then(|| EmailButton { label: words.word("email-open-tickets"), url: url.clone() });
             lines.extend(view.button.is_none().then_some(url));
             view.paragraphs.push(lines);
         }

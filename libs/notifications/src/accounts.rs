@@ -16,7 +16,7 @@ use vestibule_engine::{
     AccountChange, AccountMail, Actor, AddressKey, IdentityCommand, Invitation, OrganisationId, Outcome, Profile,
     Purpose, StaffCommand, TeamChange, UserId, fingerprint,
 };
-use vestibule_web::views::{EmailView, Moment};
+use vestibule_web::views::{EmailButton, EmailView, Moment};
 use vestibule_web::{Language, Words};
 
 /// Whether the secret's fingerprint was stored. The engine refuses it if the link's target no longer exists.
@@ -40,7 +40,7 @@ fn view(
         head: say("head"),
         paragraphs: vec![vec![say("text")]],
         said: vec![say("said")],
-        button: Some((say("button"), link)),
+        button: Some(EmailButton { label: say("button"), url: link }),
         notes: vec![say("note")],
         ..crate::email::blank_view(organisation, language, say("subject"))
     }

@@ -8,7 +8,7 @@ use crate::email::{Email, blank_view};
 use crate::error::ComposeError;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{BallotEntry, TicketState, Timestamp, deadline_after_invitation};
-use vestibule_web::views::EmailView;
+use vestibule_web::views::{EmailButton, EmailView};
 
 /// An entrant's address, and what their ballot sells.
 struct Entrant {
@@ -31,7 +31,7 @@ impl Entrant {
             paragraphs: vec![vec![say("text")]],
             said: said.into_iter().collect(),
             show: about_show,
-            button: Some((say("button"), booking.link.clone())),
+            button: Some(EmailButton { label: say("button"), url: booking.link.clone() }),
             notes,
             foot: booking.contact_sentence().into_iter().collect(),
             ..blank_view(&booking.organisation, booking.language, say("subject"))

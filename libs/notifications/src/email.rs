@@ -10,7 +10,7 @@ use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use vestibule_engine::{OrderId, Timestamp};
 use vestibule_web::Language;
-use vestibule_web::views::{EmailTicketView, EmailView};
+use vestibule_web::views::{EmailButton, EmailField, EmailPicture, EmailTicketView, EmailView};
 
 /// With more tickets than this, QR codes appear only in the PDF, not inline.
 const INLINE_CODES_MAX: usize = 10;
@@ -243,8 +243,10 @@ impl Email {
         let ticket = |(index, ticket): (usize, &crate::booking_details::Ticket)| EmailTicketView {
             place: ticket.place.clone(),
             mark: ticket.labels(words),
-            picture: (index < pictures)
-                .then(|| (qr_image_name(index), words.say("email-code", &[("seat", &ticket.place)]))),
+            picture: (index < pictures).then(|| EmailPicture {
+                content_id: qr_image_name(index),
+                alt: words.say("email-code", &[("seat", &ticket.place)]),
+            }),
         };
         let is_at_door = booking.has_tickets() || occasion.pending_transfer().is_some();
         let order = booking.number.as_ref().map(|number| format!("{} {number}.", words.word("order")));
@@ -278,9 +280,9 @@ impl Email {
             .flatten()
             .chain(transfer.iter().flat_map(|owed| owed.places.iter().take(ATTACHED_TICKETS_MAX).cloned()))
             .collect(),
-            fields,
+            fields: fields.into_iter().map(|(label, value)| EmailField { label, value }).collect(),
             tickets: booking.tickets.iter().take(count.min(ATTACHED_TICKETS_MAX)).enumerate().map(ticket).collect(),
-            button: button.map(|id| (words.word(id), booking.link.clone())),
+            button: button.map(|id| EmailButton { label: words.word(id), url: booking.link.clone() }),
             notes: notes.into_iter().flatten().map(|id| words.word(id)).collect(),
             foot: order.into_iter().chain(booking.contact_sentence()).chain(unsubscribe).collect(),
             ..blank_view(organisation, booking.language, subject)
@@ -313,7 +315,7 @@ impl Email {
         let view = EmailView {
             head: subject.clone(),
             paragraphs: Language::OFFERED.map(|language| vec![say(language, "text")]).to_vec(),
-            button: Some((say(language, "button"), link)),
+            button: Some(EmailButton { label: say(language, "button"), url: link }),
             ..blank_view(organisation, language, subject)
         };
         Self::from_view(&view, organisation, to, now)

@@ -6,7 +6,7 @@ use crate::email::{Email, blank_view};
 use crate::error::ComposeError;
 use crate::waitlist_offer::SHORT_TITLE_LEN;
 use vestibule_engine::{Event, EventRecord, News};
-use vestibule_web::views::EmailView;
+use vestibule_web::views::{EmailButton, EmailView};
 
 impl Composer {
     /// Composes the notification for an [`Event::WaitlistInformed`], unless its buyer has left or was erased.
@@ -41,7 +41,8 @@ impl Composer {
             paragraphs: vec![vec![words.word(&format!("email-waitlist-{kind}-text"))]],
             said: reason.into_iter().collect(),
             show: vec![show.title.clone(), date.clone(), show.location.clone()],
-            button: (kind != "canceled").then(|| (words.word("email-waitlist-button"), booking.link.clone())),
+            button: (kind != "canceled")
+                .then(|| EmailButton { label: words.word("email-waitlist-button"), url: booking.link.clone() }),
             foot: booking.contact_sentence().into_iter().collect(),
             ..blank_view(&booking.organisation, language, subject(&show.title))
         };

@@ -11,7 +11,7 @@ use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{HoldAnswer, HoldId, HoldView, LineId, OfferId, ShardAnswer, ShardQuery, ShowtimeId, UserId};
-use vestibule_web::views::EmailView;
+use vestibule_web::views::{EmailButton, EmailView};
 
 /// The length of the truncated HMAC, in bytes.
 const MAC_LEN: usize = 14;
@@ -113,7 +113,7 @@ fn email_view(booking: &BookingDetails, hold: &HoldView, seating: &ShowtimeSeats
         paragraphs: vec![vec![words.word("email-offer-text")]],
         said: vec![words.say("email-offer-by", &[("amount", &total), ("when", deadline)])],
         show: about_show.into_iter().chain(place_names(&hold.places, seating, words)).collect(),
-        button: Some((words.word("email-offer-button"), booking.link.clone())),
+        button: Some(EmailButton { label: words.word("email-offer-button"), url: booking.link.clone() }),
         notes: vec![words.word("email-offer-decline"), words.word("email-offer-secret")],
         foot: booking.contact_sentence().into_iter().collect(),
         ..blank_view(&booking.organisation, booking.language, subject)

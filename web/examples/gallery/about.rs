@@ -3,12 +3,13 @@
 use super::sample::{add_variant, copy_sample};
 use super::{DAY, SATURDAY, Sample, euros, moment, show};
 use vestibule_web::views::{
-    CanceledPage, Change, ChangeShow, Checkout, DescribeShow, EventPage, Facts, Forms, Home, MyTickets, Notice, Order,
-    OrderState, PendingChange, Picture, Repayment, Seller, Show, ShowtimeState, VenueAccess,
+    CanceledPage, Change, ChangeShow, Checkout, DescribeShow, EventPage, Facts, FailedRefund, Forms, Home, MyTickets,
+    Notice, Order, OrderLink, OrderState, PendingChange, Picture, RejectedCode, Repayment, Seller, SellerLink,
+    ShortLink, Show, ShowtimeState, VenueAccess,
 };
 
 fn seller() -> Option<Seller> {
-    let link = |what| (what, format!("https://theatre.example/{what}"));
+    let link = |what| SellerLink { kind: what, url: format!("https://theatre.example/{what}") };
     Some(Seller {
         name: "Theatre Royal".to_owned(),
         email: Some("tickets@example.org".to_owned()),
@@ -79,7 +80,7 @@ fn add_ticket_pages(samples: &mut Vec<Sample>) {
     let code = "0070-0001-7Q2M-X9AB-CDEF";
     order.show.thumbnail = picture().map(|it| it.small);
     order.directions = directions();
-    order.link = Some((format!("https://tickets.example/t/{code}"), code.to_owned()));
+    order.link = Some(ShortLink { url: format!("https://tickets.example/t/{code}"), code: code.to_owned() });
     order.number = "8-0001".to_owned();
     order.doors_at = Some(moment(SATURDAY - 45 * 60_000));
     if let OrderState::Paid { passes } = &mut order.state {
@@ -97,8 +98,10 @@ fn add_ticket_pages(samples: &mut Vec<Sample>) {
     let tickets = add_variant(samples, "tickets", "moved").view::<MyTickets>();
     tickets.orders.iter_mut().for_each(|order| order.show.change = moved());
     tickets.orders[0].returned = Some(euros(95));
-    add_variant(samples, "tickets-none", "wrong").view::<MyTickets>().wrong_code = Some((code.to_owned(), false));
-    add_variant(samples, "tickets-none", "replaced").view::<MyTickets>().wrong_code = Some((code.to_owned(), true));
+    add_variant(samples, "tickets-none", "wrong").view::<MyTickets>().wrong_code =
+        Some(RejectedCode { code: code.to_owned(), is_replaced: false });
+    add_variant(samples, "tickets-none", "replaced").view::<MyTickets>().wrong_code =
+        Some(RejectedCode { code: code.to_owned(), is_replaced: true });
 
     copy_sample(samples, "order-canceled-called-off", "called-off").page =
         Box::new(CanceledPage { show: Show { change: canceled(), ..show() } });
@@ -119,7 +122,12 @@ fn forms(values: &[(&str, &str)], wrong: &[(&str, &'static str)], done: Option<&
 
 fn add_organiser_pages(samples: &mut Vec<Sample>) {
     let change = |[waiting, under_way, failed, refunded]: [u64; 4], wrong: &[_], done| {
-        let failures = (0..failed).map(|at| (format!("order_{at}"), format!("8-000{at}"), euros(95))).collect();
+        let failures = (0..failed)
+            .map(|at| FailedRefund {
+                order: OrderLink { id: format!("order_{at}"), number: format!("8-000{at}") },
+                due: euros(95),
+            })
+            .collect();
         let returned = euros(95 * refunded as i64);
         let outstanding = euros(95 * (waiting + under_way + failed) as i64);
         let by_hand = under_way == 1;

@@ -4,8 +4,8 @@ use super::sample::{add_variant, copy_sample, find_name};
 use super::{Sample, euros};
 use vestibule_web::PageView;
 use vestibule_web::views::{
-    CashUpPage, ChangeShow, CounterForm, IdentityPage, Money, MoneyPage, OrganiserOrder, PendingTransfer, PricingPage,
-    RefundQuestion, RevenueTables, SalesReport, Topic,
+    CashUpAdjustment, CashUpPage, ChangeShow, CounterForm, IdentityPage, Money, MoneyPage, OrderLink, OrganiserOrder,
+    PayoutDue, PendingTransfer, PricingPage, RefundQuestion, RevenueTables, SalesReport, ShortfallRow, Topic,
 };
 
 /// Copies the first sample whose view `is_wanted`.
@@ -15,14 +15,14 @@ fn variant<'a, T: PageView>(samples: &'a mut Vec<Sample>, name: &str, is_wanted:
 }
 
 pub(super) fn add_all(samples: &mut Vec<Sample>) {
-    let order = || ("order_8F3K22".to_owned(), "1-0042".to_owned());
+    let order = || OrderLink { id: "order_8F3K22".to_owned(), number: "1-0042".to_owned() };
     for done in ["paid", "write-off", "needs-manager"] {
         let unpaid = variant(samples, done, |it: &OrganiserOrder| !it.payee.is_empty());
         unpaid.corrections.balance = Some([250, 60, 10].map(euros));
         unpaid.finances.iter_mut().for_each(|it| it.forms.done = Some(done.to_owned()));
     }
     add_variant(samples, "money-books", "shortfalls").view::<MoneyPage>().shortfalls =
-        vec![(order(), [60, 10].map(euros))];
+        vec![ShortfallRow { order: order(), owed: euros(60), written_off: euros(10) }];
     for row in &mut variant(samples, "refund", |it: &RefundQuestion| !it.keeps_seats).rows {
         row.scanned = 1;
         row.transferred = 1;
@@ -33,14 +33,15 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     add_ticket_link_and_payout(samples);
     let change = variant(samples, "cancel", |it: &ChangeShow| it.repayment.under_way > 0);
     change.unreachable = vec![order(); 3];
-    change.payouts = vec![("cash", euros(84)), ("terminal", euros(190))];
+    change.payouts =
+        vec![PayoutDue { method: "cash", amount: euros(84) }, PayoutDue { method: "terminal", amount: euros(190) }];
     let page = copy_sample(samples, "office-cash-up", "accounting-cash-up").view::<CashUpPage>();
-    page.given_away = vec![(page.rows[2].clone(), euros(60))];
+    page.given_away = vec![CashUpAdjustment { entry: page.rows[2].clone(), amount: euros(60) }];
     page.rounding = vec![euros(1)];
     page.rows[0].kind = "payment";
     page.rows[1].kind = "payment-void";
-    page.reduced = vec![(page.rows[2].clone(), euros(15))];
-    page.retained = vec![(page.rows[2].clone(), euros(20))];
+    page.reduced = vec![CashUpAdjustment { entry: page.rows[2].clone(), amount: euros(15) }];
+    page.retained = vec![CashUpAdjustment { entry: page.rows[2].clone(), amount: euros(20) }];
     let forms = &mut variant(samples, "rate", |it: &PricingPage| it.editor.is_empty()).forms;
     forms.values.insert("usual-rate".to_owned(), "9".to_owned());
     forms.done = Some("own-rate".to_owned());
@@ -73,10 +74,11 @@ fn add_write_off(samples: &mut Vec<Sample>) {
 
 fn add_ticket_link_and_payout(samples: &mut Vec<Sample>) {
     variant(samples, "hidden-link", |it: &OrganiserOrder| it.link.is_some()).link = None;
-    let is_owed =
-        |it: &OrganiserOrder| it.finances.as_ref().and_then(|it| it.owes.as_ref()).is_some_and(|it| it.1 == "by_hand");
-    for (owed, _) in variant(samples, "rounded-payout", is_owed).finances.iter_mut().flat_map(|it| &mut it.owes) {
-        owed.amount = 1_423;
-        owed.currency = "CHF".to_owned();
+    let is_owed = |it: &OrganiserOrder| {
+        it.finances.as_ref().and_then(|it| it.owes.as_ref()).is_some_and(|it| it.state == "by_hand")
+    };
+    for refund in variant(samples, "rounded-payout", is_owed).finances.iter_mut().flat_map(|it| &mut it.owes) {
+        refund.amount.amount = 1_423;
+        refund.amount.currency = "CHF".to_owned();
     }
 }

@@ -2,6 +2,7 @@
 
 use super::sample::AnyPage;
 use super::{Change, HOUR, OPENING, euros, hold, moment, show};
+use vestibule_web::views::SubmittedField;
 use vestibule_web::{
     Frame,
     views::{
@@ -84,7 +85,7 @@ fn refund_confirmation(amounts: &[Option<i64>], keeps_seats: bool) -> RefundQues
     let sum: i64 = amounts.iter().flatten().sum();
     RefundQuestion {
         action: "/organiser/orders/refunds".to_owned(),
-        fields: vec![("reason".to_owned(), "ill".to_owned())],
+        fields: vec![SubmittedField { name: "reason".to_owned(), value: "ill".to_owned() }],
         back: "/organiser/orders".to_owned(),
         rows: rows.collect(),
         total: (sum > 0).then(|| euros(sum)),

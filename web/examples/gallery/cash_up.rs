@@ -3,7 +3,8 @@
 use super::sample::{add_variant, copy_sample, find_name};
 use super::{HOUR, OPENING, Sample, euros, moment};
 use vestibule_web::views::{
-    BreakdownRow, CashUpPage, CashUpRow, CashUpSumRow, FoundOrders, GuestList, MoneyPage, OrganiserOrder, SalesReport,
+    BreakdownRow, CashUpPage, CashUpRow, CashUpSumRow, FoundOrders, GuestList, MoneyPage, OrderLink, OrganiserOrder,
+    SalesReport, TaxRow, TypeCount,
 };
 
 pub(super) fn add_all(samples: &mut Vec<Sample>) {
@@ -14,7 +15,7 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
 
 fn entry(kind: &'static str, method: &'static str, tickets: i64, amount: i64) -> CashUpRow {
     let clerk = Some("Maeve Doyle".to_owned());
-    let order = ("order_8F3K22".to_owned(), "1-0042".to_owned());
+    let order = OrderLink { id: "order_8F3K22".to_owned(), number: "1-0042".to_owned() };
     CashUpRow { at: moment(OPENING + HOUR), clerk, kind, method, tickets, amount: euros(amount), order }
 }
 
@@ -64,7 +65,7 @@ fn add_orders(samples: &mut Vec<Sample>) {
         entry("exchange", "cash", 0, 53),
     ];
     order.sale.promo_code = Some("SPRING10".to_owned());
-    order.sale.ticket_types = vec![("Concession".to_owned(), 1)];
+    order.sale.ticket_types = vec![TypeCount { name: "Concession".to_owned(), count: 1 }];
     order.sale.exchanged = vec!["Balcony C 4".to_owned()];
     order.sale.is_payable_at_counter = true;
     order.finances.as_mut().expect("the sample has transactions").rows[0].method = "card terminal".to_owned();
@@ -92,7 +93,8 @@ fn add_reports(samples: &mut Vec<Sample>) {
     tables.types = vec![row("", Some("Stalls"), 412, 380, 38_760), row("Concession", Some("Balcony"), 162, 0, 4_860)];
     tables.codes = vec![row("SPRING10", None, 40, 380, 3_420)];
     tables.outlets = vec![row("online", None, 441, 380, 36_891), row("counter", None, 133, 0, 6_729)];
-    tables.taxes = vec![("13.5".to_owned(), [38_432, 5_188, 43_620].map(euros))];
+    tables.taxes =
+        vec![TaxRow { rate: "13.5".to_owned(), net: euros(38_432), tax: euros(5_188), gross: euros(43_620) }];
     add_variant(samples, "office-guests", "types").view::<GuestList>().rows[0].ticket_types =
-        vec![("Child".to_owned(), 1), ("Concession".to_owned(), 1)];
+        vec![TypeCount { name: "Child".to_owned(), count: 1 }, TypeCount { name: "Concession".to_owned(), count: 1 }];
 }

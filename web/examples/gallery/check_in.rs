@@ -2,7 +2,9 @@
 
 use super::sample::AnyPage;
 use super::{SATURDAY, Sample, moment, show};
-use vestibule_web::views::{ArrivalsPage, ConflictRow, DoorRow, Forms, ScannerPage, ScannerRow};
+use vestibule_web::views::{
+    ArrivalsPage, ConflictRow, DoorRow, DoorScan, Forms, OrderLink, PairingLink, ScannerPage, ScannerRow,
+};
 use vestibule_web::{Frame, Language};
 
 pub(super) fn add_all(samples: &mut Vec<Sample>, language: Language) {
@@ -14,7 +16,10 @@ pub(super) fn add_all(samples: &mut Vec<Sample>, language: Language) {
     let path = "/organiser/showtimes/showtime_13/door";
     add("scanner", "/door/showtime_13", Box::new(ScannerPage { show: show(), former_ids: Vec::new() }));
     add("check-in", path, Box::new(arrivals()));
-    let pairing = ("North".to_owned(), "https://tickets.example/door/showtime_13#key=vst_1&door=North".to_owned());
+    let pairing = PairingLink {
+        door: "North".to_owned(),
+        url: "https://tickets.example/door/showtime_13#key=vst_1&door=North".to_owned(),
+    };
     add("check-in-paired", path, Box::new(ArrivalsPage { pairing: Some(pairing), ..arrivals() }));
     for error in ["door", "scanners-full"] {
         let mut page = ArrivalsPage { doors: Vec::new(), conflicts: Vec::new(), scanners: Vec::new(), ..arrivals() };
@@ -36,10 +41,10 @@ fn arrivals() -> ArrivalsPage {
     };
     let double_entry = ConflictRow {
         seat: Some("Stalls-H-9".to_owned()),
-        order: Some(("order_8F3K22".to_owned(), "1-0042".to_owned())),
+        order: Some(OrderLink { id: "order_8F3K22".to_owned(), number: "1-0042".to_owned() }),
         reason: "alreadyUsed",
-        scan: ("South".to_owned(), minutes_before(28)),
-        earlier: Some(("North".to_owned(), minutes_before(38))),
+        scan: DoorScan { door: "South".to_owned(), at: minutes_before(28) },
+        earlier: Some(DoorScan { door: "North".to_owned(), at: minutes_before(38) }),
     };
     let unknown = ConflictRow { seat: None, order: None, reason: "notFound", earlier: None, ..double_entry.clone() };
     ArrivalsPage {

@@ -3,8 +3,9 @@
 use super::sample::{AnyPage, add_variant};
 use super::{SATURDAY, Sample, moment, show};
 use vestibule_web::views::{
-    COUNTER_ERRORS, CounterBasket, CounterExchange, CounterForm, CounterLine, CounterPerformance, CounterPerformances,
-    CounterResult, CounterSource, CounterTicket, Money, OrganiserOrder, SeatKind, SeatName,
+    COUNTER_ERRORS, CounterBasket, CounterBlock, CounterExchange, CounterForm, CounterLine, CounterPerformance,
+    CounterPerformances, CounterResult, CounterSource, CounterTicket, CounterTicketType, ExchangePrice, ExchangeTicket,
+    Money, OrderLink, OrganiserOrder, PrintableTicket, SeatKind, SeatName,
 };
 use vestibule_web::{Frame, Language};
 
@@ -80,8 +81,11 @@ fn form() -> CounterForm {
             source("Floor", true, 2_000, 40),
         ],
         channels: vec!["Press".to_owned()],
-        blocks: vec![("Press".to_owned(), vec![1, 2])],
-        types: vec![(1, "Concession".to_owned()), (2, "Child".to_owned())],
+        blocks: vec![CounterBlock { reason: "Press".to_owned(), seats: vec![1, 2] }],
+        types: vec![
+            CounterTicketType { id: 1, name: "Concession".to_owned() },
+            CounterTicketType { id: 2, name: "Child".to_owned() },
+        ],
         has_promo_codes: true,
         digits: 2,
         fields: [("last".to_owned(), "order_8F3K21".to_owned())].into(),
@@ -128,18 +132,26 @@ fn basket(count: u32) -> CounterBasket {
 
 fn exchange(difference: Option<i64>) -> CounterExchange {
     CounterExchange {
-        order: ("order_8F3K22".to_owned(), "1-0042".to_owned()),
+        order: OrderLink { id: "order_8F3K22".to_owned(), number: "1-0042".to_owned() },
         buyer: "Ann Example".to_owned(),
-        tickets: vec![(ticket(5), Some(difference.is_some())), (ticket(6), Some(false)), (ticket(7), None)],
-        quote: difference.map(|difference| (eur(6_000 - difference), eur(difference))),
+        tickets: vec![
+            ExchangeTicket { ticket: ticket(5), is_chosen: Some(difference.is_some()) },
+            ExchangeTicket { ticket: ticket(6), is_chosen: Some(false) },
+            ExchangeTicket { ticket: ticket(7), is_chosen: None },
+        ],
+        quote: difference.map(|difference| ExchangePrice { old: eur(6_000 - difference), difference: eur(difference) }),
     }
 }
 
 fn result(kind: &'static str, method: &'static str, amount: i64) -> CounterResult {
     let has_tickets = !kind.ends_with("void") && method != "invoice";
-    let printed = |line_id| (ticket(line_id), format!("1-0042-{}", line_id + 1), format!("VST1:SAMPLE{line_id}"));
+    let printed = |line_id| PrintableTicket {
+        ticket: ticket(line_id),
+        number: format!("1-0042-{}", line_id + 1),
+        code: format!("VST1:SAMPLE{line_id}"),
+    };
     CounterResult {
-        order: ("order_8F3K22".to_owned(), "1-0042".to_owned()),
+        order: OrderLink { id: "order_8F3K22".to_owned(), number: "1-0042".to_owned() },
         kind,
         method,
         amount: eur(amount),

@@ -3,8 +3,9 @@
 use super::sample::{add_variant, copy_sample, find_name};
 use super::{DAY, OPENING, Sample, moment, show};
 use vestibule_web::views::{
-    AccountView, AuditChange, AuditEntryRow, CurrentMember, EntryRequirements, Forms, IdentityPage, KeyRow, Listed,
-    NewPasskey, Order, OrderState, OrganisationRow, OrganiserOrder, QueuePage, ShowtimeListPage, SignIn, Topic,
+    AccountView, AuditChange, AuditEntryRow, AuditSubject, CreatedKey, CurrentMember, EntryRequirements, Forms,
+    IdentityPage, KeyRow, Listed, MemberIdentity, NewPasskey, Order, OrderState, OrganisationRow, OrganiserOrder,
+    ProviderOption, QueuePage, RoleOption, ScopeOption, ShowtimeListPage, SignIn, Topic,
 };
 
 const STEPS: &str = "register forgotten mailed reset confirm confirm-password link move over failed taken closed invited \
@@ -88,7 +89,7 @@ fn add<'a>(samples: &'a mut Vec<Sample>, name: &str, topic: Topic, values: &[(&s
 }
 
 fn current_member(role: &'static str, scopes: &[&'static str]) -> CurrentMember {
-    CurrentMember { who: Some(("Ann Byrne".to_owned(), role)), scopes: scopes.to_vec() }
+    CurrentMember { who: Some(MemberIdentity { name: "Ann Byrne".to_owned(), role }), scopes: scopes.to_vec() }
 }
 
 fn listed(name: &str, role: &'static str, is_marked: bool) -> Listed {
@@ -104,8 +105,8 @@ fn listed(name: &str, role: &'static str, is_marked: bool) -> Listed {
     }
 }
 
-fn providers() -> Vec<(String, String)> {
-    vec![("github".to_owned(), "GitHub".to_owned())]
+fn providers() -> Vec<ProviderOption> {
+    vec![ProviderOption { name: "github".to_owned(), label: "GitHub".to_owned() }]
 }
 
 fn audit_entry(action: &str) -> AuditEntryRow {
@@ -117,7 +118,7 @@ fn audit_entry(action: &str) -> AuditEntryRow {
         action: action.to_owned(),
         detail: vec![if action == "retention" { "24" } else { "Tom Kelly" }.to_owned(), "door".to_owned()],
         subjects: is_refund
-            .then(|| ("order_13".to_owned(), Some("/organiser/orders/order_13".to_owned())))
+            .then(|| AuditSubject { name: "order_13".to_owned(), url: Some("/organiser/orders/order_13".to_owned()) })
             .into_iter()
             .collect(),
         more: u64::from(is_refund),
@@ -199,7 +200,7 @@ fn add_account_pages(samples: &mut Vec<Sample>) {
 
 fn add_team_pages(samples: &mut Vec<Sample>) {
     let roles = [("door", 1..2), ("staff", 1..3), ("finance", 2..5), ("organizer", 1..8), ("admin", 1..10)];
-    let roles = roles.map(|(role, scopes)| (role, SCOPES[scopes].to_vec())).to_vec();
+    let roles = roles.map(|(role, scopes)| RoleOption { name: role, scopes: SCOPES[scopes].to_vec() }).to_vec();
     let members = vec![listed("Ann Byrne", "admin", true), listed("Tom Kelly", "door", false)];
     let invitations = vec![listed("Maeve Walsh", "staff", false)];
     add(samples, "team", Topic::Team { members, invitations, roles: roles.clone() }, &[]);
@@ -214,8 +215,8 @@ fn add_team_pages(samples: &mut Vec<Sample>) {
         used_at,
     };
     let keys = vec![key(None), key(Some(moment(OPENING)))];
-    let scopes = SCOPES.map(|scope| (scope, false)).to_vec();
-    let made = Some(("key_13".to_owned(), format!("vst_{}", "k7Qm2".repeat(14))));
+    let scopes = SCOPES.map(|scope| ScopeOption { name: scope, is_selected: false }).to_vec();
+    let made = Some(CreatedKey { id: "key_13".to_owned(), secret: format!("vst_{}", "k7Qm2".repeat(14)) });
     add(samples, "keys", Topic::Keys { keys, scopes: scopes.clone(), made, suspended_keys: Vec::new() }, &[]);
     let unknown = KeyRow { id: "key_14".to_owned(), review: Some("unknown"), ..key(None) };
     let keys = vec![key(None), unknown, KeyRow { id: "key_15".to_owned(), review: Some("former"), ..key(None) }];

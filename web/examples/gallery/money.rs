@@ -3,10 +3,11 @@
 use super::sample::{AnyPage, add_variant, find_name, form_state};
 use super::{DAY, HOUR, OPENING, Sample, euros, moment};
 use vestibule_web::views::{
-    Awaited, Checkout, Forms, Invoice, LedgerPart, MoneyPage, MoneyRow, Notice, Order, OrderFinances, OrderState,
-    OrderStatusView, OrganiserOrder, Outstanding, OwingRow, PaidElsewhere, PaymentOptions, PayoutPage, PayoutRow,
-    SaleTerms, SandboxPage, StatementPage, StatementPreview, StatementQuestion, StatementRow, UnmatchedPaymentRow,
-    Unreadable,
+    Awaited, AwaitedTransfer, BankDetail, Checkout, Forms, Invoice, LedgerPart, LedgerSumRow, MatchedBuyer, MoneyPage,
+    MoneyRow, Notice, Order, OrderFinances, OrderLink, OrderState, OrderStatusView, OrganiserOrder, Outstanding,
+    OwingRow, PaidElsewhere, PaymentOptions, PayoutFileLine, PayoutLedgerLine, PayoutPage, PayoutRow, ProviderAccount,
+    RefundDue, ResultCount, SaleTerms, SandboxPage, StatementPage, StatementPreview, StatementQuestion, StatementRow,
+    TransferForm, UnmatchedPaymentRow, Unreadable,
 };
 
 const REFERENCE: &str = "RF18 5390 0754 7034";
@@ -31,8 +32,8 @@ fn page(samples: &mut Vec<Sample>, base: &str, name: &str, path: &str, view: Any
     sample.frame.path = path.to_owned();
 }
 
-fn order() -> (String, String) {
-    ("order_8F3K22".to_owned(), "1-0042".to_owned())
+fn order() -> OrderLink {
+    OrderLink { id: "order_8F3K22".to_owned(), number: "1-0042".to_owned() }
 }
 
 fn add_buyer_pages(samples: &mut Vec<Sample>) {
@@ -62,7 +63,7 @@ fn add_buyer_pages(samples: &mut Vec<Sample>) {
         fields: fields
             .into_iter()
             .chain([("reference", REFERENCE)])
-            .map(|(name, text)| (name, text.to_owned()))
+            .map(|(name, text)| BankDetail { name, value: text.to_owned() })
             .collect(),
         code: Some(
             "BCD\n002\n1\nSCT\n\nCity Theatre\nDE89370400440532013000\nEUR190.00\n\nRF18539007547034".to_owned(),
@@ -109,11 +110,12 @@ fn add_buyer_pages(samples: &mut Vec<Sample>) {
         let notices = "late".to_owned();
         let refunds = "arrive".to_owned();
         let back_href = "/paid/order_1/pay_1".to_owned();
-        let view = Box::new(SandboxPage { number: order().1, amount: euros(190), step, notices, refunds, back_href });
+        let view =
+            Box::new(SandboxPage { number: order().number, amount: euros(190), step, notices, refunds, back_href });
         page(samples, "checkout", &format!("sandbox-{step}"), "/sandbox/order_1-pay_1", view);
     }
     for state in ["paid", "pending", "unpaid"] {
-        let view = Box::new(PaidElsewhere { number: order().1, state });
+        let view = Box::new(PaidElsewhere { number: order().number, state });
         page(samples, "checkout", &format!("elsewhere-{state}"), "/paid/order_1/pay_1", view);
         add_variant(samples, &format!("elsewhere-{state}"), "mailed").frame.channels.mail = true;
     }
@@ -147,8 +149,9 @@ fn rows() -> Vec<MoneyRow> {
 
 fn add_ledger_pages(samples: &mut Vec<Sample>) {
     let sums = [(Some("stripe"), [48_210, 912, 190]), (Some("transfer"), [3_620, 72, 0]), (None, [51_830, 984, 190])];
-    let sum = |(method, [paid, back, taken]): (Option<&str>, [i64; 3])| {
-        (method.map(str::to_owned), [paid, back, taken, paid - back - taken].map(euros))
+    let sum = |(method, [paid, back, taken]): (Option<&str>, [i64; 3])| LedgerSumRow {
+        method: method.map(str::to_owned),
+        amounts: [paid, back, taken, paid - back - taken].map(euros),
     };
     let ledger = LedgerPart {
         zone: "Europe/Vienna".to_owned(),
@@ -176,7 +179,7 @@ fn add_ledger_pages(samples: &mut Vec<Sample>) {
         owing: owing.into(),
         owing_more: 12,
         organisation: "org_5TQ0A7".to_owned(),
-        account: Some(("stripe".to_owned(), true)),
+        account: Some(ProviderAccount { name: "stripe".to_owned(), is_test: true }),
         unreadable: None,
         ..MoneyPage::default()
     };
@@ -213,21 +216,26 @@ fn add_ledger_pages(samples: &mut Vec<Sample>) {
             "part" => &[("payBy", "deadline")],
             _ => &[],
         };
-        let transfer =
-            ["asked", "part"].contains(&state).then(|| (REFERENCE.to_owned(), euros(90), moment(OPENING + 7 * DAY)));
+        let transfer = ["asked", "part"].contains(&state).then(|| AwaitedTransfer {
+            reference: REFERENCE.to_owned(),
+            outstanding: euros(90),
+            pay_by: moment(OPENING + 7 * DAY),
+        });
         let order = add_variant(samples, "office-order", state).view::<OrganiserOrder>();
         order.payer_ibans = vec!["DE02 1203 0000 0000 2020 51".to_owned()];
         order.finances = Some(OrderFinances {
             rows: rows(),
             transfer,
-            owes: Some((euros(72), state)),
+            owes: Some(RefundDue { amount: euros(72), state }),
             forms: form_state(&values, wrong, Some(done)),
         });
         if state == "part" {
             order.standing = OrderStatusView::ToPay;
             order.left = None;
-            order.payee =
-                vec![("accountHolder", "City Theatre".to_owned()), ("iban", "DE89 3704 0044 0532 0130 00".to_owned())];
+            order.payee = vec![
+                BankDetail { name: "accountHolder", value: "City Theatre".to_owned() },
+                BankDetail { name: "iban", value: "DE89 3704 0044 0532 0130 00".to_owned() },
+            ];
         }
     }
     for done in ["sync", "reverse", "paid_back"] {
@@ -239,7 +247,7 @@ fn add_ledger_pages(samples: &mut Vec<Sample>) {
         order.corrections.other_debts = vec![euros(12)];
         order.corrections.failure = Some("expired_or_canceled_card".to_owned());
         order.corrections.has_provider = true;
-        let owes = Some((euros(72), "by_hand"));
+        let owes = Some(RefundDue { amount: euros(72), state: "by_hand" });
         let forms = form_state(&values, &[], Some(done));
         order.finances = Some(OrderFinances { rows, transfer: None, owes, forms });
     }
@@ -259,11 +267,16 @@ fn add_import_pages(samples: &mut Vec<Sample>) {
         buyer: None,
         ..StatementRow::default()
     });
-    let counts = vec![("unknown", 2), ("part", 1), ("paid", 340)];
+    let counts = vec![
+        ResultCount { result: "unknown", count: 2 },
+        ResultCount { result: "part", count: 1 },
+        ResultCount { result: "paid", count: 340 },
+    ];
     let loaded = StatementPage { counts, rows: rows.collect(), more: 40, others: 7, ..StatementPage::default() };
-    let buyer = Some(("Ann Byrne".to_owned(), euros(190), OrderStatusView::ToPay));
+    let buyer = Some(MatchedBuyer { name: "Ann Byrne".to_owned(), total: euros(190), status: OrderStatusView::ToPay });
     let rows = vec![StatementRow { result: "check", buyer, ..loaded.rows[2].clone() }];
-    let asked = StatementPage { counts: vec![("check", 1)], rows, ..StatementPage::default() };
+    let asked =
+        StatementPage { counts: vec![ResultCount { result: "check", count: 1 }], rows, ..StatementPage::default() };
     for (name, view) in
         [("statement", loaded), ("statement-asked", asked), ("statement-empty", StatementPage::default())]
     {
@@ -273,9 +286,9 @@ fn add_import_pages(samples: &mut Vec<Sample>) {
     let rows = ["differs", "unknown", "missing", "same", "account"].map(|result| PayoutRow {
         label: "charge pi_3QxT7bLkdIwHu7ix0Zr8Kq2M".to_owned(),
         result,
-        theirs: (result != "missing").then(|| (12, euros(190), euros(3))),
+        theirs: (result != "missing").then(|| PayoutFileLine { line: 12, amount: euros(190), fee: euros(3) }),
         ours: (!["unknown", "account"].contains(&result))
-            .then(|| (order(), euros(if result == "differs" { 72 } else { 190 }))),
+            .then(|| PayoutLedgerLine { order: order(), amount: euros(if result == "differs" { 72 } else { 190 }) }),
     });
     let view =
         PayoutPage { sums: vec![[48_210, 930, 47_280].map(euros)], differences: 3, rows: rows.into(), more: 312 };
@@ -316,7 +329,11 @@ fn add_statement_steps(samples: &mut Vec<Sample>) {
     for (name, preview) in [("preview", Some(preview)), ("booked", None)] {
         let sample = add_variant(samples, "statement-empty", name);
         let rows = reasons.map(|reason| StatementRow { reason: Some(reason), ..row("doubtful", "") }).into();
-        sample.page = Box::new(StatementPage { counts: vec![("doubtful", 7)], rows, ..StatementPage::default() });
+        sample.page = Box::new(StatementPage {
+            counts: vec![ResultCount { result: "doubtful", count: 7 }],
+            rows,
+            ..StatementPage::default()
+        });
         let page = sample.view::<StatementPage>();
         page.preview = preview;
         page.booked = vec!["transfer".to_owned()];
@@ -335,6 +352,7 @@ fn add_sale_pages(samples: &mut Vec<Sample>) {
         ("transfers-wrong", form_state(&values[1..], &[("until", "until")], None), true),
         ("no-account", Forms::default(), false),
     ] {
-        add_variant(samples, "organiser-terms", what).view::<SaleTerms>().transfers = Some((forms, has_account));
+        add_variant(samples, "organiser-terms", what).view::<SaleTerms>().transfers =
+            Some(TransferForm { forms, has_account });
     }
 }

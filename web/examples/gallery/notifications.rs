@@ -4,9 +4,9 @@ use super::sample::{add_variant, copy_sample, find_name, form_state};
 use super::{OPENING, Sample, moment, show};
 use vestibule_web::PageView;
 use vestibule_web::views::{
-    Awaited, BrandingPage, ChangeShow, ContactPage, DeliveriesPage, DeliveryAttemptRow, EmailListPage,
-    EmailTemplatePage, EnabledChannels, EndpointListPage, EndpointPage, EndpointRow, LaneRow, MailRow, MailboxPage,
-    MessagesPage, Order, OrderNoteView, OrganiserOrder, SentMessage, SinkRow,
+    Awaited, BrandingPage, ChangeShow, ContactPage, DeliveriesDone, DeliveriesPage, DeliveryAttemptRow, EmailKindRow,
+    EmailListPage, EmailTemplatePage, EnabledChannels, EndpointListPage, EndpointPage, EndpointRow, EventTypeOption,
+    LaneRow, MailRow, MailboxPage, MessagesPage, OpenMail, Order, OrderNoteView, OrganiserOrder, SentMessage, SinkRow,
 };
 
 const KINDS: [&str; 8] = ["turn", "transfer", "lapsed", "tickets", "reminder", "moved", "canceled", "refund"];
@@ -76,7 +76,9 @@ fn add_email_pages(samples: &mut Vec<Sample>) {
     saved.saved.clone_from(&saved.values);
     add(samples, "contact-saved", contact(saved));
 
-    let kinds = KINDS.map(|kind| (kind, if kind == "tickets" { vec!["en"] } else { Vec::new() })).to_vec();
+    let kinds = KINDS
+        .map(|kind| EmailKindRow { kind, custom_languages: if kind == "tickets" { vec!["en"] } else { Vec::new() } })
+        .to_vec();
     add(
         samples,
         "mails-unsent",
@@ -126,7 +128,11 @@ fn add_email_pages(samples: &mut Vec<Sample>) {
         subject: "Your tickets".to_owned(),
         at: moment(OPENING),
     };
-    let open = Some((mail.clone(), "Thank you.".to_owned(), vec!["tickets-1-0001.pdf".to_owned()]));
+    let open = Some(OpenMail {
+        mail: mail.clone(),
+        text: "Thank you.".to_owned(),
+        attachment_names: vec!["tickets-1-0001.pdf".to_owned()],
+    });
     add(samples, "mailbox", MailboxPage { mails: vec![mail], open });
     add(samples, "mailbox-empty", MailboxPage { mails: Vec::new(), open: None });
 }
@@ -150,7 +156,8 @@ fn add_webhook_pages(samples: &mut Vec<Sample>) {
         "*",
         "orders.completed",
     ];
-    let types = || names.map(|name| (name.to_owned(), name == "orders.*")).to_vec();
+    let types =
+        || names.map(|name| EventTypeOption { name: name.to_owned(), is_selected: name == "orders.*" }).to_vec();
     let wrong = form_state(&[("url", "ftp://")], &[("url", "url"), ("events", "events")], None);
     add(
         samples,
@@ -216,11 +223,11 @@ fn add_operator_pages(samples: &mut Vec<Sample>) {
             "parked",
             vec![sink("broker:books", 0, 4), sink("mail", 1, 0)],
             vec![lane(1, None), lane(3, Some(moment(OPENING)))],
-            Some(("retried", 2)),
+            Some(DeliveriesDone { action: "retried", count: 2 }),
         ),
         ("late", vec![sink("mail", 600, 0)], Vec::new(), None),
-        ("well", vec![sink("mail", 0, 0)], Vec::new(), Some(("dropped", 4))),
-        ("none", Vec::new(), Vec::new(), Some(("removed", 1))),
+        ("well", vec![sink("mail", 0, 0)], Vec::new(), Some(DeliveriesDone { action: "dropped", count: 4 })),
+        ("none", Vec::new(), Vec::new(), Some(DeliveriesDone { action: "removed", count: 1 })),
     ] {
         add(
             samples,

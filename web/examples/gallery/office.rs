@@ -4,7 +4,8 @@ use super::sample::{AnyPage, add_variant, find_name};
 use super::{DAY, HOUR, OPENING, SATURDAY, Sample, euros, moment, show};
 use vestibule_web::views::{
     AreaPlaces, BlockedSeatsPage, Comparison, Console, FoundOrders, FunnelStep, GuestList, HeldSeats, OrderNoteView,
-    OrderSelection, OrganiserOrder, SaleTerms, SeatsDone, Show, ShowChoice, ShowtimeStatsView, StatisticsPage,
+    OrderSelection, OrganiserOrder, SaleTerms, SalesMilestone, SeatsDone, ShortLink, Show, ShowChoice,
+    ShowtimeStatsView, StatisticsPage,
 };
 
 /// Adds a statistics page at this path.
@@ -37,7 +38,9 @@ fn showtime_stats(later: i64, stages: &[(&str, u64, u64)], paid: u64, sold: u64)
         sold_percent,
         opened_at: (all > 0).then(|| moment(OPENING)),
         sold_within: [sold / 3, sold * 2 / 3, sold * 9 / 10],
-        sold_after: after.map(|(percent, secs)| (percent, (percent <= sold_percent).then_some(secs))).into(),
+        sold_after: after
+            .map(|(percent, secs)| SalesMilestone { percent, seconds: (percent <= sold_percent).then_some(secs) })
+            .into(),
         gross: euros(gross + gross / 50),
         returned: euros(gross / 50),
         net: euros(gross),
@@ -84,7 +87,7 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
 
     let ticket = add_variant(samples, "office-order", "renewed").view::<OrganiserOrder>();
     let code = "7K2M-9QXA-4T0B-HW3E-C8RN";
-    ticket.link = Some((format!("https://tickets.example/t/{code}"), code.to_owned()));
+    ticket.link = Some(ShortLink { url: format!("https://tickets.example/t/{code}"), code: code.to_owned() });
     ticket.renewed = true;
     let order = add_variant(samples, "office-order", "notes").view::<OrganiserOrder>();
     let note = |suffix: &str, amount, text: &str| OrderNoteView {

@@ -4,7 +4,7 @@ use super::sample::{add_variant, copy_sample, find_name};
 use super::{DAY, SATURDAY, Sample, euros, moment, show};
 use vestibule_web::PageView;
 use vestibule_web::views::{
-    ChangeShow, Forms, GuestList, Moment, MyTickets, Order, OrderNoteView, OrderState, OrganiserOrder,
+    ChangeShow, DoorScan, Forms, GuestList, Moment, MyTickets, Order, OrderNoteView, OrderState, OrganiserOrder,
     PASS_CONFIRMATIONS, PASS_REFUSALS, PassRow, PassState, ReceivedCard, ReceivedPassPage, ReturnPage, ReturnRefund,
     SaleTerms, SeatName, SendPassPage,
 };
@@ -127,7 +127,7 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
 
 fn add_organiser_pages(samples: &mut Vec<Sample>) {
     let mut inside = scanned("9");
-    inside.inside = Some(("Main door".to_owned(), moment(SATURDAY)));
+    inside.inside = Some(DoorScan { door: "Main door".to_owned(), at: moment(SATURDAY) });
     let order = add_variant(samples, "office-order", "passes").view::<OrganiserOrder>();
     order.passes = vec![sent("7", false), inside, scanned("11")];
     let at = moment(SATURDAY - DAY);

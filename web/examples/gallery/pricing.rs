@@ -2,7 +2,9 @@
 
 use super::sample::add_variant;
 use super::{OPENING, Sample, euros, moment, show};
-use vestibule_web::views::{Forms, PlanStep, PlannedTypeRow, Planner, PricingPage, PromoCodeRow, TicketTypeRow};
+use vestibule_web::views::{
+    Forms, PlanStep, PlannedTypeRow, Planner, PriceBand, PricingPage, PromoCodeRow, TicketTypeRow,
+};
 
 fn full_page() -> PricingPage {
     let row = |name: &str, audience, prices: [Option<i64>; 2]| TicketTypeRow {
@@ -15,7 +17,10 @@ fn full_page() -> PricingPage {
         |code: &str, uses, uses_max| PromoCodeRow { code: code.to_owned(), uses, uses_max, ..Default::default() };
     PricingPage {
         show: show(),
-        bands: vec![("Stalls".to_owned(), euros(72)), ("Circle".to_owned(), euros(48))],
+        bands: vec![
+            PriceBand { name: "Stalls".to_owned(), price: euros(72) },
+            PriceBand { name: "Circle".to_owned(), price: euros(48) },
+        ],
         currency: "EUR".to_owned(),
         version: 4,
         types: vec![

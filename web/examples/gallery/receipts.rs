@@ -3,7 +3,8 @@
 use super::sample::{add_variant, copy_sample};
 use super::{OPENING, SATURDAY, Sample, euros, moment};
 use vestibule_web::views::{
-    Forms, MoneyPage, Order, OrderReceiptsView, OrganiserOrder, ReceiptJournalView, ReceiptRow, TaxPage,
+    Forms, MoneyPage, Order, OrderLink, OrderReceiptsView, OrganiserOrder, OutdatedPerformance, ReceiptJournalView,
+    ReceiptRow, TaxPage, TaxRow,
 };
 
 fn rows() -> Vec<ReceiptRow> {
@@ -11,7 +12,7 @@ fn rows() -> Vec<ReceiptRow> {
         number: format!("TR-1-21-{sequence:05}"),
         is_credit_note: amount < 0,
         at: moment(OPENING),
-        order: ("order_42".to_owned(), "1-0042".to_owned()),
+        order: OrderLink { id: "order_42".to_owned(), number: "1-0042".to_owned() },
         amount: euros(amount),
     };
     [(42, 190), (57, -95)].map(row).into()
@@ -44,7 +45,10 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     for (name, forms, behind_count) in
         [("tax", saved.clone(), 0), ("tax-behind", saved, 21), ("tax-wrong", forms(&values, &wrong), 0)]
     {
-        let behind = (behind_count > 0).then(|| ("The Tempest".to_owned(), moment(SATURDAY))).into_iter().collect();
+        let behind = (behind_count > 0)
+            .then(|| OutdatedPerformance { title: "The Tempest".to_owned(), starts_at: moment(SATURDAY) })
+            .into_iter()
+            .collect();
         let sample = copy_sample(samples, "settings-seller", &format!("settings-{name}"));
         sample.frame.path = "/organiser/settings/tax".to_owned();
         sample.page = Box::new(TaxPage { forms, behind, behind_count });
@@ -74,7 +78,9 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     journal.query = "from=2027-01-01&to=2027-01-31".to_owned();
     journal.rows = rows();
     journal.count = 212;
-    journal.totals =
-        vec![("7".to_owned(), [2_000, 140, 2_140].map(euros)), ("19".to_owned(), [100, 19, 119].map(euros))];
+    journal.totals = vec![
+        TaxRow { rate: "7".to_owned(), net: euros(2_000), tax: euros(140), gross: euros(2_140) },
+        TaxRow { rate: "19".to_owned(), net: euros(100), tax: euros(19), gross: euros(119) },
+    ];
     add_variant(samples, "money-books", "receipts").view::<MoneyPage>().receipts = Some(journal);
 }

@@ -4,11 +4,12 @@ use super::sample::{add_variant, find_name, form_state};
 use super::{OPENING, Sample, euros, moment, show};
 use std::collections::BTreeMap;
 use vestibule_web::views::{
-    Checkout, Comparison, ConfirmTimes, CounterPerformances, DateForm, EntryDaysPage, EventPage, InheritedView,
-    JobProgress, MarketingConsent, Moment, MyTickets, OrganiserOrder, OtherDatesPage, PagerView, PerformanceChoice,
-    PerformanceChoices, PhasesPage, PlanConflict, PlanStep, Planner, PriceRow, PricingPage, QueuePage, RunTotals,
-    SaleSchedule, Seats, SettingChange, SettingPart, SettingPreview, ShowtimeListPage, TimeRow, Topic, UnfinishedJob,
-    VenuePage, WaitlistPlace,
+    ChangeGroup, Checkout, Comparison, ConfirmTimes, CounterPerformances, DateForm, DateOption, EntryDaysPage,
+    EntryWindowView, EventPage, InheritedView, JobProgress, LabelledPart, MarketingConsent, Moment, MyTickets,
+    OpenTier, OrganiserOrder, OtherDatesPage, PagerView, PerformanceChoice, PerformanceChoices, PhaseStart, PhasesPage,
+    PlanConflict, PlanStep, Planner, PriceBand, PriceRow, PricingPage, QueuePage, RunTotals, SaleSchedule, Seats,
+    SettingChange, SettingPart, SettingPreview, ShowtimeListPage, TimeRow, Topic, UnfinishedJob, VenuePage,
+    WaitlistPlace,
 };
 
 const SETTINGS: &str = "price:Stalls type:Child code:FRIENDS10 hold:Press area:Floor access phases windows opening closing \
@@ -30,20 +31,25 @@ fn schedule() -> SaleSchedule {
     SaleSchedule {
         ends_at: Some(day(90)),
         phase: "Presale".to_owned(),
-        next: Some(("General sale".to_owned(), day(2))),
-        tier: Some(("Early bird".to_owned(), euros(39), Some(day(7)))),
+        next: Some(PhaseStart { name: "General sale".to_owned(), starts_at: day(2) }),
+        tier: Some(OpenTier { name: "Early bird".to_owned(), price: euros(39), until: Some(day(7)) }),
         sold_out_tiers: vec!["Friends".to_owned()],
         later_price: Some(euros(48)),
         needs_code: true,
-        windows: vec![(day(88), day(89), vec!["Stalls".to_owned(), "Circle".to_owned()])],
+        windows: vec![EntryWindowView {
+            from: day(88),
+            until: day(89),
+            bands: vec!["Stalls".to_owned(), "Circle".to_owned()],
+        }],
         ..SaleSchedule::default()
     }
 }
 
 /// Every kind of setting, part and conflict, in no meaningful combination.
 fn previews() -> Vec<SettingPreview> {
-    let numbers = PARTS.split(' ').map(|label| (label, SettingPart::Number(4)));
-    let mut parts = numbers.chain(WORDS.split(' ').map(|word| ("", SettingPart::Word(word)))).cycle();
+    let numbers = PARTS.split(' ').map(|label| LabelledPart { label, part: SettingPart::Number(4) });
+    let mut parts =
+        numbers.chain(WORDS.split(' ').map(|word| LabelledPart { label: "", part: SettingPart::Word(word) })).cycle();
     let mut conflicts = CONFLICTS.split(' ');
     let preview = |name: &str| {
         let mut setting = SettingPreview::default();
@@ -52,7 +58,7 @@ fn previews() -> Vec<SettingPreview> {
         change.conflict = conflicts.next();
         change.is_possible = true;
         setting.name = name.to_owned();
-        setting.changes = vec![(change, (1..5).map(day).collect())];
+        setting.changes = vec![ChangeGroup { change, dates: (1..5).map(day).collect() }];
         setting
     };
     SETTINGS.split(' ').map(preview).collect()
@@ -72,7 +78,10 @@ fn add_settings(samples: &mut Vec<Sample>) {
         ("dates", "", "dates", "dates-busy"),
     ] {
         let sample = add_variant(samples, "pricing-empty", error);
-        let bands = vec![("Stalls".to_owned(), euros(72)), ("Circle".to_owned(), euros(48))];
+        let bands = vec![
+            PriceBand { name: "Stalls".to_owned(), price: euros(72) },
+            PriceBand { name: "Circle".to_owned(), price: euros(48) },
+        ];
         let forms = form_state(&[("admits", "invited"), ("max", "4")], &[(field, error)], Some(done));
         sample.name = format!("run-{error}");
         sample.frame.path = format!("/organiser/showtimes/{}/{kind}", show().showtime);
@@ -90,7 +99,13 @@ fn add_settings(samples: &mut Vec<Sample>) {
             _ => Box::new(OtherDatesPage {
                 show: show(),
                 forms,
-                dates: (1..5).map(|number| (format!("showtime_{number}"), day(number), true)).collect(),
+                dates: (1..5)
+                    .map(|number| DateOption {
+                        id: format!("showtime_{number}"),
+                        starts_at: day(number),
+                        is_chosen: true,
+                    })
+                    .collect(),
                 settings: if done.is_empty() { Vec::new() } else { previews() },
                 ..OtherDatesPage::default()
             }),

@@ -71,10 +71,10 @@ use sample::AnyPage;
 pub(crate) use sample::Sample;
 use vestibule_web::views::{
     Area, BestForm, Card, Checkout, Code, DrawPage, DrawState, Entrants, EventPage, FieldProblem, Filters, FormField,
-    Hold, HoldItem, Home, Message, Moment, Money, MyNumber, MyTickets, Notice, OpenSection, Order, OrderCard,
-    OrderState, OtherShowtime, Pass, PassState, Pay, Place, PlaceLink, PlacePage, PriceGroup, Problem, QueueCard,
-    QueuePage, QueueViewState, Randomness, RefundView, Row, Seat, SeatName, SeatState, Seats, SectionLink, Show,
-    ShowtimeRow, ShowtimeState, TestCard,
+    Hold, HoldItem, Home, LastPosition, Message, Moment, Money, MyNumber, MyTickets, Notice, OpenSection, Order,
+    OrderCard, OrderState, OtherShowtime, Pass, PassState, Pay, Place, PlaceLink, PlacePage, PriceGroup, PriceRange,
+    Problem, QueueCard, QueuePage, QueueViewState, Randomness, RefundView, Row, Seat, SeatName, SeatState, Seats,
+    SectionLink, Show, ShowtimeRow, ShowtimeState, TestCard,
 };
 use vestibule_web::{Frame, Language};
 
@@ -264,12 +264,12 @@ fn event() -> EventPage {
     let row = |days: i64, state, left| ShowtimeRow {
         show: Show { showtime: format!("showtime_{days}"), starts_at: moment(SATURDAY + days * DAY), ..show() },
         state,
-        prices: Some((euros(28), euros(95))),
+        prices: Some(PriceRange { low: euros(28), high: euros(95) }),
         left,
         ..ShowtimeRow::default()
     };
     let mut one_price = row(5, ShowtimeState::Open, None);
-    one_price.prices = Some((euros(28), euros(28)));
+    one_price.prices = Some(PriceRange { low: euros(28), high: euros(28) });
     EventPage {
         event: "event_1".to_owned(),
         title: "The Tempest".to_owned(),
@@ -382,7 +382,13 @@ fn queue_states() -> Vec<(&'static str, QueueViewState)> {
         ("sold-out-all", QueueViewState::SoldOut { ahead: None, others: Vec::new() }),
         ("returns", QueueViewState::Returns { place: Some(place(61)), others: other_showtimes() }),
         ("returns-join", QueueViewState::Returns { place: None, others: other_showtimes() }),
-        ("lost", QueueViewState::Lost { last: Some((place(377), moment(OPENING + 12 * 60_000))), retry_after: 8 }),
+        (
+            "lost",
+            QueueViewState::Lost {
+                last: Some(LastPosition { place: place(377), read_at: moment(OPENING + 12 * 60_000) }),
+                retry_after: 8,
+            },
+        ),
         ("lost-unknown", QueueViewState::Lost { last: None, retry_after: 8 }),
     ]
 }

@@ -4,8 +4,8 @@ use super::sample::{AnyPage, add_variant, copy_sample};
 use super::{DAY, SATURDAY, Sample, euros, moment, show};
 use std::collections::BTreeMap;
 use vestibule_web::views::{
-    ChangeShow, Forms, NewVenuePage, OrganisationPage, PerformanceNav, PlanCorrection, PlanLabels, PlannerFieldError,
-    UnfinishedJob, VenueListPage, VenuePage, VenueStep,
+    ChangeShow, Forms, NewVenuePage, OrganisationPage, PerformanceLink, PerformanceNav, PlanCorrection, PlanLabel,
+    PlanLabels, PlannerFieldError, PriceChange, SubmittedField, UnfinishedJob, VenueListPage, VenuePage, VenueStep,
 };
 
 fn venue_step(samples: &[Sample], name: &str) -> VenueStep {
@@ -25,8 +25,9 @@ fn forms(wrong: &[(&str, &'static str)], done: Option<&str>) -> Forms {
 
 pub(super) fn add_all(samples: &mut Vec<Sample>) {
     let mut labels = PlanLabels::default();
-    labels.sections.push(("Stalls".to_owned(), [100, 5]));
-    labels.rows = ('A'..='T').zip((5..).step_by(10)).map(|(name, y)| (name.to_string(), [5, y])).collect();
+    labels.sections.push(PlanLabel { name: "Stalls".to_owned(), x: 100, y: 5 });
+    labels.rows =
+        ('A'..='T').zip((5..).step_by(10)).map(|(name, y)| PlanLabel { name: name.to_string(), x: 5, y }).collect();
     labels.bands = vec!["Premium".to_owned(), "Stalls".to_owned()];
     add_variant(samples, "plan-venue-taken", "labelled").venue_step().labels = labels.clone();
     let created_at = vestibule_web::views::Moment { millis: 1_790_000_000_000, zone: Some("Europe/Dublin".to_owned()) };
@@ -99,11 +100,15 @@ fn back_office_path(sample: &Sample) -> Option<String> {
 
 fn add_confirmations(samples: &mut Vec<Sample>) {
     let id = show().showtime;
-    let dates = vec![(id.clone(), moment(SATURDAY)), ("showtime_22".to_owned(), moment(SATURDAY + DAY))];
+    let dates = vec![
+        PerformanceLink { id: id.clone(), starts_at: moment(SATURDAY) },
+        PerformanceLink { id: "showtime_22".to_owned(), starts_at: moment(SATURDAY + DAY) },
+    ];
     let sample = copy_sample(samples, "office-change-move", "office-confirm");
     sample.frame.path = format!("/organiser/showtimes/{id}/change");
     sample.frame.performance = Some(PerformanceNav { show: show(), is_canceled: false, dates });
-    sample.view::<ChangeShow>().pending.fields = vec![("why".to_owned(), "The singer is ill.".to_owned())];
+    sample.view::<ChangeShow>().pending.fields =
+        vec![SubmittedField { name: "why".to_owned(), value: "The singer is ill.".to_owned() }];
     add_variant(samples, "office-confirm", "move").view::<ChangeShow>().pending.new_start =
         Some(moment(SATURDAY + 7 * DAY));
     add_variant(samples, "office-confirm-move", "by-email").frame.channels.mail = true;
@@ -114,5 +119,5 @@ fn add_confirmations(samples: &mut Vec<Sample>) {
     jobs.extend(["publish", "reschedule", "cancel", "relocate"].map(|kind| job(kind, Some(show().title))));
     jobs.extend(["tax", "statement", "erase", "settings", "plan", "other"].map(|kind| job(kind, None)));
     add_variant(samples, "office-confirm", "prices").view::<ChangeShow>().pending.new_prices =
-        vec![("Stalls".to_owned(), euros(95), euros(9))];
+        vec![PriceChange { band: "Stalls".to_owned(), old: euros(95), new: euros(9) }];
 }

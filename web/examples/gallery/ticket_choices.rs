@@ -3,8 +3,8 @@
 use super::sample::{add_variant, copy_sample};
 use super::{Sample, euros};
 use vestibule_web::views::{
-    Checkout, EventPage, HoldItem, Order, PRICING_REFUSALS, PassRow, PlaceChoice, PricedItems, Seats, TicketChoices,
-    TypeOption,
+    Checkout, EventPage, HoldItem, Order, PRICING_REFUSALS, PassRow, PlaceChoice, PricedItems, PricedLine, Seats,
+    TicketChoices, TypeOption,
 };
 
 const CONDITION: &str = "Student or pensioner ID";
@@ -23,7 +23,7 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         let (HoldItem::Seat { price, .. } | HoldItem::Places { price, .. }) = &mut item;
         *price = euros(70);
         checkout.hold.total.amount += price.amount;
-        priced.lines.push((item, "Concession".to_owned()));
+        priced.lines.push(PricedLine { item, type_name: "Concession".to_owned() });
     }
     choices.takes_code = true;
     choices.promo_code = "SPRING".to_owned();

@@ -4,9 +4,9 @@ use super::organiser::{basic_console, sale_stats};
 use super::sample::{add_variant, copy_sample};
 use super::{DAY, HOUR, OPENING, Sample, euros, moment, show};
 use vestibule_web::views::{
-    AreaPlaces, BlockedSeatsPage, Cluster, Console, DedicatedGroupView, DrawPage, GuestList, Lots, MovedDraw,
-    OrganiserOrder, Outstanding, Planner, QueuePage, RevenueRow, RevenueTables, SaleState, SaleTerms, SalesReport,
-    SavedField, SeatQuestion, SeatsUndo, ShowtimeListRow, SoldBy,
+    AreaPlaces, BlockedSeatsPage, Cluster, ClusterMove, Console, DedicatedGroupView, DrawPage, GuestList, Lots,
+    MovedDraw, OrganiserOrder, Outstanding, Planner, QueuePage, RevenueRow, RevenueTables, SaleState, SaleTerms,
+    SalesReport, SavedField, SeatQuestion, SeatsUndo, ShowtimeListRow, SoldBy,
 };
 
 pub(super) fn add_all(samples: &mut Vec<Sample>) {
@@ -68,8 +68,11 @@ fn add_organiser_pages(samples: &mut Vec<Sample>) {
         node.is_running = Some(node.id != 2);
     }
     grown.advice = vec!["no group uses node 4: `vestibule ctl rebalance` gives it its share".to_owned()];
-    grown.moves =
-        vec![(moment(OPENING), "node 2 takes the lead of g3 from node 1".to_owned(), "node 1 is drained".to_owned())];
+    grown.moves = vec![ClusterMove {
+        at: moment(OPENING),
+        change: "node 2 takes the lead of g3 from node 1".to_owned(),
+        reason: "node 1 is drained".to_owned(),
+    }];
     add_variant(samples, "office-order", "theirs").view::<OrganiserOrder>().conflicts =
         Some(vec![saved("name", "Ann"), saved("email", "ann@example.org")]);
     add_variant(samples, "office-guests", "earlier").view::<GuestList>().replaced_showtimes =

@@ -27,7 +27,7 @@ fn passes_with_texts(rows: &mut [PassRow], text: &str) {
     for row in rows {
         row.sent_to
             .iter_mut()
-            .chain(row.inside.iter_mut().map(|it| &mut it.0))
+            .chain(row.inside.iter_mut().map(|it| &mut it.door))
             .for_each(|known| text.clone_into(known));
     }
 }
@@ -115,14 +115,14 @@ fn buyer_pages_with_texts(sample: &mut Sample, text: &str) {
         passes_with_texts(&mut order.rows, text);
         match &mut order.awaited {
             Some(Awaited::Leaving { url } | Awaited::Checking { url }) => *url = other(),
-            Some(Awaited::Transfer(invoice)) => invoice.fields.iter_mut().for_each(|(_, text)| *text = other()),
+            Some(Awaited::Transfer(invoice)) => invoice.fields.iter_mut().for_each(|it| it.value = other()),
             Some(Awaited::Pending) | None => {}
         }
     }
     if let Some(tickets) = sample.get_mut::<MyTickets>() {
         tickets.orders.iter_mut().for_each(|order| order.show.title = other());
         tickets.orders.iter_mut().for_each(|order| change_with_text(&mut order.show, text));
-        tickets.wrong_code.iter_mut().for_each(|(code, _)| *code = other());
+        tickets.wrong_code.iter_mut().for_each(|it| it.code = other());
     }
     if let Some(place) = sample.get_mut::<PlacePage>() {
         place.show.title = other();
@@ -224,7 +224,7 @@ fn staff_pages_with_texts(sample: &mut Sample, text: &str) {
         order.conflicts.iter_mut().flatten().for_each(|saved| saved.value = other());
     }
     if let Some(question) = sample.get_mut::<RefundQuestion>() {
-        question.fields.iter_mut().for_each(|field| *field = (other(), other()));
+        question.fields.iter_mut().for_each(|field| *field = SubmittedField { name: other(), value: other() });
         for row in &mut question.rows {
             row.show.title = other();
             row.email = other();
@@ -344,7 +344,7 @@ fn staff_pages_with_texts(sample: &mut Sample, text: &str) {
     }
     if let Some(page) = sample.get_mut::<PricingPage>() {
         page.forms.values.values_mut().chain(page.forms.saved.values_mut()).for_each(|text| *text = other());
-        page.bands.iter_mut().for_each(|band| band.0 = other());
+        page.bands.iter_mut().for_each(|band| band.name = other());
         page.types.iter_mut().for_each(|row| {
             row.name = other();
             row.condition = other();
@@ -354,17 +354,17 @@ fn staff_pages_with_texts(sample: &mut Sample, text: &str) {
     if let Some(page) = sample.get_mut::<ArrivalsPage>() {
         page.doors.iter_mut().for_each(|row| row.door = other());
         page.scanners.iter_mut().for_each(|row| row.door = other());
-        page.pairing.iter_mut().for_each(|(door, _)| *door = other());
+        page.pairing.iter_mut().for_each(|it| it.door = other());
         for row in &mut page.conflicts {
             row.seat = Some(other());
-            row.scan.0 = other();
-            row.earlier.iter_mut().for_each(|(door, _)| *door = other());
+            row.scan.door = other();
+            row.earlier.iter_mut().for_each(|it| it.door = other());
         }
     }
     if let Some(form) = sample.get_mut::<CounterForm>() {
         form.fields.extend(["name", "email", "promo", "wanted", "last"].map(|name| (name.to_owned(), other())));
         form.sources.iter_mut().for_each(|source| source.name = other());
-        form.types.iter_mut().for_each(|(_, name)| *name = other());
+        form.types.iter_mut().for_each(|it| it.name = other());
         for line in form.basket.iter_mut().flat_map(|basket| &mut basket.lines) {
             line.block = Some(other());
             line.ticket.seat = None;
@@ -390,13 +390,13 @@ fn staff_pages_with_texts(sample: &mut Sample, text: &str) {
     if let Some(page) = sample.get_mut::<PhasesPage>() {
         // The gateway supplies `max`.
         page.forms.values.iter_mut().filter(|it| it.0 != "max").for_each(|it| *it.1 = other());
-        page.bands.iter_mut().for_each(|band| band.0 = other());
-        page.providers.iter_mut().for_each(|it| *it = (other(), other()));
+        page.bands.iter_mut().for_each(|band| band.name = other());
+        page.providers.iter_mut().for_each(|it| *it = ProviderOption { name: other(), label: other() });
     }
     if let Some(page) = sample.get_mut::<EntryDaysPage>() {
         // The gateway supplies `max`.
         page.forms.values.iter_mut().filter(|it| it.0 != "max").for_each(|it| *it.1 = other());
-        page.bands.iter_mut().for_each(|band| band.0 = other());
+        page.bands.iter_mut().for_each(|band| band.name = other());
     }
     if let Some(page) = sample.get_mut::<OtherDatesPage>() {
         // The gateway supplies `max`.
@@ -435,7 +435,7 @@ fn notifications_with_texts(sample: &mut Sample, text: &str) {
         page.lanes.iter_mut().for_each(|lane| lane.why = other());
     }
     if let Some(page) = sample.get_mut::<MailboxPage>() {
-        let all = page.mails.iter_mut().chain(page.open.iter_mut().map(|open| &mut open.0));
+        let all = page.mails.iter_mut().chain(page.open.iter_mut().map(|open| &mut open.mail));
         all.flat_map(|mail| [&mut mail.from, &mut mail.to, &mut mail.subject]).for_each(|text| *text = other());
     }
 }

@@ -25,8 +25,7 @@ pub struct Seller {
     pub email: Option<String>,
     pub phone: Option<String>,
     pub returns: Option<String>,
-    /// URLs by kind: `terms`, `imprint`, `privacy` or `accessibility`.
-    pub links: Vec<(&'static str, String)>,
+    pub links: Vec<SellerLink>,
     /// The text with which checkout asks for marketing consent.
     pub consent: Option<String>,
 }
@@ -64,4 +63,12 @@ pub struct VenueAccess {
     pub map: Option<String>,
     /// Accessibility information.
     pub access: Option<String>,
+}
+
+/// A link to one of the seller's legal pages.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct SellerLink {
+    /// `terms`, `imprint`, `privacy` or `accessibility`.
+    pub kind: &'static str,
+    pub url: String,
 }

@@ -1,6 +1,6 @@
 //! The pages where staff look up and import access codes.
 
-use super::{Forms, PageView, Show};
+use super::{Forms, OrderLink, PageView, Show};
 use serde::Serialize;
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
@@ -50,12 +50,6 @@ pub struct CodeUse {
     pub has_hold: bool,
     pub is_on_waitlist: bool,
     pub orders: Vec<OrderLink>,
-}
-
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct OrderLink {
-    pub id: String,
-    pub number: String,
 }
 
 /// A code that does not look like the others in its list.

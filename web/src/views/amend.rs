@@ -1,6 +1,6 @@
 //! Organiser pages for amending a published showtime and editing its public information.
 
-use super::{Forms, Moment, Money, PageView, Picture, Show, TimeRow};
+use super::{Forms, Moment, Money, OrderLink, PageView, Picture, Show, SubmittedField, TimeRow};
 use serde::Serialize;
 
 /// The page for rescheduling, repricing or cancelling a showtime.
@@ -16,10 +16,10 @@ pub struct ChangeShow {
     pub repayment: Repayment,
     /// When the sale ends, if that time is in the future.
     pub sale_ends_at: Option<Moment>,
-    /// The id and number of each order that gets no email about the cancellation.
-    pub unreachable: Vec<(String, String)>,
+    /// The orders that get no email about the cancellation.
+    pub unreachable: Vec<OrderLink>,
     /// What staff must pay out after the cancellation, by payment method.
-    pub payouts: Vec<(&'static str, Money)>,
+    pub payouts: Vec<PayoutDue>,
     pub pending: PendingChange,
     /// The ticket types that cost more than the full price.
     pub dearer_types: Vec<String>,
@@ -63,8 +63,8 @@ pub struct Repayment {
     pub returned: Money,
     /// The amount not yet refunded.
     pub outstanding: Money,
-    /// Some of the orders with a failed refund: id, number and amount due.
-    pub failures: Vec<(String, String, Money)>,
+    /// Some of the orders with a failed refund.
+    pub failures: Vec<FailedRefund>,
     /// Whether the organiser must refund manually, because the payment provider cannot.
     pub by_hand: bool,
 }
@@ -75,10 +75,32 @@ pub struct PendingChange {
     pub new_start: Option<Moment>,
     /// Whether admitting everybody again is preselected. `None` if the form does not offer it.
     pub resets_check_ins: Option<bool>,
-    /// The name of each price band that changes, with its old and its new price.
-    pub new_prices: Vec<(String, Money, Money)>,
+    /// The price bands that change.
+    pub new_prices: Vec<PriceChange>,
     /// The submitted fields, which the confirmation sends again.
-    pub fields: Vec<(String, String)>,
+    pub fields: Vec<SubmittedField>,
     /// The times that a change would move, or that do not fit.
     pub timetable: Vec<TimeRow>,
+}
+
+/// The amount that staff must pay out by one payment method.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct PayoutDue {
+    pub method: &'static str,
+    pub amount: Money,
+}
+
+/// An order whose refund has failed.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct FailedRefund {
+    pub order: OrderLink,
+    pub due: Money,
+}
+
+/// A change of a price band's price.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct PriceChange {
+    pub band: String,
+    pub old: Money,
+    pub new: Money,
 }

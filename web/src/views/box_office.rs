@@ -3,8 +3,8 @@
 mod timeline;
 
 use super::{
-    AuditEntryRow, CashUpRow, FormField, HoldItem, Moment, Money, OrderFinances, OrderReceiptsView, PageView,
-    PagerView, PassRow, PricedItems, SavedField, Show,
+    AuditEntryRow, BankDetail, CashUpRow, FormField, HoldItem, Moment, Money, OrderFinances, OrderReceiptsView,
+    PageView, PagerView, PassRow, PricedItems, SavedField, ShortLink, Show, SubmittedField, TypeCount,
 };
 use minijinja::{Value, value::Serde};
 use serde::Serialize;
@@ -50,8 +50,8 @@ impl PageView for FoundOrders {
 pub struct RefundQuestion {
     /// The URL that the confirmation is posted to.
     pub action: String,
-    /// The fields of the form, by name and value: they are sent again with the confirmation.
-    pub fields: Vec<(String, String)>,
+    /// The fields of the form, which are sent again with the confirmation.
+    pub fields: Vec<SubmittedField>,
     /// The page to return to.
     pub back: String,
     /// One row for each order.
@@ -115,21 +115,20 @@ pub struct OrganiserOrder {
     /// The IBANs that the order's transfers came from.
     pub payer_ibans: Vec<String>,
     /// While the order awaits a transfer: the account's `accountHolder`, `iban` and `bic`, with their values.
-    pub payee: Vec<(&'static str, String)>,
+    pub payee: Vec<BankDetail>,
     /// The order's further debts, and the actions that correct its transactions.
     pub corrections: OrderCorrections,
     /// The seller's legal name, address and tax number, for the pro forma invoice.
     pub seller: Vec<String>,
     /// The order's places, in ranges.
     pub places: Vec<String>,
-    /// The quantity, type, unit price and amount of equal tickets.
-    pub price_groups: Vec<(usize, String, Money, Money)>,
+    /// The tickets, grouped by type and price.
+    pub price_groups: Vec<ProFormaLine>,
     /// The marketing consent that the buyer gave.
     pub consent: Option<MarketingConsent>,
     /// The order's receipts, if it has or will get any.
     pub receipts: Option<Box<OrderReceiptsView>>,
-    /// The URL and code of the short link that opens the order on any device.
-    pub link: Option<(String, String)>,
+    pub link: Option<ShortLink>,
     /// Whether the link was replaced just now.
     pub renewed: bool,
     /// The human-readable order number.
@@ -400,15 +399,33 @@ pub struct OrderSale {
     /// The promo code that the order was placed with.
     pub promo_code: Option<String>,
     /// The number of valid tickets of each type other than the full price.
-    pub ticket_types: Vec<(String, u64)>,
+    pub ticket_types: Vec<TypeCount>,
     /// The number of tickets of each type, by seat id or standing area. The full price has an empty name.
     pub place_types: BTreeMap<String, BTreeMap<String, u64>>,
-    /// The line id, price and state of each ticket. Empty if the tickets of each standing area are alike.
-    pub single_tickets: Vec<(u32, Money, crate::views::PassRow)>,
+    /// Empty if the tickets of each standing area are alike.
+    pub single_tickets: Vec<RefundableTicket>,
     /// Whether to show only the pro forma invoice, if the order awaits a bank transfer.
     pub shows_pro_forma: bool,
     /// The places that were given up in exchanges.
     pub exchanged: Vec<String>,
     /// Whether a clerk may pay out the refund that is due.
     pub is_payable_at_counter: bool,
+}
+
+/// Tickets of the same type and price on a pro forma invoice.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct ProFormaLine {
+    pub quantity: usize,
+    /// Empty for the full price.
+    pub type_name: String,
+    pub unit_price: Money,
+    pub amount: Money,
+}
+
+/// A ticket that staff can choose to refund.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct RefundableTicket {
+    pub line_id: u32,
+    pub price: Money,
+    pub pass: crate::views::PassRow,
 }

@@ -1,6 +1,6 @@
 //! The cash-up: one day at the counter.
 
-use super::{Moment, Money, PageView};
+use super::{Moment, Money, OrderLink, PageView};
 use serde::Serialize;
 
 /// One day at the counter.
@@ -18,11 +18,11 @@ pub struct CashUpPage {
     /// The number of all entries.
     pub count: u64,
     /// The entries that waived or gave away something, with its value.
-    pub given_away: Vec<(CashUpRow, Money)>,
+    pub given_away: Vec<CashUpAdjustment>,
     /// The entries whose ticket types or promo code took something off, with that amount.
-    pub reduced: Vec<(CashUpRow, Money)>,
+    pub reduced: Vec<CashUpAdjustment>,
     /// The waived differences that customers would have got back.
-    pub retained: Vec<(CashUpRow, Money)>,
+    pub retained: Vec<CashUpAdjustment>,
     /// What cash rounding added to the drawer, by currency.
     pub rounding: Vec<Money>,
     /// The hour at which the day begins. Without it, the day begins at midnight.
@@ -62,6 +62,12 @@ pub struct CashUpRow {
     pub tickets: i64,
     /// The amount, positive if the organisation received or invoiced it.
     pub amount: Money,
-    /// The order's id and number.
-    pub order: (String, String),
+    pub order: OrderLink,
+}
+
+/// An entry with the amount that it gave away, took off or retained.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct CashUpAdjustment {
+    pub entry: CashUpRow,
+    pub amount: Money,
 }

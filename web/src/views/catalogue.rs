@@ -134,8 +134,7 @@ pub struct Card {
 pub struct ShowtimeRow {
     pub show: Show,
     pub state: ShowtimeState,
-    /// The lowest and the highest price.
-    pub prices: Option<(Money, Money)>,
+    pub prices: Option<PriceRange>,
     /// Seats and places that are free.
     pub left: Option<u64>,
     pub schedule: Option<SaleSchedule>,
@@ -163,4 +162,11 @@ pub enum ShowtimeState {
     /// The sale has ended.
     #[default]
     Closed,
+}
+
+/// The lowest and the highest price.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct PriceRange {
+    pub low: Money,
+    pub high: Money,
 }

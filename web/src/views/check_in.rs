@@ -1,6 +1,6 @@
 //! The check-in page and the ticket scanner.
 
-use super::{Forms, Moment, PageView, Show};
+use super::{DoorScan, Forms, Moment, OrderLink, PageView, Show};
 use serde::Serialize;
 
 /// A showtime's arrivals and scanners.
@@ -17,8 +17,8 @@ pub struct ArrivalsPage {
     pub conflicts: Vec<ConflictRow>,
     /// The paired devices.
     pub scanners: Vec<ScannerRow>,
-    /// The door and the link of the device that was just paired.
-    pub pairing: Option<(String, String)>,
+    /// The device that was just paired.
+    pub pairing: Option<PairingLink>,
     pub forms: Forms,
 }
 
@@ -58,14 +58,13 @@ pub struct DoorRow {
 pub struct ConflictRow {
     /// The seat or standing area, if it is known.
     pub seat: Option<String>,
-    /// The order's id and number, if they are known.
-    pub order: Option<(String, String)>,
+    /// The order, if it is known.
+    pub order: Option<OrderLink>,
     /// The verdict, as the API names it.
     pub reason: &'static str,
-    /// The door and time of the offline check-in.
-    pub scan: (String, Moment),
-    /// The door and time of the other check-in of a double entry.
-    pub earlier: Option<(String, Moment)>,
+    pub scan: DoorScan,
+    /// The other check-in of a double entry.
+    pub earlier: Option<DoorScan>,
 }
 
 /// A paired device.
@@ -75,4 +74,11 @@ pub struct ScannerRow {
     pub door: String,
     /// When the key expires.
     pub expires_at: Moment,
+}
+
+/// The link that makes a device the scanner of a door.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct PairingLink {
+    pub door: String,
+    pub url: String,
 }

@@ -34,8 +34,8 @@ pub struct Cluster {
     pub refused: Option<ClusterRefusal>,
     /// Non-urgent recommendations.
     pub advice: Vec<String>,
-    /// Recent leader and voter changes, newest first: time, change and reason.
-    pub moves: Vec<(Moment, String, String)>,
+    /// Recent leader and voter changes, newest first.
+    pub moves: Vec<ClusterMove>,
 }
 
 impl PageView for Cluster {
@@ -256,4 +256,12 @@ pub enum GroupPart {
     },
     /// An unreachable replica.
     Silent,
+}
+
+/// A change of a group's leader or voters.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct ClusterMove {
+    pub at: Moment,
+    pub change: String,
+    pub reason: String,
 }

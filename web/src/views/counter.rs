@@ -1,6 +1,6 @@
 //! The box office page, where clerks sell tickets and exchange seats.
 
-use super::{Moment, Money, PageView, PagerView, SeatKind, SeatName, Show};
+use super::{Moment, Money, OrderLink, PageView, PagerView, SeatKind, SeatName, Show};
 use serde::Serialize;
 use std::collections::BTreeMap;
 
@@ -21,10 +21,10 @@ pub struct CounterForm {
     pub sources: Vec<CounterSource>,
     /// The sales channels that have seats.
     pub channels: Vec<String>,
-    /// Each block's reason and seat numbers, for the map. Empty in the response to a form.
-    pub blocks: Vec<(String, Vec<u32>)>,
-    /// The number and name of each ticket type on sale, without the full price.
-    pub types: Vec<(u8, String)>,
+    /// The blocks, for the map. Empty in the response to a form.
+    pub blocks: Vec<CounterBlock>,
+    /// The ticket types on sale, without the full price.
+    pub types: Vec<CounterTicketType>,
     pub has_promo_codes: bool,
     /// The number of decimals of its currency.
     pub digits: u32,
@@ -167,21 +167,19 @@ pub struct CounterTicket {
 /// An order whose seats are being exchanged.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct CounterExchange {
-    /// The order's id and number.
-    pub order: (String, String),
+    pub order: OrderLink,
     /// The buyer's name or email address. It may be empty.
     pub buyer: String,
-    /// The valid tickets. Each has whether it is chosen, or `None` if it cannot be exchanged.
-    pub tickets: Vec<(CounterTicket, Option<bool>)>,
-    /// The price of the chosen tickets, and the difference that the customer owes. `None` until both sides are chosen.
-    pub quote: Option<(Money, Money)>,
+    /// The valid tickets.
+    pub tickets: Vec<ExchangeTicket>,
+    /// `None` until both sides are chosen.
+    pub quote: Option<ExchangePrice>,
 }
 
 /// The latest sale, void or exchange of an order.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct CounterResult {
-    /// The order's id and number.
-    pub order: (String, String),
+    pub order: OrderLink,
     /// `sale`, `void`, `exchange`, `payment` (of a reservation) or `payment-void`.
     pub kind: &'static str,
     /// `cash`, `terminal`, `invoice`, `complimentary` or `none`.
@@ -197,9 +195,48 @@ pub struct CounterResult {
     pub name: Option<String>,
     /// The customer's email address. It may be empty.
     pub email: String,
-    /// The tickets to print, each with its number and its code.
-    pub tickets: Vec<(CounterTicket, String, String)>,
+    /// The tickets to print.
+    pub tickets: Vec<PrintableTicket>,
     /// Whether the sale can still be voided.
     pub can_void: bool,
     pub has_receipts: bool,
+}
+
+/// Seats that are blocked for one reason.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct CounterBlock {
+    pub reason: String,
+    pub seats: Vec<u32>,
+}
+
+/// A ticket type that the box office sells.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct CounterTicketType {
+    pub id: u8,
+    pub name: String,
+}
+
+/// A valid ticket of the order that is being exchanged.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct ExchangeTicket {
+    pub ticket: CounterTicket,
+    /// `None` if the ticket cannot be exchanged.
+    pub is_chosen: Option<bool>,
+}
+
+/// The price of an exchange.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct ExchangePrice {
+    /// The price of the chosen tickets.
+    pub old: Money,
+    /// The amount that the customer owes.
+    pub difference: Money,
+}
+
+/// A ticket with its number and entry code.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct PrintableTicket {
+    pub ticket: CounterTicket,
+    pub number: String,
+    pub code: String,
 }

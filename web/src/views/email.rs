@@ -27,12 +27,12 @@ pub struct EmailView {
     pub said: Vec<String>,
     /// The event's title, followed by its time and venue.
     pub show: Vec<String>,
-    /// Pairs of label and value.
-    pub fields: Vec<(String, String)>,
+    /// The order's summary, or the details of a bank transfer.
+    pub fields: Vec<EmailField>,
     /// The tickets.
     pub tickets: Vec<EmailTicketView>,
-    /// The button's label and URL.
-    pub button: Option<(String, String)>,
+    /// The button.
+    pub button: Option<EmailButton>,
     /// Notes below the button.
     pub notes: Vec<String>,
     /// The small print.
@@ -59,8 +59,29 @@ pub struct EmailTicketView {
     pub place: String,
     /// The label for a wheelchair space or companion seat.
     pub mark: Option<String>,
-    /// The name and alt text of the QR code image.
-    pub picture: Option<(String, String)>,
+    /// The QR code.
+    pub picture: Option<EmailPicture>,
+}
+
+/// A labelled value in an email.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct EmailField {
+    pub label: String,
+    pub value: String,
+}
+
+/// An email's main link.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct EmailButton {
+    pub label: String,
+    pub url: String,
+}
+
+/// An inline image.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct EmailPicture {
+    pub content_id: String,
+    pub alt: String,
 }
 
 impl EmailView {
@@ -73,9 +94,9 @@ impl EmailView {
         blocks.extend(self.paragraphs.iter().map(|lines| lines.join("\n")));
         blocks.extend([self.said.join("\n"), self.show.join("\n")]);
         blocks
-            .push(self.fields.iter().map(|(name, value)| format!("  {name}: {value}")).collect::<Vec<_>>().join("\n"));
+            .push(self.fields.iter().map(|it| format!("  {}: {}", it.label, it.value)).collect::<Vec<_>>().join("\n"));
         blocks.push(self.tickets.iter().map(ticket).collect::<Vec<_>>().join("\n"));
-        blocks.extend(self.button.iter().map(|(words, url)| format!("{words}:\n{url}")));
+        blocks.extend(self.button.iter().map(|it| format!("{}:\n{}", it.label, it.url)));
         blocks.extend([self.notes.join("\n"), self.foot.join("\n"), self.organisation_name.clone()]);
         blocks.retain(|block| !block.is_empty());
         blocks.join("\n\n") + "\n"

@@ -60,3 +60,10 @@ pub struct ListErrorView {
     /// Names a message by its suffix after `list-error-`.
     pub reason: &'static str,
 }
+
+/// A submitted form field, which a confirmation page sends again.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct SubmittedField {
+    pub name: String,
+    pub value: String,
+}

@@ -62,8 +62,7 @@ pub enum Topic {
     SignIn {
         /// The WebAuthn challenge for a passkey.
         challenge: String,
-        /// The identity providers, as pairs of URL name and display name.
-        providers: Vec<(String, String)>,
+        providers: Vec<ProviderOption>,
     },
     /// The second-factor or reauthentication prompt. An account without a second factor is asked for its password.
     Verify {
@@ -99,15 +98,14 @@ pub enum Topic {
         members: Vec<Listed>,
         /// Pending invitations with their expiry times.
         invitations: Vec<Listed>,
-        roles: Vec<(&'static str, Vec<&'static str>)>,
+        roles: Vec<RoleOption>,
     },
     Keys {
         /// The keys with their expiry times.
         keys: Vec<KeyRow>,
-        /// The available scopes, and whether each is selected.
-        scopes: Vec<(&'static str, bool)>,
-        /// The id and secret of a newly created key.
-        made: Option<(String, String)>,
+        /// The available scopes.
+        scopes: Vec<ScopeOption>,
+        made: Option<CreatedKey>,
         /// The ids of the keys that a restore has suspended.
         suspended_keys: Vec<String>,
     },
@@ -134,8 +132,7 @@ pub enum Topic {
     /// The organiser's page for a sale's entry rules.
     Gate {
         show: Show,
-        /// The identity providers, as pairs of URL name and display name.
-        providers: Vec<(String, String)>,
+        providers: Vec<ProviderOption>,
         /// How many invitation codes there are.
         codes: u64,
         /// How many of them were used.
@@ -247,8 +244,8 @@ pub struct AuditEntryRow {
     pub action: String,
     /// The details of the action: a name or number, and optionally a role.
     pub detail: Vec<String>,
-    /// The first few affected resources, each with the URL of its page.
-    pub subjects: Vec<(String, Option<String>)>,
+    /// The first few affected resources.
+    pub subjects: Vec<AuditSubject>,
     /// The number of further affected resources.
     pub more: u64,
     /// `false` if the outcome is unknown.
@@ -287,4 +284,41 @@ pub enum AddressRecord {
     Entry(Show),
     /// A ticket for this showtime that was sent to the address.
     Transfer(Show),
+}
+
+/// An identity provider to choose.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct ProviderOption {
+    /// The name in URLs and form values.
+    pub name: String,
+    pub label: String,
+}
+
+/// A role to choose, with the scopes that it grants.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct RoleOption {
+    pub name: &'static str,
+    pub scopes: Vec<&'static str>,
+}
+
+/// A scope to choose for an API key.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct ScopeOption {
+    pub name: &'static str,
+    pub is_selected: bool,
+}
+
+/// An API key that was just created.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct CreatedKey {
+    pub id: String,
+    pub secret: String,
+}
+
+/// A resource that an audited action affected.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct AuditSubject {
+    pub name: String,
+    /// The URL of its page, if it has one.
+    pub url: Option<String>,
 }

@@ -1,6 +1,6 @@
 //! Payment pages for buyers, and finance pages for organisers.
 
-use super::{Forms, Moment, Money, PageView, ReceiptJournalView};
+use super::{Forms, Moment, Money, OrderLink, PageView, ReceiptJournalView};
 use serde::Serialize;
 
 /// The page of a payment in the sandbox.
@@ -50,8 +50,7 @@ pub struct MoneyPage {
     pub owing_more: u64,
     /// The organisation id, for configuring its provider account.
     pub organisation: String,
-    /// The name of the provider account, and whether it is in test mode.
-    pub account: Option<(String, bool)>,
+    pub account: Option<ProviderAccount>,
     /// Why a file was refused.
     pub unreadable: Option<Unreadable>,
     /// The receipts in the ledger's date range, if there are any.
@@ -62,8 +61,7 @@ pub struct MoneyPage {
     pub are_refunds_paused: bool,
     /// The payments that no order has a record of.
     pub unmatched_payments: Vec<UnmatchedPaymentRow>,
-    /// The id and number of each order with a shortfall, and the amounts owed and written off.
-    pub shortfalls: Vec<((String, String), [Money; 2])>,
+    pub shortfalls: Vec<ShortfallRow>,
 }
 
 impl PageView for MoneyPage {
@@ -124,7 +122,7 @@ pub enum Awaited {
 pub struct Invoice {
     /// The values of `accountHolder`, `iban`, optionally `bic`, and `reference`. Empty if the organisation no longer
     /// has a bank account.
-    pub fields: Vec<(&'static str, String)>,
+    pub fields: Vec<BankDetail>,
     /// The text of a QR code for banking apps.
     pub code: Option<String>,
     pub amount: Money,
@@ -155,7 +153,7 @@ pub struct LedgerPart {
     pub query: String,
     /// Paid, refunded, withdrawn and net totals per payment method and currency. A method of `None` is the overall
     /// total.
-    pub sums: Vec<(Option<String>, [Money; 4])>,
+    pub sums: Vec<LedgerSumRow>,
     /// The payment methods to filter by.
     pub methods: Vec<String>,
     /// The newest entries.
@@ -175,8 +173,7 @@ pub struct MoneyRow {
     /// The payment method: a provider account's name, `transfer` or `cash`.
     pub method: String,
     pub amount: Money,
-    /// The order's id and number.
-    pub order: (String, String),
+    pub order: OrderLink,
     /// The provider's or organisation's reference.
     pub reference: String,
 }
@@ -184,8 +181,7 @@ pub struct MoneyRow {
 /// An order with a refund due or a partial payment.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct OwingRow {
-    /// The order's id and number.
-    pub order: (String, String),
+    pub order: OrderLink,
     pub email: String,
     pub amount: Money,
     /// `by_hand`, `failed`, `pending`, `asked`, `unanswered`, `disputed` or `part`.
@@ -197,10 +193,9 @@ pub struct OwingRow {
 pub struct OrderFinances {
     /// The transactions, oldest first.
     pub rows: Vec<MoneyRow>,
-    /// For an unfulfilled bank transfer order: the reference, outstanding amount and deadline.
-    pub transfer: Option<(String, Money, Moment)>,
-    /// If a refund is due: its amount and state, as in [`OwingRow::state`].
-    pub owes: Option<(Money, &'static str)>,
+    /// Set for an unfulfilled bank transfer order.
+    pub transfer: Option<AwaitedTransfer>,
+    pub owes: Option<RefundDue>,
     /// The forms for recording transfers and refunds.
     pub forms: Forms,
 }
@@ -211,10 +206,8 @@ pub struct PayoutRow {
     pub label: String,
     /// `same`, `differs`, `unknown`, `account` or `missing`.
     pub result: &'static str,
-    /// The line number, amount and fee in the file.
-    pub theirs: Option<(u64, Money, Money)>,
-    /// The order's id and number, and the amount in the ledger.
-    pub ours: Option<((String, String), Money)>,
+    pub theirs: Option<PayoutFileLine>,
+    pub ours: Option<PayoutLedgerLine>,
 }
 
 /// A payment that no order has a record of.
@@ -248,4 +241,67 @@ impl Outstanding {
         let written_off = Money { amount: 0, currency: refund_due.currency.clone() };
         Self { refund_due, unallocated, written_off }
     }
+}
+
+/// An organisation's account with a payment provider.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct ProviderAccount {
+    pub name: String,
+    pub is_test: bool,
+}
+
+/// An order with a shortfall.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct ShortfallRow {
+    pub order: OrderLink,
+    pub owed: Money,
+    pub written_off: Money,
+}
+
+/// One of the details that a bank transfer needs.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct BankDetail {
+    /// `accountHolder`, `iban`, `bic` or `reference`.
+    pub name: &'static str,
+    pub value: String,
+}
+
+/// The ledger's sums for one payment method and currency.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct LedgerSumRow {
+    /// `None` for the total.
+    pub method: Option<String>,
+    /// One amount for each column of the table.
+    pub amounts: [Money; 4],
+}
+
+/// A bank transfer that has not arrived in full.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct AwaitedTransfer {
+    pub reference: String,
+    pub outstanding: Money,
+    pub pay_by: Moment,
+}
+
+/// A refund that is due.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct RefundDue {
+    pub amount: Money,
+    /// As in [`OwingRow::state`].
+    pub state: &'static str,
+}
+
+/// A line of the provider's payout file.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct PayoutFileLine {
+    pub line: u64,
+    pub amount: Money,
+    pub fee: Money,
+}
+
+/// The line of the ledger that a payout is compared with.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct PayoutLedgerLine {
+    pub order: OrderLink,
+    pub amount: Money,
 }

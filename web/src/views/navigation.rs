@@ -45,15 +45,29 @@ pub struct PerformanceNav {
     pub show: Show,
     /// Whether it is cancelled.
     pub is_canceled: bool,
-    /// The id and start of the event's performances, soonest first.
-    pub dates: Vec<(String, Moment)>,
+    /// The event's performances, soonest first.
+    pub dates: Vec<PerformanceLink>,
 }
 
 /// The member viewing an organiser page.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct CurrentMember {
-    /// The member's name and role. `None` after signing in with an operator's link.
-    pub who: Option<(String, &'static str)>,
+    /// `None` after signing in with an operator's link.
+    pub who: Option<MemberIdentity>,
     /// The member's scopes. Pages offer only the actions that these allow.
     pub scopes: Vec<&'static str>,
+}
+
+/// A performance in the date switcher.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct PerformanceLink {
+    pub id: String,
+    pub starts_at: Moment,
+}
+
+/// A signed-in member's name and role.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct MemberIdentity {
+    pub name: String,
+    pub role: &'static str,
 }

@@ -27,8 +27,7 @@ impl PageView for ContactPage {
 pub struct EmailListPage {
     /// The form field `colour`.
     pub forms: Forms,
-    /// Each kind of email, with the codes of the languages that have a custom template.
-    pub kinds: Vec<(&'static str, Vec<&'static str>)>,
+    pub kinds: Vec<EmailKindRow>,
 }
 
 impl PageView for EmailListPage {
@@ -84,8 +83,8 @@ pub struct EndpointListPage {
     pub endpoints: Vec<EndpointRow>,
     /// The form field `url`.
     pub forms: Forms,
-    /// All event types, and whether each is selected.
-    pub types: Vec<(String, bool)>,
+    /// All event types.
+    pub types: Vec<EventTypeOption>,
     /// Whether another endpoint can be added.
     pub has_room: bool,
 }
@@ -102,8 +101,8 @@ pub struct EndpointPage {
     pub endpoint: EndpointRow,
     /// The form field `url`.
     pub forms: Forms,
-    /// All event types, and whether each is selected.
-    pub types: Vec<(String, bool)>,
+    /// All event types.
+    pub types: Vec<EventTypeOption>,
     /// The signing secret, if it was just created.
     pub secret: Option<String>,
     /// Webhooks are also signed with the previous secret until this time.
@@ -130,8 +129,7 @@ pub struct DeliveriesPage {
     pub lanes: Vec<LaneRow>,
     /// The number of unreachable groups.
     pub silent: u64,
-    /// The action that just succeeded, and the number of items affected.
-    pub done: Option<(&'static str, u64)>,
+    pub done: Option<DeliveriesDone>,
 }
 
 impl PageView for DeliveriesPage {
@@ -145,8 +143,7 @@ impl PageView for DeliveriesPage {
 pub struct MailboxPage {
     /// The emails, newest first.
     pub mails: Vec<MailRow>,
-    /// The open email, with its plain text and attachment names.
-    pub open: Option<(MailRow, String, Vec<String>)>,
+    pub open: Option<OpenMail>,
 }
 
 impl PageView for MailboxPage {
@@ -233,4 +230,36 @@ pub struct SentMessage {
     pub text: String,
     /// Their number, if it is known.
     pub recipients: Option<u64>,
+}
+
+/// A kind of email.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct EmailKindRow {
+    pub kind: &'static str,
+    /// The codes of the languages that have a custom template.
+    pub custom_languages: Vec<&'static str>,
+}
+
+/// An event type that a webhook can subscribe to.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct EventTypeOption {
+    pub name: String,
+    pub is_selected: bool,
+}
+
+/// The action that just succeeded.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct DeliveriesDone {
+    pub action: &'static str,
+    /// The number of items affected.
+    pub count: u64,
+}
+
+/// The email that the mailbox shows.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct OpenMail {
+    pub mail: MailRow,
+    /// The plain text part.
+    pub text: String,
+    pub attachment_names: Vec<String>,
 }

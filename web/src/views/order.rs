@@ -2,8 +2,8 @@
 
 use super::{
     Awaited, Compression, FormField, Hold, HoldItem, Moment, Money, OrderReceiptsView, PageView, PassRow,
-    PassTermsView, PaymentOptions, PricedItems, ReceivedCard, RemainingTurn, SaleSchedule, SeatKind, SeatName, Show,
-    TicketChoices, VenueAccess, WaitlistOffer, WaitlistPlace,
+    PassTermsView, PaymentOptions, PricedItems, ReceivedCard, RemainingTurn, SaleSchedule, SeatKind, SeatName,
+    ShortLink, Show, TicketChoices, VenueAccess, WaitlistOffer, WaitlistPlace,
 };
 use serde::Serialize;
 use std::collections::BTreeMap;
@@ -96,8 +96,7 @@ pub struct Order {
     pub email_form: OrderEmailForm,
     /// The order's receipts, if it has or will get any.
     pub receipts: Option<Box<OrderReceiptsView>>,
-    /// The URL and code of the short link that opens the order on any device.
-    pub link: Option<(String, String)>,
+    pub link: Option<ShortLink>,
     /// Whether the page was opened through the short link. If so, the page cannot replace the link.
     pub by_link: bool,
     /// Whether this browser belongs to the order's buyer. Only then does the short link show the payment form.
@@ -146,8 +145,7 @@ pub struct MyTickets {
     pub places: Vec<QueueCard>,
     /// How many more seconds the browser should cache the page for offline use.
     pub keep_seconds: u64,
-    /// A rejected short link code that the visitor entered, and whether the reason is that the link has been replaced.
-    pub wrong_code: Option<(String, bool)>,
+    pub wrong_code: Option<RejectedCode>,
     /// For the list of all tickets: those that others have sent to the visitor.
     pub received: Vec<ReceivedCard>,
 }
@@ -316,4 +314,12 @@ pub struct OrderEmailForm {
 pub struct QueueCard {
     pub show: Show,
     pub waitlist_entry: Option<WaitlistPlace>,
+}
+
+/// A short link code that the visitor entered and that was rejected.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct RejectedCode {
+    pub code: String,
+    /// Whether the reason is that the link has been replaced.
+    pub is_replaced: bool,
 }

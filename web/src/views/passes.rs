@@ -1,6 +1,6 @@
 //! Transferring and returning tickets.
 
-use super::{Compression, Forms, Moment, Money, PageView, SeatName, Show, VenueAccess};
+use super::{Compression, DoorScan, Forms, Moment, Money, PageView, SeatName, Show, VenueAccess};
 use serde::Serialize;
 use std::collections::BTreeSet;
 
@@ -162,7 +162,7 @@ pub struct PassRow {
     /// Whether the ticket has been scanned.
     pub is_used: bool,
     /// For staff: the door and time of the check-in, while the guest is inside.
-    pub inside: Option<(String, Moment)>,
+    pub inside: Option<DoorScan>,
     /// The address that the ticket was sent to.
     pub sent_to: Option<String>,
     /// Whether that address has been erased.

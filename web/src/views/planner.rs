@@ -407,11 +407,19 @@ pub struct SeatQuestion {
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct PlanLabels {
     /// Each section's name, with the point that it is centred above.
-    pub sections: Vec<(String, [i64; 2])>,
+    pub sections: Vec<PlanLabel>,
     /// Each row's name, with the position of its leftmost seat.
-    pub rows: Vec<(String, [i64; 2])>,
+    pub rows: Vec<PlanLabel>,
     /// The names of the price bands, in the order of the drawing's paths.
     pub bands: Vec<String>,
     /// How far the stage is moved down, to make room for a section behind it.
     pub stage_offset: i64,
+}
+
+/// The name of a section or row, at a point of the drawing.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct PlanLabel {
+    pub name: String,
+    pub x: i64,
+    pub y: i64,
 }

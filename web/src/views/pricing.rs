@@ -1,13 +1,12 @@
 //! The organiser's ticket types and promo codes.
 
-use super::{Forms, Moment, Money, PageView, Show};
+use super::{Forms, Moment, Money, PageView, PriceBand, Show};
 use serde::Serialize;
 
 /// A performance's ticket types and promo codes, or the form for one of them.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct PricingPage {
-    /// The name and the full price of each price band.
-    pub bands: Vec<(String, Money)>,
+    pub bands: Vec<PriceBand>,
     /// The ISO 4217 currency code.
     pub currency: String,
     /// The version of `types`.

@@ -167,8 +167,7 @@ pub enum QueueViewState {
     },
     /// The queue is temporarily unreachable. The visitor keeps their position.
     Lost {
-        /// The last known position, and when it was read.
-        last: Option<(Place, Moment)>,
+        last: Option<LastPosition>,
         /// Seconds until the page reloads.
         retry_after: u32,
     },
@@ -253,4 +252,11 @@ pub struct Lots {
     pub until: Moment,
     /// The seconds remaining in the period.
     pub left: u64,
+}
+
+/// The visitor's last known queue position.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct LastPosition {
+    pub place: Place,
+    pub read_at: Moment,
 }

@@ -1,6 +1,6 @@
 //! Receipts, credit notes and tax totals.
 
-use super::{Forms, Moment, Money};
+use super::{Forms, Moment, Money, OrderLink, TaxRow};
 use serde::Serialize;
 
 /// A receipt or credit note in a list.
@@ -10,8 +10,7 @@ pub struct ReceiptRow {
     pub is_credit_note: bool,
     /// When it was issued.
     pub at: Moment,
-    /// The id and the number of its order.
-    pub order: (String, String),
+    pub order: OrderLink,
     pub amount: Money,
 }
 
@@ -35,8 +34,7 @@ pub struct OrderReceiptsView {
 pub struct ReceiptJournalView {
     /// The query string that selects the date range.
     pub query: String,
-    /// Each rate in percent, with its net, tax and gross amounts in one currency.
-    pub totals: Vec<(String, [Money; 3])>,
+    pub totals: Vec<TaxRow>,
     /// The newest documents, newest first.
     pub rows: Vec<ReceiptRow>,
     /// The number of all documents.

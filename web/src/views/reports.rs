@@ -1,6 +1,6 @@
 //! Sales, guests and blocked seats of a showtime.
 
-use super::{ListErrorView, Moment, Money, Outstanding, PageView, SavedField, Show};
+use super::{ListErrorView, Moment, Money, Outstanding, PageView, SavedField, Show, TaxRow, TypeCount};
 use serde::Serialize;
 
 /// The sales of a showtime.
@@ -153,7 +153,7 @@ pub struct Guest {
     /// The number of tickets that the buyer has sent to other people.
     pub sent: u64,
     /// The number of tickets of each type other than the full price.
-    pub ticket_types: Vec<(String, u64)>,
+    pub ticket_types: Vec<TypeCount>,
 }
 
 /// The plan of a venue: SVG paths with a dot for each seat.
@@ -319,8 +319,7 @@ pub struct BreakdownTables {
     pub codes: Vec<BreakdownRow>,
     /// The rows `online` and `counter`.
     pub outlets: Vec<BreakdownRow>,
-    /// Each tax rate in percent, as in `8.875`, with the net amount, the tax and the gross amount.
-    pub taxes: Vec<(String, [Money; 3])>,
+    pub taxes: Vec<TaxRow>,
 }
 
 /// Sold tickets with something in common.

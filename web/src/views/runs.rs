@@ -1,6 +1,6 @@
 //! A performance's phases and entry days, and its settings across dates.
 
-use super::{Forms, Moment, Money, PageView, PagerView, SaleSchedule, Show};
+use super::{Forms, Moment, Money, PageView, PagerView, PriceBand, ProviderOption, SaleSchedule, Show};
 use serde::Serialize;
 
 /// A sale's phases.
@@ -8,14 +8,12 @@ use serde::Serialize;
 pub struct PhasesPage {
     pub show: Show,
     pub forms: Forms,
-    /// The price bands with their current prices.
-    pub bands: Vec<(String, Money)>,
+    pub bands: Vec<PriceBand>,
     /// How many phases are saved.
     pub saved: usize,
     /// How many the form has fields for.
     pub rows: usize,
-    /// The names and labels of the identity providers.
-    pub providers: Vec<(String, String)>,
+    pub providers: Vec<ProviderOption>,
 }
 
 impl PageView for PhasesPage {
@@ -30,8 +28,7 @@ pub struct EntryDaysPage {
     pub show: Show,
     pub forms: Forms,
     pub schedule: Option<SaleSchedule>,
-    /// The price bands with their current prices.
-    pub bands: Vec<(String, Money)>,
+    pub bands: Vec<PriceBand>,
     /// How many days are saved.
     pub saved: usize,
     /// How many the form has fields for.
@@ -49,8 +46,8 @@ impl PageView for EntryDaysPage {
 pub struct OtherDatesPage {
     pub show: Show,
     pub forms: Forms,
-    /// The event's other dates, and whether each is ticked.
-    pub dates: Vec<(String, Moment, bool)>,
+    /// The event's other dates.
+    pub dates: Vec<DateOption>,
     /// The settings in which those differ.
     pub settings: Vec<SettingPreview>,
     /// The form returns these.
@@ -78,15 +75,14 @@ pub struct SettingPreview {
     pub version: String,
     /// Whether it is ticked.
     pub is_chosen: bool,
-    /// Each change, with the dates that would get it.
-    pub changes: Vec<(SettingChange, Vec<Moment>)>,
+    pub changes: Vec<ChangeGroup>,
 }
 
 /// What would happen to a setting.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct SettingChange {
     /// The labelled parts of the current and of the new value.
-    pub parts: [Vec<(&'static str, SettingPart)>; 2],
+    pub parts: [Vec<LabelledPart>; 2],
     /// A warning, or the reason why nothing happens.
     pub conflict: Option<&'static str>,
     /// False if the conflict prevents it.
@@ -108,4 +104,26 @@ pub enum SettingPart {
     Span(u64),
     /// The key of a translated text.
     Word(&'static str),
+}
+
+/// A date that settings can be applied to.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct DateOption {
+    pub id: String,
+    pub starts_at: Moment,
+    pub is_chosen: bool,
+}
+
+/// A change, with the dates that would get it.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct ChangeGroup {
+    pub change: SettingChange,
+    pub dates: Vec<Moment>,
+}
+
+/// One part of a setting's value, with its label.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct LabelledPart {
+    pub label: &'static str,
+    pub part: SettingPart,
 }

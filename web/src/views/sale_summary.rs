@@ -57,12 +57,12 @@ pub struct SaleSchedule {
     pub ends_at: Option<Moment>,
     /// The name of the current phase, which may be empty.
     pub phase: String,
-    /// The name and start of the next phase.
-    pub next: Option<(String, Moment)>,
+    /// The next phase.
+    pub next: Option<PhaseStart>,
     /// In a tour, the round after that.
-    pub after_next: Option<(String, Moment)>,
-    /// The name, lowest price and end of the cheapest open tier.
-    pub tier: Option<(String, Money, Option<Moment>)>,
+    pub after_next: Option<PhaseStart>,
+    /// The cheapest open tier.
+    pub tier: Option<OpenTier>,
     /// The names of the cheaper tiers that have sold out.
     pub sold_out_tiers: Vec<String>,
     /// What that tier's price band costs after it.
@@ -73,12 +73,11 @@ pub struct SaleSchedule {
     pub is_ballot: bool,
     /// The time of its draw, while that is ahead.
     pub entries_close_at: Option<Moment>,
-    /// The entry windows, with the names of their price bands.
-    pub windows: Vec<(Moment, Moment, Vec<String>)>,
+    pub windows: Vec<EntryWindowView>,
     /// The price bands whose last entry day has ended.
     pub ended: Vec<String>,
     /// The cheapest open tier of each price band that has one.
-    pub band_tiers: BTreeMap<String, (String, Money)>,
+    pub band_tiers: BTreeMap<String, BandTier>,
 }
 
 /// The entry requirements of a sale.
@@ -110,4 +109,36 @@ pub struct SaleHintsView {
     pub is_only_accessible_left: bool,
     pub invites_to_waitlist: bool,
     pub waitlist_position: Option<u64>,
+}
+
+/// The start of a phase or round.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct PhaseStart {
+    pub name: String,
+    pub starts_at: Moment,
+}
+
+/// A tier that is on sale.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct OpenTier {
+    pub name: String,
+    /// Its lowest price.
+    pub price: Money,
+    pub until: Option<Moment>,
+}
+
+/// An entry window.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct EntryWindowView {
+    pub from: Moment,
+    pub until: Moment,
+    /// The names of the price bands that it admits.
+    pub bands: Vec<String>,
+}
+
+/// A tier with its price in one price band.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct BandTier {
+    pub name: String,
+    pub price: Money,
 }

@@ -30,15 +30,15 @@ pub struct SalesChart {
     /// The sales curve, as an SVG path.
     pub curve: String,
     /// The coordinates of the last point, which represents the current time.
-    pub now: (i64, i64),
+    pub now: ChartPoint,
     /// The forecast from now to sell-out, as an SVG path.
     pub ahead: Option<String>,
     /// Whether the x-axis shows dates instead of times.
     pub in_days: bool,
     /// The x-axis labels with their positions.
-    pub times: Vec<(i64, Moment)>,
+    pub times: Vec<TimeTick>,
     /// The y-axis labels (seat counts) with their positions.
-    pub levels: Vec<(i64, u64)>,
+    pub levels: Vec<CountTick>,
     /// Admissions over the same period, if there is a queue.
     pub let_in: Option<AdmissionChart>,
     /// The chart's start time, the current time and the chart's end time, in milliseconds.
@@ -55,6 +55,27 @@ pub struct AdmissionChart {
     pub limit_at: i64,
     /// The admission rate limit per minute.
     pub limit: u32,
+}
+
+/// A point in the template's units.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct ChartPoint {
+    pub x: i64,
+    pub y: i64,
+}
+
+/// A label on the x-axis.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct TimeTick {
+    pub x: i64,
+    pub at: Moment,
+}
+
+/// A label on the y-axis.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct CountTick {
+    pub y: i64,
+    pub count: u64,
 }
 
 impl SalesChart {
@@ -75,16 +96,16 @@ impl SalesChart {
             format!("{} {}", round(x_of(at)), round(y_of(count)))
         });
         let curve = format!("M{}", points.collect::<Vec<_>>().join("L"));
-        let here = (round(x_of(now)), round(y_of(last)));
+        let here = ChartPoint { x: round(x_of(now)), y: round(y_of(last)) };
         let ahead = full_at
             .as_ref()
-            .map(|at| format!("M{} {}L{} {}", here.0, here.1, round(x_of(at.millis)), round(y_of(seats))));
+            .map(|at| format!("M{} {}L{} {}", here.x, here.y, round(x_of(at.millis)), round(y_of(seats))));
         let in_days = end - from.millis > DAY;
         // Days have longer labels than clock times.
         let parts = if in_days { 1 } else { 3 };
         let times = (0..=parts).map(|part| {
             let at = from.millis + (end - from.millis) / parts * part;
-            (round(x_of(at)), Moment { millis: at, zone: from.zone.clone() })
+            TimeTick { x: round(x_of(at)), at: Moment { millis: at, zone: from.zone.clone() } }
         });
         // Pick two round y-axis ticks between zero and capacity.
         let rough = ceiling / 3;
@@ -100,7 +121,7 @@ impl SalesChart {
             ahead,
             in_days,
             times: times.collect(),
-            levels: levels.map(|count| (round(y_of(count)), count)).collect(),
+            levels: levels.map(|count| CountTick { y: round(y_of(count)), count }).collect(),
             let_in: None,
             span: [from.millis, now, end],
         })
@@ -148,9 +169,9 @@ mod tests {
     fn chart_extends_to_projected_sell_out() {
         let chart = SalesChart::draw(&at(0), 60_000, &[0, 100, 300], 900, Some(at(8))).unwrap();
         assert_eq!(chart.curve, "M36 200L84 180L132 140");
-        assert_eq!((chart.now, chart.ahead.as_deref()), ((132, 140), Some("M132 140L420 20")));
-        assert_eq!(chart.levels, [(200, 0), (140, 300), (80, 600)]);
-        assert_eq!(chart.times.iter().map(|(x, _)| *x).collect::<Vec<_>>(), [36, 164, 292, 420]);
+        assert_eq!((chart.now, chart.ahead.as_deref()), (ChartPoint { x: 132, y: 140 }, Some("M132 140L420 20")));
+        assert_eq!(chart.levels, [(200, 0), (140, 300), (80, 600)].map(|(y, count)| CountTick { y, count }));
+        assert_eq!(chart.times.iter().map(|tick| tick.x).collect::<Vec<_>>(), [36, 164, 292, 420]);
     }
 
     #[test]

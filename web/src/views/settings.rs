@@ -38,8 +38,8 @@ impl PageView for OrganisationPage {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct TaxPage {
     pub forms: Forms,
-    /// The title and start of the first performances that do not have the saved terms.
-    pub behind: Vec<(String, Moment)>,
+    /// The first performances that do not have the saved terms.
+    pub behind: Vec<OutdatedPerformance>,
     /// The number of all those performances.
     pub behind_count: u64,
 }
@@ -124,4 +124,11 @@ pub struct PlanCorrection {
     pub events: BTreeSet<String>,
     /// The dates that prevent it.
     pub conflicts: Vec<PlanConflict>,
+}
+
+/// A performance that does not have the saved tax terms.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct OutdatedPerformance {
+    pub title: String,
+    pub starts_at: Moment,
 }

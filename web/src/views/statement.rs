@@ -1,14 +1,13 @@
 //! The import of a bank statement.
 
-use super::{Moment, Money, OrderStatusView, PageView};
+use super::{Moment, Money, OrderLink, OrderStatusView, PageView};
 use serde::Serialize;
 use std::collections::BTreeMap;
 
 /// The result of a bank statement import.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct StatementPage {
-    /// How many lines have each result.
-    pub counts: Vec<(&'static str, u64)>,
+    pub counts: Vec<ResultCount>,
     /// The lines to display, starting with those that need manual review.
     pub rows: Vec<StatementRow>,
     /// The number of lines that are not shown.
@@ -25,8 +24,8 @@ pub struct StatementPage {
     pub booked: Vec<String>,
     /// After an undo, the number of reversed transfers.
     pub reversed: Option<u64>,
-    /// After an undo, the id and number of each order whose transfer could not be reversed.
-    pub not_reversed: Vec<(String, String)>,
+    /// After an undo, the orders whose transfer could not be reversed.
+    pub not_reversed: Vec<OrderLink>,
 }
 
 impl PageView for StatementPage {
@@ -77,20 +76,34 @@ pub struct StatementRow {
     pub text: String,
     /// The suffix of the Fluent key `statement-`.
     pub result: &'static str,
-    /// The matched order's id and number.
-    pub order: Option<(String, String)>,
+    /// The matched order.
+    pub order: Option<OrderLink>,
     /// The statement line as encoded by the gateway, if it is not booked yet. The form sends this value back unchanged.
     pub carried: String,
     /// A rejected order number entered for this line.
     pub refused: Option<String>,
-    /// The buyer, total and state of a manually matched order, for confirmation before booking.
-    pub buyer: Option<(String, Money, OrderStatusView)>,
+    pub buyer: Option<MatchedBuyer>,
     /// Why the line needs review: the suffix of the Fluent key `statement-why-`.
     pub reason: Option<&'static str>,
-    /// The id and number of each order that the line references.
-    pub orders: Vec<(String, String)>,
+    /// The orders that the line references.
+    pub orders: Vec<OrderLink>,
     /// The proposed amount for the row's order, while staff confirm it.
     pub share: String,
     /// An order number that the text of an unmatched line contains.
     pub suggestion: String,
+}
+
+/// How many of a statement's lines have one result.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct ResultCount {
+    pub result: &'static str,
+    pub count: u64,
+}
+
+/// The buyer, total and status of a manually matched order, for confirmation before booking.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct MatchedBuyer {
+    pub name: String,
+    pub total: Money,
+    pub status: OrderStatusView,
 }

@@ -71,8 +71,7 @@ pub struct ShowtimeStatsView {
     pub opened_at: Option<Moment>,
     /// The quantity sold in the first ten minutes, hour and day.
     pub sold_within: [u64; 3],
-    /// Pairs of a percentage (25, 50, 90 or 100) and the seconds it took to sell that percentage.
-    pub sold_after: Vec<(u64, Option<u64>)>,
+    pub sold_after: Vec<SalesMilestone>,
     pub gross: Money,
     /// Completed refunds.
     pub returned: Money,
@@ -95,4 +94,13 @@ pub struct FunnelStep {
     pub still: u64,
     /// The number of buyers who dropped out at this step.
     pub gave_up: u64,
+}
+
+/// The time it took to sell a percentage of the places.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct SalesMilestone {
+    /// 25, 50, 90 or 100.
+    pub percent: u64,
+    /// `None` if the sale has not reached the percentage.
+    pub seconds: Option<u64>,
 }

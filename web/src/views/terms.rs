@@ -34,8 +34,7 @@ pub struct SaleTerms {
     pub other_dates: u64,
     /// Whether the limits also apply to the event's other showtimes.
     pub is_for_all_dates: bool,
-    /// The bank transfer form, and whether the organisation has a bank account.
-    pub transfers: Option<(Forms, bool)>,
+    pub transfers: Option<TransferForm>,
     /// The returns form: `returns-until`, `returns-waitlist`, and `allowed` if returns are allowed.
     pub returns: Option<Forms>,
     /// Whether the sale has a dedicated Raft group.
@@ -93,4 +92,12 @@ pub struct DedicatedGroupView {
     /// How the sale would get a dedicated group (`stays`, `moves`), or why it cannot (`live`, `not-selling`,
     /// `other-plan`, `none-left`).
     pub placement: &'static str,
+}
+
+/// The bank transfer form.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct TransferForm {
+    pub forms: Forms,
+    /// Whether the organisation has a bank account.
+    pub has_account: bool,
 }

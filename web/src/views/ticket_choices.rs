@@ -18,8 +18,7 @@ pub const PRICING_REFUSALS: [&str; 8] = [
 /// The lines of a quote or an order, if they do not simply cost the list prices.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct PricedItems {
-    /// Each place with its price before the discount, and the name of its type, which is empty for the full price.
-    pub lines: Vec<(HoldItem, String)>,
+    pub lines: Vec<PricedLine>,
     /// The discount, unless it is zero.
     pub discount: Option<Money>,
     /// The promo code that is used.
@@ -74,4 +73,12 @@ pub struct TypeOption {
     pub condition: String,
     /// Its price for this place.
     pub price: Money,
+}
+
+/// A place with its price before the discount.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct PricedLine {
+    pub item: HoldItem,
+    /// Empty for the full price.
+    pub type_name: String,
 }

@@ -1,6 +1,6 @@
 //! What a change does to a performance's times.
 
-use super::{Moment, Money, PageView, Show};
+use super::{Moment, Money, PageView, Show, SubmittedField};
 use serde::Serialize;
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
@@ -8,7 +8,7 @@ pub struct ConfirmTimes {
     pub show: Show,
     pub action: String,
     /// The submitted fields, which the confirmation sends again.
-    pub fields: Vec<(String, String)>,
+    pub fields: Vec<SubmittedField>,
     pub has_conflicts: bool,
     pub prices: Vec<PriceRow>,
     pub timetable: Vec<TimeRow>,

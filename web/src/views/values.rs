@@ -56,3 +56,49 @@ pub struct Change {
     /// The organiser's reason. May be empty.
     pub reason: String,
 }
+
+/// An order that a page links to.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct OrderLink {
+    pub id: String,
+    /// The number that buyers and staff see.
+    pub number: String,
+}
+
+/// The short link that opens an order on any device.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct ShortLink {
+    pub url: String,
+    pub code: String,
+}
+
+/// A price band with its current full price.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct PriceBand {
+    pub name: String,
+    pub price: Money,
+}
+
+/// The number of tickets of one type.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct TypeCount {
+    pub name: String,
+    pub count: u64,
+}
+
+/// The place and time of a check-in.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct DoorScan {
+    pub door: String,
+    pub at: Moment,
+}
+
+/// The sales at one tax rate, in one currency.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct TaxRow {
+    /// In percent, as in `8.875`.
+    pub rate: String,
+    pub net: Money,
+    pub tax: Money,
+    pub gross: Money,
+}

@@ -20,7 +20,9 @@ use std::collections::BTreeSet;
 use std::sync::LazyLock;
 use vestibule_api::time::{day_begins, day_ends};
 use vestibule_engine::{EventFilter, EventId, QueueState, ShowtimeRecord, Timestamp};
-use vestibule_web::views::{Card, EventPage, Filters, Home, KINDS, Money, ShowtimeRow, ShowtimeState, VenueAccess};
+use vestibule_web::views::{
+    Card, EventPage, Filters, Home, KINDS, PriceRange, ShowtimeRow, ShowtimeState, VenueAccess,
+};
 use vestibule_web::{Language, word};
 
 /// The number of events on a page.
@@ -163,10 +165,10 @@ async fn card(
 }
 
 /// The lowest and the highest price.
-fn price_range(prices: &[vestibule_engine::Money]) -> Option<(Money, Money)> {
+fn price_range(prices: &[vestibule_engine::Money]) -> Option<PriceRange> {
     let lowest = prices.iter().min_by_key(|price| price.amount)?;
     let highest = prices.iter().max_by_key(|price| price.amount)?;
-    Some((money(*lowest), money(*highest)))
+    Some(PriceRange { low: money(*lowest), high: money(*highest) })
 }
 
 /// `GET /events/{event}`

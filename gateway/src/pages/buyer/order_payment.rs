@@ -7,7 +7,7 @@ use crate::pages::shared::visit::Visit;
 use crate::services::{BankTransferDetails, NextRefundStatus, OrderPaymentStatus, OrderWithShowtime, PaymentStage};
 use vestibule_engine::{OrderChanged, OrderState, OrderView, TransactionKind, TransactionState};
 use vestibule_payments::bank::reference::in_blocks;
-use vestibule_web::views::{Awaited, Invoice, Notice};
+use vestibule_web::views::{Awaited, BankDetail, Invoice, Notice};
 
 /// Loads an order's payment status if the page needs it. If the buyer may have paid on a provider's hosted page, this
 /// queries the provider, because buyers often return before the webhook arrives. `is_leaving` means that the buyer is
@@ -114,7 +114,7 @@ fn invoice(
         ["accountHolder", "iban", "bic", "reference"].into_iter().zip(texts)
     });
     Invoice {
-        fields: fields.filter(|(_, text)| !text.is_empty()).collect(),
+        fields: fields.filter(|(_, text)| !text.is_empty()).map(|(name, value)| BankDetail { name, value }).collect(),
         code: payee.as_ref().and_then(|payee| payee.code(*amount, reference)),
         amount: money(*amount),
         arrived: money(order.refund_due),

@@ -29,7 +29,7 @@ use vestibule_engine::{Money, OrderId, OrderState as State, OrderView, PaymentId
 use vestibule_notifications::links::order_of_code;
 use vestibule_web::views::{
     Awaited, Forms, HoldItem, Moment, Notice, Order, OrderEmailForm, OrderState, Pass, PassRow, PassState,
-    PassTermsView, Pay, Problem as Shown, RefundView, Show, VenueAccess,
+    PassTermsView, Pay, Problem as Shown, RefundView, ShortLink, Show, VenueAccess,
 };
 
 /// How often a page reloads while the outcome of a payment is unknown.
@@ -365,7 +365,7 @@ fn list_refunds(order: &OrderView) -> Vec<RefundView> {
 #[derive(Default)]
 struct Tickets {
     base: Option<String>,
-    link: Option<(String, String)>,
+    link: Option<ShortLink>,
     rows: Vec<PassRow>,
     returns: Option<&'static str>,
     returns_until: Option<Moment>,
@@ -409,7 +409,7 @@ async fn load_tickets(
     let returns_until = found.returns_until(here).filter(|until| *until > app.ctx.clock.now());
     let mut tickets = Tickets {
         base,
-        link: code.map(|code| (app.ctx.site().url(&short_link(&code)), code)),
+        link: code.map(|code| ShortLink { url: app.ctx.site().url(&short_link(&code)), code }),
         rows: found.passes.iter().map(|pass| holder_row(pass, layout)).collect(),
         returns: found.lines.as_ref().and_then(|it| it.returns?.only_with_waitlist.then_some("waitlist")),
         returns_until: returns_until.map(|until| view_models::moment(until, zone)),

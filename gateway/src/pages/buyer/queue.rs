@@ -19,7 +19,9 @@ use vestibule_api::bodies::queue_pace::is_full;
 use vestibule_api::pace::poll_after_secs;
 use vestibule_api::since::history_name;
 use vestibule_engine::{Method, Millis, QueueState, ShowtimeState, ShowtimeView, TicketState, TicketView, Timestamp};
-use vestibule_web::views::{Delay, LiveQueue, Lots, Message, OtherShowtime, Place, QueuePage, QueueViewState, Show};
+use vestibule_web::views::{
+    Delay, LastPosition, LiveQueue, Lots, Message, OtherShowtime, Place, QueuePage, QueueViewState, Show,
+};
 
 /// How often a page reloads while only the organiser can change something.
 const IDLE_REFRESH_SECS: u32 = 30;
@@ -334,7 +336,7 @@ pub(super) async fn render_unavailable(visit: Visit, showtime: &Showtime, show: 
         let ahead = ticket.ahead?;
         let called = place.saturating_sub(ahead);
         let place = Place { place, ahead: positions_between(called, place), called, number: None };
-        Some((place, moment(at, show.starts_at.zone.as_deref())))
+        Some(LastPosition { place, read_at: moment(at, show.starts_at.zone.as_deref()) })
     });
     let view = QueuePage { show, status: QueueViewState::Lost { last, retry_after }, ..QueuePage::default() };
     let settings = FrameSettings { refresh_secs: Some(retry_after), ..FrameSettings::default() };

@@ -22,7 +22,7 @@ use axum::response::Response;
 use http::{HeaderMap, StatusCode};
 use vestibule_api::Code;
 use vestibule_engine::{OrderId, OrderState, OrderView};
-use vestibule_web::views::Forms;
+use vestibule_web::views::{Forms, RejectedCode};
 
 /// `GET /t/{code}`
 pub(crate) async fn open(
@@ -46,7 +46,7 @@ pub(super) async fn render_linked_order(
         Ok(opened) => opened,
         Err(problem) if matches!(problem.status(), StatusCode::NOT_FOUND | StatusCode::GONE) => {
             let typed = typed.chars().take(CODE_INPUT_LEN_MAX).collect();
-            let wrong_code = Some((typed, problem.code() == Code::LinkOver));
+            let wrong_code = Some(RejectedCode { code: typed, is_replaced: problem.code() == Code::LinkOver });
             return list(visit, &headers, problem.status(), wrong_code).await;
         }
         Err(problem) => return Err(problem),

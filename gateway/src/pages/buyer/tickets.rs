@@ -21,7 +21,7 @@ use std::collections::BTreeSet;
 use vestibule_api::pass_id::PassId;
 use vestibule_engine::{BuyerHoldings, Money, OrderState, PassTransferState, ShowtimeId};
 use vestibule_notifications::links::received_pass_path;
-use vestibule_web::views::{MyTickets, Notice, OrderCard, QueueCard, ReceivedCard, Show};
+use vestibule_web::views::{MyTickets, Notice, OrderCard, QueueCard, ReceivedCard, RejectedCode, Show};
 
 /// Maximum length of an entered code, including spaces.
 pub(super) const CODE_INPUT_LEN_MAX: usize = 60;
@@ -36,7 +36,7 @@ pub(super) async fn list(
     mut visit: Visit,
     headers: &HeaderMap,
     status: StatusCode,
-    wrong_code: Option<(String, bool)>,
+    wrong_code: Option<RejectedCode>,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let (mut holdings, mut is_complete) = match visit.caller {

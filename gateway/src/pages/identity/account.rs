@@ -23,7 +23,7 @@ use http::HeaderMap;
 use std::cmp::Reverse;
 use vestibule_engine::{AuthLevel, OrderId};
 use vestibule_notifications::links::order_number;
-use vestibule_web::views::{AccountView, Forms, Listed, Topic};
+use vestibule_web::views::{AccountView, Forms, Listed, ProviderOption, Topic};
 
 /// The result of an action on the account page.
 enum ActionOutcome {
@@ -162,7 +162,7 @@ async fn render_page(mut visit: Visit, mut forms: Forms) -> PageResult {
         is_marked,
         ..Listed::default()
     };
-    let provider = |(id, name): (String, String)| {
+    let provider = |ProviderOption { name: id, label: name }| {
         let is_marked = account.logins.iter().any(|login| login.provider == id);
         Listed { id, name, is_marked, ..Listed::default() }
     };

@@ -22,7 +22,7 @@ use vestibule_api::Code;
 use vestibule_engine::{
     Actor, AuditEntry, EventId, OrderId, OrganisationId, RoomId, ShowtimeId, Timestamp, UserId, VenueId, plain,
 };
-use vestibule_web::views::{AuditChange, AuditEntryRow, Forms, Topic};
+use vestibule_web::views::{AuditChange, AuditEntryRow, AuditSubject, Forms, Topic};
 use vestibule_web::{Language, Words};
 
 const PAGE_LEN: usize = 50;
@@ -198,7 +198,7 @@ pub(crate) async fn show(caller: Caller, visit: Visit, query: Query) -> PageResu
             if !known.contains_key(id) {
                 let named =
                     tokio::time::timeout_at(until, resolve_subject(&app, caller, organisation, words, id)).await;
-                known.insert(id.clone(), named.unwrap_or_else(|_| (id.clone(), None)));
+                known.insert(id.clone(), named.unwrap_or_else(|_| AuditSubject { name: id.clone(), url: None }));
             }
             subjects.extend(known.get(id).cloned());
         }
@@ -241,7 +241,7 @@ fn table(entries: Vec<AuditEntryRow>, zone: &str, language: Language) -> Table {
             Cell::Text(if row.actor == "operator" { words.word("audit-by-operator") } else { row.name }),
             Cell::Text(row.action),
             Cell::Text(description),
-            Cell::Text(row.subjects.into_iter().map(|(name, _)| name).collect::<Vec<_>>().join("; ")),
+            Cell::Text(row.subjects.into_iter().map(|it| it.name).collect::<Vec<_>>().join("; ")),
             Cell::Text(changes.collect::<Vec<_>>().join("; ")),
             Cell::Text(if row.is_done { String::new() } else { words.word("audit-unknown") }),
         ]
@@ -257,9 +257,9 @@ async fn resolve_subject(
     organisation: OrganisationId,
     words: Words,
     id: &str,
-) -> (String, Option<String>) {
+) -> AuditSubject {
     if let Ok(order) = id.parse::<OrderId>() {
-        return (order_number(order), Some(format!("/organiser/orders/{order}")));
+        return AuditSubject { name: order_number(order), url: Some(format!("/organiser/orders/{order}")) };
     }
     if let Ok(showtime) = id.parse::<ShowtimeId>()
         && let Ok(showtime) = app.ctx.cache.showtime(showtime).await
@@ -268,33 +268,33 @@ async fn resolve_subject(
     {
         let date = words.date(&moment(showtime.starts_at(), cached_event.zone(showtime.info.venue)));
         // Every role that can read the audit log can also see the report.
-        return (
-            format!("{}, {date}", cached_event.event.details.title),
-            Some(format!("/organiser/showtimes/{id}/report")),
-        );
+        return AuditSubject {
+            name: format!("{}, {date}", cached_event.event.details.title),
+            url: Some(format!("/organiser/showtimes/{id}/report")),
+        };
     }
     if let Ok(event) = id.parse::<EventId>()
         && let Ok(cached_event) = app.ctx.cached_event(event).await
         && cached_event.event.organisation == organisation
     {
-        return (cached_event.event.details.title.clone(), None);
+        return AuditSubject { name: cached_event.event.details.title.clone(), url: None };
     }
     if let Ok(venue) = id.parse::<VenueId>()
         && let Ok(venues) = app.catalogue.list_own_venues(caller).await
         && let Some(details) = venues.into_iter().find(|details| details.venue == venue)
     {
-        return (details.name, None);
+        return AuditSubject { name: details.name, url: None };
     }
     if let Ok(room) = id.parse::<RoomId>()
         && let Ok(room) = app.rooms.get_room(caller, room).await
     {
-        return (room.record.settings.name.clone(), None);
+        return AuditSubject { name: room.record.settings.name.clone(), url: None };
     }
     if let Ok(user) = id.parse::<UserId>()
         && let Ok(mut team) = app.organisations.get_team(caller).await
         && let Some(member) = team.members.remove(&user)
     {
-        return (member.name, None);
+        return AuditSubject { name: member.name, url: None };
     }
-    (id.to_owned(), None)
+    AuditSubject { name: id.to_owned(), url: None }
 }

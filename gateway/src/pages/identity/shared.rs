@@ -12,7 +12,7 @@ use http::{HeaderMap, StatusCode};
 use vestibule_api::Code;
 use vestibule_engine::{AuthLevel, GroupId};
 use vestibule_web::Language;
-use vestibule_web::views::{Forms, IdentityPage, Topic};
+use vestibule_web::views::{Forms, IdentityPage, ProviderOption, Topic};
 
 pub(super) const ACCOUNT: &str = "/account";
 pub(super) const SIGN_IN: &str = "/account/sign-in";
@@ -137,8 +137,12 @@ pub(super) fn assertion(form: &Form) -> Assertion<'_> {
 }
 
 /// Lists the identity providers as pairs of URL name and display label.
-pub(super) fn providers(app: &AppState) -> Vec<(String, String)> {
-    app.sessions.providers().iter().map(|provider| (provider.name.clone(), provider.label.clone())).collect()
+pub(super) fn providers(app: &AppState) -> Vec<ProviderOption> {
+    app.sessions
+        .providers()
+        .iter()
+        .map(|provider| ProviderOption { name: provider.name.clone(), label: provider.label.clone() })
+        .collect()
 }
 
 /// The error for a missing or unknown form action.

@@ -20,7 +20,7 @@ use std::collections::BTreeMap;
 use vestibule_api::Code;
 use vestibule_api::rights::{Scope, Scopes};
 use vestibule_engine::{ApiKey, KeyOwner, MemberRole, TeamChange, Timestamp};
-use vestibule_web::views::{AddressRecord, Forms, KeyRow, Listed, Topic};
+use vestibule_web::views::{AddressRecord, CreatedKey, Forms, KeyRow, Listed, RoleOption, ScopeOption, Topic};
 
 const TEAM: &str = "/organiser/team";
 const KEYS: &str = "/organiser/keys";
@@ -108,7 +108,8 @@ async fn render_team(caller: Caller, mut visit: Visit, forms: Forms) -> PageResu
     let [mut members, mut invitations]: [Vec<_>; 2] = [members.collect(), invitations.collect()];
     members.sort_by_cached_key(|member| member.name.to_lowercase());
     invitations.sort_by(|a, b| a.email.cmp(&b.email));
-    let roles = MemberRole::ALL.map(|rank| (rank.as_str(), Scopes::of(rank).names())).to_vec();
+    let roles =
+        MemberRole::ALL.map(|rank| RoleOption { name: rank.as_str(), scopes: Scopes::of(rank).names() }).to_vec();
     TEAM.clone_into(&mut visit.path);
     visit.render_identity_page(Topic::Team { members, invitations, roles }, forms).await
 }
@@ -141,7 +142,9 @@ pub(crate) async fn change_keys(caller: Caller, visit: Visit, form: Form) -> Pag
         with_retry(|| app.organisations.create_api_key(caller, new.clone(), &form.key)).await
     };
     match made.await {
-        Ok((id, secret)) => render_keys(caller, visit, Forms::default(), &[], Some((id.to_string(), secret))).await,
+        Ok((id, secret)) => {
+            render_keys(caller, visit, Forms::default(), &[], Some(CreatedKey { id: id.to_string(), secret })).await
+        }
         Err(problem) if problem.code() == Code::SignInAgain => {
             visit.redirect_to(&format!("/account/verify?next={KEYS}"))
         }
@@ -173,7 +176,7 @@ async fn render_keys(
     mut visit: Visit,
     mut forms: Forms,
     ticked: &[String],
-    made: Option<(String, String)>,
+    made: Option<CreatedKey>,
 ) -> PageResult {
     let organisation = caller.organiser()?.organisation()?;
     let team = *with_retry(|| visit.app.organisations.get_team(caller)).await?;
@@ -197,7 +200,7 @@ async fn render_keys(
     let suspended = suspended.iter().map(ToString::to_string);
     let suspended_keys = suspended.filter(|id| keys.iter().any(|key| key.id == *id)).collect();
     let offered = Scope::all().filter(|scope| *scope != Scope::Team).map(Scope::as_str);
-    let scopes = offered.map(|name| (name, ticked.iter().any(|it| it == name))).collect();
+    let scopes = offered.map(|name| ScopeOption { name, is_selected: ticked.iter().any(|it| it == name) }).collect();
     let end = time_zones::day(Timestamp(visit.app.ctx.clock.now().0 + DEFAULT_KEY_TTL_MS), &TimeZone::UTC);
     forms.values.entry("expiresAt".to_owned()).or_insert_with(|| end.to_string());
     KEYS.clone_into(&mut visit.path);

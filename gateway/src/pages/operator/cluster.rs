@@ -18,8 +18,8 @@ use vestibule_cluster::admin::{HealthIssue as Fault, Overview};
 use vestibule_cluster::tls::CertificateStatus;
 use vestibule_engine::GroupId;
 use vestibule_web::views::{
-    Cluster, ClusterGroup, ClusterIssue, ClusterNode, ClusterRefusal, DiskRoom, GroupPart, NodeAction, NodeChange,
-    NodeState, NodeStatsView,
+    Cluster, ClusterGroup, ClusterIssue, ClusterMove, ClusterNode, ClusterRefusal, DiskRoom, GroupPart, NodeAction,
+    NodeChange, NodeState, NodeStatsView,
 };
 
 const PATH: &str = "/cluster";
@@ -134,7 +134,11 @@ fn cluster(seen: &ClusterOverview, may_change: bool, running: &BTreeMap<u64, boo
         refused: None,
         advice: overview.advice().iter().map(ToString::to_string).collect(),
         moves: moves
-            .map(|it| (moment(vestibule_engine::Timestamp(it.at), None), it.what.clone(), it.why.clone()))
+            .map(|it| ClusterMove {
+                at: moment(vestibule_engine::Timestamp(it.at), None),
+                change: it.what.clone(),
+                reason: it.why.clone(),
+            })
             .collect(),
     }
 }

@@ -11,7 +11,7 @@ use axum::response::Response;
 use http::StatusCode;
 use vestibule_api::bodies::webhooks::{LaneBody, SinkBody};
 use vestibule_engine::DeadLetterAction;
-use vestibule_web::views::{DeliveriesPage, LaneRow, SinkRow};
+use vestibule_web::views::{DeliveriesDone, DeliveriesPage, LaneRow, SinkRow};
 
 const PATH: &str = "/cluster/deliveries";
 
@@ -35,8 +35,9 @@ pub(crate) async fn show_page(visit: Visit, query: Query) -> Result<Response, Pr
         why: lane.reason,
         next_at: lane.next_try_at.map(|at| moment(at.0, None)),
     };
-    let written =
-        ["retried", "dropped", "removed"].into_iter().find_map(|what| Some((what, query.parsed(what).ok()??)));
+    let written = ["retried", "dropped", "removed"]
+        .into_iter()
+        .find_map(|what| Some(DeliveriesDone { action: what, count: query.parsed(what).ok()?? }));
     let sinks = body.sinks.into_iter().map(sink).collect();
     let lanes = body.lanes.into_iter().map(lane).collect();
     let page = DeliveriesPage { sinks, lanes, silent: body.silent_groups.len() as u64, done: written };

@@ -16,7 +16,7 @@ use vestibule_api::Code;
 use vestibule_api::bodies::check_in::ScanVerdictName;
 use vestibule_api::rights::Scope;
 use vestibule_engine::{DoorCounts, ShowtimeId};
-use vestibule_web::views::{ArrivalsPage, ConflictRow, DoorRow, Forms, ScannerRow};
+use vestibule_web::views::{ArrivalsPage, ConflictRow, DoorRow, DoorScan, Forms, OrderLink, PairingLink, ScannerRow};
 
 fn page_path(id: ShowtimeId) -> String {
     format!("/organiser/showtimes/{id}/door")
@@ -45,7 +45,10 @@ pub(crate) async fn change_scanners(
     }
     let mut forms = Forms::default();
     let error = match with_retry(|| app.check_in.pair_scanner(caller, id, form.text("door"), &form.key)).await {
-        Ok(pairing) => return render_page(id, caller, visit, forms, Some((pairing.scanner.door, pairing.url))).await,
+        Ok(pairing) => {
+            let link = PairingLink { door: pairing.scanner.door, url: pairing.url };
+            return render_page(id, caller, visit, forms, Some(link)).await;
+        }
         Err(problem) if problem.code() == Code::LimitReached => "scanners-full",
         Err(problem) if problem.code() == Code::OutOfBounds => "door",
         Err(problem) => return Err(problem),
@@ -60,7 +63,7 @@ async fn render_page(
     caller: Caller,
     visit: Visit,
     forms: Forms,
-    pairing: Option<(String, String)>,
+    pairing: Option<PairingLink>,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let (_, showtime) = with_retry(|| app.ctx.get_own_showtime(caller, id)).await?;
@@ -104,7 +107,10 @@ async fn render_page(
 
 fn conflict_row(OfflineConflict { scan, decision, .. }: OfflineConflict, zone: Option<&str>) -> ConflictRow {
     ConflictRow {
-        order: decision.place.as_ref().map(|place| (place.order.to_string(), order_number(place.order))),
+        order: decision
+            .place
+            .as_ref()
+            .map(|place| OrderLink { id: place.order.to_string(), number: order_number(place.order) }),
         seat: decision.place.map(|place| place.seat),
         reason: match decision.verdict {
             ScanVerdictName::AlreadyUsed => "alreadyUsed",
@@ -116,7 +122,7 @@ fn conflict_row(OfflineConflict { scan, decision, .. }: OfflineConflict, zone: O
             ScanVerdictName::WrongShowtime => "wrongShowtime",
             _ => "notFound",
         },
-        scan: (scan.door, moment(scan.at, zone)),
-        earlier: decision.earlier.map(|earlier| (earlier.door, moment(earlier.at, zone))),
+        scan: DoorScan { door: scan.door, at: moment(scan.at, zone) },
+        earlier: decision.earlier.map(|earlier| DoorScan { door: earlier.door, at: moment(earlier.at, zone) }),
     }
 }

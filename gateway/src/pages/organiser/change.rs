@@ -23,7 +23,7 @@ use std::collections::BTreeMap;
 use vestibule_api::Code;
 use vestibule_engine::{Millis, Money, QueueState, ShowtimeId};
 use vestibule_web::minor_digits;
-use vestibule_web::views::{ChangeShow, PendingChange, Repayment};
+use vestibule_web::views::{ChangeShow, FailedRefund, OrderLink, PayoutDue, PendingChange, PriceChange, Repayment};
 
 /// How often the page reloads while refunds are under way.
 const REFRESH_SECS: u32 = 5;
@@ -131,7 +131,10 @@ pub(crate) async fn reprice(
         .filter_map(|(category, &old)| Some((category.name.clone(), old, *prices.get(&category.name)?)))
         .collect();
     if !form.has("sure") && changes.iter().any(|&(_, old, new)| is_large_change(old, new)) {
-        let new_prices = changes.into_iter().map(|(name, old, new)| (name, money(old), money(new))).collect();
+        let new_prices = changes
+            .into_iter()
+            .map(|(name, old, new)| PriceChange { band: name, old: money(old), new: money(new) })
+            .collect();
         let pending = PendingChange { new_prices, ..PendingChange::default() };
         return ask_for_confirmation(id, caller, visit, &form, pending).await;
     }
@@ -159,8 +162,11 @@ async fn ask_for_confirmation(
     form: &Form,
     pending: PendingChange,
 ) -> Result<Response, Problem> {
-    let pending =
-        if form.has("edit") { PendingChange::default() } else { PendingChange { fields: form.to_resend(), ..pending } };
+    let pending = if form.has("edit") {
+        PendingChange::default()
+    } else {
+        PendingChange { fields: form.to_submitted_fields(), ..pending }
+    };
     render_with_pending(id, caller, visit, None, Some(RejectedForm { form, errors: FieldErrors::new() }), None, pending)
         .await
 }
@@ -284,13 +290,17 @@ async fn render_with_pending(
     if (done == Some(CONFIRM_CANCEL) || terms.cancellation.is_some())
         && let Ok((tasks, currency)) = app.counter.get_cancellation_tasks(caller, id).await
     {
-        unreachable = tasks.unreachable.iter().map(|&it| (it.to_string(), order_number(it))).collect();
+        unreachable =
+            tasks.unreachable.iter().map(|&it| OrderLink { id: it.to_string(), number: order_number(it) }).collect();
         let due = ["cash", "terminal", "transfer"].into_iter().zip(tasks.payouts).filter(|it| it.1 > 0);
-        payouts = due.map(|(method, amount)| (method, money(Money { amount, currency }))).collect();
+        payouts = due.map(|(method, amount)| PayoutDue { method, amount: money(Money { amount, currency }) }).collect();
     }
     let by_hand = !app.payments.provider_capabilities(showtime.info.organisation).refunds;
     let is_moving = terms.cancellation.is_some() && back.waiting + back.under_way > 0 && !by_hand;
-    let failures = back.failures.iter().map(|&(order, due)| (order.to_string(), order_number(order), money(due)));
+    let failures = back.failures.iter().map(|&(order, due)| FailedRefund {
+        order: OrderLink { id: order.to_string(), number: order_number(order) },
+        due: money(due),
+    });
     let sale = with_retry(|| showtime.status_now()).await?.view;
     let ends_at = sale.sale.closes_at.filter(|_| sale.state != QueueState::Closed);
     let view = ChangeShow {

@@ -15,7 +15,9 @@ use futures::stream::{self, StreamExt};
 use http::StatusCode;
 use vestibule_engine::{Demand, OrganisationId, QueueState, ShowtimeId, Timestamp};
 use vestibule_web::PageView;
-use vestibule_web::views::{Comparison, FunnelStep, Show, ShowChoice, ShowtimeStatsView, StatisticsPage};
+use vestibule_web::views::{
+    Comparison, FunnelStep, SalesMilestone, Show, ShowChoice, ShowtimeStatsView, StatisticsPage,
+};
 
 /// How many showtimes are compared by default.
 const DEFAULT_COMPARED: usize = 5;
@@ -119,7 +121,11 @@ async fn demand_stats(found: &DemandReport) -> ShowtimeStatsView {
         sold_percent: percent(demand.sold, demand.for_sale),
         opened_at: demand.opened_at.map(at),
         sold_within: demand.sold_within,
-        sold_after: Demand::PERCENTS.into_iter().zip(found.sold_after_secs()).collect(),
+        sold_after: Demand::PERCENTS
+            .into_iter()
+            .zip(found.sold_after_secs())
+            .map(|(percent, seconds)| SalesMilestone { percent, seconds })
+            .collect(),
         gross,
         returned,
         net,

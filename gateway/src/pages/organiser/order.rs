@@ -35,7 +35,7 @@ use vestibule_engine::{
 use vestibule_notifications::passes::RETURN_REASON;
 use vestibule_web::views::{
     FieldProblem, FormField, Forms, MarketingConsent, Moment, OrderDone, OrderHistoryEntry, OrderHistoryEvent,
-    OrderNoteView, OrderSale, OrganiserOrder, SavedField,
+    OrderNoteView, OrderSale, OrganiserOrder, SavedField, ShortLink,
 };
 
 /// Maximum number of audit log entries on an order's page.
@@ -415,7 +415,7 @@ pub(super) fn render_order(
         // The link shows the entry codes, so reading it is audited.
         if extras.shows_ticket_link {
             let code = with_retry(|| app.checkout.get_ticket_link_code(caller, id)).await?;
-            link = Some((app.ctx.site().url(&short_link(&code)), code));
+            link = Some(ShortLink { url: app.ctx.site().url(&short_link(&code)), code });
         }
         let keeps_readdressed_tickets = !app.ctx.level.supports(Feature::Reissue).await?;
         let total = current_total(&order, priced.as_ref());

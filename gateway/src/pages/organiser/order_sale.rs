@@ -9,7 +9,10 @@ use crate::tokens::organiser_user_id;
 use std::collections::BTreeMap;
 use vestibule_api::bodies::cash_up::method_name;
 use vestibule_engine::{CounterEntry, CounterEntryKind, LineState, OrderLines, PassHolder, Places};
-use vestibule_web::views::{CashUpRow, HoldItem, Money, OrderHistoryEntry, OrderHistoryEvent, OrderSale, PassRow};
+use vestibule_web::views::{
+    CashUpRow, HoldItem, Money, OrderHistoryEntry, OrderHistoryEvent, OrderSale, ProFormaLine, RefundableTicket,
+    TypeCount,
+};
 
 /// Gives the user of the organisation's sign-in link, such as the demo's clerk, the organisation's name.
 pub(super) fn name_operator(clerks: &mut ClerkNames, organisation: Option<&str>) {
@@ -42,7 +45,8 @@ pub(super) fn sale_view(
         OrderSale { entries: entries.map(|entry| counter_row(entry, clerks, zone)).collect(), ..OrderSale::default() };
     view.reason.clone_from(&lines.counter.reason);
     view.promo_code.clone_from(&lines.promo_code);
-    view.ticket_types = count_ticket_types(&lines.lines);
+    view.ticket_types =
+        count_ticket_types(&lines.lines).into_iter().map(|(name, count)| TypeCount { name, count }).collect();
     view.place_types = place_types(lines, layout);
     view.single_tickets = single_tickets(lines, layout);
     view.exchanged = format_places(&void_places(lines, true), layout);
@@ -51,13 +55,15 @@ pub(super) fn sale_view(
 }
 
 /// The valid tickets, if a quantity cannot say which to refund because standing tickets differ in their type or holder.
-fn single_tickets(all: &OrderLines, layout: &Layout) -> Vec<(u32, Money, PassRow)> {
+fn single_tickets(all: &OrderLines, layout: &Layout) -> Vec<RefundableTicket> {
     let valid = all.lines.iter().filter(|it| it.state.is_valid());
     let has_sent = valid.clone().any(|it| it.line_id.as_standing().is_some() && it.holder != PassHolder::Buyer);
     if !has_sent && place_types(all, layout).values().all(|types| types.len() < 2) {
         return Vec::new();
     }
-    valid.map(|it| (it.line_id.0, money(it.price), staff_row(all, it, layout))).collect()
+    valid
+        .map(|it| RefundableTicket { line_id: it.line_id.0, price: money(it.price), pass: staff_row(all, it, layout) })
+        .collect()
 }
 
 /// The ticket types of each seat and standing area. Empty if every ticket has the full price.
@@ -93,14 +99,17 @@ fn void_places(lines: &OrderLines, are_exchanged: bool) -> Places {
 }
 
 /// Groups an order's tickets by type and price, so that the pro forma invoice of a large group stays short.
-pub(super) fn price_groups(all: &OrderLines) -> Vec<(usize, String, Money, Money)> {
+pub(super) fn price_groups(all: &OrderLines) -> Vec<ProFormaLine> {
     let mut lines: Vec<_> =
         all.lines.iter().filter(|it| it.state != LineState::Void).map(|it| (&it.type_name, it.price)).collect();
     lines.sort_by_key(|it| (it.0, -it.1.amount));
     let groups = lines.chunk_by(PartialEq::eq).map(|group| (group.len(), group[0]));
     groups
-        .map(|(count, (name, price))| {
-            (count, name.clone(), money(price), Money { amount: price.amount * count as i64, ..money(price) })
+        .map(|(count, (name, price))| ProFormaLine {
+            quantity: count,
+            type_name: name.clone(),
+            unit_price: money(price),
+            amount: Money { amount: price.amount * count as i64, ..money(price) },
         })
         .collect()
 }

@@ -10,11 +10,13 @@ use vestibule_engine::{
 };
 use vestibule_payments::bank::reference;
 use vestibule_web::minor_digits;
-use vestibule_web::views::{MoneyRow, OrderCorrections, OrderFinances, OrderStatusView};
+use vestibule_web::views::{
+    AwaitedTransfer, BankDetail, MoneyRow, OrderCorrections, OrderFinances, OrderLink, OrderStatusView, RefundDue,
+};
 
 /// The id and the number of an order.
-pub(super) fn order_id_and_number(order: OrderId) -> (String, String) {
-    (order.to_string(), order_number(order))
+pub(super) fn order_id_and_number(order: OrderId) -> OrderLink {
+    OrderLink { id: order.to_string(), number: order_number(order) }
 }
 
 /// The state of an order, as the box office shows it. `total` is its total after any exchanges.
@@ -55,15 +57,15 @@ pub(super) fn payer_accounts(found: &OrderPaymentStatus) -> Vec<String> {
     payer_ibans(&found.view.payment_history).iter().map(|iban| reference::in_blocks(iban)).collect()
 }
 
-/// The account that an unpaid order's transfer goes to, as pairs of a field name and its value.
-pub(super) fn payee_fields(found: &OrderPaymentStatus) -> Vec<(&'static str, String)> {
+/// The account that an unpaid order's transfer goes to.
+pub(super) fn payee_fields(found: &OrderPaymentStatus) -> Vec<BankDetail> {
     let Some(payee) = found.transfer.as_ref().and_then(|transfer| transfer.payee.as_ref()) else { return Vec::new() };
     let fields = [
         ("accountHolder", payee.holder.clone()),
         ("iban", reference::in_blocks(&payee.iban)),
         ("bic", payee.bic.clone()),
     ];
-    fields.into_iter().filter(|(_, value)| !value.is_empty()).collect()
+    fields.into_iter().filter(|(_, value)| !value.is_empty()).map(|(name, value)| BankDetail { name, value }).collect()
 }
 
 pub(super) fn transactions_view(
@@ -76,8 +78,11 @@ pub(super) fn transactions_view(
     let payment_history = &found.view.payment_history;
     let missing = found.transfer.as_ref().map_or(order.total, |transfer| transfer.amount);
     let may_arrive = matches!(order.state, OrderState::PendingPayment | OrderState::Expired | OrderState::Canceled);
-    let transfer = (payment_history.awaits_transfer && may_arrive)
-        .then(|| (reference::in_blocks(&reference::of(order.order)), money(missing), moment(order.pay_by, zone)));
+    let transfer = (payment_history.awaits_transfer && may_arrive).then(|| AwaitedTransfer {
+        reference: reference::in_blocks(&reference::of(order.order)),
+        outstanding: money(missing),
+        pay_by: moment(order.pay_by, zone),
+    });
     let is_part = found.transfer.is_some() && matches!(found.repayment, Some(NextRefundStatus::Manual(_)));
     let state = found.repayment.map(|repayment| if is_part { "part" } else { repayment.as_str() });
     let written = |sum: Money| format_amount(sum.amount, minor_digits(&sum.currency.to_string()));
@@ -87,7 +92,8 @@ pub(super) fn transactions_view(
     }
     forms.values.insert("booked".to_owned(), booking_fingerprint(found));
     let rows = payment_history.transactions.iter().map(|it| row(order.order, it, zone)).collect();
-    OrderFinances { rows, transfer, owes: outstanding_refund(found).map(money).zip(state), forms }
+    let owes = outstanding_refund(found).zip(state).map(|(amount, state)| RefundDue { amount: money(amount), state });
+    OrderFinances { rows, transfer, owes, forms }
 }
 
 pub(super) fn corrections_view(found: &OrderPaymentStatus) -> OrderCorrections {

@@ -16,7 +16,9 @@ use axum::response::Response;
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_api::Code;
 use vestibule_engine::ShowtimeId;
-use vestibule_web::views::{Forms, OtherDatesPage, SettingChange, SettingPart, SettingPreview};
+use vestibule_web::views::{
+    ChangeGroup, DateOption, Forms, LabelledPart, OtherDatesPage, SettingChange, SettingPart, SettingPreview,
+};
 
 /// A form has at most 2,000 fields. Chosen settings come first.
 const SETTINGS_MAX: usize = 200;
@@ -74,7 +76,7 @@ pub(crate) async fn save(
     render(id, caller, visit, &query, ticked, forms).await
 }
 
-fn parts(facts: Facts, layout: &Layout, zone: Option<&str>) -> Vec<(&'static str, SettingPart)> {
+fn parts(facts: Facts, layout: &Layout, zone: Option<&str>) -> Vec<LabelledPart> {
     let part = |fact| match fact {
         Fact::Text(text) => SettingPart::Text(text),
         Fact::Number(number) => SettingPart::Number(number),
@@ -85,7 +87,7 @@ fn parts(facts: Facts, layout: &Layout, zone: Option<&str>) -> Vec<(&'static str
         Fact::Word(key) => SettingPart::Word(key),
         Fact::Seats(seats) => SettingPart::Text(format_seats(&seats, layout).join("; ")),
     };
-    facts.into_iter().map(|(label, fact)| (label, part(fact))).collect()
+    facts.into_iter().map(|(label, fact)| LabelledPart { label, part: part(fact) }).collect()
 }
 
 async fn render(
@@ -130,15 +132,17 @@ async fn render(
             change.conflict = it.conflict;
             change.is_possible = it.is_possible;
             differing.insert((start.millis, date));
-            match preview.changes.iter_mut().find(|it| it.0 == change) {
-                Some((_, all)) => all.push(start),
-                None => preview.changes.push((change, vec![start])),
+            match preview.changes.iter_mut().find(|it| it.change == change) {
+                Some(group) => group.dates.push(start),
+                None => preview.changes.push(ChangeGroup { change, dates: vec![start] }),
             }
         }
         previews.push(preview);
     }
-    let date = |(_, id): (_, ShowtimeId)| {
-        (id.to_string(), starts[&id].clone(), dates.as_ref().is_none_or(|it| it.contains(&id)))
+    let date = |(_, id): (_, ShowtimeId)| DateOption {
+        id: id.to_string(),
+        starts_at: starts[&id].clone(),
+        is_chosen: dates.as_ref().is_none_or(|it| it.contains(&id)),
     };
     let build = |show, forms| OtherDatesPage {
         show,

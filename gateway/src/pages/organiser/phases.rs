@@ -20,7 +20,7 @@ use crate::tokens::Caller;
 use axum::response::Response;
 use vestibule_engine::{CategoryId, Gate, PHASES_MAX, SaleAudience, SalePhase, ShowtimeId, Timestamp};
 use vestibule_web::minor_digits;
-use vestibule_web::views::{PhasesPage, PriceRow};
+use vestibule_web::views::{PhasesPage, PriceRow, ProviderOption};
 
 pub(crate) async fn show_page(
     Id(id): Id<ShowtimeId>,
@@ -166,7 +166,12 @@ async fn render(
         bands: price_bands(&showtime),
         saved: options.phases.len(),
         rows: PHASES_MAX.min(options.phases.len() + 1),
-        providers: app.sessions.providers().iter().map(|it| (it.name.clone(), it.label.clone())).collect(),
+        providers: app
+            .sessions
+            .providers()
+            .iter()
+            .map(|it| ProviderOption { name: it.name.clone(), label: it.label.clone() })
+            .collect(),
     };
     render_run_page(visit, &showtime, &event, forms, build).await
 }

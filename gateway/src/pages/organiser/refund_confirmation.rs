@@ -25,7 +25,7 @@ pub(super) async fn render_refund_confirmation(
     let action = std::mem::replace(&mut visit.path, back.clone());
     let view = RefundQuestion {
         action,
-        fields: form.to_resend(),
+        fields: form.to_submitted_fields(),
         back,
         total: total(&rows),
         rows,

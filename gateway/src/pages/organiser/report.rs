@@ -20,6 +20,7 @@ use vestibule_api::bodies::pricing::TaxPercent;
 use vestibule_engine::{BlockView, Money, ShowtimeId, TicketTypeId, TypeSales};
 use vestibule_web::views::{
     BreakdownRow, BreakdownTables, Guest, GuestList, HeldSeats, Moment, RevenueRow, RevenueTables, SalesReport, SoldBy,
+    TaxRow, TypeCount,
 };
 
 /// Maximum number of orders on a printed guest list. The spreadsheet export holds more.
@@ -111,11 +112,12 @@ fn breakdown_tables(ShowtimeBreakdown { showtime, sales, pricing }: &ShowtimeBre
         };
         tables.outlets = vec![row("online", None, &online), row("counter", None, counter)];
     }
-    tables.taxes.extend(
-        sales.taxes.iter().map(|it| {
-            (TaxPercent(it.rate).to_string(), [it.gross.saturating_sub(it.tax), it.tax, it.gross].map(amount))
-        }),
-    );
+    tables.taxes.extend(sales.taxes.iter().map(|it| TaxRow {
+        rate: TaxPercent(it.rate).to_string(),
+        net: amount(it.gross.saturating_sub(it.tax)),
+        tax: amount(it.tax),
+        gross: amount(it.gross),
+    }));
     tables
 }
 
@@ -164,7 +166,7 @@ fn guest_rows(guests: &ShowtimeGuestList) -> Vec<Guest> {
             name_parts: Some(parts.map(|part| name.get(part).unwrap_or_default().to_owned())),
             wheelchairs: wheelchairs(&guest.places),
             sent: u64::from(quantity(&guest.sent)),
-            ticket_types: guest.ticket_types.clone(),
+            ticket_types: guest.ticket_types.iter().cloned().map(|(name, count)| TypeCount { name, count }).collect(),
         }
     });
     rows.collect()

@@ -12,7 +12,7 @@ use http::StatusCode;
 use std::sync::Arc;
 use vestibule_engine::{ShowtimeId, TicketType};
 use vestibule_web::PageView;
-use vestibule_web::views::{self, Forms, Show};
+use vestibule_web::views::{Forms, PriceBand, Show};
 
 /// The submitted values with their errors, or else the saved values.
 pub(super) fn form_values(
@@ -41,9 +41,12 @@ pub(super) fn dearer_types(showtime: &Showtime, types: &[TicketType]) -> Vec<Str
 }
 
 /// The price bands with their current prices.
-pub(super) fn price_bands(showtime: &Showtime) -> Vec<(String, views::Money)> {
+pub(super) fn price_bands(showtime: &Showtime) -> Vec<PriceBand> {
     let names = showtime.layout.map.categories.iter().map(|it| it.name.clone());
-    names.zip(showtime.terms().prices.iter().copied().map(money)).collect()
+    names
+        .zip(showtime.terms().prices.iter().copied().map(money))
+        .map(|(name, price)| PriceBand { name, price })
+        .collect()
 }
 
 /// Renders the page that `build` makes from the header and the form, unless the performance is cancelled.

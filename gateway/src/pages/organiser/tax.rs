@@ -17,7 +17,7 @@ use axum::response::Response;
 use vestibule_api::bodies::pricing::TaxPercent;
 use vestibule_engine::TaxTerms;
 use vestibule_web::Language;
-use vestibule_web::views::TaxPage;
+use vestibule_web::views::{OutdatedPerformance, TaxPage};
 
 const PATH: &str = "/organiser/settings/tax";
 /// The maximum number of performances listed as behind.
@@ -101,7 +101,10 @@ async fn render_page(
     let mut behind = Vec::new();
     for record in records.iter().take(BEHIND_MAX) {
         let event = with_retry(|| app.ctx.cached_event(record.event)).await?;
-        behind.push((event.event.details.title.clone(), moment(record.starts_at, event.zone(record.venue))));
+        behind.push(OutdatedPerformance {
+            title: event.event.details.title.clone(),
+            starts_at: moment(record.starts_at, event.zone(record.venue)),
+        });
     }
     let address = address_form::values(terms.clone().and_then(|it| it.postal_address), "seller");
     let saved = FIELDS.map(|(field, ..)| field.to_owned()).into_iter().zip(field_values(terms, visit.language));

@@ -25,7 +25,7 @@ use serde_json::{Map, Value, json};
 use vestibule_api::bodies::sale::SaleInput;
 use vestibule_api::time::Time;
 use vestibule_engine::{Method, Millis, QueueState, SEATS_PER_HOLD_MAX, ShowtimeId, Timestamp};
-use vestibule_web::views::{DedicatedGroupView, Fixed, PlannerFieldError, SaleTerms, SavedField};
+use vestibule_web::views::{DedicatedGroupView, Fixed, PlannerFieldError, SaleTerms, SavedField, TransferForm};
 
 const MINUTE: u64 = 60_000;
 /// Maximum time for choosing seats, in minutes: one day.
@@ -406,7 +406,7 @@ async fn render_page(
         has_email_limit,
         other_dates: cached_event.as_deref().map_or(0, |cached_event| count_other_dates(&app, id, cached_event) as u64),
         is_for_all_dates: extras.is_for_all_dates || form.is_some_and(|form| !form.text("all").is_empty()),
-        transfers: Some((transfers, has_account)),
+        transfers: Some(TransferForm { forms: transfers, has_account }),
         returns: return_terms.map(|terms| return_terms::fields(terms, context, returns, extras.are_returns_saved)),
         dedicated_group: dedicated_group.map(|group| dedicated_group_view(group, zone)),
         has_moved: extras.has_moved,

@@ -72,7 +72,7 @@ pub(super) async fn ask_before_saving(
     let view = ConfirmTimes {
         show: visit.add_showtime(&showtime, Some(&event)),
         action: format!("/organiser/showtimes/{id}/{}", question.path),
-        fields: form.to_resend(),
+        fields: form.to_submitted_fields(),
         has_conflicts: question.preview.has_conflicts(),
         prices: question.prices,
         timetable: timetable_rows(&question.preview, event.zone(showtime.info.venue)),

@@ -15,7 +15,7 @@ use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_engine::{EventId, OrganisationId, ProfileOf};
 use vestibule_web::Language;
-use vestibule_web::views::{Change, Facts, Picture, Seller, Show, VenueAccess};
+use vestibule_web::views::{Change, Facts, Picture, Seller, SellerLink, Show, VenueAccess};
 
 /// Used only as a link target. No page loads anything from this host.
 const MAP_SEARCH_URL: &str = "https://www.openstreetmap.org/search";
@@ -111,7 +111,8 @@ fn seller(cached_event: &CachedEvent, language: Language) -> Seller {
     seller.phone = text("phone");
     seller.returns = text("returns");
     seller.consent = text("consentTextDe").filter(|_| language == Language::German).or_else(|| text("consentText"));
-    seller.links = LINKS.into_iter().filter_map(|(what, name)| Some((what, text(name)?))).collect();
+    seller.links =
+        LINKS.into_iter().filter_map(|(what, name)| Some(SellerLink { kind: what, url: text(name)? })).collect();
     seller
 }
 

@@ -19,6 +19,7 @@ use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_api::hex::hex;
 use vestibule_engine::{LineId, PROMO_CODE_LEN_MAX, Role, SEATS_PER_HOLD_MAX, TicketSelection, TicketTypeId, UserId};
+use vestibule_web::views::SubmittedField;
 
 /// Maximum form size in bytes; enough for a thousand seats with long names.
 const LEN_MAX: usize = 256 << 10;
@@ -131,6 +132,11 @@ impl Form {
     /// All fields except the page's key, to be sent again.
     pub(crate) fn to_resend(&self) -> Vec<(String, String)> {
         self.fields.iter().filter(|(name, _)| name != "key").cloned().collect()
+    }
+
+    /// The fields that a confirmation page sends again.
+    pub(crate) fn to_submitted_fields(&self) -> Vec<SubmittedField> {
+        self.to_resend().into_iter().map(|(name, value)| SubmittedField { name, value }).collect()
     }
 
     /// The checkout's ticket types other than the full price, and its promo code.

@@ -7,7 +7,7 @@ use vestibule_api::Code;
 use vestibule_engine::{ERASED_ADDRESS, OrderLine, OrderLines, PassHolder, PassTransfer, PassTransferState};
 use vestibule_notifications::passes::{OrderPass, PassPlace};
 use vestibule_notifications::seats;
-use vestibule_web::views::{PASS_CONFIRMATIONS, PassRow};
+use vestibule_web::views::{DoorScan, PASS_CONFIRMATIONS, PassRow};
 
 /// Sorts passes as pages list them: the viewer's own, then those sent to other people, then void ones.
 pub(crate) fn sort_passes(passes: &mut [OrderPass], layout: &Layout) {
@@ -56,7 +56,10 @@ pub(crate) fn return_row(pass: &OrderPass, layout: &Layout) -> PassRow {
 pub(crate) fn staff_rows(all: &OrderLines, layout: &Layout, zone: Option<&str>) -> Vec<PassRow> {
     let with_door = |line: &OrderLine| {
         let mut row = staff_row(all, line, layout);
-        row.inside = line.inside.as_ref().map(|check_in| (check_in.door.clone(), moment(check_in.at, zone)));
+        row.inside = line
+            .inside
+            .as_ref()
+            .map(|check_in| DoorScan { door: check_in.door.clone(), at: moment(check_in.at, zone) });
         row
     };
     all.lines.iter().map(with_door).filter(|row| row.sent_to.is_some() || row.is_used).collect()

@@ -4,7 +4,7 @@ use super::view_models::{moment, show};
 use crate::services::AppState;
 use crate::tokens::Caller;
 use vestibule_engine::{ShowtimeId, TourId};
-use vestibule_web::views::{PerformanceNav, RoundLink, TourNav};
+use vestibule_web::views::{PerformanceLink, PerformanceNav, RoundLink, TourNav};
 
 /// The maximum number of dates in the switch. Half of them come before the current one. A link leads to the others.
 const DATES_MAX: usize = 100;
@@ -27,7 +27,10 @@ pub(crate) async fn load_performance_nav(app: &AppState, caller: Caller, path: &
     let event = app.ctx.cached_event(showtime.info.event).await.ok()?;
     let position = event.on_offer().position(|record| record.showtime == showtime.id()).unwrap_or_default();
     let records = event.on_offer().skip(position.saturating_sub(DATES_MAX / 2)).take(DATES_MAX);
-    let dates = records.map(|record| (record.showtime.to_string(), moment(record.starts_at, event.zone(record.venue))));
+    let dates = records.map(|record| PerformanceLink {
+        id: record.showtime.to_string(),
+        starts_at: moment(record.starts_at, event.zone(record.venue)),
+    });
     let dates = dates.collect();
     let is_canceled = showtime.terms().cancellation.is_some();
     Some(PerformanceNav { show: show(&showtime, Some(&event)), is_canceled, dates })

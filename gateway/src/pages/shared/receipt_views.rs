@@ -6,7 +6,7 @@ use crate::services::AppState;
 use crate::services::{ReceiptJournal, rate_text, tax_columns};
 use vestibule_engine::{INVOICE_CORRECTIONS_MAX, Money, OrderState, OrderView, ReceiptKind, TaxReceipt};
 use vestibule_web::Language;
-use vestibule_web::views::{Forms, OrderReceiptsView, ReceiptJournalView, ReceiptRow};
+use vestibule_web::views::{Forms, OrderLink, OrderReceiptsView, ReceiptJournalView, ReceiptRow, TaxRow};
 
 /// The form fields of a billing address, each with its name in the API.
 pub(crate) const BILLING_FIELDS: [(&str, &str); 3] =
@@ -19,7 +19,7 @@ fn row(receipt: &TaxReceipt, zone: Option<&str>) -> ReceiptRow {
         number: receipt.number.clone(),
         is_credit_note: receipt.kind == ReceiptKind::CreditNote,
         at: moment(receipt.at, zone),
-        order: (receipt.order.to_string(), order_number(receipt.order)),
+        order: OrderLink { id: receipt.order.to_string(), number: order_number(receipt.order) },
         amount: money(Money { amount: receipt.gross(), currency: receipt.currency }),
     }
 }
@@ -69,7 +69,8 @@ pub(crate) fn journal_view(journal: &ReceiptJournal, language: Language) -> Opti
     let mut view = Box::<ReceiptJournalView>::default();
     view.query = format!("from={}&to={}", period.from, period.to);
     for (currency, total) in journal.totals() {
-        view.totals.push((rate_text(total.rate, language), tax_columns(currency, &total).map(money)));
+        let [net, tax, gross] = tax_columns(currency, &total).map(money);
+        view.totals.push(TaxRow { rate: rate_text(total.rate, language), net, tax, gross });
     }
     view.rows = journal.receipts.iter().rev().take(ROWS_MAX).map(|it| row(it, Some(&period.zone))).collect();
     view.count = journal.receipts.len() as u64;

@@ -11,7 +11,7 @@ use tokio::time::timeout;
 use vestibule_engine::{CategoryCounts, CategoryId, Money, SaleAudience, Tier, TierState};
 use vestibule_notifications::entry_days::former_entry;
 use vestibule_notifications::passes::OrderPass;
-use vestibule_web::views::{PassRow, SaleSchedule};
+use vestibule_web::views::{BandTier, EntryWindowView, OpenTier, PassRow, PhaseStart, SaleSchedule};
 
 /// The page is shown without the schedule if the group takes longer.
 const TIMEOUT: Duration = Duration::from_millis(250);
@@ -44,14 +44,13 @@ pub(crate) async fn sale_schedule(
         // The cached phases may include one that has just begun.
         let (begun, upcoming) = options.phases.split_at(options.phases.partition_point(|it| it.starts_at <= now));
         schedule.phase.clone_from(begun.last().map_or(&options.phase_name, |it| &it.name));
-        schedule.next = upcoming.first().map(|it| (it.name.clone(), local(it.starts_at)));
+        schedule.next = upcoming.first().map(|it| PhaseStart { name: it.name.clone(), starts_at: local(it.starts_at) });
         let name = |&id: &CategoryId| Some(showtime.layout.map.category(id)?.name.clone());
-        schedule.windows.extend(
-            options
-                .windows
-                .iter()
-                .map(|it| (local(it.from), local(it.until), it.categories.iter().filter_map(name).collect())),
-        );
+        schedule.windows.extend(options.windows.iter().map(|it| EntryWindowView {
+            from: local(it.from),
+            until: local(it.until),
+            bands: it.categories.iter().filter_map(name).collect(),
+        }));
     }
     if let Ok(Ok(status)) = timeout(TIMEOUT, showtime.status()).await {
         // Rounds say who can buy, which matters more than a phase's prices.
@@ -60,7 +59,8 @@ pub(crate) async fn sale_schedule(
             if !is_ahead(round) {
                 schedule.phase.clone_from(&round.name);
             } else if let Some(opens_at) = round.opens_at.filter(|_| round.ballot.is_none()) {
-                schedule.after_next = later.replace((round.name.clone(), local(opens_at)));
+                schedule.after_next =
+                    later.replace(PhaseStart { name: round.name.clone(), starts_at: local(opens_at) });
                 schedule.next.clone_from(&later);
             }
         }
@@ -73,10 +73,11 @@ pub(crate) async fn sale_schedule(
             (band.available > 0).then_some((band, tier, it.price))
         });
         for (band, tier, price) in in_tiers.clone() {
-            schedule.band_tiers.insert(band.name.clone(), (tier.name.clone(), money(price)));
+            schedule.band_tiers.insert(band.name.clone(), BandTier { name: tier.name.clone(), price: money(price) });
         }
         if let Some((band, tier, price)) = in_tiers.min_by_key(|(_, _, price)| price.amount) {
-            schedule.tier = Some((tier.name.clone(), money(price), tier.until.map(local)));
+            schedule.tier =
+                Some(OpenTier { name: tier.name.clone(), price: money(price), until: tier.until.map(local) });
             add_other_tiers(&mut schedule, &prices.tiers, band, price);
         }
         let first_round = status.tour().and_then(|tour| live_rounds(tour).into_iter().next());

@@ -10,7 +10,7 @@ use vestibule_engine::{SEAT_COMPANION, SEAT_WHEELCHAIR};
 use vestibule_notifications::passes::{OrderPass, PassPlace};
 use vestibule_notifications::seats;
 use vestibule_web::views::{
-    HoldItem, ListErrorView, Moment, Money, Pass, PassState, PricedItems, SeatKind, SeatName, Show,
+    HoldItem, ListErrorView, Moment, Money, Pass, PassState, PricedItems, PricedLine, SeatKind, SeatName, Show,
 };
 
 pub(crate) fn money(money: vestibule_engine::Money) -> Money {
@@ -188,7 +188,9 @@ pub(crate) fn priced_items(
     PricedItems {
         lines: lines
             .into_iter()
-            .filter_map(|(line_id, price, name)| Some((line_item(layout, line_id, price)?, name)))
+            .filter_map(|(line_id, price, name)| {
+                Some(PricedLine { item: line_item(layout, line_id, price)?, type_name: name })
+            })
             .collect(),
         discount: (discount.amount > 0).then(|| money(discount)),
         promo_code,

@@ -27,7 +27,7 @@ use tokio::time::Instant;
 use vestibule_api::Code;
 use vestibule_api::hex::hex;
 use vestibule_engine::{Actor, GroupId, HoldId, OrderId, PaymentId, ShowtimeId};
-use vestibule_web::views::{Compression, CurrentMember, Notice, Turn};
+use vestibule_web::views::{Compression, CurrentMember, MemberIdentity, Notice, Turn};
 use vestibule_web::{Frame, Language, PageView, render_page};
 
 /// Lifetime of the flash message cookie.
@@ -431,7 +431,7 @@ impl Visit {
 async fn staff_member_view(app: &AppState, caller: Caller) -> CurrentMember {
     let mut colleague = CurrentMember { scopes: caller.scopes.names(), ..CurrentMember::default() };
     if let Ok((Actor::Person(_, name), Some(rank))) = app.organisations.audit_actor(caller).await {
-        colleague.who = Some((name, rank.as_str()));
+        colleague.who = Some(MemberIdentity { name, role: rank.as_str() });
     }
     colleague
 }

@@ -14,7 +14,7 @@ use vestibule_engine::{
     VOID_PERIOD,
 };
 use vestibule_notifications::passes::OrderPass;
-use vestibule_web::views::{CounterExchange, CounterResult, CounterTicket};
+use vestibule_web::views::{CounterExchange, CounterResult, CounterTicket, ExchangeTicket, OrderLink, PrintableTicket};
 
 fn line_ticket(layout: &Layout, line: &OrderLine) -> CounterTicket {
     let type_name = line.type_name.clone();
@@ -34,11 +34,12 @@ pub(super) fn exchange_view(
     lines: &OrderLines,
     chosen: &[LineId],
 ) -> CounterExchange {
-    let row = |line: &OrderLine| {
-        (line_ticket(&showtime.layout, line), can_exchange(line).then(|| chosen.contains(&line.line_id)))
+    let row = |line: &OrderLine| ExchangeTicket {
+        ticket: line_ticket(&showtime.layout, line),
+        is_chosen: can_exchange(line).then(|| chosen.contains(&line.line_id)),
     };
     CounterExchange {
-        order: (order.order.to_string(), order_number(order.order)),
+        order: OrderLink { id: order.order.to_string(), number: order_number(order.order) },
         buyer: name.clone().unwrap_or_else(|| contact_email(order).to_owned()),
         tickets: lines.lines.iter().filter(|line| line.state.is_valid()).map(row).collect(),
         quote: None,
@@ -76,7 +77,7 @@ pub(super) async fn load_result(
     let is_cash_sale = kind == "sale" && entry.method == CounterMethod::Tender(Tender::Cash);
     let paid = fields.parsed::<i64>("paid").filter(|&paid| is_cash_sale && paid > amount.amount);
     Ok(Some(CounterResult {
-        order: (id.to_string(), order_number(id)),
+        order: OrderLink { id: id.to_string(), number: order_number(id) },
         kind,
         method: match entry.method {
             CounterMethod::Tender(Tender::Cash) => "cash",
@@ -99,17 +100,13 @@ pub(super) async fn load_result(
 
 /// The passes that have a code. After an exchange, `only` has the new places. Their standing places have been
 /// renumbered, so any standing place stands for all of its area.
-fn printable_tickets(
-    mut passes: Vec<OrderPass>,
-    layout: &Layout,
-    only: Option<Vec<LineId>>,
-) -> Vec<(CounterTicket, String, String)> {
+fn printable_tickets(mut passes: Vec<OrderPass>, layout: &Layout, only: Option<Vec<LineId>>) -> Vec<PrintableTicket> {
     sort_passes(&mut passes, layout);
     let place = |line_id: LineId| line_id.as_standing().map_or(line_id, |(area, _)| LineId::standing(area, 0));
     let printable = |pass: OrderPass| {
         let line =
             Some(pass.line).filter(|line| only.as_ref().is_none_or(|only| only.contains(&place(line.line_id))))?;
-        Some((line_ticket(layout, &line), pass.number, pass.pass.code?))
+        Some(PrintableTicket { ticket: line_ticket(layout, &line), number: pass.number, code: pass.pass.code? })
     };
     passes.into_iter().filter_map(printable).collect()
 }

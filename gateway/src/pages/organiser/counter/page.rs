@@ -21,7 +21,9 @@ use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_engine::{BlockView, HoldId, HoldView, OrderId, Quote, SeatId, TicketSelection, TicketType};
 use vestibule_web::minor_digits;
-use vestibule_web::views::{COUNTER_ERRORS, CounterExchange, CounterForm, CounterSource};
+use vestibule_web::views::{
+    COUNTER_ERRORS, CounterBlock, CounterExchange, CounterForm, CounterSource, CounterTicketType, ExchangePrice,
+};
 
 /// Renders the page. `refused` is the reason why the form's action failed.
 pub(super) fn render(
@@ -67,7 +69,7 @@ pub(super) fn render(
         let mut types = types_on_sale(&pricing.types);
         // An exchange may keep a type that has sold out.
         types.retain(|it| {
-            exchange.is_some() || options.tickets_left(vestibule_engine::TicketTypeId(it.0), now) != Some(0)
+            exchange.is_some() || options.tickets_left(vestibule_engine::TicketTypeId(it.id), now) != Some(0)
         });
         let form = CounterForm {
             show,
@@ -109,12 +111,23 @@ fn known_error(problem: &Problem) -> Option<&'static str> {
     COUNTER_ERRORS.iter().copied().find(|known| *known == name)
 }
 
-fn map_labels(blocks: &[BlockView]) -> Vec<(String, Vec<u32>)> {
-    blocks.iter().map(|block| (block.reason.clone(), block.seats.iter().map(|seat| seat.0).collect())).collect()
+fn map_labels(blocks: &[BlockView]) -> Vec<CounterBlock> {
+    blocks
+        .iter()
+        .map(|block| CounterBlock {
+            reason: block.reason.clone(),
+            seats: block.seats.iter().map(|seat| seat.0).collect(),
+        })
+        .collect()
 }
 
-fn types_on_sale(types: &[TicketType]) -> Vec<(u8, String)> {
-    types.iter().zip(1..=u8::MAX).filter(|(it, _)| !it.is_retired).map(|(it, id)| (id, it.name.clone())).collect()
+fn types_on_sale(types: &[TicketType]) -> Vec<CounterTicketType> {
+    types
+        .iter()
+        .zip(1..=u8::MAX)
+        .filter(|(it, _)| !it.is_retired)
+        .map(|(it, id)| CounterTicketType { id, name: it.name.clone() })
+        .collect()
 }
 
 /// The price bands that have seats, and the standing areas.
@@ -196,7 +209,7 @@ async fn load_basket(
         let wanted = ExchangeRequest { line_ids, hold: hold_id, types: chosen.types.clone() };
         match with_retry(|| app.counter.quote_exchange(caller, order, wanted.clone())).await {
             Ok(quoted) => {
-                view.quote = Some((money(quoted.old), money(quoted.difference)));
+                view.quote = Some(ExchangePrice { old: money(quoted.old), difference: money(quoted.difference) });
                 return Ok((Some((hold, quoted.new)), exchange));
             }
             Err(problem) => *refused = Some(problem),

@@ -12,7 +12,7 @@ use axum::response::Response;
 use http::StatusCode;
 use vestibule_api::bodies::cash_up::method_name;
 use vestibule_engine::Money;
-use vestibule_web::views::{CashUpPage, CashUpSumRow};
+use vestibule_web::views::{CashUpAdjustment, CashUpPage, CashUpSumRow};
 
 /// Maximum number of entries shown. The export has them all.
 const ROWS_MAX: usize = 500;
@@ -51,7 +51,12 @@ fn page_view(cash_up: &CashUp) -> CashUpPage {
         let values =
             cash_up.entries.iter().rev().map(|it| (it, Money { amount: part(cash_up.adjustments(it)), ..it.amount }));
         let shown = values.filter(|it| it.1.amount != 0).take(ROWS_MAX);
-        shown.map(|(entry, value)| (counter_row(entry, &cash_up.clerks, Some(&cash_up.zone)), money(value))).collect()
+        shown
+            .map(|(entry, value)| CashUpAdjustment {
+                entry: counter_row(entry, &cash_up.clerks, Some(&cash_up.zone)),
+                amount: money(value),
+            })
+            .collect()
     };
     page.given_away = adjusted_entries(|it| it.free);
     page.reduced = adjusted_entries(|it| it.reduced);

@@ -28,7 +28,10 @@ use vestibule_cluster::Consistency;
 use vestibule_engine::{BY_TRANSFER, LedgerLine};
 use vestibule_payments::bank::statement::{BadFile, Expected, LINES_MAX, StatementError};
 use vestibule_web::PageView;
-use vestibule_web::views::{LedgerPart, ListErrorView, MoneyPage, MoneyRow, OwingRow, UnmatchedPaymentRow, Unreadable};
+use vestibule_web::views::{
+    LedgerPart, LedgerSumRow, ListErrorView, MoneyPage, MoneyRow, OwingRow, ProviderAccount, ShortfallRow,
+    UnmatchedPaymentRow, Unreadable,
+};
 
 pub(super) const PATH: &str = "/organiser/money";
 /// Maximum number of ledger entries shown, and of debts.
@@ -172,14 +175,18 @@ async fn render_ledger(
     let shortfalls = with_retry(|| app.counter.list_shortfalls(caller))
         .await?
         .into_iter()
-        .map(|it| (order_id_and_number(it.order), [it.shortfall, it.written_off].map(money)))
+        .map(|it| ShortfallRow {
+            order: order_id_and_number(it.order),
+            owed: money(it.shortfall),
+            written_off: money(it.written_off),
+        })
         .collect();
     let are_refunds_paused = with_retry(|| app.payments.restore.are_refunds_paused()).await?;
     let unmatched_payments = unmatched
         .into_iter()
         .map(|(id, payment)| UnmatchedPaymentRow {
             id,
-            order_number: order_id_and_number(payment.order).1,
+            order_number: order_id_and_number(payment.order).number,
             at: moment(payment.begun_at, ledger.as_ref().map(|ledger| &*ledger.zone)),
             amount: money(payment.amount),
             reference: payment.reference,
@@ -192,7 +199,8 @@ async fn render_ledger(
         owing: owing.collect(),
         owing_more,
         organisation: organisation.to_string(),
-        account: account.map(|name| (name, app.payments.provider_capabilities(organisation).is_test)),
+        account: account
+            .map(|name| ProviderAccount { name, is_test: app.payments.provider_capabilities(organisation).is_test }),
         unreadable,
         receipts,
         outstanding,
@@ -221,7 +229,9 @@ fn ledger_view(ledger: &Ledger, method: Option<&str>, account: Option<&str>) -> 
         order: order_id_and_number(line.order),
         reference: ledger_line_reference(line),
     };
-    let sums = sums.into_iter().map(|((_, method), sums)| (method.map(str::to_owned), sums.map(money)));
+    let sums = sums
+        .into_iter()
+        .map(|((_, method), sums)| LedgerSumRow { method: method.map(str::to_owned), amounts: sums.map(money) });
     LedgerPart {
         zone: ledger.zone.clone(),
         query: query.finish(),

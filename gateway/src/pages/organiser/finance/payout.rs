@@ -12,7 +12,7 @@ use axum::extract::Request;
 use axum::response::Response;
 use http::StatusCode;
 use vestibule_engine::LedgerLine;
-use vestibule_web::views::{PayoutPage, PayoutRow};
+use vestibule_web::views::{PayoutFileLine, PayoutLedgerLine, PayoutPage, PayoutRow};
 
 /// How many lines a page shows.
 const ROWS_MAX: usize = 500;
@@ -26,9 +26,10 @@ pub(crate) async fn compare(caller: Caller, visit: Visit, request: Request) -> R
         Ok(payout) => payout,
         Err(error) => return render_upload_error(caller, visit, "payout", error).await,
     };
-    let ours = |line: &LedgerLine| (order_id_and_number(line.order), money(line.amount));
+    let ours =
+        |line: &LedgerLine| PayoutLedgerLine { order: order_id_and_number(line.order), amount: money(line.amount) };
     let listed = payout.compared().map(|PayoutMatch { row, result, line }| {
-        let theirs = Some((row.line as u64, money(row.gross), money(row.fee)));
+        let theirs = Some(PayoutFileLine { line: row.line as u64, amount: money(row.gross), fee: money(row.fee) });
         PayoutRow { label: row.label.clone(), result, theirs, ours: line.map(ours) }
     });
     let missing = payout.missing().map(|line| PayoutRow {

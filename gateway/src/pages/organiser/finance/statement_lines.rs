@@ -26,7 +26,7 @@ use vestibule_api::bodies::orders::contact_email;
 use vestibule_engine::{Money, OrderId, PaymentId};
 use vestibule_payments::bank::statement::{Entry, LINES_MAX};
 use vestibule_web::minor_digits;
-use vestibule_web::views::{StatementPage, StatementRow};
+use vestibule_web::views::{MatchedBuyer, ResultCount, StatementPage, StatementRow};
 
 /// Limits on the number of lines shown and the length of their texts, chosen so that all lines fit into one form.
 pub(super) const ROWS_MAX: usize = 300;
@@ -65,7 +65,7 @@ pub(super) fn entry_id(order: OrderId, payment: PaymentId) -> String {
 /// The first word of a text that has the form of an order number. It has no check digits, so it is only a suggestion.
 fn order_number_in(text: &str) -> Option<&str> {
     let mut words = text.split(|letter: char| !letter.is_alphanumeric() && letter != '-');
-    words.find(|word| parse_order_id(word).is_some_and(|order| order_id_and_number(order).1 == *word))
+    words.find(|word| parse_order_id(word).is_some_and(|order| order_id_and_number(order).number == *word))
 }
 
 impl Line {
@@ -116,7 +116,8 @@ impl Results {
     pub(super) async fn render(self, caller: Caller, visit: Visit) -> Result<Response, Problem> {
         let is_refused = self.page.rows.iter().any(|row| row.refused.is_some());
         let status = if is_refused { StatusCode::UNPROCESSABLE_ENTITY } else { StatusCode::OK };
-        let view = StatementPage { counts: self.counts.into_iter().collect(), ..self.page };
+        let counts = self.counts.into_iter().map(|(result, count)| ResultCount { result, count }).collect();
+        let view = StatementPage { counts, ..self.page };
         render_finance_page(caller, visit, status, view).await
     }
 }
@@ -172,7 +173,11 @@ async fn look_up(
         let share = if at + 1 == orders.len() { rest } else { outstanding_amount(&here.order).min(rest) };
         rest -= share;
         let name = here.name.unwrap_or_else(|| contact_email(&here.order).to_owned());
-        let buyer = Some((name, money(here.order.total), order_status_view(&here.order, here.order.total)));
+        let buyer = Some(MatchedBuyer {
+            name,
+            total: money(here.order.total),
+            status: order_status_view(&here.order, here.order.total),
+        });
         rows.push((StatementRow { buyer, ..line.row("check", Some(order)) }, share));
     }
     for (row, share) in rows {

@@ -14,7 +14,7 @@ use axum::response::Response;
 use vestibule_api::Code;
 use vestibule_notifications::{EmailKind, EmailTemplate, colour_text};
 use vestibule_web::Language;
-use vestibule_web::views::{EmailListPage, EmailTemplatePage};
+use vestibule_web::views::{EmailKindRow, EmailListPage, EmailTemplatePage};
 
 const PATH: &str = "/organiser/mail";
 
@@ -33,7 +33,7 @@ pub(crate) async fn list(caller: Caller, visit: Visit, query: Query) -> Result<R
             .collect()
     };
     let forms = form_state([("colour", &colour_text(organisation.colour))], FieldErrors::new(), query.text("done"));
-    let kinds = EmailKind::ALL.map(|kind| (kind.name(), own(kind))).to_vec();
+    let kinds = EmailKind::ALL.map(|kind| EmailKindRow { kind: kind.name(), custom_languages: own(kind) }).to_vec();
     render_notifications_page(visit, &organisation, PATH.to_owned(), false, EmailListPage { forms, kinds }).await
 }
 

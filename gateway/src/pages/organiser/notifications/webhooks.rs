@@ -18,7 +18,7 @@ use axum::response::Response;
 use vestibule_api::events::published_event_types;
 use vestibule_engine::DeadLetterAction;
 use vestibule_notifications::{DisabledReason, ENDPOINTS_MAX, Endpoint, endpoint_name};
-use vestibule_web::views::{DeliveryAttemptRow, EndpointListPage, EndpointPage, EndpointRow};
+use vestibule_web::views::{DeliveryAttemptRow, EndpointListPage, EndpointPage, EndpointRow, EventTypeOption};
 
 const PATH: &str = "/organiser/webhooks";
 /// Wildcard patterns, listed before the individual event types.
@@ -42,7 +42,7 @@ fn row(endpoint: &Endpoint) -> EndpointRow {
 
 /// Lists the event type checkboxes and their states. A pattern that only the API can set selects all types that it
 /// matches.
-fn event_type_options(ticked: &[String]) -> Vec<(String, bool)> {
+fn event_type_options(ticked: &[String]) -> Vec<EventTypeOption> {
     let offered: Vec<&str> = WILDCARD_PATTERNS.into_iter().chain(published_event_types()).collect();
     let is_ticked = |name: &str| {
         ticked.iter().any(|pattern| match pattern.strip_suffix('*').filter(|_| !offered.contains(&pattern.as_str())) {
@@ -50,7 +50,7 @@ fn event_type_options(ticked: &[String]) -> Vec<(String, bool)> {
             None => pattern == name,
         })
     };
-    offered.iter().map(|&name| (name.to_owned(), is_ticked(name))).collect()
+    offered.iter().map(|&name| EventTypeOption { name: name.to_owned(), is_selected: is_ticked(name) }).collect()
 }
 
 /// Converts a problem into a field error, or returns the problem if it concerns no form field.

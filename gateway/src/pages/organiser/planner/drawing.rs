@@ -8,7 +8,7 @@ use std::fmt::Write;
 use std::ops::Range;
 use vestibule_engine::plan::PlanProblems;
 use vestibule_engine::{Profile, SEAT_BLOCKED, SeatMap, Section};
-use vestibule_web::views::{Drawing, PlanLabels};
+use vestibule_web::views::{Drawing, PlanLabel, PlanLabels};
 
 /// If a venue has more seats, only some of them are drawn.
 const SEATS_MAX: usize = 20_000;
@@ -85,10 +85,14 @@ fn label(map: &SeatMap, points: &[[i64; 2]]) -> PlanLabels {
     let occupied = points.iter().map(|&[x, y]| (y, x)).collect();
     for (section, seats) in section_ranges(map) {
         let mut points = &points[seats];
-        labels.sections.extend(place_name(&section.name, points, &occupied).map(|at| (section.name.clone(), at)));
+        labels.sections.extend(place_name(&section.name, points, &occupied).map(|[x, y]| PlanLabel {
+            name: section.name.clone(),
+            x,
+            y,
+        }));
         for row in &section.rows {
             let (own, rest) = points.split_at(row.seats.len());
-            labels.rows.extend(own.iter().min().map(|&leftmost| (row.name.clone(), leftmost)));
+            labels.rows.extend(own.iter().min().map(|&[x, y]| PlanLabel { name: row.name.clone(), x, y }));
             points = rest;
         }
     }
@@ -227,7 +231,7 @@ mod tests {
             let (drawing, labels) = draw_venue(&map, &Profile::new());
             assert_eq!(labels.sections.len(), map.sections.len());
             let seats = seats_in(&drawing.unwrap());
-            for (name, [x, y]) in labels.sections {
+            for PlanLabel { name, x, y } in labels.sections {
                 let touches =
                     |seat: &[i64; 2]| (seat[0] - x).abs() < 5 * name.len() as i64 && (y - 24..y).contains(&seat[1]);
                 assert!(!seats.iter().any(touches), "{name}");
@@ -245,7 +249,7 @@ mod tests {
         let balcony = section_ranges(&map).last().unwrap().1.len();
         assert_eq!(seats.iter().filter(|[_, y]| *y < stage.start).count(), balcony);
         assert!(!seats.iter().any(|[_, y]| stage.contains(y)));
-        let y_of = |row: &str| labels.rows.iter().rfind(|(name, _)| name == row).unwrap().1[1];
+        let y_of = |row: &str| labels.rows.iter().rfind(|it| it.name == row).unwrap().y;
         assert!(y_of("H") < y_of("A"));
         assert_eq!(behind("Gods"), draw_venue(&map, &Profile::new()));
     }
