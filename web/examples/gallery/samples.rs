@@ -71,10 +71,10 @@ use sample::AnyPage;
 pub(crate) use sample::Sample;
 use vestibule_web::views::{
     Area, BestForm, Card, Checkout, Code, DrawPage, DrawState, Entrants, EventPage, FieldProblem, Filters, FormField,
-    Hold, HoldItem, Home, Message, Moment, Money, MyNumber, MyTickets, Notice, OpenSection, Order, OrderCard,
-    OrderState, OtherShowtime, Pass, PassState, Pay, Place, PlaceLink, PlacePage, PriceGroup, Problem, QueueCard,
-    QueuePage, QueueViewState, Randomness, RefundView, Row, Seat, SeatName, SeatState, Seats, SectionLink, Show,
-    ShowtimeRow, ShowtimeState, TestCard,
+    Hold, HoldItem, Home, LastPosition, Message, Moment, Money, MyNumber, MyTickets, Notice, OpenSection, Order,
+    OrderCard, OrderState, OtherShowtime, Pass, PassState, Pay, Place, PlaceLink, PlacePage, PriceGroup, PriceRange,
+    Problem, QueueCard, QueuePage, QueueViewState, Randomness, RefundView, Row, Seat, SeatName, SeatState, Seats,
+    SectionLink, Show, ShowtimeRow, ShowtimeState, TestCard,
 };
 use vestibule_web::{Frame, Language};
 
@@ -90,7 +90,7 @@ pub(crate) fn all(language: Language) -> Vec<Sample> {
     let mut samples = Vec::new();
     let mut add = |name: &str, page: AnyPage, change: &dyn Fn(&mut Frame)| {
         let mut frame = Frame::new(language, "/showtimes/showtime_13", "key-1");
-        frame.house = Some("Theatre Royal".to_owned());
+        frame.organisation_name = Some("Theatre Royal".to_owned());
         change(&mut frame);
         samples.push(Sample { name: name.to_owned(), page, frame });
     };
@@ -101,7 +101,7 @@ pub(crate) fn all(language: Language) -> Vec<Sample> {
     add("home-typed", Box::new(Home { cities: Vec::new(), categories: Vec::new(), next: None, ..home() }), &still);
     let filters = Filters { q: "operetta".to_owned(), ..Filters::default() };
     add("home-nothing", Box::new(Home { filters, events: Vec::new(), ..home() }), &still);
-    add("home-empty", Box::<Home>::default(), &|frame| frame.house = None);
+    add("home-empty", Box::<Home>::default(), &|frame| frame.organisation_name = None);
     add("event", Box::new(event()), &still);
     let only = event().showtimes.into_iter().take(1).collect();
     add("event-one", Box::new(EventPage { showtimes: only, ..event() }), &still);
@@ -122,7 +122,7 @@ pub(crate) fn all(language: Language) -> Vec<Sample> {
     };
     add("queue-outside-full", full(queue_states().remove(0).1), &still);
     add("queue-waiting-full", full(waiting()), &renewing);
-    add("queue-waiting-bare", Box::new(bare), &|frame| frame.house = None);
+    add("queue-waiting-bare", Box::new(bare), &|frame| frame.organisation_name = None);
 
     for (name, view) in draws() {
         add(&format!("draw-{name}"), Box::new(view), &|frame| frame.path = "/showtimes/showtime_13/draw".to_owned());
@@ -264,12 +264,12 @@ fn event() -> EventPage {
     let row = |days: i64, state, left| ShowtimeRow {
         show: Show { showtime: format!("showtime_{days}"), starts_at: moment(SATURDAY + days * DAY), ..show() },
         state,
-        prices: Some((euros(28), euros(95))),
+        prices: Some(PriceRange { low: euros(28), high: euros(95) }),
         left,
         ..ShowtimeRow::default()
     };
     let mut one_price = row(5, ShowtimeState::Open, None);
-    one_price.prices = Some((euros(28), euros(28)));
+    one_price.prices = Some(PriceRange { low: euros(28), high: euros(28) });
     EventPage {
         event: "event_1".to_owned(),
         title: "The Tempest".to_owned(),
@@ -299,7 +299,7 @@ pub(crate) fn queue_page(state: QueueViewState) -> QueuePage {
     let url = format!("https://tickets.example/place/{token}");
     QueuePage {
         show: show(),
-        stand: state,
+        status: state,
         prices: prices(),
         message: Some(Message {
             text: "All eight evenings are on sale here today. If this one fills up, the Tuesday has the most room."
@@ -382,7 +382,13 @@ fn queue_states() -> Vec<(&'static str, QueueViewState)> {
         ("sold-out-all", QueueViewState::SoldOut { ahead: None, others: Vec::new() }),
         ("returns", QueueViewState::Returns { place: Some(place(61)), others: other_showtimes() }),
         ("returns-join", QueueViewState::Returns { place: None, others: other_showtimes() }),
-        ("lost", QueueViewState::Lost { last: Some((place(377), moment(OPENING + 12 * 60_000))), retry_after: 8 }),
+        (
+            "lost",
+            QueueViewState::Lost {
+                last: Some(LastPosition { place: place(377), read_at: moment(OPENING + 12 * 60_000) }),
+                retry_after: 8,
+            },
+        ),
         ("lost-unknown", QueueViewState::Lost { last: None, retry_after: 8 }),
     ]
 }

@@ -27,7 +27,7 @@ fn passes_with_texts(rows: &mut [PassRow], text: &str) {
     for row in rows {
         row.sent_to
             .iter_mut()
-            .chain(row.inside.iter_mut().map(|it| &mut it.0))
+            .chain(row.inside.iter_mut().map(|it| &mut it.door))
             .for_each(|known| text.clone_into(known));
     }
 }
@@ -115,14 +115,14 @@ fn buyer_pages_with_texts(sample: &mut Sample, text: &str) {
         passes_with_texts(&mut order.rows, text);
         match &mut order.awaited {
             Some(Awaited::Leaving { url } | Awaited::Checking { url }) => *url = other(),
-            Some(Awaited::Transfer(invoice)) => invoice.fields.iter_mut().for_each(|(_, text)| *text = other()),
+            Some(Awaited::Transfer(invoice)) => invoice.fields.iter_mut().for_each(|it| it.value = other()),
             Some(Awaited::Pending) | None => {}
         }
     }
     if let Some(tickets) = sample.get_mut::<MyTickets>() {
         tickets.orders.iter_mut().for_each(|order| order.show.title = other());
         tickets.orders.iter_mut().for_each(|order| change_with_text(&mut order.show, text));
-        tickets.wrong_code.iter_mut().for_each(|(code, _)| *code = other());
+        tickets.wrong_code.iter_mut().for_each(|it| it.code = other());
     }
     if let Some(place) = sample.get_mut::<PlacePage>() {
         place.show.title = other();
@@ -224,7 +224,7 @@ fn staff_pages_with_texts(sample: &mut Sample, text: &str) {
         order.conflicts.iter_mut().flatten().for_each(|saved| saved.value = other());
     }
     if let Some(question) = sample.get_mut::<RefundQuestion>() {
-        question.fields.iter_mut().for_each(|field| *field = (other(), other()));
+        question.fields.iter_mut().for_each(|field| *field = SubmittedField { name: other(), value: other() });
         for row in &mut question.rows {
             row.show.title = other();
             row.email = other();
@@ -314,7 +314,7 @@ fn staff_pages_with_texts(sample: &mut Sample, text: &str) {
         books.forms.values.values_mut().for_each(|text| *text = other());
         books.owing.iter_mut().for_each(|row| row.email = other());
         books.ledger.iter_mut().flat_map(|ledger| &mut ledger.rows).for_each(|row| {
-            row.way = other();
+            row.method = other();
             row.reference = other();
         });
     }
@@ -344,7 +344,7 @@ fn staff_pages_with_texts(sample: &mut Sample, text: &str) {
     }
     if let Some(page) = sample.get_mut::<PricingPage>() {
         page.forms.values.values_mut().chain(page.forms.saved.values_mut()).for_each(|text| *text = other());
-        page.bands.iter_mut().for_each(|band| band.0 = other());
+        page.bands.iter_mut().for_each(|band| band.name = other());
         page.types.iter_mut().for_each(|row| {
             row.name = other();
             row.condition = other();
@@ -354,17 +354,17 @@ fn staff_pages_with_texts(sample: &mut Sample, text: &str) {
     if let Some(page) = sample.get_mut::<ArrivalsPage>() {
         page.doors.iter_mut().for_each(|row| row.door = other());
         page.scanners.iter_mut().for_each(|row| row.door = other());
-        page.pairing.iter_mut().for_each(|(door, _)| *door = other());
+        page.pairing.iter_mut().for_each(|it| it.door = other());
         for row in &mut page.conflicts {
             row.seat = Some(other());
-            row.scan.0 = other();
-            row.earlier.iter_mut().for_each(|(door, _)| *door = other());
+            row.scan.door = other();
+            row.earlier.iter_mut().for_each(|it| it.door = other());
         }
     }
     if let Some(form) = sample.get_mut::<CounterForm>() {
         form.fields.extend(["name", "email", "promo", "wanted", "last"].map(|name| (name.to_owned(), other())));
         form.sources.iter_mut().for_each(|source| source.name = other());
-        form.types.iter_mut().for_each(|(_, name)| *name = other());
+        form.types.iter_mut().for_each(|it| it.name = other());
         for line in form.basket.iter_mut().flat_map(|basket| &mut basket.lines) {
             line.block = Some(other());
             line.ticket.seat = None;
@@ -390,13 +390,13 @@ fn staff_pages_with_texts(sample: &mut Sample, text: &str) {
     if let Some(page) = sample.get_mut::<PhasesPage>() {
         // The gateway supplies `max`.
         page.forms.values.iter_mut().filter(|it| it.0 != "max").for_each(|it| *it.1 = other());
-        page.bands.iter_mut().for_each(|band| band.0 = other());
-        page.providers.iter_mut().for_each(|it| *it = (other(), other()));
+        page.bands.iter_mut().for_each(|band| band.name = other());
+        page.providers.iter_mut().for_each(|it| *it = ProviderOption { name: other(), label: other() });
     }
     if let Some(page) = sample.get_mut::<EntryDaysPage>() {
         // The gateway supplies `max`.
         page.forms.values.iter_mut().filter(|it| it.0 != "max").for_each(|it| *it.1 = other());
-        page.bands.iter_mut().for_each(|band| band.0 = other());
+        page.bands.iter_mut().for_each(|band| band.name = other());
     }
     if let Some(page) = sample.get_mut::<OtherDatesPage>() {
         // The gateway supplies `max`.
@@ -435,7 +435,7 @@ fn notifications_with_texts(sample: &mut Sample, text: &str) {
         page.lanes.iter_mut().for_each(|lane| lane.why = other());
     }
     if let Some(page) = sample.get_mut::<MailboxPage>() {
-        let all = page.mails.iter_mut().chain(page.open.iter_mut().map(|open| &mut open.0));
+        let all = page.mails.iter_mut().chain(page.open.iter_mut().map(|open| &mut open.mail));
         all.flat_map(|mail| [&mut mail.from, &mut mail.to, &mut mail.subject]).for_each(|text| *text = other());
     }
 }
@@ -449,17 +449,17 @@ fn identity_with_texts(page: &mut IdentityPage, text: &str) {
             texts.extend(
                 it.email.iter_mut().chain(&mut it.new_email).chain(it.passkey.iter_mut().map(|new| &mut new.name)),
             );
-            lists.extend([&mut it.houses, &mut it.passkeys, &mut it.providers, &mut it.sessions]);
+            lists.extend([&mut it.organisations, &mut it.passkeys, &mut it.providers, &mut it.sessions]);
         }
-        Topic::Work { houses: organisations } => lists.push(organisations),
+        Topic::Work { organisations } => lists.push(organisations),
         Topic::Team { members, invitations, .. } => lists.extend([members, invitations]),
         Topic::Keys { keys, .. } => {
             texts.extend(keys.iter_mut().flat_map(|it| it.bounds.iter_mut().chain([&mut it.name])))
         }
-        Topic::Log { deeds: audit_entries, .. } => {
+        Topic::Log { audit_entries, .. } => {
             texts.extend(audit_entries.iter_mut().flat_map(|it| it.detail.iter_mut().chain([&mut it.name])))
         }
-        Topic::Organisations { houses: organisations } => {
+        Topic::Organisations { organisations } => {
             texts.extend(organisations.iter_mut().map(|organisation| &mut organisation.name))
         }
         _ => {}
@@ -478,7 +478,7 @@ fn plan_with_texts(step: &mut PlanStep, text: &str) {
             show.city = other();
             show.description = other();
         }
-        PlanStep::House(venue) => {
+        PlanStep::Venue(venue) => {
             venue.name = other();
             venue.city = other();
             venue.seats = other();
@@ -515,7 +515,7 @@ fn plan_with_texts(step: &mut PlanStep, text: &str) {
             review.title = other();
             review.overlaps.iter_mut().for_each(|row| row.show.title = other());
             review.groups.iter_mut().for_each(|group| group.name = other());
-            review.house.iter_mut().for_each(|venue| venue.name = other());
+            review.venue.iter_mut().for_each(|venue| venue.name = other());
             review.missing.iter_mut().flat_map(|gap| &mut gap.name).for_each(|name| *name = other());
         }
     }

@@ -27,7 +27,7 @@ use tokio::time::Instant;
 use vestibule_api::Code;
 use vestibule_api::hex::hex;
 use vestibule_engine::{Actor, GroupId, HoldId, OrderId, PaymentId, ShowtimeId};
-use vestibule_web::views::{Compression, CurrentMember, Notice, Turn};
+use vestibule_web::views::{Compression, CurrentMember, MemberIdentity, Notice, Turn};
 use vestibule_web::{Frame, Language, PageView, render_page};
 
 /// Lifetime of the flash message cookie.
@@ -332,7 +332,7 @@ impl Visit {
             } else if frame.brand.name.is_none() && frame.room.is_none() {
                 frame.brand = self.app.catalogue.get_site_brand().await;
             }
-            frame.house = settings.heading.or_else(|| frame.brand.name.clone());
+            frame.organisation_name = settings.heading.or_else(|| frame.brand.name.clone());
             frame.renew_after = settings.refresh_secs;
             frame.notice = settings.notice.or(self.confirmation.map(Notice::from));
             frame.still = self.is_refresh_disabled;
@@ -431,7 +431,7 @@ impl Visit {
 async fn staff_member_view(app: &AppState, caller: Caller) -> CurrentMember {
     let mut colleague = CurrentMember { scopes: caller.scopes.names(), ..CurrentMember::default() };
     if let Ok((Actor::Person(_, name), Some(rank))) = app.organisations.audit_actor(caller).await {
-        colleague.who = Some((name, rank.as_str()));
+        colleague.who = Some(MemberIdentity { name, role: rank.as_str() });
     }
     colleague
 }
