@@ -547,7 +547,8 @@ fn names_an_item(before: &[String]) -> bool {
     let is_visible = ["pub", ")", "const"].contains(&first.as_str())
         && ["struct", "enum", "trait", "type", "const", "fn"].contains(&second.as_str());
     let count = |brace: &str| before.iter().filter(|token| *token == brace).count();
-    is_visible && count("{") == count("}") || first == "!" && second == "{"
+    // No `impl` block contains an enum, so one in braces is declared through a macro.
+    is_visible && (second == "enum" || count("{") == count("}")) || first == "!" && second == "{"
 }
 
 /// Parses `a::{b, c::d as e}` and advances `at` past it. Returns each path with its local name.

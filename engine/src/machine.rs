@@ -2,7 +2,7 @@
 
 use crate::{
     CorruptRow, DirtyRows, Envelope, EventRecord, GroupId, Growth, Level, Needs, Reply, Row, SeatMap, Sequence,
-    Timestamp,
+    Timestamp, TypedQuery, WireQuery, WrongAnswer,
 };
 use std::sync::Arc;
 
@@ -27,6 +27,14 @@ pub trait StateMachine: Sized + Send + Sync + 'static {
 
     /// Answers a query from the state as of the last batch applied, without changing anything.
     fn query(&self, query: &Self::Query) -> Self::Answer;
+
+    /// Like [`query`](Self::query), with the answer in the type that the query names.
+    fn ask<Q: TypedQuery<Wire = Self::Query>>(&self, query: Q) -> Result<Q::Answer, WrongAnswer>
+    where
+        Self::Query: WireQuery<Answer = Self::Answer>,
+    {
+        Q::unpack(self.query(&query.into_wire()))
+    }
 
     /// Answers a query as of `at`, which may be later than the last batch if the group has been unable to apply
     /// commands.

@@ -9,8 +9,8 @@ use crate::protocol::validation::{check_capacity, check_email, check_text};
 use crate::row::split_u128;
 use crate::storage::stored_map::StoredMap;
 use crate::{
-    Denial, Fingerprint, KeyAlgorithm, Millis, OrganisationId, Outcome, Refusal, Timestamp, TokenKey, UserId,
-    fingerprint,
+    Denial, Fingerprint, KeyAlgorithm, Millis, OrganisationId, Outcome, Refusal, StaffQuery, Timestamp, TokenKey,
+    UserId, fingerprint,
 };
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};

@@ -150,8 +150,8 @@ pub struct OrderLines {
     pub promo_code: Option<String>,
     /// The order's sale, exchanges and payouts at the counter.
     pub counter: crate::CounterHistory,
-    /// What the showtime's terms allow. The released encoding has no room for them, so only the answer to
-    /// [`OrderPasses`](crate::ShardQuery::OrderPasses) carries them, beside the lines.
+    /// What the showtime's terms allow. The released encoding has no room for them, so only the
+    /// part [`Lines`](crate::order_part::Lines) of an order carries them.
     #[serde(skip)]
     pub rules: crate::PassRules,
 }

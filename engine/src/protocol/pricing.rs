@@ -22,9 +22,6 @@ pub const PROMO_CODES_MAX: usize = 1_000;
 /// The maximum length of a promo code.
 pub const PROMO_CODE_LEN_MAX: usize = 32;
 
-/// The maximum number of orders in one [`PricedOrders`](crate::ShardQuery::PricedOrders) query.
-pub const PRICED_ORDERS_MAX: usize = 100;
-
 /// Who may choose a ticket type online. Staff at the counter may choose any type that is not retired.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum TicketAudience {

@@ -7,7 +7,9 @@
 use super::Shard;
 use super::deadlines::{Deadlines, Due};
 use crate::group_state::Events;
-use crate::{Event, HoldAnswer, HoldView, Millis, OrderView, ShardAnswer, ShowtimeId, TicketView, Timestamp};
+use crate::{
+    Event, HoldAnswer, HoldView, Millis, OrderView, RecordValue, ShardAnswer, ShowtimeId, TicketView, Timestamp,
+};
 
 /// A deadline overdue by this much indicates an outage. A leader election takes about a second.
 const OUTAGE_MIN: Millis = Millis(5_000);
@@ -144,6 +146,9 @@ impl Shard {
                 ShardAnswer::Ticket(Some(ticket)) => shift.apply_to_ticket(ticket),
                 ShardAnswer::Order(Some(order)) => shift.apply_to_order(order),
                 ShardAnswer::Bought(Some(bought)) => shift.apply_to_order(&mut bought.order),
+                ShardAnswer::OrderRecords(records) => {
+                    records.iter_mut().flat_map(|it| &mut it.values).for_each(|value| shift.apply_to_part(value));
+                }
                 ShardAnswer::Holdings(found) => found.orders.iter_mut().for_each(|order| shift.apply_to_order(order)),
                 _ => {}
             }
@@ -160,6 +165,14 @@ impl Shift {
     fn apply_to_ticket(self, ticket: &mut TicketView) {
         for at in [&mut ticket.claim_by, &mut ticket.session_expires_at] {
             *at = at.map(|at| self.apply_to(at));
+        }
+    }
+
+    fn apply_to_part(self, value: &mut RecordValue) {
+        match value {
+            RecordValue::View(order) => self.apply_to_order(order),
+            RecordValue::Bought(bought) => self.apply_to_order(&mut bought.order),
+            _ => {}
         }
     }
 

@@ -5,15 +5,17 @@ use super::queue::TicketStanding;
 use super::showtime::Showtime;
 use crate::incremental::{QueryBudget, cost};
 use crate::{
-    BoughtView, BuyerHoldings, DrawView, HoldAnswer, HoldId, Holder, Method, OrderKey, OrderView, PlannedBeacon,
-    PublicStatus, QueryStep, QueueState, SeatsView, ShardAnswer, ShardQuery, ShowtimeId, ShowtimeView, TicketNumber,
-    TicketState, TicketView, Timestamp, UserId,
+    BoughtView, BuyerHoldings, DrawView, HoldAnswer, HoldId, Holder, Method, ORDER_RECORDS_MAX, OrderKey, OrderView,
+    PlannedBeacon, PublicStatus, QueryStep, QueueState, SeatsView, ShardAnswer, ShardQuery, ShowtimeId, ShowtimeView,
+    TicketNumber, TicketState, TicketView, Timestamp, UserId,
 };
 
 /// The maximum number of orders per showtime in a buyer's holdings.
 const ORDERS_OF_SHOWTIME_MAX: usize = 20;
 /// The maximum total number of orders in a buyer's holdings.
 const ORDERS_MAX: usize = 200;
+/// The maximum number of orders in a query for shops' data.
+const SHOP_ORDERS_MAX: usize = 1_000;
 /// The maximum number of planned beacons per answer.
 const BEACONS_MAX: usize = 1_000;
 
@@ -39,7 +41,6 @@ impl Shard {
             ShardQuery::OrdersWithOldCodes(filter, key) => {
                 return self.find_orders(filter, key.clone(), Self::has_codes_at_former_address);
             }
-            ShardQuery::ShopData(orders) => ShardAnswer::ShopData(self.shop_data(orders)),
             &ShardQuery::OrderChanges { organisation, after, limit } => {
                 ShardAnswer::OrderChanges(self.order_changes(organisation, after, limit))
             }
@@ -52,8 +53,6 @@ impl Shard {
                 ShardAnswer::Picture(self.pictures.get(organisation, event).cloned())
             }
             ShardQuery::Demand(id) => return self.demand(*id),
-            ShardQuery::OrderNotes(id) => ShardAnswer::OrderNotes(self.order_notes(*id)),
-            ShardQuery::Money(id) => ShardAnswer::Money(self.order(*id).ok().map(|it| Box::new(self.money_view(it)))),
             ShardQuery::MoneyDue(filter) => ShardAnswer::MoneyDue(self.money_due(filter)),
             ShardQuery::PollQueues(now) => ShardAnswer::PollQueues(self.due_poll_queues(*now)),
             &ShardQuery::PollsDue { queue, now, after } => ShardAnswer::PollsDue(self.due_polls(queue, now, after)),
@@ -78,9 +77,6 @@ impl Shard {
             &ShardQuery::RefundReaching { order, total } => {
                 ShardAnswer::RefundReaching(self.refund_reaching(order, total))
             }
-            ShardQuery::OrderAccounts(ids) => ShardAnswer::OrderAccounts(
-                ids.iter().take(crate::PRICED_ORDERS_MAX).filter_map(|&id| self.order_account(id)).collect(),
-            ),
             ShardQuery::Shortfalls(organisation) => ShardAnswer::OrderAccounts(self.shortfalls_of(*organisation)),
             ShardQuery::DocumentContents(id) => ShardAnswer::DocumentContents(self.document_contents(*id)),
             ShardQuery::PricingDetails(id) => ShardAnswer::PricingDetails(Box::new(self.pricing_details(*id))),
@@ -89,9 +85,6 @@ impl Shard {
             ShardQuery::ReducedBySale(args) => ShardAnswer::Amount(self.reduced_by_sale(args)),
             ShardQuery::TaxGaps(filter) => ShardAnswer::Showtimes(self.tax_gaps(filter)),
             ShardQuery::WriteOffs(id) => ShardAnswer::WriteOffs(self.write_offs_of_showtime(*id)),
-            ShardQuery::CounterAccounts(ids) => ShardAnswer::CounterAccounts(
-                ids.iter().take(crate::PRICED_ORDERS_MAX).filter_map(|&id| self.counter_account(id)).collect(),
-            ),
             ShardQuery::GivenAwayByExchange(args) => ShardAnswer::Amount(self.given_away_by_exchange(args)),
             ShardQuery::RefundQuote(args) => ShardAnswer::Amount(self.quote_refund(args)),
             &ShardQuery::BusyQueues(len_min, since) => {
@@ -134,7 +127,6 @@ impl Shard {
                 Some(self.ticket_view(showtime, showtime.queue.ticket_at(*place, showtime.sale().method)?))
             })),
             ShardQuery::Hold(id) => ShardAnswer::Hold(self.hold_answer(*id)),
-            ShardQuery::Order(id) => ShardAnswer::Order(self.order(*id).ok().cloned().map(Box::new)),
             ShardQuery::SeatMap(id) => ShardAnswer::SeatMap(of(id).map(|showtime| showtime.seat_map.clone())),
             ShardQuery::Showtimes => ShardAnswer::Showtimes(self.showtimes.keys().copied().collect()),
             ShardQuery::Draw(id) => ShardAnswer::Draw(queue_of(id).map(|showtime| DrawView {
@@ -144,11 +136,6 @@ impl Shard {
             ShardQuery::Receipt { showtime, number } => {
                 ShardAnswer::Receipt(of(showtime).and_then(|showtime| showtime.queue.receipt(*number)).map(Box::new))
             }
-            ShardQuery::OrderLines(id) => ShardAnswer::OrderLines(self.order_lines(*id).map(Box::new)),
-            ShardQuery::OrderPasses(id) => {
-                let rules = self.order(*id).map(|order| self.pass_rules_of_order(order)).unwrap_or_default();
-                ShardAnswer::OrderPasses(self.order_lines(*id).map(Box::new), rules)
-            }
             &ShardQuery::LeadBookers(id, from) => ShardAnswer::LeadBookers(self.lead_bookers(id, from)),
             &ShardQuery::BallotEntry(ticket) => ShardAnswer::BallotEntry(self.ballot_entry(ticket).map(Box::new)),
             &ShardQuery::Passes { showtime, from } => ShardAnswer::Passes(self.pass_page(showtime, from)),
@@ -156,10 +143,6 @@ impl Shard {
             ShardQuery::PromoCodes(id) => ShardAnswer::PromoCodes(self.promo_codes(*id)),
             ShardQuery::Quote(request) => ShardAnswer::Quote(self.answer_quote(request).map(Box::new)),
             ShardQuery::ExchangeQuote(it) => ShardAnswer::ExchangeQuote(self.answer_exchange_quote(it).map(Box::new)),
-            ShardQuery::PricedOrders(orders) => {
-                let priced = orders.iter().take(crate::PRICED_ORDERS_MAX).filter(|&&id| self.has_line_prices(id));
-                ShardAnswer::PricedOrders(priced.filter_map(|&id| self.order_lines(id)).collect())
-            }
             ShardQuery::SalesBreakdown(id) => return self.sales_breakdown(*id),
             ShardQuery::CounterEntries(filter) => ShardAnswer::CounterEntries(self.counter_page(filter)),
             ShardQuery::OrderReceipts(id) => ShardAnswer::OrderReceipts(self.order_receipts(*id).map(Box::new)),
@@ -182,9 +165,6 @@ impl Shard {
             ShardQuery::Waitlist(id) => ShardAnswer::Waitlist(self.waitlist_view(*id)),
             ShardQuery::Buyer { showtime, user } => {
                 ShardAnswer::Buyer(of(showtime).map(|showtime| self.buyer_view(showtime, *user)))
-            }
-            ShardQuery::Bought(id) => {
-                ShardAnswer::Bought(self.order(*id).ok().map(|order| Box::new(self.bought_view(order))))
             }
             ShardQuery::History => {
                 ShardAnswer::History { history: self.state.history(), sequence: self.state.journal.last_sequence() }
@@ -222,6 +202,31 @@ impl Shard {
                     is_kept && self.state.rules().keeps_missed_places && self.ballot(showtime).is_none(),
                 )
             }
+            ShardQuery::OrderRecords { ids, parts } => ShardAnswer::OrderRecords(self.order_records(ids, parts)),
+            // The superseded queries.
+            ShardQuery::Order(id) => ShardAnswer::Order(self.order(*id).ok().cloned().map(Box::new)),
+            ShardQuery::Bought(id) => {
+                ShardAnswer::Bought(self.order(*id).ok().map(|order| Box::new(self.bought_view(order))))
+            }
+            ShardQuery::ShopData(orders) => ShardAnswer::ShopData(
+                orders.iter().take(SHOP_ORDERS_MAX).filter_map(|&id| Some((id, self.shop_data(id)?.clone()))).collect(),
+            ),
+            ShardQuery::PricedOrders(ids) => ShardAnswer::PricedOrders(
+                ids.iter().take(ORDER_RECORDS_MAX).filter_map(|&id| self.lines_with_own_prices(id)).collect(),
+            ),
+            ShardQuery::OrderAccounts(ids) => ShardAnswer::OrderAccounts(
+                ids.iter().take(ORDER_RECORDS_MAX).filter_map(|&id| self.order_account(id)).collect(),
+            ),
+            ShardQuery::CounterAccounts(ids) => ShardAnswer::CounterAccounts(
+                ids.iter().take(ORDER_RECORDS_MAX).filter_map(|&id| self.counter_account(id)).collect(),
+            ),
+            ShardQuery::OrderLines(id) => ShardAnswer::OrderLines(self.order_lines(*id).map(Box::new)),
+            ShardQuery::OrderPasses(id) => {
+                let rules = self.order(*id).map(|order| self.pass_rules_of_order(order)).unwrap_or_default();
+                ShardAnswer::OrderPasses(self.order_lines(*id).map(Box::new), rules)
+            }
+            ShardQuery::OrderNotes(id) => ShardAnswer::OrderNotes(self.order_notes(*id)),
+            ShardQuery::Money(id) => ShardAnswer::Money(self.order(*id).ok().map(|it| Box::new(self.money_view(it)))),
         })
     }
 

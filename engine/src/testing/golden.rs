@@ -116,6 +116,7 @@ fn variants_are_numbered_as_in_version_1() {
         numbered::<Outcome>(),
         numbered::<PaymentOutcome>(),
         numbered::<QueueState>(),
+        numbered::<crate::RecordPart>(),
         numbered::<Refusal>(),
         numbered::<Role>(),
         numbered::<SeatChoice>(),

@@ -153,7 +153,7 @@ pub enum IdentityCommand {
         former: UserId,
         /// The account.
         heir: UserId,
-        /// The showtimes in which the guest has activity: see [`IdentityQuery::Traces`].
+        /// The showtimes in which the guest has activity: see [`GetTraces`](crate::GetTraces).
         showtimes: Vec<ShowtimeId>,
     },
     /// Erases the name and address from an organisation's orders placed with this address up to the given time. Orders
@@ -219,37 +219,7 @@ pub enum ResourceId {
     Order(OrderId),
 }
 
-/// A shard query for accounts, sale eligibility or personal data.
-///
-/// This list grows with each rules level, so a `match` on it needs a wildcard arm.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub enum IdentityQuery {
-    /// An account.
-    Account(UserId),
-    /// An address record.
-    Address(AddressKey),
-    /// The gate of a sale.
-    Gate(ShowtimeId),
-    /// The user id under which an account owns a resource: its own, or a merged guest's.
-    Acting(UserId, ResourceId),
-    /// The newest 200 showtimes in which a user has or had activity.
-    Traces(UserId),
-    /// The newest 200 orders placed with this email address.
-    Orders(ExactAddress),
-    /// The showtimes that have a gate or belong to one of these organisations, and are not fully erased.
-    Unforgotten(Vec<OrganisationId>),
-    /// Scans up to this many of a sale's codes, starting at this fingerprint, for unused ones. The number is capped at
-    /// [`CODES_AT_ONCE_MAX`].
-    UnusedCodes(ShowtimeId, Fingerprint, u32),
-    /// An account's credential ids and former addresses.
-    AccountDetails(UserId),
-    /// A personal invitation code of a sale.
-    AccessCode(ShowtimeId, Fingerprint),
-    /// The shared code of a sale.
-    SharedCode(ShowtimeId),
-}
-
-/// The answer to a [`IdentityQuery`].
+/// The answer to a [`IdentityQuery`](crate::IdentityQuery).
 ///
 /// This list grows with each rules level, so a `match` on it needs a wildcard arm.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

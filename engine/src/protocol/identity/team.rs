@@ -269,54 +269,6 @@ impl StaffCommand {
     }
 }
 
-/// A directory query for teams, signing keys, erasures or a restore.
-///
-/// This list grows with each rules level, so a `match` on it needs a wildcard arm.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub enum StaffQuery {
-    /// The number of groups that keep accounts.
-    AccountGroups,
-    /// The token keys.
-    Keys,
-    /// The private operator key. Nodes return it only to operators.
-    OperatorKey,
-    /// Whether an operator's [`PutSignIn`](crate::PutSignIn) with this hash exists.
-    OperatorSession(Fingerprint),
-    /// A team.
-    Team(OrganisationId),
-    /// A team reduced to this member and this API key, without invitations. A suspended key is left out.
-    Excerpt(OrganisationId, Option<UserId>, Option<u64>),
-    /// The organisations that a user is a member of.
-    Memberships(UserId),
-    /// A page of an organisation's audit log, newest first.
-    AuditEntries {
-        /// The organisation.
-        organisation: OrganisationId,
-        /// Only entries with a lower number.
-        before: u64,
-        /// Only entries with this subject.
-        subject: Option<String>,
-        /// The page size, at most 200.
-        limit: u32,
-    },
-    /// All organisations that have a team.
-    TeamSummaries,
-    /// Up to 1,000 erasures after the cursor. The flag selects only unfinished ones.
-    Erasures(Option<(Timestamp, Erasure)>, bool),
-    /// The latest restore.
-    Restore,
-    /// An organisation's API keys that a restore has suspended.
-    SuspendedKeys(OrganisationId),
-    /// Up to 200 of an organisation's unresolved unmatched payments.
-    UnmatchedPayments(OrganisationId),
-    /// Whether the suppression list has this entry.
-    IsSuppressed(crate::Suppression),
-    /// The owners of an organisation's API keys.
-    KeyOwners(OrganisationId),
-    /// Up to 100 organisations whose admins must still be asked to review their keys.
-    KeyReviews,
-}
-
 /// A summary of a team.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TeamSummary {
@@ -328,7 +280,7 @@ pub struct TeamSummary {
     pub is_closed: bool,
 }
 
-/// The answer to a [`StaffQuery`].
+/// The answer to a [`StaffQuery`](crate::StaffQuery).
 ///
 /// This list grows with each rules level, so a `match` on it needs a wildcard arm.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

@@ -1,352 +1,440 @@
 //! The queries to a shard, and its answers.
 
+use crate::codec::{self, DecodeError};
+use crate::protocol::typed_query::queries;
 use crate::{
-    Addressee, AreaSize, BlockView, BoughtView, BuyerHoldings, BuyerView, Calls, ChangePosition, Contact,
-    DeliveryAttempt, Demand, DrawTimes, DrawView, Entrants, EventId, HoldAnswer, HoldId, Holder, HolderMessage,
-    Inclusion, Lane, LaneFilter, LaneView, LedgerFilter, LedgerLine, Money, MoneyFilter, MoneyPage, MoneyUnderWay,
-    MoneyView, OfferId, OrderChanges, OrderFilter, OrderId, OrderKey, OrderNote, OrderView, OrganisationId, ParkedView,
-    PaymentId, Picture, PlannedBeacon, PollCursor, PollPage, PollQueue, PollQueues, Reachable, Receipt, RefundPart,
-    RefundProgress, Refusal, Report, RequestId, SalesView, SeatId, SeatMap, SeatsView, Sequence, ShopData, ShowtimeId,
-    ShowtimeTerms, ShowtimeView, SinksView, TicketNumber, TicketView, Timestamp, UserId, WaitlistView,
+    AccessCodeView, Account, AccountDetails, AddressKey, AddressRecord, Addressee, AreaSize, BlockView, BoughtView,
+    BuyerHoldings, BuyerView, Calls, ChangePosition, Contact, DeliveryAttempt, Demand, DrawTimes, DrawView, Entrants,
+    ErasureLevel, EventId, ExactAddress, Fingerprint, GateView, HoldAnswer, HoldId, Holder, HolderMessage,
+    IdentityAnswer, Inclusion, Lane, LaneFilter, LaneView, LedgerFilter, LedgerLine, Money, MoneyFilter, MoneyPage,
+    MoneyUnderWay, MoneyView, OfferId, OrderChanges, OrderFilter, OrderId, OrderKey, OrderNote, OrderView,
+    OrganisationId, ParkedView, PaymentId, Picture, PlannedBeacon, PollCursor, PollPage, PollQueue, PollQueues,
+    Reachable, Receipt, RefundPart, RefundProgress, Refusal, Report, RequestId, ResourceId, SalesView, SeatId, SeatMap,
+    SeatsView, Sequence, SharedCodeView, ShopData, ShowtimeId, ShowtimeTerms, ShowtimeView, SinksView, TicketNumber,
+    TicketView, Timestamp, UserId, WaitlistView, WireQuery,
 };
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
-/// A query to a shard.
-///
-/// This list grows with each rules level, so a `match` on it needs a wildcard arm.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub enum ShardQuery {
-    /// Everything public about a showtime, its settings and prices: [`ShardAnswer::Showtime`].
-    Showtime(ShowtimeId),
-    /// The state of every seat and area: [`ShardAnswer::Seats`].
-    Seats(ShowtimeId),
-    /// One ticket: [`ShardAnswer::Ticket`].
-    Ticket {
-        /// The showtime.
-        showtime: ShowtimeId,
-        /// Its number.
-        number: TicketNumber,
-    },
-    /// The ticket of a buyer: [`ShardAnswer::Ticket`].
-    TicketOf {
-        /// The showtime.
-        showtime: ShowtimeId,
-        /// The buyer.
-        user: UserId,
-    },
-    /// A hold: [`ShardAnswer::Hold`].
-    Hold(HoldId),
-    /// An order: [`ShardAnswer::Order`].
-    Order(OrderId),
-    /// Statistics for the organiser: [`ShardAnswer::Report`].
-    Report(ShowtimeId),
-    /// The layout: [`ShardAnswer::SeatMap`].
-    SeatMap(ShowtimeId),
-    /// Ids of all showtimes of the group, in order: [`ShardAnswer::Showtimes`].
-    Showtimes,
-    /// The draw data published so far: [`ShardAnswer::Draw`].
-    Draw(ShowtimeId),
-    /// The proof that a ticket was in the draw: [`ShardAnswer::Receipt`].
-    Receipt {
-        /// The showtime.
-        showtime: ShowtimeId,
-        /// Its number.
-        number: TicketNumber,
-    },
-    /// An entry of a waitlist: [`ShardAnswer::Waitlist`].
-    Waitlist(OfferId),
-    /// Live holds and orders of a buyer: [`ShardAnswer::Buyer`].
-    Buyer {
-        /// The showtime.
-        showtime: ShowtimeId,
-        /// The buyer.
-        user: UserId,
-    },
-    /// The ticket at a queue position: [`ShardAnswer::Ticket`]. `None` if the position is out of range or the queue has
-    /// not opened, because positions are not final until then.
-    TicketAt {
-        /// The showtime.
-        showtime: ShowtimeId,
-        /// The queue position, from 1.
-        place: u64,
-    },
-    /// The id of the group's event history, and its last event: [`ShardAnswer::History`].
-    History,
-    /// The orders and tickets of a buyer in all showtimes of the group: [`ShardAnswer::Holdings`].
-    Holdings(UserId),
-    /// An order with its refunded places: [`ShardAnswer::Bought`].
-    Bought(OrderId),
-    /// Free seats that are blocked for everybody but one channel: [`ShardAnswer::KeptSeats`].
-    KeptSeats {
-        /// The showtime.
-        showtime: ShowtimeId,
-        /// The channel, by name.
-        channel: String,
-    },
-    /// How long wheelchair spaces and companion seats are reserved for buyers who need them:
-    /// [`ShardAnswer::AccessibleHours`].
-    AccessibleHours(ShowtimeId),
-    /// The entrants of a draw: [`ShardAnswer::Entrants`].
-    Entrants(ShowtimeId),
-    /// The proof that a ticket takes part in a draw: [`ShardAnswer::Inclusion`].
-    Inclusion {
-        /// The showtime.
-        showtime: ShowtimeId,
-        /// Its number.
-        number: TicketNumber,
-    },
-    /// The randomness beacon rounds that pending draws need: [`ShardAnswer::Beacons`].
-    Beacons,
-    /// Orders with a payment or refund in progress, sorted by id: [`ShardAnswer::PaymentsUnderWay`]. Refunds are
-    /// tracked from level 2.
-    PaymentsUnderWay {
-        /// The pagination cursor: only results after this one.
-        after: Option<OrderId>,
-        /// The maximum number of orders to return; never more than 100.
-        limit: u32,
-    },
-    /// The buyer of an active or recently ended hold: [`ShardAnswer::Holder`].
-    Holder(HoldId),
-    /// Orders of an organisation, the newest first: [`ShardAnswer::Orders`].
-    Orders(OrderFilter),
-    /// The sales of a showtime, by day: [`ShardAnswer::Sales`].
-    Sales {
-        /// The showtime.
-        showtime: ShowtimeId,
-        /// The start of each day, ascending. The caller supplies these because the engine has no time zone data.
-        /// Earlier orders count towards the first day.
-        days: Vec<Timestamp>,
-    },
-    /// The blocked seats of a showtime, and why they are blocked: [`ShardAnswer::Blocks`].
-    Blocks(ShowtimeId),
-    /// How much this refund would return if it were made now: [`ShardAnswer::RefundOf`].
-    RefundOf(RefundPart),
-    /// How many buyers were called, over time: [`ShardAnswer::Calls`].
-    Calls(ShowtimeId),
-    /// When a draw closed, and whether it was moved: [`ShardAnswer::DrawTimes`].
-    DrawTimes(ShowtimeId),
-    /// Whether the limit for a buyer also applies to each email address: [`ShardAnswer::CountsAddresses`].
-    CountsAddresses(ShowtimeId),
-    /// Whether a ticket missed its call and keeps its queue position: [`ShardAnswer::KeepsPlace`].
-    KeepsPlace {
-        /// The showtime.
-        showtime: ShowtimeId,
-        /// Its number.
-        number: TicketNumber,
-    },
-    /// The size of each standing area: [`ShardAnswer::AreaSizes`].
-    AreaSizes(ShowtimeId),
-    /// The seats sold through each sales channel, which are no longer blocked: [`ShardAnswer::Blocks`], with one entry
-    /// per channel.
-    SoldByChannel(ShowtimeId),
-    /// Whether a request is in the idempotency cache: [`ShardAnswer::Remembers`].
-    Remembers(RequestId),
-    /// A showtime's price history and cancellation status: [`ShardAnswer::Terms`].
-    Terms(ShowtimeId),
-    /// The refund progress of a showtime: [`ShardAnswer::Repayment`].
-    Repayment(ShowtimeId),
-    /// Like [`Sales`](Self::Sales), with revenue: [`ShardAnswer::SalesValues`].
-    SalesValues {
-        /// The showtime.
-        showtime: ShowtimeId,
-        /// When each day begins, in order.
-        days: Vec<Timestamp>,
-    },
-    /// The generation of the link to an order: [`ShardAnswer::Link`].
-    Link(OrderId),
-    /// The picture of an event: [`ShardAnswer::Picture`].
-    Picture(OrganisationId, EventId),
-    /// A showtime's conversion funnel and sales velocity: [`ShardAnswer::Demand`].
-    Demand(ShowtimeId),
-    /// An order's change history, recorded from level 3: [`ShardAnswer::OrderNotes`].
-    OrderNotes(OrderId),
-    /// An order with its transactions: [`ShardAnswer::Money`].
-    Money(OrderId),
-    /// Orders with a payment or refund in progress: [`ShardAnswer::MoneyDue`].
-    MoneyDue(MoneyFilter),
-    /// The transactions that have these references, up to [`REFERENCES_MAX`]: [`ShardAnswer::Referenced`].
-    Referenced(Vec<String>),
-    /// An organisation's ledger entries for a period: [`ShardAnswer::Ledger`].
-    Ledger(LedgerFilter),
-    /// The sinks that relays serve, or only the one with this name: [`ShardAnswer::Sinks`].
-    Sinks(Option<String>),
-    /// Dead-lettered lanes, in order: [`ShardAnswer::Lanes`].
-    Lanes(LaneFilter),
-    /// The messages in a dead-lettered lane: [`ShardAnswer::Parked`].
-    Parked {
-        /// The sink.
-        sink: String,
-        /// The lane.
-        lane: Lane,
-        /// The maximum number of messages to return; never more than [`PARKED_PER_ANSWER_MAX`](crate::PARKED_PER_ANSWER_MAX), and fewer if they are
-        /// large.
-        limit: u32,
-    },
-    /// A receiver's delivery log: [`ShardAnswer::DeliveryAttempts`].
-    DeliveryAttempts {
-        /// The sink.
-        sink: String,
-        /// The receiver.
-        receiver: u64,
-    },
-    /// The tickets in a range of queue positions that have contact details: [`ShardAnswer::Reachable`].
-    Reachable {
-        /// The showtime.
-        showtime: ShowtimeId,
-        /// The first queue position.
-        from: u64,
-        /// The last queue position.
-        to: u64,
-    },
-    /// A ticket with the contact of its buyer: [`ShardAnswer::Contact`].
-    Contact {
-        /// The showtime.
-        showtime: ShowtimeId,
-        /// Its number.
-        number: TicketNumber,
-    },
-    /// An order with the data needed to email its buyer: [`ShardAnswer::Addressee`].
-    Addressee(OrderId),
-    /// The messages to the ticket holders of a showtime: [`ShardAnswer::Messages`].
-    Messages(ShowtimeId),
-    /// An identity query: [`ShardAnswer::Identity`].
-    Identity(crate::IdentityQuery),
-    /// The queues in which a poll is due at this time: [`ShardAnswer::PollQueues`].
-    PollQueues(Timestamp),
-    /// The orders of a queue whose poll is due: [`ShardAnswer::PollsDue`].
-    PollsDue {
-        /// The queue.
-        queue: PollQueue,
-        /// The current time.
-        now: Timestamp,
-        /// The pagination cursor.
-        after: Option<PollCursor>,
-    },
-    /// An order's lines and transfers: [`ShardAnswer::OrderLines`].
-    OrderLines(OrderId),
-    /// One page of a showtime's passes: [`ShardAnswer::Passes`].
-    Passes {
-        /// The showtime.
-        showtime: ShowtimeId,
-        /// 0, or the previous page's `next`.
-        from: u64,
-    },
-    /// The arrivals at a showtime: [`ShardAnswer::Arrivals`].
-    Arrivals(ShowtimeId),
-    /// A showtime's return terms: [`ShardAnswer::ReturnTerms`].
-    ReturnTerms(ShowtimeId),
-    /// A waitlist's settings and demand: [`ShardAnswer::WaitlistStatus`].
-    WaitlistStatus(ShowtimeId),
-    /// A waitlist entry with its contact: [`ShardAnswer::WaitlistEntry`].
-    WaitlistEntry(OfferId),
-    /// A buyer's waitlist entry: [`ShardAnswer::WaitlistEntry`].
-    WaitlistEntryOf {
-        /// The showtime.
-        showtime: ShowtimeId,
-        /// The buyer.
-        user: UserId,
-    },
-    /// The group's standing waitlist offers after this entry: [`ShardAnswer::WaitlistOffers`].
-    WaitlistOffers(Option<OfferId>),
-    /// The waitlist entries and received transfers of an email address: [`ShardAnswer::AddressRecords`].
-    AddressRecords(crate::ExactAddress),
-    /// Like [`Self::Orders`], but only the orders with this key, which are found by an index: [`ShardAnswer::Orders`].
-    OrdersByKey(Box<OrderFilter>, OrderKey),
-    /// What shops have attached to these orders, of which the first 1,000 count: [`ShardAnswer::ShopData`].
-    ShopData(Vec<OrderId>),
-    /// An organisation's orders in the order of their last change: [`ShardAnswer::OrderChanges`].
-    OrderChanges {
-        /// The organisation.
-        organisation: OrganisationId,
-        /// Only orders that last changed after this position.
-        after: ChangePosition,
-        /// The maximum number of orders to return. The answer may have fewer although more follow.
-        limit: u32,
-    },
-    /// How many recipients each of a showtime's messages has had so far: [`ShardAnswer::MessageRecipients`].
-    MessageRecipients(ShowtimeId),
-    /// The refund that brought an order's refunds, paid or due, to a total: [`ShardAnswer::RefundReaching`].
-    RefundReaching {
-        /// The order.
-        order: OrderId,
-        /// The total, in minor units.
-        total: i64,
-    },
-    /// A showtime's ticket types and tax terms: [`ShardAnswer::PricingOptions`].
-    PricingOptions(ShowtimeId),
-    /// A showtime's promo codes, in alphabetical order: [`ShardAnswer::PromoCodes`].
-    PromoCodes(ShowtimeId),
-    /// The price of a selection: [`ShardAnswer::Quote`].
-    Quote(Box<crate::QuoteRequest>),
-    /// The price of an exchange: [`ShardAnswer::ExchangeQuote`].
-    ExchangeQuote(Box<crate::Exchange>),
-    /// The lines of those orders, among the first [`PRICED_ORDERS_MAX`](crate::PRICED_ORDERS_MAX), that have their own
-    /// line prices. The lines of all others cost the list price: [`ShardAnswer::PricedOrders`].
-    PricedOrders(Vec<OrderId>),
-    /// A showtime's sales by ticket type, promo code and tax rate: [`ShardAnswer::SalesBreakdown`].
-    SalesBreakdown(ShowtimeId),
-    /// One page of an organisation's counter entries: [`ShardAnswer::CounterEntries`].
-    CounterEntries(crate::CounterFilter),
-    /// An order's receipts and credit notes: [`ShardAnswer::OrderReceipts`].
-    OrderReceipts(OrderId),
-    /// One page of an organisation's receipts and credit notes: [`ShardAnswer::Receipts`].
-    Receipts(crate::ReceiptFilter),
-    /// The contact of a buyer who is queued, or was on a cancelled showtime's waitlist: [`ShardAnswer::BuyerContact`].
-    BuyerContact(ShowtimeId, UserId),
-    /// The accounts of up to [`PRICED_ORDERS_MAX`](crate::PRICED_ORDERS_MAX) orders: [`ShardAnswer::OrderAccounts`].
-    OrderAccounts(Vec<OrderId>),
-    /// An organisation's first 1,000 orders with a shortfall: [`ShardAnswer::OrderAccounts`].
-    Shortfalls(OrganisationId),
-    /// The content of an order's documents: [`ShardAnswer::DocumentContents`].
-    DocumentContents(OrderId),
-    /// A showtime's further pricing settings: [`ShardAnswer::PricingDetails`].
-    PricingDetails(ShowtimeId),
-    /// What a return would refund: [`ShardAnswer::Amount`].
-    ReturnQuote(crate::ReturnPasses),
-    /// What a counter sale would give away: [`ShardAnswer::Amount`].
-    GivenAwayBySale(Box<crate::SellAtCounter>),
-    /// What an exchange would waive or give away: [`ShardAnswer::Amount`].
-    GivenAwayByExchange(Box<crate::ExchangeSeats>),
-    /// The orders since a time, before a cursor that starts at `u64::MAX`: [`ShardAnswer::ProviderUse`].
-    ProviderUse(Timestamp, u64),
-    /// A showtime's orders from a cursor that starts at 0: [`ShardAnswer::CancellationTasks`].
-    CancellationTasks(ShowtimeId, u64),
-    /// A showtime's orders from a cursor that starts at 0: [`ShardAnswer::CheckInCounts`].
-    CheckInCounts(ShowtimeId, u64),
-    /// The sales that a restore has paused: [`ShardAnswer::Showtimes`].
-    PausedByRestore,
-    /// What staff would refund for particular passes: [`ShardAnswer::Amount`].
-    RefundQuote(crate::RefundPasses),
-    /// The real showtimes whose open queue has at least this many uncalled buyers, and has changed since this time:
-    /// [`ShardAnswer::Showtimes`].
-    BusyQueues(u64, Timestamp),
-    /// Everything public about a sale, with its prices at this time: [`ShardAnswer::PublicStatus`].
-    PublicStatus(ShowtimeId, Timestamp),
-    /// The write-offs of a showtime's orders: [`ShardAnswer::WriteOffs`].
-    WriteOffs(ShowtimeId),
-    /// The counter accounts of up to [`PRICED_ORDERS_MAX`](crate::PRICED_ORDERS_MAX) orders:
-    /// [`ShardAnswer::CounterAccounts`].
-    CounterAccounts(Vec<OrderId>),
-    /// What ticket types and a promo code would take off a counter sale: [`ShardAnswer::Amount`].
-    ReducedBySale(Box<crate::SellAtCounter>),
-    /// The showtimes that the filter selects: [`ShardAnswer::Showtimes`].
-    TaxGaps(Box<crate::TaxGapFilter>),
-    /// An order's lines, with what its showtime's terms allow: [`ShardAnswer::OrderPasses`].
-    OrderPasses(OrderId),
-    /// The names that a showtime's doors check, from a cursor that starts at 0: [`ShardAnswer::LeadBookers`].
-    LeadBookers(ShowtimeId, u64),
-    /// One entry of a ballot: [`ShardAnswer::BallotEntry`].
-    BallotEntry(crate::TicketId),
-    /// The sales and rounds that are scheduled to open by this time, and have not: [`ShardAnswer::Openings`].
-    Openings(Timestamp),
-    /// Like `OrdersByKey`, but only the paid orders of coming performances whose entry codes are still those that
-    /// were emailed to a former address: [`ShardAnswer::Orders`].
-    OrdersWithOldCodes(Box<OrderFilter>, OrderKey),
-    /// The names of a showtime's sales channels: [`ShardAnswer::Channels`].
-    Channels(ShowtimeId),
-    /// The level of the group when it created a showtime, or 1 if that was below 6: [`ShardAnswer::CreatedAtLevel`].
-    CreatedAtLevel(ShowtimeId),
+queries! {
+    /// A query to a shard.
+    ///
+    /// The entries marked as superseded are answered only for gateways and relays of 0.6.0, and have no typed form. Use
+    /// [`GetOrderRecords`] instead. The release after 0.7.0 need not answer them.
+    pub enum ShardQuery => ShardAnswer in ShardQuery {
+        /// Everything public about a showtime, its settings and prices.
+        Showtime(id: ShowtimeId) as GetShowtime in id.group() => Showtime: Option<Box<ShowtimeView>>;
+        /// The state of every seat and area.
+        Seats(id: ShowtimeId) as GetSeats in id.group() => Seats: Option<Box<SeatsView>>;
+        /// One ticket.
+        Ticket {
+            /// The showtime.
+            showtime: ShowtimeId,
+            /// Its number.
+            number: TicketNumber,
+        } as GetTicket in showtime.group() => Ticket: Option<TicketView>;
+        /// The ticket of a buyer.
+        TicketOf {
+            /// The showtime.
+            showtime: ShowtimeId,
+            /// The buyer.
+            user: UserId,
+        } as GetTicketOf in showtime.group() => Ticket: Option<TicketView>;
+        /// A hold.
+        Hold(id: HoldId) as GetHold in id.group() => Hold: HoldAnswer;
+        /// Superseded.
+        Order(id: OrderId);
+        /// Statistics for the organiser.
+        Report(id: ShowtimeId) as GetReport in id.group() => Report: Option<Box<Report>>;
+        /// The layout.
+        SeatMap(id: ShowtimeId) as GetSeatMap in id.group() => SeatMap: Option<Arc<SeatMap>>;
+        /// Ids of all showtimes of the group, in order.
+        Showtimes as GetShowtimes => Showtimes: Vec<ShowtimeId>;
+        /// The draw data published so far.
+        Draw(id: ShowtimeId) as GetDraw in id.group() => Draw: Option<DrawView>;
+        /// The proof that a ticket was in the draw.
+        Receipt {
+            /// The showtime.
+            showtime: ShowtimeId,
+            /// Its number.
+            number: TicketNumber,
+        } as GetDrawReceipt in showtime.group() => Receipt: Option<Box<Receipt>>;
+        /// An entry of a waitlist.
+        Waitlist(id: OfferId) as GetWaitlist in id.group() => Waitlist: Option<WaitlistView>;
+        /// Live holds and orders of a buyer.
+        Buyer {
+            /// The showtime.
+            showtime: ShowtimeId,
+            /// The buyer.
+            user: UserId,
+        } as GetBuyer in showtime.group() => Buyer: Option<BuyerView>;
+        /// The ticket at a queue position. `None` if the position is out of range or the queue has not opened, because
+        /// positions are not final until then.
+        TicketAt {
+            /// The showtime.
+            showtime: ShowtimeId,
+            /// The queue position, from 1.
+            place: u64,
+        } as GetTicketAt in showtime.group() => Ticket: Option<TicketView>;
+        /// The id of the group's event history, and its last event.
+        History as GetHistory => History { history, sequence }: (u64, Sequence) = (history, sequence);
+        /// The orders and tickets of a buyer in all showtimes of the group.
+        Holdings(user: UserId) as GetHoldings => Holdings: Box<BuyerHoldings>;
+        /// Superseded.
+        Bought(id: OrderId);
+        /// Free seats that are blocked for everybody but one channel.
+        KeptSeats {
+            /// The showtime.
+            showtime: ShowtimeId,
+            /// The channel, by name.
+            channel: String,
+        } as GetKeptSeats in showtime.group() => KeptSeats: Vec<SeatId>;
+        /// How long wheelchair spaces and companion seats are reserved for buyers who need them.
+        AccessibleHours(id: ShowtimeId) as GetAccessibleHours in id.group() => AccessibleHours: Option<u32>;
+        /// The entrants of a draw.
+        Entrants(id: ShowtimeId) as GetEntrants in id.group() => Entrants: Option<Entrants>;
+        /// The proof that a ticket takes part in a draw.
+        Inclusion {
+            /// The showtime.
+            showtime: ShowtimeId,
+            /// Its number.
+            number: TicketNumber,
+        } as GetInclusion in showtime.group() => Inclusion: Option<Box<Inclusion>>;
+        /// The randomness beacon rounds that pending draws need.
+        Beacons as GetBeacons => Beacons: Vec<PlannedBeacon>;
+        /// Orders with a payment or refund in progress, sorted by id. Refunds are tracked from level 2.
+        PaymentsUnderWay {
+            /// The pagination cursor: only results after this one.
+            after: Option<OrderId>,
+            /// The maximum number of orders to return; never more than 100.
+            limit: u32,
+        } as GetPaymentsUnderWay => PaymentsUnderWay: Vec<MoneyUnderWay>;
+        /// The buyer of an active or recently ended hold.
+        Holder(id: HoldId) as GetHolder in id.group() => Holder: Option<Holder>;
+        /// Orders of an organisation, the newest first.
+        Orders(filter: OrderFilter) as GetOrders
+            => Orders { orders, next }: (Vec<BoughtView>, Option<OrderId>) = (orders, next);
+        /// The sales of a showtime, by day.
+        Sales {
+            /// The showtime.
+            showtime: ShowtimeId,
+            /// The start of each day, ascending. The caller supplies these because the engine has no time zone data.
+            /// Earlier orders count towards the first day.
+            days: Vec<Timestamp>,
+        } as GetSales in showtime.group() => Sales: Option<SalesView>;
+        /// The blocked seats of a showtime, and why they are blocked.
+        Blocks(id: ShowtimeId) as GetBlocks in id.group() => Blocks: Option<Vec<BlockView>>;
+        /// How much this refund would return if it were made now.
+        RefundOf(request: RefundPart) as GetRefundAmount in request.order.group() => RefundOf: Result<Money, Refusal>;
+        /// How many buyers were called, over time.
+        Calls(id: ShowtimeId) as GetCalls in id.group() => Calls: Option<Calls>;
+        /// When a draw closed, and whether it was moved.
+        DrawTimes(id: ShowtimeId) as GetDrawTimes in id.group() => DrawTimes: DrawTimes;
+        /// Whether the limit for a buyer also applies to each email address.
+        CountsAddresses(id: ShowtimeId) as CountsAddresses in id.group() => CountsAddresses: bool;
+        /// Whether a ticket missed its call and keeps its queue position.
+        KeepsPlace {
+            /// The showtime.
+            showtime: ShowtimeId,
+            /// Its number.
+            number: TicketNumber,
+        } as KeepsPlace in showtime.group() => KeepsPlace: bool;
+        /// The size of each standing area.
+        AreaSizes(id: ShowtimeId) as GetAreaSizes in id.group() => AreaSizes: Vec<AreaSize>;
+        /// The seats sold through each sales channel, which are no longer blocked, with one entry per channel.
+        SoldByChannel(id: ShowtimeId) as GetSoldByChannel in id.group() => Blocks: Option<Vec<BlockView>>;
+        /// Whether a request is in the idempotency cache.
+        Remembers(request: RequestId) as RemembersRequest => Remembers: bool;
+        /// A showtime's price history and cancellation status.
+        Terms(id: ShowtimeId) as GetTerms in id.group() => Terms: Option<Box<ShowtimeTerms>>;
+        /// The refund progress of a showtime.
+        Repayment(id: ShowtimeId) as GetRepayment in id.group() => Repayment: Option<Box<RefundProgress>>;
+        /// Like [`GetSales`], with revenue.
+        SalesValues {
+            /// The showtime.
+            showtime: ShowtimeId,
+            /// When each day begins, in order.
+            days: Vec<Timestamp>,
+        } as GetSalesValues in showtime.group() => SalesValues: Option<(SalesView, Vec<Money>)>;
+        /// The generation of the link to an order.
+        Link(id: OrderId) as GetLinkGeneration in id.group() => Link: Option<u8>;
+        /// The picture of an event.
+        Picture(organisation: OrganisationId, event: EventId) as GetPicture => Picture: Option<Arc<Picture>>;
+        /// A showtime's conversion funnel and sales velocity.
+        Demand(id: ShowtimeId) as GetDemand in id.group() => Demand: Option<Box<Demand>>;
+        /// Superseded.
+        OrderNotes(id: OrderId);
+        /// Superseded.
+        Money(id: OrderId);
+        /// Orders with a payment or refund in progress.
+        MoneyDue(filter: MoneyFilter) as GetMoneyDue => MoneyDue: MoneyPage;
+        /// The transactions that have these references, up to [`REFERENCES_MAX`].
+        Referenced(references: Vec<String>) as GetReferenced => Referenced: Vec<Option<(OrderId, PaymentId)>>;
+        /// An organisation's ledger entries for a period.
+        Ledger(filter: LedgerFilter) as GetLedger
+            => Ledger { lines, next }: (Vec<LedgerLine>, Option<OrderId>) = (lines, next);
+        /// The sinks that relays serve, or only the one with this name.
+        Sinks(only: Option<String>) as GetSinks => Sinks: SinksView;
+        /// Dead-lettered lanes, in order.
+        Lanes(filter: LaneFilter) as GetLanes => Lanes: Vec<LaneView>;
+        /// The messages in a dead-lettered lane.
+        Parked {
+            /// The sink.
+            sink: String,
+            /// The lane.
+            lane: Lane,
+            /// The maximum number of messages to return; never more than
+            /// [`PARKED_PER_ANSWER_MAX`](crate::PARKED_PER_ANSWER_MAX), and fewer if they are large.
+            limit: u32,
+        } as GetParked => Parked: ParkedView;
+        /// A receiver's delivery log.
+        DeliveryAttempts {
+            /// The sink.
+            sink: String,
+            /// The receiver.
+            receiver: u64,
+        } as GetDeliveryAttempts => DeliveryAttempts: Vec<DeliveryAttempt>;
+        /// The tickets in a range of queue positions that have contact details.
+        Reachable {
+            /// The showtime.
+            showtime: ShowtimeId,
+            /// The first queue position.
+            from: u64,
+            /// The last queue position.
+            to: u64,
+        } as GetReachable in showtime.group() => Reachable: Reachable;
+        /// A ticket with the contact of its buyer.
+        Contact {
+            /// The showtime.
+            showtime: ShowtimeId,
+            /// Its number.
+            number: TicketNumber,
+        } as GetContact in showtime.group() => Contact: Option<Box<(TicketView, Contact)>>;
+        /// An order with the data needed to email its buyer.
+        Addressee(id: OrderId) as GetAddressee in id.group() => Addressee: Option<Box<Addressee>>;
+        /// The messages to the ticket holders of a showtime.
+        Messages(id: ShowtimeId) as GetMessages in id.group() => Messages: Vec<HolderMessage>;
+        /// An identity query, which has its own typed forms.
+        Identity(query: IdentityQuery);
+        /// The queues in which a poll is due at this time.
+        PollQueues(now: Timestamp) as GetPollQueues => PollQueues: PollQueues;
+        /// The orders of a queue whose poll is due.
+        PollsDue {
+            /// The queue.
+            queue: PollQueue,
+            /// The current time.
+            now: Timestamp,
+            /// The pagination cursor.
+            after: Option<PollCursor>,
+        } as GetPollsDue in queue.showtime.group() => PollsDue: PollPage;
+        /// Superseded.
+        OrderLines(id: OrderId);
+        /// One page of a showtime's passes.
+        Passes {
+            /// The showtime.
+            showtime: ShowtimeId,
+            /// 0, or the previous page's `next`.
+            from: u64,
+        } as GetPasses in showtime.group() => Passes: Option<crate::PassPage>;
+        /// The arrivals at a showtime.
+        Arrivals(id: ShowtimeId) as GetArrivals in id.group() => Arrivals: Option<Box<crate::Arrivals>>;
+        /// A showtime's return terms.
+        ReturnTerms(id: ShowtimeId) as GetReturnTerms in id.group() => ReturnTerms: Option<crate::ReturnTerms>;
+        /// A waitlist's settings and demand.
+        WaitlistStatus(id: ShowtimeId) as GetWaitlistStatus in id.group()
+            => WaitlistStatus: Option<crate::WaitlistStatus>;
+        /// A waitlist entry with its contact.
+        WaitlistEntry(id: OfferId) as GetWaitlistEntry in id.group()
+            => WaitlistEntry: Option<Box<crate::WaitlistEntry>>;
+        /// A buyer's waitlist entry.
+        WaitlistEntryOf {
+            /// The showtime.
+            showtime: ShowtimeId,
+            /// The buyer.
+            user: UserId,
+        } as GetWaitlistEntryOf in showtime.group() => WaitlistEntry: Option<Box<crate::WaitlistEntry>>;
+        /// The group's standing waitlist offers after this entry.
+        WaitlistOffers(after: Option<OfferId>) as GetWaitlistOffers => WaitlistOffers: crate::WaitlistOffers;
+        /// The waitlist entries and received transfers of an email address.
+        AddressRecords(address: crate::ExactAddress) as GetAddressRecords => AddressRecords: crate::AddressRecords;
+        /// Like [`GetOrders`], but only the orders with this key, which are found by an index.
+        OrdersByKey(filter: Box<OrderFilter>, key: OrderKey) as GetOrdersByKey
+            => Orders { orders, next }: (Vec<BoughtView>, Option<OrderId>) = (orders, next);
+        /// Superseded.
+        ShopData(ids: Vec<OrderId>);
+        /// An organisation's orders in the order of their last change.
+        OrderChanges {
+            /// The organisation.
+            organisation: OrganisationId,
+            /// Only orders that last changed after this position.
+            after: ChangePosition,
+            /// The maximum number of orders to return. The answer may have fewer although more follow.
+            limit: u32,
+        } as GetOrderChanges => OrderChanges: Option<OrderChanges>;
+        /// How many recipients each of a showtime's messages has had so far.
+        MessageRecipients(id: ShowtimeId) as GetMessageRecipients in id.group() => MessageRecipients: Vec<Option<u64>>;
+        /// The refund that brought an order's refunds, paid or due, to a total.
+        RefundReaching {
+            /// The order.
+            order: OrderId,
+            /// The total, in minor units.
+            total: i64,
+        } as GetRefundReaching in order.group() => RefundReaching: Option<crate::Money>;
+        /// A showtime's ticket types and tax terms. Empty if the showtime is unknown.
+        PricingOptions(id: ShowtimeId) as GetPricingOptions in id.group()
+            => PricingOptions(options): crate::PricingOptions = options.map(|it| *it).unwrap_or_default();
+        /// A showtime's promo codes, in alphabetical order.
+        PromoCodes(id: ShowtimeId) as GetPromoCodes in id.group() => PromoCodes: Vec<crate::PromoCodeView>;
+        /// The price of a selection.
+        Quote(request: Box<crate::QuoteRequest>) as GetQuote in request.hold.group()
+            => Quote: Result<Box<crate::Quote>, crate::Refusal>;
+        /// The price of an exchange.
+        ExchangeQuote(exchange: Box<crate::Exchange>) as GetExchangeQuote in exchange.order.group()
+            => ExchangeQuote: Result<Box<crate::ExchangeQuote>, crate::Refusal>;
+        /// Superseded.
+        PricedOrders(ids: Vec<OrderId>);
+        /// A showtime's sales by ticket type, promo code and tax rate.
+        SalesBreakdown(id: ShowtimeId) as GetSalesBreakdown in id.group()
+            => SalesBreakdown: Option<Box<crate::SalesBreakdown>>;
+        /// One page of an organisation's counter entries.
+        CounterEntries(filter: crate::CounterFilter) as GetCounterEntries => CounterEntries: crate::CounterPage;
+        /// An order's receipts and credit notes. Empty if the order is unknown.
+        OrderReceipts(id: OrderId) as GetOrderReceipts in id.group()
+            => OrderReceipts(receipts): crate::OrderReceipts = receipts.map(|it| *it).unwrap_or_default();
+        /// One page of an organisation's receipts and credit notes.
+        Receipts(filter: crate::ReceiptFilter) as GetReceipts => Receipts: crate::ReceiptPage;
+        /// The contact of a buyer who is queued, or was on a cancelled showtime's waitlist.
+        BuyerContact(id: ShowtimeId, user: UserId) as GetBuyerContact in id.group()
+            => BuyerContact(contact): Option<Contact> = contact.map(|it| *it);
+        /// Superseded.
+        OrderAccounts(ids: Vec<OrderId>);
+        /// An organisation's first 1,000 orders with a shortfall.
+        Shortfalls(organisation: OrganisationId) as GetShortfalls => OrderAccounts: Vec<crate::OrderAccount>;
+        /// The content of an order's documents.
+        DocumentContents(id: OrderId) as GetDocumentContents in id.group()
+            => DocumentContents: Vec<crate::DocumentContent>;
+        /// A showtime's further pricing settings.
+        PricingDetails(id: ShowtimeId) as GetPricingDetails in id.group()
+            => PricingDetails(details): crate::PricingDetails = *details;
+        /// What a return would refund.
+        ReturnQuote(request: crate::ReturnPasses) as GetReturnQuote in request.order.group()
+            => Amount: Result<Money, Refusal>;
+        /// What a counter sale would give away.
+        GivenAwayBySale(sale: Box<crate::SellAtCounter>) as GetGivenAwayBySale in sale.hold.group()
+            => Amount: Result<Money, Refusal>;
+        /// What an exchange would waive or give away.
+        GivenAwayByExchange(request: Box<crate::ExchangeSeats>)
+            as GetGivenAwayByExchange in request.exchange.order.group() => Amount: Result<Money, Refusal>;
+        /// The orders since a time, before a cursor that starts at `u64::MAX`.
+        ProviderUse(since: Timestamp, before: u64) as GetProviderUse => ProviderUse: crate::ProviderUse;
+        /// A showtime's orders from a cursor that starts at 0.
+        CancellationTasks(id: ShowtimeId, from: u64) as GetCancellationTasks in id.group()
+            => CancellationTasks: crate::CancellationTasks;
+        /// A showtime's orders from a cursor that starts at 0.
+        CheckInCounts(id: ShowtimeId, from: u64) as GetCheckInCounts in id.group()
+            => CheckInCounts(counts, next): (Vec<(OrderId, u32)>, Option<u64>) = (counts, next);
+        /// The sales that a restore has paused.
+        PausedByRestore as GetPausedByRestore => Showtimes: Vec<ShowtimeId>;
+        /// What staff would refund for particular passes.
+        RefundQuote(request: crate::RefundPasses) as GetRefundQuote in request.order.group()
+            => Amount: Result<Money, Refusal>;
+        /// The real showtimes whose open queue has at least this many uncalled buyers, and has changed since this time.
+        BusyQueues(len_min: u64, since: Timestamp) as GetBusyQueues => Showtimes: Vec<ShowtimeId>;
+        /// Everything public about a sale, with its prices at this time.
+        PublicStatus(id: ShowtimeId, now: Timestamp) as GetPublicStatus in id.group()
+            => PublicStatus: Option<Box<crate::PublicStatus>>;
+        /// The write-offs of a showtime's orders.
+        WriteOffs(id: ShowtimeId) as GetWriteOffs in id.group() => WriteOffs: Vec<crate::WriteOff>;
+        /// Superseded.
+        CounterAccounts(ids: Vec<OrderId>);
+        /// What ticket types and a promo code would take off a counter sale.
+        ReducedBySale(sale: Box<crate::SellAtCounter>) as GetReducedBySale in sale.hold.group()
+            => Amount: Result<Money, Refusal>;
+        /// The showtimes that the filter selects.
+        TaxGaps(filter: Box<crate::TaxGapFilter>) as GetTaxGaps => Showtimes: Vec<ShowtimeId>;
+        /// Superseded.
+        OrderPasses(id: OrderId);
+        /// The names that a showtime's doors check, from a cursor that starts at 0.
+        LeadBookers(id: ShowtimeId, from: u64) as GetLeadBookers in id.group() => LeadBookers: crate::LeadBookerPage;
+        /// One entry of a ballot.
+        BallotEntry(ticket: crate::TicketId) as GetBallotEntry in ticket.showtime.group()
+            => BallotEntry: Option<Box<crate::BallotEntry>>;
+        /// The sales and rounds that are scheduled to open by this time, and have not.
+        Openings(until: Timestamp) as GetOpenings => Openings: Vec<crate::Opening>;
+        /// Like [`GetOrdersByKey`], but only the paid orders of coming performances whose entry codes are still those
+        /// that were emailed to a former address.
+        OrdersWithOldCodes(filter: Box<OrderFilter>, key: OrderKey) as GetOrdersWithOldCodes
+            => Orders { orders, next }: (Vec<BoughtView>, Option<OrderId>) = (orders, next);
+        /// The names of a showtime's sales channels.
+        Channels(id: ShowtimeId) as GetChannels in id.group() => Channels: Vec<String>;
+        /// The level of the group when it created a showtime, or 1 if that was below 6.
+        CreatedAtLevel(id: ShowtimeId) as GetCreatedAtLevel in id.group() => CreatedAtLevel: Option<crate::Level>;
+        /// The first [`ORDER_RECORDS_MAX`](crate::ORDER_RECORDS_MAX) of these orders, all from one state. Unknown
+        /// orders are left out.
+        OrderRecords {
+            /// The orders.
+            ids: Vec<OrderId>,
+            /// The parts to read of each.
+            parts: Vec<crate::RecordPart>,
+        } as GetOrderRecords => OrderRecords: Vec<crate::OrderRecord>;
+    }
+}
+
+queries! {
+    /// A shard query for accounts, sale eligibility or personal data.
+    pub enum IdentityQuery => IdentityAnswer in ShardQuery {
+        /// An account.
+        Account(user: UserId) as GetAccount => Account: Option<Box<Account>>;
+        /// An address record.
+        Address(key: AddressKey) as GetAddress => Address: AddressRecord;
+        /// The gate of a sale.
+        Gate(id: ShowtimeId) as GetGate in id.group() => Gate: GateView;
+        /// The user id under which an account owns a resource: its own, or a merged guest's.
+        Acting(user: UserId, resource: ResourceId) as GetActingUser => Acting: UserId;
+        /// The newest 200 showtimes in which a user has or had activity.
+        Traces(user: UserId) as GetTraces => Traces: Vec<ShowtimeId>;
+        /// The newest 200 orders placed with this email address.
+        Orders(address: ExactAddress) as GetAddressOrders => Orders: Vec<(OrderView, u8)>;
+        /// The showtimes that have a gate or belong to one of these organisations, and are not fully erased.
+        Unforgotten(organisations: Vec<OrganisationId>) as GetUnforgotten
+            => Unforgotten: Vec<(ShowtimeId, Option<OrganisationId>, Option<ErasureLevel>)>;
+        /// Scans up to this many of a sale's codes, starting at this fingerprint, for unused ones. The number is capped
+        /// at
+        /// [`CODES_AT_ONCE_MAX`](crate::CODES_AT_ONCE_MAX).
+        UnusedCodes(id: ShowtimeId, from: Fingerprint, count: u32) as GetUnusedCodes in id.group()
+            => UnusedCodes(codes, next): (Vec<Fingerprint>, Option<Fingerprint>) = (codes, next);
+        /// An account's credential ids and former addresses.
+        AccountDetails(user: UserId) as GetAccountDetails => AccountDetails: AccountDetails;
+        /// A personal invitation code of a sale.
+        AccessCode(id: ShowtimeId, code: Fingerprint) as GetAccessCode in id.group()
+            => AccessCode: Option<Box<AccessCodeView>>;
+        /// The shared code of a sale.
+        SharedCode(id: ShowtimeId) as GetSharedCode in id.group() => SharedCode: SharedCodeView;
+    }
+}
+
+impl WireQuery for ShardQuery {
+    type Answer = ShardAnswer;
+
+    fn encode(&self) -> Vec<u8> {
+        codec::encode(self)
+    }
+
+    fn decode_answer(bytes: &[u8]) -> Result<ShardAnswer, DecodeError> {
+        codec::decode(bytes)
+    }
+}
+
+impl From<IdentityQuery> for ShardQuery {
+    fn from(query: IdentityQuery) -> Self {
+        Self::Identity(query)
+    }
+}
+
+impl From<ShardAnswer> for Option<IdentityAnswer> {
+    fn from(answer: ShardAnswer) -> Self {
+        if let ShardAnswer::Identity(answer) = answer { Some(answer) } else { None }
+    }
 }
 
 /// The answer of a shard. Missing entities are `None`.
@@ -478,7 +566,7 @@ pub enum ShardAnswer {
     /// The answer to [`ShardQuery::Messages`], the oldest first.
     Messages(Vec<HolderMessage>),
     /// The answer to [`ShardQuery::Identity`].
-    Identity(crate::IdentityAnswer),
+    Identity(IdentityAnswer),
     /// The answer to [`ShardQuery::PollQueues`].
     PollQueues(PollQueues),
     /// The answer to [`ShardQuery::PollsDue`].
@@ -559,4 +647,6 @@ pub enum ShardAnswer {
     Channels(Vec<String>),
     /// The answer to [`ShardQuery::CreatedAtLevel`].
     CreatedAtLevel(Option<crate::Level>),
+    /// The answer to [`ShardQuery::OrderRecords`].
+    OrderRecords(Vec<crate::OrderRecord>),
 }

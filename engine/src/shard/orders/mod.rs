@@ -24,6 +24,7 @@ mod notes;
 pub(crate) mod place_named_order;
 mod place_order;
 mod readdress_order;
+mod records;
 mod rename_order;
 mod renew_link;
 

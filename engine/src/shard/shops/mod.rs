@@ -13,9 +13,6 @@ use crate::{
 };
 use std::collections::BTreeSet;
 
-/// The maximum number of orders that one query reads.
-const QUERIED_MAX: usize = 1_000;
-
 #[derive(Debug, Default)]
 pub(super) struct ShopRecords {
     /// By order counter.
@@ -108,9 +105,8 @@ impl Shard {
         Ok(Outcome::Done)
     }
 
-    pub(super) fn shop_data(&self, orders: &[OrderId]) -> Vec<(OrderId, ShopData)> {
-        let own = orders.iter().take(QUERIED_MAX).filter(|id| id.group() == self.state.group);
-        own.filter_map(|&id| Some((id, self.shops.data.get(id.counter())?.clone()))).collect()
+    pub(super) fn shop_data(&self, id: OrderId) -> Option<&ShopData> {
+        if id.group() == self.state.group { self.shops.data.get(id.counter()) } else { None }
     }
 
     fn compute_order_keys(&self) -> Result<BTreeSet<(u64, u64)>, String> {

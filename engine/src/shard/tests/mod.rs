@@ -32,6 +32,7 @@ mod money;
 mod notifications;
 mod old_rules;
 mod on_sale;
+mod order_records;
 mod outage;
 mod pass_terms;
 mod passes;

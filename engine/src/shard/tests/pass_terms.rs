@@ -12,10 +12,7 @@ fn check(expect: Expect) {
         if line != "codes" {
             return world.run(line);
         }
-        let ShardAnswer::OrderPasses(_, rules) = world.shard.query(&ShardQuery::OrderPasses(OrderId::new(GROUP, 1)))
-        else {
-            panic!("another answer")
-        };
+        let rules = world.read_order(order_part::Lines).rules;
         rules.codes_at().map_or("shown".to_owned(), |at| format!("withheld until {}", time(at)))
     });
 }

@@ -77,6 +77,7 @@ impl MachineAndModel {
             self.compare_query(ShardQuery::OrderReceipts(order), ShardAnswer::OrderReceipts(receipts))?;
         }
         self.compare_order_accounts()?;
+        self.compare_order_records()?;
         let priced = model.orders.iter().filter(|it| model.pricing.lines.contains_key(&it.order));
         let wanted = ShardAnswer::PricedOrders(priced.map(|it| model.order_lines(it)).collect());
         self.compare_query(ShardQuery::PricedOrders(model.orders.iter().map(|it| it.order).collect()), wanted)?;

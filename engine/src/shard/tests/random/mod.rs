@@ -8,6 +8,7 @@ mod box_office;
 mod identity;
 mod kinds;
 mod notifications;
+mod order_records;
 mod queries;
 mod rare;
 mod rehearsal;
